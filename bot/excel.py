@@ -1,4 +1,4 @@
-"""Read the sheets of an Excel workbook as the text that Excel shows."""
+"""Read an Excel workbook's sheets as the text that Excel displays."""
 
 import re
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from typing import Any
 from bot.domain.spreadsheets import markup
 from bot.domain.spreadsheets.finding import MOST_COLUMNS, MOST_LINES, Sheet, too_large
 
-# Excel writes characters that XML cannot hold as _x000D_.
+# Excel escapes characters that XML cannot contain, e.g. _x000D_.
 _ESCAPED = re.compile(r"_x([0-9A-Fa-f]{4})_")
 _HYPERLINK = re.compile(
     r'=HYPERLINK\(\s*"([^"]+)"(?:\s*[,;]\s*"([^"]*)")?', re.IGNORECASE
@@ -20,7 +20,7 @@ _NAMED = 10
 
 
 def sheets(data: bytes) -> Iterator[Sheet]:
-    """Yield the sheets; what is hidden is only named in their notes."""
+    """Yield the sheets; hidden content is skipped and mentioned in the notes."""
     load = import_module("openpyxl").load_workbook
     values = load(BytesIO(data), data_only=True, rich_text=True)
     formulas = load(BytesIO(data))
@@ -29,15 +29,15 @@ def sheets(data: bytes) -> Iterator[Sheet]:
             yield _sheet(sheet, formulas[sheet.title])
         else:
             yield Sheet(
-                rows=[], notes=[f"The hidden sheet “{sheet.title}” is left out."]
+                rows=[], notes=[f"The hidden sheet “{sheet.title}” was skipped."]
             )
 
 
 def _sheet(sheet: Any, formulas: Any) -> Sheet:
-    # Only the cells that there are: a sheet may be formatted down to its millionth row.
+    # Visit only existing cells: a sheet may be formatted down to its millionth row.
     cells = formulas._cells  # noqa: SLF001
     used = [at for at, each in cells.items() if each.value is not None]
-    height, width = (max((at[way] for at in used), default=0) for way in (0, 1))
+    height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
     if height > MOST_LINES or width > MOST_COLUMNS:
         raise too_large(rows=height, columns=width)
     rows, unknown = [[""] * width for _ in range(height)], []
@@ -52,28 +52,28 @@ def _sheet(sheet: Any, formulas: Any) -> Sheet:
         else:
             url = cell.hyperlink.target if cell.hyperlink else ""
             rows[row - 1][column - 1] = markup.linked(_text(cell), url or "")
-    for area in sheet.merged_cells.ranges:  # it counts for each of its rows
+    for area in sheet.merged_cells.ranges:  # a merged cell applies to each of its rows
         for line in rows[area.min_row : area.max_row] if area.min_col <= width else ():
             line[area.min_col - 1] = rows[area.min_row - 1][area.min_col - 1]
     hidden = _hidden_columns(sheet, width)
-    left_out = {
+    skipped = {
         "Formulas without a result": unknown,
         "Hidden columns": [
             f"“{first[:40]}”"
             for at in sorted(hidden)
             if (first := next((row[at] for row in rows if row[at]), ""))
         ],
-        "Comments on cells": [e.coordinate for e in cells.values() if e.comment],
-        "Pictures and charts": [sheet.title] * bool(sheet._images or sheet._charts),  # noqa: SLF001
+        "Cell comments": [e.coordinate for e in cells.values() if e.comment],
+        "Images and charts": [sheet.title] * bool(sheet._images or sheet._charts),  # noqa: SLF001
     }
     return Sheet(
         rows=[[e for at, e in enumerate(row) if at not in hidden] for row in rows],
         name=sheet.title,
         hidden={at for at, each in sheet.row_dimensions.items() if each.hidden},
         notes=[
-            f"{what} are left out: {', '.join(where[:_NAMED])}"
+            f"{what} were skipped: {', '.join(where[:_NAMED])}"
             + (f" and {len(where) - _NAMED} more." if where[_NAMED:] else ".")
-            for what, where in left_out.items()
+            for what, where in skipped.items()
             if where
         ],
     )
@@ -91,7 +91,7 @@ def _hidden_columns(sheet: Any, width: int) -> set[int]:
 def _text(cell: Any) -> str:
     if cell.value is None:
         return ""
-    if isinstance(cell.value, list):  # parts of it have their own font
+    if isinstance(cell.value, list):  # rich text: each run has its own font
         parts = [
             (str(each), each.font.strike if hasattr(each, "font") else cell.font.strike)
             for each in cell.value
@@ -105,27 +105,29 @@ def _text(cell: Any) -> str:
     return "".join(markup.struck(e) if is_struck else e for e, is_struck in texts)
 
 
-def _shown(value: Any, form: str) -> str:
-    """Return a value as exact as it is shown: Mar-21 is a month, and 5 may be 5 €."""
+def _shown(value: Any, number_format: str) -> str:
+    """Format a value as Excel displays it: Mar-21 is a month, and 5 may be 5 €."""
     if isinstance(value, datetime | time):
-        return _moment(value, re.sub(r'"[^"]*"|\[[^\]]*\]', "", form[:100]).lower())
+        return _moment(
+            value, re.sub(r'"[^"]*"|\[[^\]]*\]', "", number_format[:100]).lower()
+        )
     if isinstance(value, timedelta):
         hours, minutes = divmod(round(value.total_seconds() / 60), 60)
         return f"{hours}:{minutes:02}"
     if isinstance(value, int | float) and not isinstance(value, bool):
-        unit = _UNIT.search(form)
-        number = value * (100 if "%" in form else 1)
-        # Only a day or a time that lost its format needs more than two decimals.
-        is_exact = unit or round(number, 2) == number or form != "General"
+        unit = _UNIT.search(number_format)
+        number = value * (100 if "%" in number_format else 1)
+        # Only an unformatted date or time needs more than two decimals.
+        is_exact = unit or round(number, 2) == number or number_format != "General"
         text = f"{number:.2f}".removesuffix(".00") if is_exact else f"{number:.6f}"
         return f"{text} {unit[0]}" if unit else text
     return str(value)
 
 
-def _moment(value: datetime | time, form: str) -> str:
+def _moment(value: datetime | time, number_format: str) -> str:
     if isinstance(value, time):
-        value, form = datetime.combine(date.min, value), "h"
-    value += timedelta(seconds=1)  # sums of times come out as 13:59:59.999
-    if "d" in form:
+        value, number_format = datetime.combine(date.min, value), "h"
+    value += timedelta(seconds=1)  # time arithmetic can yield 13:59:59.999
+    if "d" in number_format:
         return f"{value:%Y-%m-%d %H:%M}".removesuffix(" 00:00")
-    return f"{value:%H:%M}" if "h" in form else f"{value:%B %Y}"
+    return f"{value:%H:%M}" if "h" in number_format else f"{value:%B %Y}"

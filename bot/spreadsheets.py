@@ -1,4 +1,4 @@
-"""From the sheets of a file to a plan for its rows, for Slack and the command line."""
+"""Turn a file's sheets into an import plan, for both Slack and the command line."""
 
 from collections.abc import Callable, Sequence
 from functools import cache
@@ -27,8 +27,8 @@ from storage.database import Database
 from templates.practices import forms_outside
 
 _NONE = (
-    "I can't find a table in this. It needs headings such as Title, Country or Date, "
-    "and at least one row below them."
+    "I can't find a table here. It needs headings such as Title, Country or Date, and "
+    "at least one row below them."
 )
 
 
@@ -36,21 +36,21 @@ _NONE = (
 def read(
     data: bytes, told: Told | None = None, page: str | None = None
 ) -> tuple[Sequence[Table], Sequence[str]]:
-    """Return the tables of a file, and notes on what else is in it.
+    """Return a file's tables, and notes about its other content.
 
     Raises:
-        InvalidInputError: it has no table, or too many rows.
+        InvalidInputError: The file has no table, or too many rows.
     """
     labels = {each.label: each.name for each in forms_outside.questions(())}
     tables, notes = list[Table](), list[str]()
     for sheet in workbooks.sheets(data, page):
-        found = tables_in(sheet, labels, told)
-        tables += found
+        detected = tables_in(sheet, labels, told)
+        tables += detected
         notes += sheet.notes
         first = next((cell for row in sheet.rows for cell in row if cell), "")
-        if first and not found:
+        if first and not detected:
             name = sheet.name or first[:40]
-            notes.append(f"“{name}” is left out, as I can't find headings there.")
+            notes.append(f"I skipped “{name}” because I can't find any headings in it.")
     if not tables:
         raise InvalidInputError({"file": _NONE})
     if (rows := sum(len(each.rows) for each in tables)) > MOST_ROWS:
@@ -69,10 +69,10 @@ def plan(
     has_mail: bool = False,
     slack_names: Callable[[], SlackNames] = dict,
 ) -> Plan:
-    """Return what importing the tables of a file would save.
+    """Return the plan for importing a file's tables.
 
     Raises:
-        InvalidInputError: it has no table, or too many rows.
+        InvalidInputError: The file has no table, or too many rows.
     """
     tables, notes = read(data, told, page)
     may_schedule = caller.may(clock, Permission.SCHEDULE_MEETINGS)
@@ -90,12 +90,12 @@ def plan(
 
 
 def to_json(found: Plan) -> Any:
-    """Return a plan as JSON values, to store until it is confirmed."""
+    """Serialise a plan, to store it until the user confirms."""
     return _adapter().dump_python(found, mode="json")
 
 
 def from_json(stored: Any) -> Plan:
-    """Return the plan that was stored."""
+    """Deserialise a stored plan."""
     return _adapter().validate_python(stored)
 
 

@@ -1,4 +1,4 @@
-"""Opens what people bring tables and forms in: Excel, Word, CSV in any encoding."""
+"""Open and classify uploaded tables and forms: Excel, Word, or CSV in any encoding."""
 
 import math
 import re
@@ -40,7 +40,8 @@ _RANGE = re.compile(
 )
 _HIDDEN = re.compile(rb"<w:vanish(?: w:val=.(?:1|true|on).)? ?/>")
 _NUMBERED = re.compile(r"[AP]-\d+", re.IGNORECASE)
-# So many of its questions make a table the group's own form: downwards, and across.
+# How many form questions identify a table as the practice form: in a column, and in a
+# row.
 _DOWN, _ACROSS = 3, 15
 _FORM_LINES, _FORM_QUESTIONS = 300, 5
 _INTRODUCTION, _FEW = 250, 3
@@ -48,47 +49,50 @@ _INTRODUCTION, _FEW = 250, 3
 
 @isolated
 def is_table(data: bytes) -> bool:
-    """Whether a file is a table of people's own, or has to be told why it is none."""
+    """Return whether a file should go to the table importer, if only to be rejected."""
     if is_packed(data):
         return not snapshot_of(data) and _is_mostly_tables(data)
     try:
-        # Its beginning tells; one that is too large is then refused as a table.
+        # The start is enough to classify it; the importer then rejects an oversized
+        # file.
         end = data.rfind(b"\n", 0, _HEAD) if len(data) > _TEXT else len(data)
         (sheet,) = sheets(data[: max(end, 0)])
     except ConvenorError:
         return False
     first = sheet.rows[:50]
-    begins = "".join(cell for row in first for cell in row).lstrip()
+    start = "".join(cell for row in first for cell in row).lstrip()
     lines = [" ".join(each) for each in sheet.rows[:_FORM_LINES]]
-    if begins.startswith(("{", "---")) or _questions_in(lines) > 1:
+    if start.startswith(("{", "---")) or _questions_in(lines) > 1:
         return False
-    looked_at = Sheet(rows=[row[:MOST_COLUMNS] for row in first])
-    return not _is_ours(sheet) and bool(finding.tables_in(looked_at, {}))
+    sample = Sheet(rows=[row[:MOST_COLUMNS] for row in first])
+    return not _is_ours(sheet) and bool(finding.tables_in(sample, {}))
 
 
 def _is_mostly_tables(data: bytes) -> bool:
-    """Whether it is a workbook, or a Word file with little text around its tables."""
+    """Return whether a file is a workbook, or a Word file that is mostly tables."""
     try:
         with ZipFile(BytesIO(data)) as file:
             parts = file.namelist()
         if MAIN not in parts:
             return not any(name.startswith("ppt/") for name in parts)
-        found = sheets(data)
-        inside = sum(len(cell) for each in found for row in each.rows for cell in row)
+        all_sheets = sheets(data)
+        inside = sum(
+            len(cell) for each in all_sheets for row in each.rows for cell in row
+        )
         around = [e.text() for e in _document(data).elements() if e.tag != "table"]
-        has_records = any(finding.tables_in(each, {}) for each in found)
+        has_records = any(finding.tables_in(each, {}) for each in all_sheets)
     except ConvenorError:
         return False
     except _DAMAGED:
-        return True  # an old or protected workbook: its reader says what to do
-    # A title, a sentence or two of introduction and a footnote are no prose.
+        return True  # an old or protected workbook: the reader will explain what to do
+    # A title, a short introduction and a footnote do not count as prose.
     is_short = sum(map(len, around)) <= _INTRODUCTION and sum(map(bool, around)) <= _FEW
     return has_records and (is_short or sum(map(len, around)) <= inside / 5)
 
 
 @isolated
 def is_form(data: bytes) -> bool:
-    """Whether a text or CSV file is our own practice form for people without Slack."""
+    """Return whether a text or CSV file is Convenor's offline practice form."""
     if is_packed(data):
         return False
     try:
@@ -101,7 +105,7 @@ def is_form(data: bytes) -> bool:
 
 @isolated
 def as_written(name: str, data: bytes) -> tuple[str, bytes]:
-    """Return a form or table of the bot's own as text, where Word or Excel saved it."""
+    """Convert a Convenor form or table saved by Word or Excel back to text."""
     if not data.startswith(b"PK") or snapshot_of(data):
         return name, data
     try:
@@ -110,7 +114,7 @@ def as_written(name: str, data: bytes) -> tuple[str, bytes]:
         is_text = MAIN.encode() in data and not _is_mostly_tables(data)
         lines = [*_paragraphs(_document(data))] if is_text else []
     except (ConvenorError, *_DAMAGED):
-        return name, data  # whoever reads it says why
+        return name, data  # the next reader will report the error
     return (
         (f"{name}.md", "\n\n".join(lines).encode()) if _is_form(lines) else (name, data)
     )
@@ -118,61 +122,69 @@ def as_written(name: str, data: bytes) -> tuple[str, bytes]:
 
 @isolated
 def sheets(data: bytes, page: str | None = None) -> Sequence[Sheet]:
-    """Return the sheets of a workbook, the tables of a document, or a text as one.
+    """Return a workbook's sheets, a document's tables, or text as one sheet.
 
     Raises:
-        InvalidInputError: it cannot be opened, or is too large.
+        InvalidInputError: The file cannot be opened or is too large.
     """
     require_size(len(data), MAX_BYTES if is_packed(data) else _TEXT)
     if not is_packed(data):
-        found = decode(data, _SAVE_AS, page=page)
-        said = "I read this file as {}. If “{}” looks wrong, please save it as .xlsx."
-        notes = [said.format(PAGES[e.page], e.word) for e in [found.way] if e]
-        return [Sheet(rows=finding.sheet_of(found.text).rows, notes=notes)]
+        decoded = decode(data, _SAVE_AS, page=page)
+        template = (
+            "I read this file as {}. If “{}” looks wrong, please save it as .xlsx."
+        )
+        notes = [template.format(PAGES[e.page], e.word) for e in [decoded.way] if e]
+        return [Sheet(rows=finding.sheet_of(decoded.text).rows, notes=notes)]
     try:
         with ZipFile(BytesIO(data)) as file:
             _require_small(file)
             is_word = MAIN in file.namelist()
         return _word_tables(data) if is_word else [*excel.sheets(data)]
     except _DAMAGED:
-        raise InvalidInputError({"file": f"I can't open this. {_SAVE_AS}"}) from None
+        raise InvalidInputError(
+            {"file": f"I can't open this file. {_SAVE_AS}"}
+        ) from None
 
 
 def require_size(size: int, most: int = MAX_BYTES, what: str = "This file") -> None:
-    """Refuse a size in bytes that is above the limit, and name both.
+    """Check a size in bytes against a limit.
 
     Raises:
-        InvalidInputError: it is.
+        InvalidInputError: The size exceeds the limit; the message gives both.
     """
     if size > most:
-        has = math.ceil(size / (_MEGA / 10)) / 10
-        said = f"{what} is too large: {has:g} MB. I can read {most / _MEGA:g} MB."
-        raise InvalidInputError({"file": f"{said} Please send it in parts."})
+        megabytes = math.ceil(size / (_MEGA / 10)) / 10
+        message = (
+            f"{what} is too large ({megabytes:g} MB). The limit is {most / _MEGA:g} MB."
+        )
+        raise InvalidInputError({"file": f"{message} Please send it in parts."})
 
 
 def _require_small(file: ZipFile) -> None:
-    """Refuse what grows while it is read: packed text, ranges of countless cells."""
+    """Reject files that expand when read: zip bombs and huge cell ranges."""
     unpacked = sum(each.file_size for each in file.infolist())
-    require_size(unpacked, _UNPACKED, "Unpacked, this file")
+    require_size(unpacked, _UNPACKED, "When unzipped, this file")
     area = import_module("openpyxl.worksheet.cell_range").CellRange
     ranges = (
         each for name in file.namelist() for each in _RANGE.findall(file.read(name))
     )
     sizes = (area(each.decode()).size for each in ranges)
     if sum(each["rows"] * each["columns"] for each in sizes) > _MERGED:
-        said = "This file has too many merged or linked cells. Please send it in parts."
-        raise InvalidInputError({"file": said})
+        message = (
+            "This file has too many merged or linked cells. Please send it in parts."
+        )
+        raise InvalidInputError({"file": message})
 
 
 def _has_form_layout(sheet: Sheet) -> bool:
-    """Whether the form's questions run down one of the first columns, or across."""
-    known = known_by(forms_outside.questions(()))
-    asks = [
-        {at for at, e in enumerate(row[:MOST_COLUMNS]) if find(e[:100], known)}
+    """Return whether the form's questions run down an early column or along a row."""
+    questions = known_by(forms_outside.questions(()))
+    question_columns = [
+        {at for at, e in enumerate(row[:MOST_COLUMNS]) if find(e[:100], questions)}
         for row in sheet.rows[:100]
     ]
-    down = (sum(at in row for row in asks) for at in range(_DOWN + 1))
-    return max(down) >= _DOWN or max(map(len, asks), default=0) >= _ACROSS
+    down = (sum(at in row for row in question_columns) for at in range(_DOWN + 1))
+    return max(down) >= _DOWN or max(map(len, question_columns), default=0) >= _ACROSS
 
 
 def _is_ours(sheet: Sheet) -> bool:
@@ -187,7 +199,7 @@ def _is_ours(sheet: Sheet) -> bool:
 
 
 def _has_words(rows: Sequence[Sequence[str]], heading: str) -> bool:
-    """Whether a column has titles, where the bot's table of that name has numbers."""
+    """Return whether a column holds titles where Convenor's export has references."""
     at = next((row.index(heading) for row in rows if heading in row), 0)
     return not any(
         _NUMBERED.fullmatch(e) for row in rows for e in row[at : at + 1]
@@ -195,13 +207,13 @@ def _has_words(rows: Sequence[Sequence[str]], heading: str) -> bool:
 
 
 def _questions_in(lines: Sequence[str]) -> int:
-    known = known_by(forms_outside.questions(()))
-    asked = (find(each[:100], known) for each in lines[:_FORM_LINES])
-    return len({each.name for each in asked if each})
+    questions = known_by(forms_outside.questions(()))
+    matches = (find(each[:100], questions) for each in lines[:_FORM_LINES])
+    return len({each.name for each in matches if each})
 
 
 def _is_form(lines: Sequence[str]) -> bool:
-    """Whether the lines have many of the form's questions, or its title or hints."""
+    """Return whether the lines have the form's title or hints, or many questions."""
     is_marked = any(
         line.strip().lower() == f"# {markdown.BEGIN}".lower()
         or line.lstrip().startswith(markdown.HELP)
@@ -210,7 +222,7 @@ def _is_form(lines: Sequence[str]) -> bool:
     return _questions_in(lines) >= (1 if is_marked else _FORM_QUESTIONS)
 
 
-@lru_cache(maxsize=1)  # classifying a file and reading it both need it
+@lru_cache(maxsize=1)  # needed both to classify the file and to read it
 def _document(data: bytes) -> Element:
     require_available()
     word_source = import_module("templates.documents.word_source")
@@ -223,23 +235,25 @@ def _document(data: bytes) -> Element:
 
 
 def _paragraphs(root: Element) -> Iterator[str]:
-    """Yield a form as Markdown; a question is one whatever style it was given."""
-    known = known_by(forms_outside.questions(()))
+    """Yield a form as Markdown, making questions headings whatever their style."""
+    questions = known_by(forms_outside.questions(()))
     for each in root.find("p", "li", "h1", "h2", "h3", "h4"):
-        text, sign = each.text(), {"li": "- ", "h1": "# "}.get(each.tag, "")
-        yield f"## {text.lstrip('# ')}" if find(text[:100], known) else sign + text
+        text, prefix = each.text(), {"li": "- ", "h1": "# "}.get(each.tag, "")
+        yield (
+            f"## {text.lstrip('# ')}" if find(text[:100], questions) else prefix + text
+        )
 
 
 def _word_tables(data: bytes) -> list[Sheet]:
     root = _document(data)
     texts = (e.text().strip() for e in root.elements() if e.tag != "table")
     around = shortened(" / ".join(filter(None, texts)), _INTRODUCTION)
-    notes = [f"Text outside the tables is left out: “{around}”"] * bool(around)
+    notes = [f"Text outside the tables was skipped: “{around}”"] * bool(around)
     with ZipFile(BytesIO(data)) as file:
         parts = " ".join(file.namelist())
-        notes += ["Pictures are left out."] * ("word/media/" in parts)
-        notes += ["Comments are left out."] * ("word/comments.xml" in parts)
-        notes += ["Hidden text is left out."] * bool(_HIDDEN.search(file.read(MAIN)))
+        notes += ["Images were skipped."] * ("word/media/" in parts)
+        notes += ["Comments were skipped."] * ("word/comments.xml" in parts)
+        notes += ["Hidden text was skipped."] * bool(_HIDDEN.search(file.read(MAIN)))
     return [*map(_table, root.find("table")), Sheet(rows=[], notes=notes)]
 
 
@@ -261,7 +275,7 @@ def _table(table: Element) -> Sheet:
 
 
 def _marked_up(node: Element | str) -> str:
-    """Return the text of a cell with its links, line breaks and struck-out words."""
+    """Return a cell's text with its links, line breaks and strikethrough."""
     if isinstance(node, str):
         return node
     text = "".join(map(_marked_up, node.children))

@@ -1,6 +1,6 @@
-"""Import a table of practices, actions, members or meetings, from a file or pasted.
+"""Import practices, actions, members or meetings from an uploaded or pasted table.
 
-The preview stores its plan for the person who sees it, and *Save* applies that plan.
+The preview stores its import plan for the user who sees it; *Save* applies that plan.
 """
 
 from collections.abc import Mapping
@@ -23,15 +23,15 @@ from handlers.people import slack_names
 from templates import spreadsheets as views
 from templates.messages import read_value, sentence
 
-# What the buttons carry: f the file, g the group, k the kind, m the columns' fields,
-# and p the id of the plan.
+# Button payload keys: f = file, g = group, k = record kind, m = column mapping, p =
+# plan id.
 About = Mapping[str, Any]
 _PASTED = "table:"
-_MANY = 40  # rows, which take a few seconds to save
+_MANY = 40  # rows; saving this many takes a few seconds
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register the spreadsheet import listeners."""
     on.content(ContentKind.TABLE, then=_received)
     on.action(views.TAKE, then=_save)
     on.action(views.FULL, then=_send_preview)
@@ -42,7 +42,7 @@ def register(on: Asking) -> None:
 
 def _received(ask: Ask, file: SharedFile, _: str) -> None:
     source = ask.args.body.get("file_id")
-    if source is None:  # no file holds it, so it is kept like a form that is not sent
+    if source is None:  # pasted text has no file, so store it as a form draft
         text = file.data.decode()
         source = _PASTED + digest(text)[:16]
         ask.read(unsent.keep, form=source, view=source, typed={"text": text})
@@ -50,21 +50,21 @@ def _received(ask: Ask, file: SharedFile, _: str) -> None:
 
 
 def _pressed(ask: Ask) -> tuple[Ask, About]:
-    about = read_value(ask.value)
-    return replace(ask, found=ask.of(int(about["g"])).who), about
+    payload = read_value(ask.value)
+    return replace(ask, found=ask.of(int(payload["g"])).who), payload
 
 
 def _read_as(ask: Ask) -> None:
-    ask, about = _pressed(ask)
-    ask.later(partial(_preview, ask, about, instead=True))
+    ask, payload = _pressed(ask)
+    ask.later(partial(_preview, ask, payload, instead=True))
 
 
 def _open_columns(ask: Ask) -> None:
-    ask, about = _pressed(ask)
-    if plan := _stored(ask, about):
-        ask.open(views.columns_form(plan.tables[0], about, ask.channel))
+    ask, payload = _pressed(ask)
+    if plan := _stored(ask, payload):
+        ask.open(views.columns_form(plan.tables[0], payload, ask.channel))
     else:
-        ask.later(partial(_renew, ask, about))
+        ask.later(partial(_renew, ask, payload))
 
 
 def _take_columns(ask: Ask) -> None:
@@ -72,20 +72,20 @@ def _take_columns(ask: Ask) -> None:
 
 
 def _send_preview(ask: Ask) -> None:
-    ask, about = _pressed(ask)
-    if plan := _stored(ask, about):
+    ask, payload = _pressed(ask)
+    if plan := _stored(ask, payload):
         ask.send_files(lambda: [views.as_file(plan)], views.SENDING)
     else:
-        ask.later(partial(_renew, ask, about))
+        ask.later(partial(_renew, ask, payload))
 
 
 def _save(ask: Ask) -> None:
-    ask, about = _pressed(ask)
+    ask, payload = _pressed(ask)
 
     def save(job: Job) -> None:
-        plan = _stored(ask, about)
+        plan = _stored(ask, payload)
         if plan is None:
-            _renew(ask, about)
+            _renew(ask, payload)
             return
         if plan.taken > _MANY:
             ask.tell(views.WORKING, instead=True)
@@ -97,7 +97,7 @@ def _save(ask: Ask) -> None:
 
 
 def _renew(ask: Ask, about: About) -> None:
-    """Show a new preview in place of one whose plan was replaced or has expired."""
+    """Replace a superseded or expired preview with a new one."""
     _preview(ask, about, instead=True, is_renewed=True)
 
 
@@ -111,13 +111,15 @@ def _preview(
 ) -> None:
     file = file or _fetched(ask, str(about["f"]))
     if file.user != ask.who.person.user_id:
-        raise NotAllowedError("Somebody else shared this table. Please share it again.")
-    told = Told(Kind(about["k"]), about.get("m", ())) if "k" in about else None
+        raise NotAllowedError(
+            "Someone else shared this table. Please share it again yourself."
+        )
+    mapping = Told(Kind(about["k"]), about.get("m", ())) if "k" in about else None
     has_mail = ask.deps.has_links
     plan = ask.read(
         spreadsheets.plan,
         file.data,
-        told=told,
+        told=mapping,
         has_mail=has_mail,
         slack_names=partial(slack_names, ask),
     )
@@ -141,4 +143,4 @@ def _fetched(ask: Ask, source: str) -> SharedFile:
         )
     if text := ask.read(unsent.find, form=source).get("text"):
         return SharedFile(name="", user=ask.origin.user_id, data=text.encode())
-    raise NotFoundError("I no longer have this table. Please paste it again.")
+    raise NotFoundError("This table is no longer available. Please paste it again.")

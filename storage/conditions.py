@@ -1,7 +1,7 @@
-"""Which rows are meant, said with the names of columns.
+"""Query filters given as keyword arguments named after columns.
 
-A value is what the column has to be, None that it is empty, several values that it is
-one of them. ``Not``, ``After`` and ``Before`` say the rest.
+A value means equality, None means IS NULL, and a collection means IN. ``Not``,
+``After`` and ``Before`` express the other comparisons.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -10,7 +10,8 @@ from typing import Any
 
 import sqlalchemy as sa
 
-# Conditions without their values: the column, how it is compared, and with how many.
+# Filters without their values, used as a statement cache key: column, comparison and
+# arity.
 Shape = tuple[tuple[str, type | None, int], ...]
 _NONE, _ONE, _MANY = range(3)
 
@@ -21,27 +22,29 @@ class _Compared:
 
 
 class Not(_Compared):
-    """Anything but this, or these."""
+    """Not equal to a value, or not in a collection."""
 
 
 class After(_Compared):
-    """Later, or more."""
+    """Greater than."""
 
 
 class Before(_Compared):
-    """Earlier, or less."""
+    """Less than."""
 
 
 def bound(where: Mapping[str, Any]) -> tuple[Shape, dict[str, Any]]:
-    """Part conditions into what makes the statement, and what it is run with."""
+    """Split filters into the statement's shape and its bound parameters."""
     shape, values = [], {}
-    for name, said in where.items():
-        how, value = (
-            (type(said), said.value) if isinstance(said, _Compared) else (None, said)
+    for name, condition in where.items():
+        comparison, value = (
+            (type(condition), condition.value)
+            if isinstance(condition, _Compared)
+            else (None, condition)
         )
         is_many = isinstance(value, Collection) and not isinstance(value, str)
         shape.append(
-            (name, how, _NONE if value is None else _MANY if is_many else _ONE)
+            (name, comparison, _NONE if value is None else _MANY if is_many else _ONE)
         )
         if value is not None:
             values[f"where_{name}"] = [*value] if is_many else value
@@ -49,19 +52,19 @@ def bound(where: Mapping[str, Any]) -> tuple[Shape, dict[str, Any]]:
 
 
 def conditions(columns: Any, shape: Shape) -> Iterator[sa.ColumnElement[bool]]:
-    """Yield them in SQL."""
-    for name, how, count in shape:
+    """Yield the SQL expressions for a filter shape."""
+    for name, comparison, count in shape:
         column = columns[name]
         value: Any = (
             sa.bindparam(f"where_{name}", expanding=count == _MANY) if count else None
         )
-        if how in {After, Before}:
-            yield column > value if how is After else column < value
+        if comparison in {After, Before}:
+            yield column > value if comparison is After else column < value
         else:
-            is_it = column.in_(value) if count == _MANY else column == value
-            yield ~is_it if how is Not else is_it
+            matches = column.in_(value) if count == _MANY else column == value
+            yield ~matches if comparison is Not else matches
 
 
 def one_of(column: Any, values: Iterable[Any]) -> sa.ColumnElement[bool]:
-    """Return the same as IN, which is written anew each time its statement runs."""
+    """Return the equivalent of IN, which would be re-rendered on every execution."""
     return sa.or_(sa.false(), *(column == value for value in values))

@@ -1,4 +1,4 @@
-"""Which rows of people's tables have been imported, so that none is imported twice."""
+"""Idempotency keys for imported spreadsheet rows."""
 
 from datetime import datetime
 
@@ -9,11 +9,11 @@ from storage.tables import InboundRow
 
 
 def add(session: Session, key: str, now: datetime) -> bool:
-    """Note that a row is imported; False if it was already."""
+    """Mark a row as imported; return False if it already was."""
     return trail.first_time(session, f"row:{key}", now)
 
 
 def imported_at(session: Session, key: str) -> datetime | None:
-    """Return when a row was imported, if it was."""
+    """Return when a row was imported, or None."""
     row = session.get(InboundRow, f"row:{key}")
     return row.received_at if row else None

@@ -1,7 +1,7 @@
-"""Records and rows: a field stands in the column of its name, or the one it declares.
+"""Map record fields to table columns, by name or by declared column.
 
-A field that names another record may stand in the column of its id. Which record that
-is, only those say who know the names of a group: the caller, or ``exchange/rows.py``.
+A reference field may map to a foreign key column. Resolving it needs the group's
+identifiers, so that is left to the caller or to ``exchange/rows.py``.
 """
 
 from collections.abc import Collection
@@ -13,14 +13,15 @@ from sqlalchemy import JSON
 from bot.domain.records import Column, Record, Records, Refers, notes_of, once
 
 T = TypeVar("T")
-# A row has these for itself.
+# Columns that the row manages itself.
 _OWN = {"id", "version"}
 
 
 class Place(NamedTuple):
-    """A field, its column, and its kind if it has one.
+    """A field with its column and, if declared, its kind.
 
-    A link is the id of another record; JSON has lists for tuples, objects for records.
+    ``is_link`` marks a foreign key. In JSON columns, tuples are stored as lists and
+    records as objects.
     """
 
     field: str
@@ -32,7 +33,7 @@ class Place(NamedTuple):
 
 @once
 def places(record: type[Any], table: type[Any]) -> tuple[Place, ...]:
-    """Return where the fields of a record stand in a table, or in another record."""
+    """Return how a record's fields map to a table or another record type."""
     return tuple(filter(None, (_place(each, table) for each in fields(record))))
 
 
@@ -43,7 +44,7 @@ def _place(each: Field[Any], table: Any) -> Place | None:
     names += [f"{each.name}_id"] if isinstance(kind, Refers) else []
     own = table.__table__.c if hasattr(table, "__table__") else None
     if own is not None and each.name not in own and hasattr(table, "_fields"):
-        names.insert(0, each.name)  # a query may have followed the link
+        names.insert(0, each.name)  # the query may already have resolved the reference
     column = next((n for n in (*names, each.name) if hasattr(table, n)), None)
     if column is None:
         return None
@@ -54,23 +55,23 @@ def _place(each: Field[Any], table: Any) -> Place | None:
 
 
 def record_of(kind: type[T], /, *rows: Any, **others: Any) -> T:
-    """Return the record of a row, or of several of which the first says what it can.
+    """Build a record from one or more rows; earlier rows take precedence.
 
-    ``others`` are the fields that do not stand there.
+    ``others`` supplies or overrides fields.
     """
     values: dict[str, Any] = {}
     for row in reversed(rows):
-        for field, column, is_of, is_link, is_json in places(kind, type(row)):
+        for field, column, field_kind, is_link, is_json in places(kind, type(row)):
             if not is_link:
                 value = getattr(row, column)
-                values[field] = read(value, is_of) if is_json else value
+                values[field] = read(value, field_kind) if is_json else value
     return kind(**values | others)
 
 
 def values_of(
     record: Any, table: type[Any], *, leave: Collection[str] = ()
 ) -> dict[str, Any]:
-    """Return a record as values of columns, but for the fields to ``leave``."""
+    """Convert a record to column values, except for the fields in ``leave``."""
     return {
         each.column: _stored(getattr(record, each.field))
         for each in places(type(record), table)
@@ -79,7 +80,7 @@ def values_of(
 
 
 def read(value: Any, kind: Any) -> Any:
-    """Return a value of JSON as a record has it."""
+    """Convert a JSON column's value to the record's field type."""
     if isinstance(value, list):
         is_plain = not isinstance(kind, Records)
         return tuple(value if is_plain else (kind.of(**each) for each in value))

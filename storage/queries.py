@@ -1,7 +1,7 @@
-"""Queries that are declared once and asked with values.
+"""Reusable queries with cached statements.
 
-Putting a statement together, and making rows of the ORM, takes several times as long as
-the database needs. So each is made once, for the names that it is asked with:
+Building a statement and ORM objects takes several times as long as the database needs
+to run it, so each statement is built once per combination of filters:
 
     _POLLS = Query(Poll, PollRow, meeting=(PollRow.meeting_id, MeetingRow.number))
     _POLLS.all(session, sig_id=1, state=[OPEN, CLOSED], meeting=Not(None))
@@ -23,19 +23,21 @@ from storage.statements import lock_rows
 
 R = TypeVar("R")
 K = TypeVar("K")
-# The columns of a table by their names, and what its query adds.
+# A named tuple of a table's columns and any that its query adds.
 Row = Any
-# Kept by a transaction that sees one state: it asks nothing twice.
+# The session.info key of the result cache, set for transactions that read a single
+# snapshot.
 ANSWERS = "answers"
-# With a limit that is a parameter PostgreSQL plans a statement anew each time.
+# A literal, because PostgreSQL re-plans a statement with a parameterised limit every
+# time.
 ONE = sa.literal_column("1", sa.Integer)
 
 
 class Query(Generic[R]):
-    """Reads a table; ``make`` is the record of its rows, or what makes one of a row.
+    """A query on one table; ``make`` is a record type or a row converter.
 
-    ``order`` names columns, with a minus for the last first; the key decides the rest.
-    Each of ``also`` follows foreign keys to a column, or to the whole row of a table.
+    ``order`` lists columns, with a minus for descending; ties are broken by primary
+    key. Each ``also`` entry follows foreign keys to a column or to a whole row.
     """
 
     def __init__(
@@ -55,32 +57,32 @@ class Query(Generic[R]):
         self._statement = cache(self._make_statement)
 
     def all(self, session: Session, **where: Any) -> tuple[R, ...]:
-        """Return the records that meet the conditions."""
+        """Return the records that match the filters."""
         return tuple(map(self._make, self.rows(session, **where)))
 
     def first(self, session: Session, **where: Any) -> R | None:
-        """Return the first of them."""
+        """Return the first matching record, or None."""
         return next(map(self._make, self._run(session, where, is_first=True)), None)
 
     def one(self, session: Session, missing: str, **where: Any) -> R:
-        """Return the first of them, or raise ``NotFoundError`` with that sentence."""
+        """Return the first match, or raise ``NotFoundError(missing)``."""
         return self._make(only([*self._run(session, where, is_first=True)], missing))
 
     def by(
         self, session: Session, name: str, /, **where: Any
     ) -> Mapping[Any, tuple[R, ...]]:
-        """Return them by a column; there are none for any other value."""
+        """Group the matching records by a column; missing keys give an empty tuple."""
         grouped: defaultdict[Any, tuple[R, ...]] = defaultdict(tuple)
         for row in self.rows(session, **where):
             grouped[getattr(row, name)] += (self._make(row),)
         return grouped
 
     def rows(self, session: Session, **where: Any) -> list[Row]:
-        """Return the rows themselves, for records that need more than their row."""
+        """Return raw rows, for records that need more than their own row."""
         return [*self._run(session, where, is_first=False)]
 
     def of(self, values: Sequence[Any]) -> R:
-        """Return the record of a row that another statement has returned whole."""
+        """Build a record from a full row returned by another statement."""
         return self._make(self._kinds[0]._make(values))
 
     def _run(
@@ -98,30 +100,30 @@ class Query(Generic[R]):
     @cached_property
     def _kinds(self) -> Sequence[Any]:
         ends = {name: path[-1] for name, path in self._also.items()}
-        whole = {name: end for name, end in ends.items() if hasattr(end, "__table__")}
-        names = [*(name for name in ends if name not in whole), *whole]
+        tables = {name: end for name, end in ends.items() if hasattr(end, "__table__")}
+        names = [*(name for name in ends if name not in tables), *tables]
         return [
             _kind(self._table, names),
-            *(_kind(e.__table__) for e in whole.values()),
+            *(_kind(e.__table__) for e in tables.values()),
         ]
 
     def _make_statement(self, shape: Shape, *, is_first: bool) -> sa.Executable:
-        columns, whole = dict(self._table.c.items()), list[Any]()
+        columns, row_columns = dict(self._table.c.items()), list[Any]()
         joined: sa.FromClause = self._table
         reached: dict[tuple[str, ...], sa.FromClause] = {(): self._table}
         for name, (*links, end) in self._also.items():
-            way: tuple[str, ...] = ()
+            path: tuple[str, ...] = ()
             for link in links:
-                start, way = reached[way], (*way, link.key)
-                if way not in reached:
+                start, path = reached[path], (*path, link.key)
+                if path not in reached:
                     (key,) = link.foreign_keys
-                    other = reached[way] = key.column.table.alias()
+                    other = reached[path] = key.column.table.alias()
                     joined = joined.outerjoin(other, other.c.id == start.c[link.key])
             if hasattr(end, "__table__"):
-                whole += reached[way].c
+                row_columns += reached[path].c
             else:
-                columns[name] = reached[way].c[end.key]
-        query = sa.select(*columns.values(), *whole).select_from(joined)
+                columns[name] = reached[path].c[end.key]
+        query = sa.select(*columns.values(), *row_columns).select_from(joined)
         order = [
             columns[e[1:]].desc() if e[0] == "-" else columns[e]
             for e in self._order.split()
@@ -133,10 +135,10 @@ class Query(Generic[R]):
 
 
 class Records(Generic[R]):
-    """What groups keep in a table, each record known there by the column ``key``.
+    """Access to a table's records within a group, identified by the column ``key``.
 
-    ``load`` returns the records that meet conditions. ``missing`` is said where there
-    is none; the key takes the place of its braces.
+    ``load`` returns the records that match filters. ``missing`` is the not-found
+    message, with braces for the key.
     """
 
     def __init__(
@@ -150,60 +152,59 @@ class Records(Generic[R]):
         self._load, self._key = load, key
 
     def all(self, session: Session, sig_id: int, **where: Any) -> tuple[R, ...]:
-        """Return those of a group, or those of them that meet the conditions."""
+        """Return the group's records that match the filters."""
         return tuple(self._load(session, sig_id=sig_id, **where))
 
     def first(self, session: Session, sig_id: int, **where: Any) -> R | None:
-        """Return the first of them, such as the one that a form has made before."""
+        """Return the first match, such as the record from an earlier submission."""
         return next(iter(self.all(session, sig_id, **where)), None)
 
     def get(self, session: Session, sig_id: int, key: int) -> R:
-        """Return a record of the group, or raise ``NotFoundError``."""
-        found = self.all(session, sig_id, **{self._key: key})
-        return only(found, self.missing.format(key))
+        """Return a record by key, or raise ``NotFoundError``."""
+        matches = self.all(session, sig_id, **{self._key: key})
+        return only(matches, self.missing.format(key))
 
     def lock(self, session: Session, sig_id: int, key: int) -> R:
-        """Return the same, and let nobody else change it until the commit.
+        """Like ``get``, but lock the row until the transaction ends.
 
-        Two who act at the same moment then come one after the other, and the second
-        sees what the first has done.
+        Concurrent callers are serialised, so the second sees the first one's changes.
         """
         lock_rows(session, self.table, shared=False, sig_id=sig_id, **{self._key: key})
         return self.get(session, sig_id, key)
 
 
 def linked(link: Any, name: R) -> Query[R]:
-    """Return what reads the links of ``add_links`` as names, also by ``sig_id``."""
+    """Return a query for the names linked by ``add_links``, filterable by group."""
     to: Any = name
     ends = {"to": (link, to), "sig_id": (link, to.class_.sig_id)}
     return Query(lambda row: row.to, link.class_, "position", **ends)
 
 
 def through(link: Any, *wanted: Any) -> dict[str, Any]:
-    """Return the ways to columns of the row that a link names, by their own names."""
+    """Return ``also`` paths to columns of the row that a foreign key refers to."""
     return {each.key: (link, each) for each in wanted}
 
 
 def only(found: Sequence[R], missing: str) -> R:
-    """Return what was looked for, or raise ``NotFoundError`` with that sentence."""
+    """Return the first result, or raise ``NotFoundError(missing)``."""
     if not found:
         raise NotFoundError(missing)
     return found[0]
 
 
 def column(session: Session, of: R, /, **where: Any) -> list[R]:
-    """Return one column of the rows that meet the conditions, by their keys."""
+    """Return one column of the matching rows, in primary key order."""
     return [value for (value,) in columns(session, of, **where)]
 
 
 def pairs(session: Session, key: K | None, value: R, /, **where: Any) -> dict[K, R]:
-    """Return one column by another, where that is not empty."""
+    """Return one column keyed by another, skipping null keys."""
     rows = columns(session, key, value, **where)
     return {one: other for one, other in rows if one is not None}
 
 
 def columns(session: Session, *wanted: Any, **where: Any) -> Sequence[Row]:
-    """Return some columns of a table, in the order of its key."""
+    """Return some columns of the matching rows, in primary key order."""
     names = tuple(each.key for each in wanted)
     return _ask(session, partial(_columns, wanted[0].class_.__table__, names), where)
 
@@ -220,18 +221,18 @@ def _ask(
     where: Mapping[str, Any],
 ) -> Sequence[Row]:
     if any(each in ([], ()) for each in where.values()):
-        return ()  # nothing is one of none
+        return ()  # IN with an empty list matches nothing
     shape, values = bound(where)
-    made = statement(shape)
-    answers, key = session.info.get(ANSWERS, {}), (made, repr(values))
-    if key not in answers:
+    compiled = statement(shape)
+    results, key = session.info.get(ANSWERS, {}), (compiled, repr(values))
+    if key not in results:
         session.flush()
-        answers[key] = tuple(session.connection().execute(made, values).all())
-    found: Sequence[Row] = answers[key]
-    return found
+        results[key] = tuple(session.connection().execute(compiled, values).all())
+    result: Sequence[Row] = results[key]
+    return result
 
 
 def _kind(table: sa.Table, more: Sequence[str] = ()) -> Any:
-    """Return a type of rows that ``record_of`` reads like those of the table."""
+    """Create a row type that ``record_of`` reads like the table's ORM rows."""
     fields = namedtuple("fields", [*table.c.keys(), *more])  # type: ignore[misc]  # noqa: PYI024 - the table has the names
     return type(table.name, (fields,), {"__table__": table, "__slots__": ()})

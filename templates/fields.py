@@ -1,4 +1,4 @@
-"""A field of a record as people meet it: its input, and what it says."""
+"""Render a declared record field as a form input or as display text."""
 
 from typing import Any, Unpack
 
@@ -23,7 +23,7 @@ from templates import forms, options
 from templates.forms import More
 
 _NUMBER, _AMOUNT, _DATE = 7, 10, 10
-_LONGEST = 3000  # the most that Slack lets through
+_LONGEST = 3000  # Slack's limit for a text input
 
 
 def ask(
@@ -35,23 +35,27 @@ def ask(
     placeholder: str | None = forms.SEARCH,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return an input with what is known so far; what is given here goes first."""
+    """Return a prefilled input for a field; arguments override its declaration."""
     name, kind, label = field.attribute, field.kind, field.label
-    asks = label.asks or label.text
-    said: More = {"hint": label.hint, "required": field.is_needed}
-    said |= more
-    if offered := words or field.words:
+    prompt = label.asks or label.text
+    settings: More = {"hint": label.hint, "required": field.is_needed}
+    settings |= more
+    if choices := words or field.words:
         chosen = None if value is None else str(value)
-        return forms.menu(name, asks, offered, chosen, placeholder=placeholder, **said)
+        return forms.menu(
+            name, prompt, choices, chosen, placeholder=placeholder, **settings
+        )
     if isinstance(kind, Country):
-        return forms.country(value, placeholder=placeholder, **said)
+        return forms.country(value, placeholder=placeholder, **settings)
     if kind == LANGUAGE:
-        return forms.language(name, asks, value)
+        return forms.language(name, prompt, value)
     if isinstance(kind, Day):
-        return forms.day(name, asks, value, **said)
-    lines = isinstance(kind, Words | Lines | Records)
-    room = limit or _room(kind)
-    return forms.text(name, asks, typed(value), limit=room, lines=lines, **said)
+        return forms.day(name, prompt, value, **settings)
+    is_multiline = isinstance(kind, Words | Lines | Records)
+    max_length = limit or _room(kind)
+    return forms.text(
+        name, prompt, typed(value), limit=max_length, lines=is_multiline, **settings
+    )
 
 
 def _room(kind: Any) -> int:
@@ -70,7 +74,7 @@ def _room(kind: Any) -> int:
 
 
 def typed(value: Any) -> str:
-    """Return a value as somebody would type it."""
+    """Format a value as it would be typed into an input."""
     if isinstance(value, tuple):
         return "\n".join(map(str, value))
     if isinstance(value, float):
@@ -79,8 +83,8 @@ def typed(value: Any) -> str:
 
 
 def said(field: Declared, value: Any) -> str:
-    """Return a value as people read it, in one line."""
-    words = COUNTRIES if isinstance(field.kind, Country) else field.words
-    words = LANGUAGES if field.kind == LANGUAGE else words
+    """Format a value for display on one line."""
+    labels = COUNTRIES if isinstance(field.kind, Country) else field.words
+    labels = LANGUAGES if field.kind == LANGUAGE else labels
     text = typed(value).replace("\n", "; ")
-    return words.get(text, text)
+    return labels.get(text, text)

@@ -1,4 +1,4 @@
-"""Files for one person: what they are, and what is said while they are on their way."""
+"""Files sent to one user, and the progress messages that accompany them."""
 
 import csv
 import io
@@ -10,15 +10,16 @@ from typing import Any
 from templates.messages import Post, paragraph
 from templates.text import mrkdwn
 
-NOT_MADE = "The files could not be made."
+NOT_MADE = "I couldn't create the files."
 NO_PERMISSION = (
-    "I may not upload files here. Whoever runs Convenor can add the permission"
+    "I'm not allowed to upload files here. Your Convenor administrator can add the "
+    "permission"
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class File:
-    """One file; ``description`` is for those who do not see it."""
+    """A file to upload; ``description`` is its alt text."""
 
     name: str
     title: str
@@ -27,7 +28,7 @@ class File:
 
     @property
     def upload(self) -> dict[str, Any]:
-        """What ``files_upload_v2`` takes for it."""
+        """The file as arguments for ``files_upload_v2``."""
         return {
             "filename": self.name,
             "title": self.title,
@@ -38,14 +39,14 @@ class File:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Files:
-    """Some files; ``trouble`` says what is missing among them."""
+    """A batch of files; ``trouble`` explains any that are missing."""
 
     made: Iterable[File]
     trouble: str = ""
 
 
 class Upload(StrEnum):
-    """How the upload of the files went."""
+    """The outcome of an upload."""
 
     DONE = "done"
     REFUSED = "refused"
@@ -54,11 +55,11 @@ class Upload(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sending:
-    """What is said about files, in mrkdwn, already escaped.
+    """The messages that accompany a file delivery, as escaped mrkdwn.
 
-    ``coming`` is said where somebody asked, and ``nowhere`` too, if no direct message
-    can be sent. That message says ``making``, and in the end how the upload went, or
-    ``not_made`` with the reason.
+    ``coming`` is shown where the request was made, as is ``nowhere`` if no direct
+    message can be sent. The direct message first shows ``making``, then either the
+    upload's outcome or ``not_made`` with the reason.
     """
 
     coming: str = ""
@@ -70,24 +71,24 @@ class Sending:
     nowhere: str = ""
 
     def delivered(self, upload: Upload, *, trouble: str = "") -> Post:
-        """Say where the files are, or why they are not, and what to do then."""
-        said = {
+        """Return the message that reports the upload's outcome."""
+        messages = {
             Upload.DONE: self.done,
             Upload.REFUSED: self.refused,
             Upload.UNCERTAIN: self.uncertain,
         }
-        return paragraph(f"{said[upload]}\n{mrkdwn(trouble)}".strip())
+        return paragraph(f"{messages[upload]}\n{mrkdwn(trouble)}".strip())
 
     def failed(self, sentence: str) -> Post:
-        """Say that the files did not come about, and why."""
+        """Return the message that explains why the files could not be created."""
         return paragraph(f"{self.not_made} {mrkdwn(sentence)}".lstrip())
 
 
 def spreadsheet(*rows: Iterable[Any], separator: str = ",") -> bytes:
     """Return rows as CSV (RFC 4180: quotes doubled, CR LF).
 
-    It begins with a byte order mark: people open it in a spreadsheet, and without
-    the mark Excel takes UTF-8 for the local code page and garbles names.
+    The output starts with a byte order mark. Without one, Excel reads UTF-8 in the
+    local code page and garbles names.
     """
     text = io.StringIO()
     writer = csv.writer(text, delimiter=separator, lineterminator="\r\n")

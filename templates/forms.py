@@ -1,6 +1,7 @@
-"""Inputs of forms, each with what is known so far, and what was typed into them.
+"""Build modals and prefilled inputs, and read submitted values.
 
-An input's block id is the name of its field, so that an error finds its place.
+An input's block id is its field name, so validation errors appear beside the right
+input.
 """
 
 import json
@@ -44,59 +45,61 @@ from templates.options import (
 from templates.text import plain, prefilled
 
 VALUE = "value"
-SEARCH = "Choose, or type to search"
+SEARCH = "Select or type to search"
 _CHOSEN = (
     *("selected_date", "selected_time", "selected_user", "selected_users"),
     *("selected_conversation", "rich_text_value", "files", "value"),
 )
-# Where a form remembers what it has filled without asking (``templates.growing``).
+# Metadata key for the values of inputs hidden under *More options*.
 FILLED = "filled"
 
 
 class More(TypedDict, total=False):
-    """What an input may say beside its label."""
+    """Optional settings shared by all inputs."""
 
     hint: str | None
     required: bool
 
 
 class Under(NamedTuple):
-    """The letter under which a form remembers a field: 3,000 characters fit."""
+    """A field's short key in ``private_metadata``, which holds 3,000 characters."""
 
     letter: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class Remembered:
-    """What a form is about; travels in the view's ``private_metadata``."""
+    """Base class for state carried in a modal's ``private_metadata``."""
 
     @classmethod
     def read(cls, view: Mapping[str, Any]) -> Self:
-        """Read it from a form; what that does not know has its default."""
+        """Read the state from a view, using defaults for missing fields."""
         meta = unpacked(view)
-        known = {name: meta.get(letter) for name, letter in cls._letters().items()}
-        return cls(**{name: said for name, said in known.items() if said is not None})
+        values = {name: meta.get(letter) for name, letter in cls._letters().items()}
+        return cls(
+            **{name: value for name, value in values.items() if value is not None}
+        )
 
     def meta(self) -> dict[str, Any]:
-        """Return it as a form remembers it."""
+        """Return the state as a dictionary with short keys."""
         return written(self, self._letters())
 
     @classmethod
     def _letters(cls) -> dict[str, str]:
         return {
-            each.name: said.letter
+            each.name: annotation.letter
             for each in fields(cls)
-            for said in get_args(each.type)
-            if isinstance(said, Under)
+            for annotation in get_args(each.type)
+            if isinstance(annotation, Under)
         }
 
 
 @dataclass(frozen=True, kw_only=True)
 class About(Remembered):
-    """What most forms are about: one record.
+    """The state of a modal that edits one record.
 
-    ``nonce`` makes a repeated submission the same record; ``version`` is the one that
-    was opened, ``record_id`` is 0 while there is none.
+    ``nonce`` makes repeated submissions idempotent. ``version`` is the version that was
+    opened, and ``record_id`` is 0 for a new record.
     """
 
     nonce: Annotated[str, Under("n")] = ""
@@ -105,7 +108,7 @@ class About(Remembered):
     version: Annotated[int, Under("v")] = 1
 
     def of(self, record: Any) -> "About":
-        """Return the same about a record, in the version that is shown."""
+        """Return a copy that refers to the record's current version."""
         return replace(self, record_id=record.id, version=record.version)
 
 
@@ -117,7 +120,7 @@ def modal(
     submit: str = "Save",
     close: str = "Cancel",
 ) -> View:
-    """Return a form that remembers what it is about."""
+    """Return a modal form that carries ``about`` in its metadata."""
     meta = about.meta() if isinstance(about, Remembered) else about
     return View(
         type="modal",
@@ -131,23 +134,23 @@ def modal(
 
 
 def packed(meta: Mapping[str, Any]) -> str:
-    """Return what a form remembers in few characters: 3,000 fit."""
+    """Serialise modal metadata compactly; Slack allows 3,000 characters."""
     return json.dumps(meta, separators=(",", ":"), ensure_ascii=False)
 
 
 def unpacked(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read what a form remembers."""
+    """Parse a view's ``private_metadata``."""
     meta: dict[str, Any] = json.loads(view.get("private_metadata") or "{}")
     return meta
 
 
 def written(about: Any, letters: Mapping[str, str]) -> dict[str, Any]:
-    """Return fields of a record by the letters under which a form remembers them."""
+    """Return an object's attributes under their short metadata keys."""
     return {letter: getattr(about, name) for name, letter in letters.items()}
 
 
 def read_typed(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read what was typed and chosen, or filled without asking, by name of field."""
+    """Return the form's values by field name, including hidden prefilled ones."""
     values: Mapping[str, Any] = view.get("state", {}).get("values", {})
     typed: dict[str, Any] = {
         name: next(iter(state.values()), {}) for name, state in values.items()
@@ -157,7 +160,7 @@ def read_typed(view: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def read_word(view: Mapping[str, Any], name: str) -> str:
-    """Read how the option reads that is chosen in a menu."""
+    """Return the label of the option selected in a menu."""
     values: Mapping[str, Any] = view.get("state", {}).get("values", {})
     state: Mapping[str, Any] = next(iter(values.get(name, {}).values()), {})
     chosen = state.get("selected_option")
@@ -172,7 +175,7 @@ def field(
     hint: str | None = None,
     required: bool = False,
 ) -> InputBlock:
-    """Return an input under the name by which its answer is read."""
+    """Wrap an element in an input block whose id is the field name."""
     return InputBlock(
         block_id=name, label=label, element=element, hint=hint, optional=not required
     )
@@ -188,7 +191,7 @@ def text(
     placeholder: str | None = None,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return an input for text, of one line or several."""
+    """Return a single-line or multi-line text input."""
     element = PlainTextInputElement(
         action_id=VALUE,
         multiline=lines,
@@ -207,7 +210,7 @@ def menu(
     placeholder: str | None = SEARCH,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a menu; what is chosen already is offered also where no list has it."""
+    """Return a select menu; the current value is offered even if it is unlisted."""
     groups = grouped(words, [chosen] if chosen else [])
     element = StaticSelectElement(
         action_id=VALUE,
@@ -228,10 +231,10 @@ def many(
     most: int | None = None,
     **more: Unpack[More],
 ) -> list[InputBlock]:
-    """Return a menu for several; none where there is nothing to choose from."""
+    """Return a multi-select menu, or no blocks if there are no options."""
     chosen = tuple(chosen)
     if not words and not chosen:
-        return []  # Slack refuses a menu without options
+        return []  # Slack rejects a menu without options
     groups = grouped(words, chosen)
     options = [option_of(groups, each) for each in chosen]
     element = StaticMultiSelectElement(
@@ -253,8 +256,8 @@ def radios(
     meaning: Words = NOTHING,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a choice of which everything is seen at once, each with its meaning."""
-    options = {slug: option(slug, said, meaning) for slug, said in words.items()}
+    """Return radio buttons, with descriptions from ``meaning``."""
+    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
     element = RadioButtonsElement(
         action_id=VALUE,
         options=list(options.values()),
@@ -272,8 +275,8 @@ def ticks(
     meaning: Words = NOTHING,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return boxes to tick."""
-    options = {slug: option(slug, said, meaning) for slug, said in words.items()}
+    """Return a group of checkboxes."""
+    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
     element = CheckboxesElement(
         action_id=VALUE,
         options=list(options.values()),
@@ -292,7 +295,7 @@ def search(
     least: int = 0,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a menu that asks us for its options once ``least`` letters are typed."""
+    """Return an external select that loads options after ``least`` characters."""
     element = ExternalDataSelectElement(
         action_id=action_id,
         placeholder=placeholder,
@@ -308,14 +311,14 @@ def country(
     placeholder: str | None = SEARCH,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return the menu of all countries, Europe first."""
-    known = chosen if chosen in COUNTRIES else None
+    """Return a menu of all countries, European ones first."""
+    code = chosen if chosen in COUNTRIES else None
     groups = COUNTRIES_BY_CONTINENT
-    return menu("country", "Country", groups, known, placeholder=placeholder, **more)
+    return menu("country", "Country", groups, code, placeholder=placeholder, **more)
 
 
 def language(name: str, label: str, chosen: str | None) -> InputBlock:
-    """Return the menu of all languages, those of Europe first."""
+    """Return a menu of all languages, European ones first."""
     return menu(name, label, LANGUAGES_BY_PLACE, chosen)
 
 
@@ -327,7 +330,7 @@ def person(
     placeholder: str | None = None,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a menu of the people of the workspace."""
+    """Return a user picker."""
     element = UserSelectElement(
         action_id=VALUE, initial_user=chosen, placeholder=placeholder
     )
@@ -342,9 +345,9 @@ def day(
     action_id: str = VALUE,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a calendar."""
-    given = str(chosen) if chosen else None
-    element = DatePickerElement(action_id=action_id, initial_date=given)
+    """Return a date picker."""
+    initial = str(chosen) if chosen else None
+    element = DatePickerElement(action_id=action_id, initial_date=initial)
     return field(name, label, element, **more)
 
 
@@ -356,7 +359,7 @@ def time(
     action_id: str = VALUE,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return a clock."""
+    """Return a time picker."""
     element = TimePickerElement(action_id=action_id, initial_time=chosen or None)
     return field(name, label, element, **more)
 
@@ -370,7 +373,7 @@ def number(
     high: int,
     **more: Unpack[More],
 ) -> InputBlock:
-    """Return an input for a whole number."""
+    """Return an integer input."""
     element = NumberInputElement(
         action_id=VALUE,
         is_decimal_allowed=False,
@@ -382,12 +385,12 @@ def number(
 
 
 def note(said: str) -> ContextBlock:
-    """Return a small line of mrkdwn, already escaped."""
+    """Return a context block for escaped mrkdwn."""
     return ContextBlock(elements=[MarkdownTextObject(text=said, verbatim=True)])
 
 
 def read_state(state: Mapping[str, Any]) -> Any:
-    """Return the plain value of one element's state, whatever its type."""
+    """Extract the value from an element's state, whatever the element type."""
     if options := state.get("selected_options"):
         return [str(option["value"]) for option in options]
     if option := state.get("selected_option"):

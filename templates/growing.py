@@ -1,8 +1,8 @@
-"""Forms that start small: a few inputs, and all others below *More options*.
+"""Expandable modals: a few inputs first, the rest under *More options*.
 
-Which come first is said where a record is declared (``Asks``). The others are filled
-and remembered, so whoever reads the form reads them too, and nothing is lost when the
-form is shown whole.
+The record's declaration (``Asks``) says which inputs come first. The values of hidden
+inputs are stored in the modal's metadata, so they are read on submission and survive
+when the modal is expanded.
 """
 
 import copy
@@ -24,10 +24,10 @@ from templates.text import cut, mrkdwn, size
 MORE = "form_more"
 AGAIN = "form_again"
 TAKEN_BACK = f"{forms.VALUE}_again"
-# What is shown until the form is drawn again.
+# Block id prefix for notices that disappear when the modal is next rendered.
 _ONCE = "once_"
 _OFFER = f"{_ONCE}unsent"
-# Of the 3,000 characters that a form may remember; where it began needs some, too.
+# Of the 3,000 characters of metadata; the rest is reserved for the modal's origin.
 _ROOM = 2700
 _SAID = 80
 _ALL_SAID = 400
@@ -43,12 +43,13 @@ _INITIAL = {
 
 
 class Growing(View):
-    """A whole form about some records, which say what is asked first."""
+    """A full modal whose record declarations say which inputs are shown first."""
 
     def __init__(self, view: View, *records: type[Any]) -> None:
-        """Let a form start small, and tell us what is typed while it is typed.
+        """Wrap a view and make its inputs report each change.
 
-        Slack says nothing of it when a form is closed.
+        Slack does not send input values when a modal is closed, so drafts must be
+        captured during typing.
         """
         vars(self).update(vars(view))
         for block in self.blocks or ():
@@ -62,137 +63,138 @@ class Growing(View):
 
 
 def key_of(view: Mapping[str, Any]) -> str:
-    """Return which form it is: of a record that is changed, its own."""
-    known = forms.unpacked(view)
-    return f"{view['callback_id']}:{known.get('i') or known.get('o') or ''}"
+    """Return the draft key of a modal, which includes the record being edited."""
+    meta = forms.unpacked(view)
+    return f"{view['callback_id']}:{meta.get('i') or meta.get('o') or ''}"
 
 
 def typed_in(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the inputs that somebody changed, with what stands in them.
+    """Return the state of the inputs that the user has changed.
 
-    Addresses of people are kept only once a form is sent.
+    Email addresses are left out: they are stored only on submission.
     """
     values, changed = view["state"]["values"], {}
     for block in view["blocks"]:
         state = values.get(block.get("block_id"))
         if state and not _is_no_input(block) and block["block_id"] != _ADDRESS:
-            said = forms.read_state(next(iter(state.values())))
-            if (said or None) != (_filled(block) or None):
+            value = forms.read_state(next(iter(state.values())))
+            if (value or None) != (_filled(block) or None):
                 changed[block["block_id"]] = state
     return changed
 
 
 def offering(view: View, typed: Mapping[str, Any]) -> View:
-    """Offer on top of a form what somebody typed into it and did not send."""
+    """Add a banner that offers to restore an unsent draft."""
     states = [next(iter(state.values())) for state in typed.values()]
-    words = [
+    values = [
         (state.get("selected_option") or {}).get("text", {}).get("text")
         or forms.read_state(state)
         for state in states
     ]
-    said = ", ".join(
-        mrkdwn(cut(each, _SAID)) for each in words if isinstance(each, str)
+    summary = ", ".join(
+        mrkdwn(cut(each, _SAID)) for each in values if isinstance(each, str)
     )
-    text = f"You closed this form before you sent it: {cut(said, _ALL_SAID)}"
-    again = button("Take it back", f"{AGAIN}:{view.callback_id}")
-    shown = copy.copy(view)
-    shown.blocks = [section(text, again, block_id=_OFFER), *(view.blocks or ())]
-    return shown
+    text = f"You have an unsaved draft: {cut(summary, _ALL_SAID)}"
+    restore = button("Restore draft", f"{AGAIN}:{view.callback_id}")
+    result = copy.copy(view)
+    result.blocks = [section(text, restore, block_id=_OFFER), *(view.blocks or ())]
+    return result
 
 
 def small(view: View) -> View:
-    """Return a form as it starts; one that has no more than that stays as it is."""
+    """Return the collapsed modal, or the view itself if nothing can be hidden."""
     if not isinstance(view, Growing):
         return view
     blocks: list[dict[str, Any]] = view.to_dict()["blocks"]
-    later = [each for each in blocks if _is_later(each, view.asks)]
-    filled = {each["block_id"]: _filled(each) for each in later}
-    known = forms.unpacked({"private_metadata": view.private_metadata})
-    known[forms.FILLED] = filled
-    meta = forms.packed(known)
-    if not later or size(meta) > _ROOM:
+    hidden = [each for each in blocks if _is_later(each, view.asks)]
+    filled = {each["block_id"]: _filled(each) for each in hidden}
+    meta_values = forms.unpacked({"private_metadata": view.private_metadata})
+    meta_values[forms.FILLED] = filled
+    meta = forms.packed(meta_values)
+    if not hidden or size(meta) > _ROOM:
         return view
-    said = [
-        f"{head}: {', '.join(found)}."
-        for head, again in (("As usual", True), ("Also", False))
-        if (found := [*_said(later, view.asks, again=again)])
+    summaries = [
+        f"{prefix}: {', '.join(values)}."
+        for prefix, again in (("As usual", True), ("Also", False))
+        if (values := [*_said(hidden, view.asks, again=again)])
     ]
-    shown = copy.copy(view)
-    shown.private_metadata = meta
-    both = zip(view.blocks or (), blocks, strict=True)
-    shown.blocks = [block for block, each in both if each not in later]
-    shown.blocks += [forms.note(" ".join(said))] if said else []
-    shown.blocks += row(button("More options", f"{MORE}:{view.callback_id}"))
-    return shown
+    collapsed = copy.copy(view)
+    collapsed.private_metadata = meta
+    pairs = zip(view.blocks or (), blocks, strict=True)
+    collapsed.blocks = [block for block, each in pairs if each not in hidden]
+    collapsed.blocks += [forms.note(" ".join(summaries))] if summaries else []
+    collapsed.blocks += row(button("More options", f"{MORE}:{view.callback_id}"))
+    return collapsed
 
 
 def whole(
     view: View, before: Mapping[str, Any], problems: Mapping[str, str] | None = None
 ) -> dict[str, Any]:
-    """Return the whole form with what stood in the small one, and what is wrong.
+    """Return the expanded modal with the entered values and any errors.
 
-    Slack shows errors only beside inputs that are there already: these stand above
-    theirs. What stood above the first input, such as a text too long for it, stays.
+    Slack only attaches errors to inputs that are already visible, so errors are
+    rendered as notes above their inputs. Blocks above the first input, such as text too
+    long to prefill, are preserved.
     """
     typed = forms.unpacked(before).get(forms.FILLED, {}) | before["state"]["values"]
-    wrong, shown = dict(problems or {}), view.to_dict()
+    errors, expanded = dict(problems or {}), view.to_dict()
     blocks: list[dict[str, Any]] = []
-    for block in dropwhile(_is_no_input, shown["blocks"]):
+    for block in dropwhile(_is_no_input, expanded["blocks"]):
         name = str(block.get("block_id"))
         if name in typed and not _is_no_input(block):
             _begin(block["element"], typed[name])
-        if name in wrong:
-            blocks.append(_problem(name, wrong.pop(name)))
+        if name in errors:
+            blocks.append(_problem(name, errors.pop(name)))
         blocks.append(block)
     head = [
         each
         for each in takewhile(_is_no_input, before["blocks"])
         if not str(each.get("block_id")).startswith(_ONCE)
     ]
-    return shown | {"blocks": [*head, *starmap(_problem, wrong.items()), *blocks]}
+    return expanded | {"blocks": [*head, *starmap(_problem, errors.items()), *blocks]}
 
 
 def taken_back(
     view: View, before: Mapping[str, Any], typed: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return the whole form with what was typed before it was closed."""
+    """Return the expanded modal with a saved draft restored."""
     values = {**before["state"]["values"], **typed}
-    shown = whole(view, {**before, "state": {"values": values}})
-    for block in shown["blocks"]:
-        # Slack keeps what an input holds as long as its ids stay the same.
+    expanded = whole(view, {**before, "state": {"values": values}})
+    for block in expanded["blocks"]:
+        # Slack preserves an input's contents unless its ids change.
         if block.get("block_id") in typed and _is_told(block["element"]):
             block["element"]["action_id"] = TAKEN_BACK
-    return shown
+    return expanded
 
 
 def remembering(view: View, before: Mapping[str, Any]) -> View:
-    """Return a form that was read anew, with what the one before remembered.
+    """Copy the previous view's metadata to a rebuilt modal.
 
-    So it knows still which version was opened, though somebody changed it since.
+    This preserves the version that was opened, even if the record has changed since.
     """
-    known = forms.unpacked(before)
-    known.pop(forms.FILLED, None)
-    view.private_metadata = forms.packed(known)
+    meta = forms.unpacked(before)
+    meta.pop(forms.FILLED, None)
+    view.private_metadata = forms.packed(meta)
     return view
 
 
 def hides(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
-    """Whether Slack cannot show these problems beside what the form shows now."""
+    """Return whether showing these errors requires re-rendering the modal."""
     names = {str(each.get("block_id")) for each in view["blocks"]}
     is_small = forms.FILLED in forms.unpacked(view)
     has_older = any(name.startswith(_ONCE) for name in names - {_OFFER})
     return has_older or (is_small and not problems.keys() <= names)
 
 
-def _problem(name: str, said: str) -> dict[str, Any]:
-    note = forms.note(f":warning: *{mrkdwn(said)}*")
+def _problem(name: str, message: str) -> dict[str, Any]:
+    note = forms.note(f":warning: *{mrkdwn(message)}*")
     return note.to_dict() | {"block_id": f"{_ONCE}{name}"}
 
 
 def _is_later(block: Mapping[str, Any], asks: Mapping[str, Asks]) -> bool:
-    """Whether an input can wait: not if it must be filled, nor if somebody wrote in it.
+    """Return whether an input can be hidden under *More options*.
 
-    What is filled without being asked is a short value, never a text.
+    Empty required inputs and filled multi-line inputs always stay visible.
     """
     name = str(block.get("block_id"))
     if _is_no_input(block) or name not in asks or asks[name].first:
@@ -203,7 +205,7 @@ def _is_later(block: Mapping[str, Any], asks: Mapping[str, Asks]) -> bool:
 
 
 def _filled(block: Mapping[str, Any]) -> Any:
-    """Return what an input is filled with, as ``forms.read_typed`` reads it."""
+    """Return an input's initial value in the format of ``forms.read_typed``."""
     element = block["element"]
     if element["type"] in _MANY:
         return [each["value"] for each in element.get("initial_options", ())]
@@ -215,7 +217,7 @@ def _filled(block: Mapping[str, Any]) -> Any:
 def _said(
     later: Iterable[Mapping[str, Any]], asks: Mapping[str, Asks], *, again: bool
 ) -> Iterator[str]:
-    """Yield in a few words what is filled without asking, as last time or anew."""
+    """Yield summaries of hidden values; ``again`` selects the reused ones."""
     for block in later:
         ask, element, value = asks[block["block_id"]], block["element"], _filled(block)
         if not (ask.says and value and ask.again is again):
@@ -228,7 +230,7 @@ def _said(
 
 
 def _is_told(element: Mapping[str, Any]) -> bool:
-    """Whether Slack tells us of each change; a menu that asks us has its own name."""
+    """Return whether the input reports changes; external selects have their own id."""
     return element.get("action_id") == forms.VALUE
 
 
@@ -236,23 +238,23 @@ def _is_no_input(block: Mapping[str, Any]) -> bool:
     return str(block["type"]) != "input"
 
 
-def _begin(element: dict[str, Any], said: Any) -> None:
-    """Let an input begin with what was typed or filled in, as far as it is offered."""
-    state = next(iter(said.values())) if isinstance(said, dict) else {}
+def _begin(element: dict[str, Any], value: Any) -> None:
+    """Set an element's initial value, ignoring options that it does not offer."""
+    state = next(iter(value.values())) if isinstance(value, dict) else {}
     if element["type"] == "external_select":
         if chosen := state.get("selected_option"):
             element["initial_option"] = chosen
         return
-    said = forms.read_state(state) if state else said
+    value = forms.read_state(state) if state else value
     for name in [each for each in element if each.startswith("initial_")]:
         del element[name]
     groups = element.get("option_groups") or [element]
     offered = [each for group in groups for each in group.get("options") or ()]
     if not offered:
-        if said:
-            element[_INITIAL.get(element["type"], "initial_value")] = said
-    elif isinstance(said, list):
-        if chosen := [each for each in offered if each["value"] in said]:
+        if value:
+            element[_INITIAL.get(element["type"], "initial_value")] = value
+    elif isinstance(value, list):
+        if chosen := [each for each in offered if each["value"] in value]:
             element["initial_options"] = chosen
-    elif chosen := [each for each in offered if each["value"] == said]:
+    elif chosen := [each for each in offered if each["value"] == value]:
         element["initial_option"] = chosen[0]

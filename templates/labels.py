@@ -1,4 +1,4 @@
-"""Words for the slugs of the domain, and countries: never by their flag alone."""
+"""Display labels for domain values. Countries are never shown by flag alone."""
 
 from collections.abc import Mapping
 
@@ -14,13 +14,14 @@ from bot.domain.practices.choices import (
 from bot.domain.practices.practice import STATUS_WORDS, Label
 
 STAGES = {each: each.word for each in Stage}
-# Templates read these two by name: ours, and those that groups wrote after them.
+# Built-in and custom document templates refer to these two by name.
 EVIDENCE_LEVELS = {each: each.word for each in EvidenceLevel}
 TRANSFER_READINESS = {each: each.word for each in TransferReadiness}
 STATUSES = STATUS_WORDS
 SCOPES = {each: each.word for each in Scope}
 TYPES = {each: each.word for each in PracticeType}
-# The nine levels of the European Commission's General Annexes, in short.
+# The nine technology readiness levels of the European Commission's General Annexes,
+# abridged.
 TRL: Mapping[int, str] = {
     1: "1: basic principles observed",
     2: "2: concept formulated",
@@ -41,7 +42,7 @@ ROLES: Mapping[str, str] = {
     Role.MEMBER: "Member",
     Role.ALTERNATE: "Alternate",
     Role.OBSERVER: "Observer",
-    Role.EXTERNAL: "External",
+    Role.EXTERNAL: "Guest",
 }
 LICENCES: Mapping[str, str] = {
     "CC-BY-4.0": "CC BY 4.0",
@@ -51,20 +52,20 @@ LICENCES: Mapping[str, str] = {
 
 ACCEPTED_AS = {each: each.word for each in Label}
 
-# A flag is written with the regional indicators of its country's two letters
+# A flag emoji is the pair of regional indicators for the country code
 # (https://www.unicode.org/reports/tr51/#Flags).
 _REGIONAL_A = 0x1F1E6
 
 
 def flag(code: str) -> str:
-    """Return the flag of a country (ISO 3166-1 alpha-2); nothing for an unknown one."""
+    """Return the flag for an ISO 3166-1 alpha-2 code, or "" if it is unknown."""
     if code not in COUNTRIES:
         return ""
     return "".join(chr(_REGIONAL_A + ord(letter) - ord("A")) for letter in code)
 
 
 def country(code: str | None) -> str:
-    """Return flag and name, not escaped; a code that is not known stays a code."""
+    """Return a country's flag and name, unescaped; unknown codes are shown as is."""
     if not code:
         return "no country"
     return f"{flag(code)} {COUNTRIES.get(code, code)}".strip()

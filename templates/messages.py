@@ -1,4 +1,4 @@
-"""What every message has: a text for screen readers, and blocks."""
+"""Building blocks for Slack messages: fallback text, sections and buttons."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -20,21 +20,21 @@ from slack_sdk.models.views import View
 from templates.text import cut, cut_bytes, mrkdwn, size
 
 SECTION_LIMIT = 3000
-# What ``chat.update`` takes as text, in UTF-8; a new message may be longer.
+# The text limit of ``chat.update`` in UTF-8 bytes; new messages may be longer.
 _CHANGED_BYTES = 4000
 _SHORT = 600
 _VIEW_BLOCKS = 100
-# The modal that shows an answer where there is no channel to show it in.
+# Callback id of the modal that shows a reply when there is no channel for it.
 ANSWER = "answer"
-# What a message or a form shows; ``blocks_of`` says what becomes of each.
+# The content of a message or modal; ``blocks_of`` converts it to blocks.
 Content = str | Block | ButtonElement | Iterable["Content"] | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Post:
-    """A message: ``text`` is what notifications and screen readers use.
+    """A Slack message; ``text`` is used by notifications and screen readers.
 
-    Both are mrkdwn, already escaped.
+    Both text and blocks are escaped mrkdwn.
     """
 
     text: str
@@ -42,33 +42,33 @@ class Post:
 
     @classmethod
     def of(cls, head: str, *content: Content, text: str | None = None) -> Self:
-        """Return a message; its ``text`` is its ``head``, unless one is given."""
+        """Build a message whose fallback ``text`` defaults to ``head``."""
         return cls(text=head if text is None else text, blocks=blocks_of(head, content))
 
     @property
     def is_short(self) -> bool:
-        """Whether it is a sentence or two, with nothing to press."""
+        """Whether the message is a sentence or two without buttons."""
         is_one = all(isinstance(block, SectionBlock) for block in self.blocks[:1])
         has_button = any(getattr(block, "accessory", None) for block in self.blocks)
         is_plain = len(self.blocks) <= 1 and is_one and not has_button
         return is_plain and len(self.text) <= _SHORT
 
     def content(self) -> dict[str, Any]:
-        """Return it as arguments that change a message or answer privately."""
+        """Return the arguments for updating a message or replying ephemerally."""
         blocks = [block.to_dict() for block in self.blocks]
         return {"text": cut_bytes(self.text, _CHANGED_BYTES), "blocks": blocks or None}
 
     def arguments(self) -> dict[str, Any]:
-        """Return it as arguments of ``chat.postMessage`` and of a ``response_url``.
+        """Return the arguments for ``chat.postMessage`` or a ``response_url``.
 
-        Links never unfold: that would load pages of strangers for everybody.
+        Unfurling is off, because it would load third-party pages for every reader.
         """
-        whole = {"text": self.text, "unfurl_links": False, "unfurl_media": False}
-        return self.content() | whole
+        overrides = {"text": self.text, "unfurl_links": False, "unfurl_media": False}
+        return self.content() | overrides
 
 
 def as_view(post: Post, meta: str) -> View:
-    """Return a message as a modal that only shows it; ``meta`` is what it remembers."""
+    """Return a message as a read-only modal with ``meta`` as its metadata."""
     return View(
         type="modal",
         callback_id=ANSWER,
@@ -80,7 +80,7 @@ def as_view(post: Post, meta: str) -> View:
 
 
 def showing(title: str, *content: Content, meta: str | None = None) -> View:
-    """Return a modal that asks nothing."""
+    """Return a read-only modal."""
     blocks = blocks_of(content)[:_VIEW_BLOCKS]
     return View(
         type="modal", title=title, close="Close", private_metadata=meta, blocks=blocks
@@ -88,12 +88,12 @@ def showing(title: str, *content: Content, meta: str | None = None) -> View:
 
 
 def warning(title: str, text: str) -> View:
-    """Return a modal that says what went wrong, in a plain sentence."""
+    """Return a modal that shows a plain-text error."""
     return showing(title, f":warning: {mrkdwn(text)}")
 
 
 class Sure(NamedTuple):
-    """What is asked before a button does something; plain text needs no escaping."""
+    """A button's confirmation dialog; its plain text needs no escaping."""
 
     title: str
     text: str | PlainTextObject
@@ -109,13 +109,13 @@ def button(
     sure: Sure | None = None,
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button that carries these, with colons between them.
+    """Return a button whose value is ``carried`` joined with colons.
 
-    ``sure`` is asked before it does anything.
+    ``sure`` adds a confirmation dialog.
     """
-    asked, value = None, ":".join(map(str, carried)) or None
+    confirm, value = None, ":".join(map(str, carried)) or None
     if sure is not None:
-        asked = ConfirmObject(
+        confirm = ConfirmObject(
             title=sure.title,
             text=sure.text,
             confirm=sure.yes,
@@ -123,12 +123,12 @@ def button(
             style="danger" if sure.is_danger else None,
         )
     return ButtonElement(
-        text=text, action_id=action_id, value=value, confirm=asked, style=style
+        text=text, action_id=action_id, value=value, confirm=confirm, style=style
     )
 
 
 def row(*buttons: ButtonElement, block_id: str | None = None) -> list[Block]:
-    """Return buttons in a row, which Slack refuses without any."""
+    """Return an actions block if there are buttons; Slack rejects an empty one."""
     elements = list(buttons)
     return [ActionsBlock(block_id=block_id, elements=elements)] if elements else []
 
@@ -136,25 +136,25 @@ def row(*buttons: ButtonElement, block_id: str | None = None) -> list[Block]:
 def section(
     text: str, beside: BlockElement | None = None, *, block_id: str | None = None
 ) -> SectionBlock:
-    """Return a section whose text is never parsed for links and pings."""
-    said = MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
-    return SectionBlock(block_id=block_id, text=said, accessory=beside)
+    """Return a section in which Slack does not auto-detect links or mentions."""
+    markdown = MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
+    return SectionBlock(block_id=block_id, text=markdown, accessory=beside)
 
 
 def blocks_of(*content: Content) -> list[Block]:
-    """Return it as blocks: mrkdwn is a section, buttons that follow each other a row.
+    """Convert content to blocks: strings become sections, adjacent buttons a row.
 
-    Lists are taken apart, and what is empty is left out.
+    Nested lists are flattened and empty items are dropped.
     """
-    made: list[Block] = []
+    blocks: list[Block] = []
     buttons: list[ButtonElement] = []
     for each in _apart(content):
         if isinstance(each, ButtonElement):
             buttons.append(each)
         else:
-            made += [*row(*buttons), section(each) if isinstance(each, str) else each]
+            blocks += [*row(*buttons), section(each) if isinstance(each, str) else each]
             buttons = []
-    return made + row(*buttons)
+    return blocks + row(*buttons)
 
 
 def _apart(content: Iterable[Content]) -> Iterator[str | Block | ButtonElement]:
@@ -166,7 +166,7 @@ def _apart(content: Iterable[Content]) -> Iterator[str | Block | ButtonElement]:
 
 
 def packed(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
-    """Join lines into texts that each fit into a section; a longer line is cut."""
+    """Join lines into texts that each fit a section, truncating overlong lines."""
     texts = [""]
     for line in lines:
         longer = f"{texts[-1]}\n{line}" if texts[-1] else line
@@ -178,51 +178,51 @@ def packed(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
 
 
 def spoken(*lines: str, limit: int = 3500) -> str:
-    """Return lines as the text of a message, which is all that screen readers read."""
+    """Join lines into fallback text, which is all that screen readers read."""
     return cut("\n".join(lines), limit)
 
 
 def some(lines: Sequence[str], most: int, more: str = "and {} more") -> list[str]:
-    """Return the first of many, and then how many more there are."""
-    left = [more.format(len(lines) - most)] if len(lines) > most else []
-    return [*lines[:most], *left]
+    """Return the first ``most`` lines, followed by a count of the rest."""
+    remainder = [more.format(len(lines) - most)] if len(lines) > most else []
+    return [*lines[:most], *remainder]
 
 
 def paragraph(text: str, *buttons: ButtonElement) -> Post:
-    """Return mrkdwn, what others wrote in it already escaped, as a message."""
+    """Return escaped mrkdwn as a message."""
     return Post.of(text, buttons)
 
 
 def sentence(text: str) -> Post:
-    """Return a plain sentence, escaped, as a message."""
+    """Escape plain text and return it as a message."""
     return paragraph(mrkdwn(text))
 
 
 def read_value(value: str) -> dict[str, Any]:
-    """Read what a button carries as JSON.
+    """Parse a button's JSON value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is not a JSON object.
     """
-    said = json.loads(value)
-    if not isinstance(said, dict):
-        raise ValueError("no object")  # noqa: TRY004 - wrong content, not a wrong type
-    return said
+    payload = json.loads(value)
+    if not isinstance(payload, dict):
+        raise ValueError("not a JSON object")  # noqa: TRY004 - wrong content, not a wrong type
+    return payload
 
 
-# No field of any form is called this: "problem" is one of a practice.
+# Must differ from every field name; "problem" is already a practice field.
 PROBLEM = "problem_note"
-# What Slack tells about a view and does not take back.
+# The view properties that Slack accepts in an update; it sends more than these.
 _TAKEN = ("type", "callback_id", "title", "submit", "close", "private_metadata")
 
 
 def with_problem(view: Mapping[str, Any], text: str) -> dict[str, Any]:
-    """Return a modal, as Slack sent it, with a sentence on top.
+    """Return a modal received from Slack with an error notice at the top.
 
-    Its inputs keep their ids, and so what was typed into them
+    Inputs keep their ids, so Slack preserves what was typed
     (https://docs.slack.dev/surfaces/modals).
     """
-    kept = {name: view[name] for name in _TAKEN if view.get(name)}
+    properties = {name: view[name] for name in _TAKEN if view.get(name)}
     blocks = [block for block in view["blocks"] if block["block_id"] != PROBLEM]
     note = section(f":warning: {mrkdwn(text)}", block_id=PROBLEM).to_dict()
-    return kept | {"blocks": [note, *blocks]}
+    return properties | {"blocks": [note, *blocks]}

@@ -1,4 +1,4 @@
-"""What menus offer: words for values, in groups as Slack wants them."""
+"""Options and option groups for Slack menus."""
 
 from collections.abc import Collection, Mapping
 from types import MappingProxyType
@@ -20,18 +20,18 @@ _TEXT = 75
 def in_europe_first(
     words: Words, europe: Collection[str], what: str, *, is_coded: bool = False
 ) -> Groups:
-    """Return codes in three groups: those of Europe, and two halves of the others."""
-    shown = {
-        code: f"{code} {said}" if is_coded else said for code, said in words.items()
+    """Group codes into European ones and two halves of the rest."""
+    labels = {
+        code: f"{code} {label}" if is_coded else label for code, label in words.items()
     }
-    others = sorted(shown.keys() - set(europe), key=shown.__getitem__)
+    others = sorted(labels.keys() - set(europe), key=labels.__getitem__)
     middle = len(others) // 2
     parts = {
-        f"{what} of Europe": europe,
+        f"European {what.lower()}": europe,
         f"Other {what.lower()}": others[:middle],
         f"More {what.lower()}": others[middle:],
     }
-    return {name: {code: shown[code] for code in part} for name, part in parts.items()}
+    return {name: {code: labels[code] for code in part} for name, part in parts.items()}
 
 
 COUNTRIES_BY_CONTINENT: Groups = {
@@ -42,40 +42,42 @@ LANGUAGES_BY_PLACE = in_europe_first(LANGUAGES, EUROPEAN, "Languages")
 
 
 def grouped(words: Words | Groups, chosen: Collection[str] = ()) -> dict[str, Words]:
-    """Return options in groups of at most a hundred, as Slack wants them.
+    """Split options into groups of at most 100, which is Slack's limit.
 
-    What is chosen is among them also where no list has it. A group without a name is
-    the only one.
+    Selected values are included even if unlisted. A group is unnamed only when it is
+    the only group.
     """
     named = {key: part for key, part in words.items() if not isinstance(part, str)}
-    flat = {key: said for key, said in words.items() if isinstance(said, str)}
-    known = {slug for part in named.values() for slug in part} | flat.keys()
-    flat |= {each: each for each in chosen if each not in known}
+    flat = {key: label for key, label in words.items() if isinstance(label, str)}
+    listed = {slug for part in named.values() for slug in part} | flat.keys()
+    flat |= {each: each for each in chosen if each not in listed}
     groups: dict[str, Words] = {}
     for name, part in (*named.items(), ("", flat)):
         entries = list(part.items())
         for start in range(0, len(entries), MOST):
-            some = entries[start : start + MOST]
-            is_whole = len(some) == len(entries) and (name or not named)
-            span = f"{name} {start + 1} to {start + len(some)}".strip()
-            groups[name if is_whole else span] = dict(some)
+            batch = entries[start : start + MOST]
+            is_whole = len(batch) == len(entries) and (name or not named)
+            span = f"{name} {start + 1} to {start + len(batch)}".strip()
+            groups[name if is_whole else span] = dict(batch)
     return groups
 
 
 def offered(groups: Groups) -> dict[str, Any]:
-    """Return the options of a menu, in groups where these have names."""
+    """Return a menu's ``options``, or ``option_groups`` if the groups are named."""
     parts = {
         name: [option(*entry) for entry in words.items()]
         for name, words in groups.items()
     }
     if "" in parts:
         return {"options": parts[""]}
-    found = [OptionGroup(label=name, options=part) for name, part in parts.items()]
-    return {"option_groups": found}
+    option_groups = [
+        OptionGroup(label=name, options=part) for name, part in parts.items()
+    ]
+    return {"option_groups": option_groups}
 
 
 def option_of(groups: Groups, chosen: str | None) -> Option | None:
-    """Return the option that is chosen, where there is one."""
+    """Return the selected option, if any."""
     for words in groups.values():
         if chosen is not None and chosen in words:
             return option(chosen, words[chosen])
@@ -83,10 +85,10 @@ def option_of(groups: Groups, chosen: str | None) -> Option | None:
 
 
 def option(slug: str, word: str, meaning: Words = NOTHING) -> Option:
-    """Return an option; ``meaning`` explains some of them."""
-    said = meaning.get(slug)
+    """Return an option, with its description from ``meaning`` if there is one."""
+    description = meaning.get(slug)
     return Option(
         value=str(slug),
         label=plain(word, _TEXT),
-        description=plain(said, _TEXT) if said else None,
+        description=plain(description, _TEXT) if description else None,
     )

@@ -1,4 +1,4 @@
-"""A table of people's own: what was understood, what is doubtful, what stays out."""
+"""Messages and modals for previewing and saving a spreadsheet import."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -20,42 +20,44 @@ WORKING = paragraph("Saving the rows…")
 _OUT, _HEADING = "-", 100
 _LINES, _SECTION, _PARTS = 10, 2800, 12
 _NEXT = {
-    Kind.PRACTICES: "Authors will find their drafts with /practice mine.",
+    Kind.PRACTICES: "Authors can find their drafts with /practice mine.",
     Kind.ACTIONS: "See /action list.",
     Kind.MEMBERS: "See /sig clusters.",
     Kind.DATES: "See /meeting list.",
 }
 SENDING = Sending(
     making="Preparing the full preview…",
-    done="Here is the full preview. To import it, press *Save* in the short one.",
-    refused="Slack doesn't let me upload the full preview here.",
+    done="Here's the full preview. To import the table, click *Save* in the summary.",
+    refused="Slack won't let me upload the full preview here.",
     uncertain="The full preview may not have arrived. Please try again.",
 )
 
 
 def preview(plan: Plan, source: Mapping[str, Any], *, is_renewed: bool = False) -> Post:
-    """Show a plan, with buttons to save it or to read the table differently."""
+    """Return the preview of a plan, with buttons to save it or change the mapping."""
     texts, parts = [], [*_parts(plan)]
-    is_whole = len(parts) <= _PARTS
+    is_complete = len(parts) <= _PARTS
     for head, lines in parts[:_PARTS]:
         limit = _SECTION // min(len(lines), _LINES + 1) - len("\n• ")
         escaped = [mrkdwn(each) for each in some(lines, _LINES)]
-        is_whole &= len(lines) <= _LINES and max(map(size, escaped)) <= limit
-        shown = (f"• {cut(each, limit)}" for each in escaped)
-        texts.append("\n".join([f"*{cut(mrkdwn(head), _HEADING)}*", *shown]))
+        is_complete &= len(lines) <= _LINES and max(map(size, escaped)) <= limit
+        bullets = (f"• {cut(each, limit)}" for each in escaped)
+        texts.append("\n".join([f"*{cut(mrkdwn(head), _HEADING)}*", *bullets]))
     if is_renewed:
-        texts.insert(0, "That preview was out of date. Please check this one and save.")
-    is_sure = not any(table.is_guess for table in plan.tables)
-    value, style = forms.packed(source), "primary" if is_sure else None
+        texts.insert(
+            0, "That preview was out of date. Please check this one, then save it."
+        )
+    is_certain = not any(table.is_guess for table in plan.tables)
+    value, style = forms.packed(source), "primary" if is_certain else None
     save = button(f"Save {count(plan.taken, 'row')}", TAKE, value, style=style)
     buttons = [save] if plan.taken else []
-    buttons += [] if is_whole else [button("Show everything", FULL, value)]
+    buttons += [] if is_complete else [button("Show full preview", FULL, value)]
     hint = "Nothing has been saved yet."
     if len(plan.tables) == 1:
         buttons.append(button("Change columns", COLUMNS, value))
         buttons += [
             button(
-                f"These are {each.word}",
+                f"Import as {each.word}",
                 f"{READ_AS}{each}",
                 forms.packed({**source, "k": each, "m": []}),
             )
@@ -63,69 +65,69 @@ def preview(plan: Plan, source: Mapping[str, Any], *, is_renewed: bool = False) 
             if each is not plan.tables[0].kind
         ]
     else:
-        hint += " To change the columns of a table, send it by itself."
+        hint += " To change a table's columns, send it on its own."
     blocks = blocks_of(texts, forms.note(hint), buttons)
     return Post(text="\n".join(texts), blocks=blocks)
 
 
 def plain_text(plan: Plan) -> str:
-    """Return the whole preview as plain text."""
+    """Return the full preview as plain text."""
     return "\n".join("\n  ".join([head, *lines]) for head, lines in _parts(plan))
 
 
 def as_file(plan: Plan) -> File:
-    """Return the whole preview, for a table that does not fit into a message."""
+    """Return the full preview as a file, for tables too large for a message."""
     return File(
         name="import-preview.txt",
         title="Import preview",
         content=plain_text(plan).encode(),
-        description="Every row of the table, and what will be saved of it.",
+        description="Every row of the table and what will be saved from it.",
     )
 
 
 def saved(plan: Plan, result: Plan) -> str:
-    """Say how many rows were saved, and name those that failed after the preview."""
-    left = sum(bool(row.refusal) for row in result.rows())
-    where = " ".join(dict.fromkeys(_NEXT[table.kind] for table in result.tables))
-    out = f", {left} left out" if left else ""
+    """Report how many rows were saved and which have failed since the preview."""
+    skipped = sum(bool(row.refusal) for row in result.rows())
+    next_steps = " ".join(dict.fromkeys(_NEXT[table.kind] for table in result.tables))
+    skipped_note = f", {skipped} skipped" if skipped else ""
     rows = zip(plan.rows(), result.rows(), strict=True)
     failed = _refusals(now for before, now in rows if now.refusal != before.refusal)
-    head = f"Saved: {count(result.taken, 'row')}{out}. {where}"
+    head = f"Saved: {count(result.taken, 'row')}{skipped_note}. {next_steps}"
     return "\n".join([head, *some(failed, _LINES)])
 
 
 def columns_form(
     table: PlannedTable, source: Mapping[str, Any], channel: str | None
 ) -> View:
-    """Ask what each column is, with what was understood and a menu to say otherwise."""
+    """Return the column mapping modal, prefilled with the detected fields."""
     offered = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
-    offered |= {KEPT: "into the description"} if table.kind is Kind.PRACTICES else {}
+    offered |= {KEPT: "add to description"} if table.kind is Kind.PRACTICES else {}
     blocks = [
         forms.menu(
             str(at),
             plain(each.heading, _HEADING) or f"Column {at + 1}",
-            offered | {_OUT: "leave out"},
+            offered | {_OUT: "skip"},
             KEPT if each.is_kept else each.field or _OUT,
         )
         for at, each in enumerate(table.columns)
     ]
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
-    return forms.modal(
-        COLUMNS, meta, blocks, title="Match the columns", submit="Preview"
-    )
+    return forms.modal(COLUMNS, meta, blocks, title="Match columns", submit="Preview")
 
 
 def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Read it as what the buttons of the next preview carry.
+    """Convert the submitted mapping into the next preview's button payload.
 
     Raises:
-        InvalidInputError: two columns are said to be the same.
+        InvalidInputError: Two columns are mapped to the same field.
     """
     typed, meta = forms.read_typed(view), forms.unpacked(view)
     fields = [(typed[str(at)] or _OUT).strip(_OUT) for at in range(len(typed))]
     for at, each in enumerate(fields):
         if each not in {"", KEPT} and each in fields[:at]:
-            raise InvalidInputError({str(at): "Another column has this field already."})
+            raise InvalidInputError(
+                {str(at): "Another column already uses this field."}
+            )
     return {"f": meta["f"], "g": meta["g"], "k": meta["k"], "m": fields}
 
 
@@ -133,32 +135,32 @@ def _parts(plan: Plan) -> Iterator[tuple[str, Sequence[str]]]:
     if plan.notes:
         yield "About the file", plan.notes
     for table in plan.tables:
-        known = [
+        mapped = [
             f"{e.heading} → {e.field.replace('_', ' ')}{' (my guess)' * e.is_guess}"
             for e in table.columns
             if e.field
         ]
-        known += [
-            f"{e.heading} → into the description" for e in table.columns if e.is_kept
+        mapped += [
+            f"{e.heading} → added to description" for e in table.columns if e.is_kept
         ]
         guess = (
-            f"That these are {table.kind.word} is only my guess: no heading says so. "
-            "Please check before you save."
+            "The headings don't say what these are, so I've assumed they're "
+            f"{table.kind.word}. Please check before you save."
         )
         unknown = [f"“{e.heading}”" for e in table.columns if e.heading and not e.key]
-        left = [f"Columns: {', '.join(unknown)}"] if unknown else []
-        left += _refusals(table.rows)
-        left += [f"Not a record: {each}" for each in table.left]
+        skipped = [f"Columns: {', '.join(unknown)}"] if unknown else []
+        skipped += _refusals(table.rows)
+        skipped += [f"Not a record: {each}" for each in table.left]
         parts = {
             f"{table.sheet or 'This table'}, read as {table.kind.word}": [
                 *[guess] * table.is_guess,
-                "; ".join(known),
+                "; ".join(mapped),
             ],
             "Will be saved": [row.summary for row in table.rows if not row.refusal],
             "Please check": [
                 f"Row {e.number}: {'; '.join(e.doubts)}" for e in table.rows if e.doubts
             ],
-            "Left out": left,
+            "Skipped": skipped,
         }
         yield from (each for each in parts.items() if each[1])
 

@@ -1,9 +1,9 @@
-"""Escaping: one function per place where text that people typed is shown.
+"""Escaping for each output format in which user text appears.
 
-Text is stored as typed (``bot.domain.text`` only normalises it), so it is escaped
-exactly once, here, when it goes out. In Markdown every character that any common
-dialect could take as markup becomes a numeric character reference: backslashes are
-not enough, because Python-Markdown does not know them for ``=``, ``~`` and ``:``.
+Text is stored as typed (``bot.domain.text`` only normalises it) and escaped exactly
+once, here, on output. In Markdown, every character that a common dialect could treat as
+markup becomes a numeric character reference. Backslashes are not enough, because
+Python-Markdown does not support them for ``=``, ``~`` and ``:``.
 """
 
 import json
@@ -21,7 +21,7 @@ _MAX_SLUG = 60
 
 
 class Markdown(str):
-    """Text that is Markdown already; every other string is escaped on output."""
+    """Text that is already Markdown; all other strings are escaped on output."""
 
     __slots__ = ()
 
@@ -29,8 +29,8 @@ class Markdown(str):
 # --- Slack -------------------------------------------------------------------------
 
 _SLACK = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;"})
-# Slack also reads bare words: these lose their meaning when a zero-width space stands
-# after the sign. Addresses are left alone, or they would no longer work.
+# Slack also interprets bare mentions and formatting characters; a zero-width space
+# after the character disables them. URLs are left intact so that they still work.
 _SLACK_SIGNS = re.compile(
     r"(?P<address>https?://\S+)"
     r"|(?P<sign>@(?=(?:here|channel|everyone|group)\b)|(?<![^\W_])[*_~`](?=\S))"
@@ -41,16 +41,15 @@ _NOTHING = "\u200b"
 
 
 def mrkdwn(text: str) -> str:
-    """Return ``text`` for a Slack mrkdwn object or the ``text`` of a message.
+    """Escape ``text`` for a Slack mrkdwn object or a message's ``text``.
 
-    ``&``, ``<`` and ``>`` are escaped once and nothing else is
-    (https://docs.slack.dev/messaging/formatting-message-text), which disarms
-    ``<!channel>``, ``<@U...>`` and ``<url|label>``. What Slack would still read is
-    broken by a zero-width space: ``@here``, ``@channel`` and ``@everyone``, a sign
-    that opens bold, italic, strike or code, and ``>`` at the start of a line. The
-    space is removed again when somebody pastes the text back, because
-    ``normalise`` drops it. Text that must be shown exactly is best put into a
-    ``plain_text`` object, where none of this is needed.
+    Only ``&``, ``<`` and ``>`` are escaped
+    (https://docs.slack.dev/messaging/formatting-message-text), which neutralises
+    ``<!channel>``, ``<@U...>`` and ``<url|label>``. A zero-width space breaks up
+    everything else that Slack would interpret: ``@here``, ``@channel``, ``@everyone``,
+    characters that open bold, italic, strikethrough or code, and ``>`` at the start of
+    a line. ``normalise`` removes that space if the text is pasted back. For text that
+    must appear exactly, use a ``plain_text`` object, which needs no escaping.
     """
     return _SLACK_SIGNS.sub(_disarm, text.translate(_SLACK))
 
@@ -62,66 +61,67 @@ def _disarm(match: re.Match[str]) -> str:
 
 
 def plain(text: str, limit: int) -> str:
-    """Return ``text`` for a Slack plain_text object: not escaped, but cut to size."""
+    """Trim and truncate ``text`` for a Slack plain_text object, without escaping."""
     return cut(text.strip(), limit)
 
 
 def cut(text: str, limit: int) -> str:
-    """Return at most ``limit`` characters of ``text``, with … where it was cut.
+    """Truncate ``text`` to ``limit`` characters, ending with an ellipsis if cut.
 
     Characters are counted as in ``size``. The cut never falls inside an entity
-    (``&amp;``), a link or a mention, an emoji sequence, a flag, or between a letter
-    and its accent.
+    (``&amp;``), link, mention, emoji sequence or flag, or between a letter and its
+    accent.
     """
     if size(text) <= limit:
         return text
-    shown = _beginning(text, 2 * (limit - 1), "utf-16-le") + ELLIPSIS
-    return shown[: max(limit, 0)]
+    truncated = _beginning(text, 2 * (limit - 1), "utf-16-le") + ELLIPSIS
+    return truncated[: max(limit, 0)]
 
 
 def cut_bytes(text: str, limit: int) -> str:
-    """Return at most ``limit`` bytes of ``text`` in UTF-8, cut as ``cut`` does.
+    """Truncate ``text`` to ``limit`` UTF-8 bytes, preferably at the end of a word.
 
-    A letter of Greek or Cyrillic takes two, an emoji four. It ends after a word.
+    The rules of ``cut`` apply. Greek and Cyrillic letters take two bytes, emoji four.
     """
     if len(text.encode("utf-8", "surrogatepass")) <= limit:
         return text
-    shown = _beginning(text, limit - len(ELLIPSIS.encode()), "utf-8")
-    ends = range(len(shown), max(0, len(shown) - _LONGEST_WORD), -1)
-    words = (at for at in ends if text[at].isspace() and _may_cut(text, at))
-    return text[: next(words, len(shown))].rstrip() + ELLIPSIS
+    prefix = _beginning(text, limit - len(ELLIPSIS.encode()), "utf-8")
+    ends = range(len(prefix), max(0, len(prefix) - _LONGEST_WORD), -1)
+    word_ends = (at for at in ends if text[at].isspace() and _may_cut(text, at))
+    return text[: next(word_ends, len(prefix))].rstrip() + ELLIPSIS
 
 
 def size(text: str) -> int:
-    """Return the length of a text in UTF-16 code units.
+    """Return the length of ``text`` in UTF-16 code units.
 
-    It is the largest of the counts that a service may mean by characters; browsers
-    count so too.
+    This is how browsers count, and the largest count that a service might mean by
+    "characters".
     """
     return len(text.encode("utf-16-le", "surrogatepass")) // 2
 
 
 def prefilled(text: str, limit: int) -> dict[str, Any]:
-    """Return the limit of an input, and what stands in it already.
+    """Return an input's ``max_length`` and ``initial_value``.
 
-    What was let in with ``limit`` characters stays whole, also where Slack counts more
-    of them: it opens no form that holds more than it may.
+    Text accepted at ``limit`` characters stays intact even if Slack counts it as
+    longer. The limit is raised to match, because Slack will not open a modal with an
+    overlong value.
     """
     if len(text) > limit or size(text) > _LONGEST_INPUT:
         text = _beginning(text, 2 * limit, "utf-16-le")
     return {"max_length": max(limit, size(text)), "initial_value": text or None}
 
 
-def _beginning(text: str, room: int, encoding: str) -> str:
-    """Return as much from the start as fits into so many bytes and is whole."""
+def _beginning(text: str, max_bytes: int, encoding: str) -> str:
+    """Return the longest prefix within ``max_bytes`` that ends at a safe point."""
     data = text.encode(encoding, "surrogatepass")
-    end = len(data[: max(room, 0)].decode(encoding, "ignore"))
+    end = len(data[: max(max_bytes, 0)].decode(encoding, "ignore"))
     while end and not _may_cut(text, end):
         end -= 1
     return text[:end].rstrip()
 
 
-# What is ours in mrkdwn; a sign that somebody typed is an entity by then.
+# Matches our own mrkdwn markup; angle brackets in user text are already entities.
 _MARKUP = re.compile(r"<(?:[@#!]|https?:|mailto:)[^<>]*>")
 _ENTITY = re.compile(r"&(?:#\d{1,7}|[a-z]{2,4});", re.ASCII)
 _LONGEST_ENTITY = 10
@@ -145,7 +145,7 @@ def _may_cut(text: str, at: int) -> bool:
 
 
 def _continues(character: str) -> bool:
-    """Whether it belongs to the character before it (an accent, a skin tone)."""
+    """Return whether a character modifies the previous one (accent, skin tone)."""
     return (
         unicodedata.category(character).startswith("M")
         or character == _ZERO_WIDTH_JOINER
@@ -159,13 +159,13 @@ _ANYWHERE = str.maketrans(
     {sign: f"&#{ord(sign)};" for sign in "\\`*_{}[]|~^$"} | _SLACK
 )
 _SIGN = re.compile(f"[#\n{re.escape(''.join(map(chr, _ANYWHERE)))}]")
-# Signs that mean something at the start of a line only (headings, lists, underlines,
-# definitions, directives), numbers of lists, and # at the end of a heading.
+# Characters that are special only at the start of a line (headings, lists, underlines,
+# definitions, directives), list numbers, and a heading's trailing #.
 _AT_LINE_START = re.compile(
     r"^(?P<sign>[#+\-=:%!@])|^(?P<number>\d+)(?P<dot>[.)])(?=\s|$)|#$", re.MULTILINE
 )
-# The marks that plain text has no other way to say, as people paste them from the web:
-# low and high letters, and the end of a line.
+# Tags that users paste from the web and plain text cannot express: subscript,
+# superscript and line break.
 _MARKS = re.compile(
     r"&lt;(?P<name>su[bp])&gt;(?P<words>(?:(?!&lt;|&gt;).){1,80}?)&lt;/(?P=name)&gt;"
     r"|&lt;br ?/?&gt;",
@@ -176,14 +176,14 @@ HARD_BREAK = "  \n"
 
 
 def markdown_inline(text: str) -> Markdown:
-    """Return ``text`` on one line, for paragraphs, headings and table cells."""
+    """Escape ``text`` as one line, for paragraphs, headings and table cells."""
     return _escaped_markdown(normalise_line(text))
 
 
 def markdown_block(text: str) -> Markdown:
-    """Return ``text`` as paragraphs; single line breaks stay line breaks.
+    """Escape ``text`` as paragraphs, preserving single line breaks.
 
-    Indentation is dropped, because four spaces would make a code block.
+    Indentation is dropped, because four spaces would start a code block.
     """
     paragraphs = _PARAGRAPHS.split(normalise(text))
     return Markdown(
@@ -215,7 +215,7 @@ def _reference(match: re.Match[str]) -> str:
 
 
 def markdown_link(url: str) -> Markdown:
-    """Return the address as a Markdown link to itself, or as text if it is not safe."""
+    """Return a URL as a Markdown autolink, or as plain text if it is unsafe."""
     address = link(url)
     return Markdown(f"<{address}>") if address else markdown_inline(url)
 
@@ -223,37 +223,37 @@ def markdown_link(url: str) -> Markdown:
 # --- Addresses, YAML, anchors -------------------------------------------------------
 
 _UNSAFE_IN_ADDRESS = re.compile(r"[^\w\-.~:/?#@!$&'()*+,;=%]|%(?![0-9A-Fa-f]{2})")
-# Python-Markdown reads &copy; as a character even inside an address.
+# Python-Markdown decodes entities such as &copy; even inside a URL.
 _ENTITY_LIKE = re.compile(r"(&#?\w+);")
 _SCHEMES = {"http", "https"}
 
 
 def link(url: str) -> str:
-    """Return an address that is safe as the target of a link, or an empty string.
+    """Return a URL that is safe as a link target, or an empty string.
 
-    Only http and https with a host name pass, and mailto. A user name in front of
-    the host (``https://bank.example@evil.example``) only serves to deceive. Signs
-    that could end the link in Markdown, HTML or Slack are percent-encoded
-    (RFC 3986, section 2.1).
+    Only mailto, and http or https with a host name, are allowed. A user name before the
+    host (``https://bank.example@evil.example``) is rejected as deceptive. Characters
+    that could end the link in Markdown, HTML or Slack are percent-encoded (RFC 3986,
+    section 2.1).
     """
     url = normalise_line(url)
     try:
         parts = urlsplit(url)
-        good = bool(parts.hostname) and parts.username is None
+        is_safe = bool(parts.hostname) and parts.username is None
     except ValueError:
         return ""
     if parts.scheme == "mailto":
-        good = "@" in parts.path and not parts.query
+        is_safe = "@" in parts.path and not parts.query
     elif parts.scheme not in _SCHEMES:
-        good = False
-    if not good:
+        is_safe = False
+    if not is_safe:
         return ""
     return _ENTITY_LIKE.sub(
         r"\1%3B", _UNSAFE_IN_ADDRESS.sub(lambda sign: quote(sign[0]), url)
     )
 
 
-# YAML 1.1 readers refuse these even inside quotes (section 5.1, printable characters).
+# YAML 1.1 parsers reject these even in quotes (section 5.1, printable characters).
 _NOT_IN_YAML = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 
 
@@ -263,7 +263,7 @@ def yaml_string(text: str) -> str:
     return _NOT_IN_YAML.sub(lambda sign: f"\\u{ord(sign[0]):04x}", quoted)
 
 
-# Letters of European languages that do not decompose into an ASCII letter.
+# European letters that do not decompose into ASCII.
 _LETTERS = str.maketrans(
     {"ł": "l", "ø": "o", "ß": "ss", "æ": "ae", "œ": "oe", "đ": "d", "ð": "d"}
     | {"þ": "th", "\u0131": "i", "ħ": "h", "ŋ": "n"}
@@ -271,20 +271,21 @@ _LETTERS = str.maketrans(
 
 
 def slug(text: str) -> str:
-    """Return a short ASCII name: small letters, digits and single hyphens."""
+    """Return a short ASCII slug of lower-case letters, digits and single hyphens."""
     letters = unicodedata.normalize("NFKD", text.casefold().translate(_LETTERS))
     ascii_only = letters.encode("ascii", "ignore").decode()
     words = re.sub(r"[^a-z0-9]+", "-", ascii_only.lower())
     return words[:_MAX_SLUG].strip("-")
 
 
-# Slack's 3,000 characters for a section, after the longest escaping of each.
+# Sized so that a piece fits Slack's 3,000-character section even if every character is
+# escaped.
 _PIECE = 450
 _FITS = 2900
 
 
 def pieces_of(text: str) -> list[str]:
-    """Cut a text at spaces into pieces that fit into a section however they escape."""
+    """Split text at spaces into pieces that each fit a section once escaped."""
     pieces = [""]
     for word in re.findall(rf"\S{{1,{_PIECE}}}\s*|\s+", text):
         if (

@@ -1,4 +1,4 @@
-"""Times as people read them: in their own zone, and in words."""
+"""Format times for display in the reader's time zone."""
 
 from datetime import datetime
 
@@ -10,7 +10,7 @@ WEEKDAYS = (
 
 
 def reader_time(moment: datetime) -> str:
-    """Return a date token: Slack shows it in the reader's own zone.
+    """Return a date token, which Slack displays in the reader's time zone.
 
     https://docs.slack.dev/messaging/formatting-message-text#date-formatting
     """

@@ -1,4 +1,4 @@
-"""A file that somebody puts into a form."""
+"""File inputs for modals."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Unpack
@@ -11,7 +11,7 @@ from templates.forms import More
 
 
 class Added(NamedTuple):
-    """A file in a form; ``size`` in bytes is 0 where Slack is silent."""
+    """A file attached to a form; ``size`` is in bytes, or 0 if Slack omits it."""
 
     id: str
     name: str
@@ -21,7 +21,7 @@ class Added(NamedTuple):
 def ask(
     name: str, label: str, endings: Sequence[str], **more: Unpack[More]
 ) -> InputBlock:
-    """Ask for one file."""
+    """Return an input for a single file."""
     element = FileInputElement(
         action_id=forms.VALUE, filetypes=list(endings), max_files=1
     )
@@ -29,7 +29,7 @@ def ask(
 
 
 def read(view: Mapping[str, Any], name: str) -> Added | None:
-    """Read which file somebody put there."""
+    """Return the file attached to an input, if any."""
     for file in forms.read_typed(view).get(name) or ():
         size = file.get("size")
         return Added(

@@ -1,4 +1,4 @@
-"""The only place where the program looks at the clock."""
+"""The single source of the current time."""
 
 from collections.abc import Callable
 from datetime import UTC, datetime
@@ -7,5 +7,5 @@ Clock = Callable[[], datetime]
 
 
 def system_clock() -> datetime:
-    """Return the present as an aware datetime in UTC."""
+    """Return the current time as an aware UTC datetime."""
     return datetime.now(UTC)  # noqa: TID251 - here, and nowhere else

@@ -1,9 +1,9 @@
-"""From the bytes of a file to its text, whatever program saved it.
+"""Detect a text file's encoding and decode it.
 
-Unicode can be told for sure. The older code pages cannot: one byte is ``ł`` to Windows
-in Warsaw, ``³`` in Paris and ``≥`` on a Mac. What decides is, in this order: whether
-the words look like words, the country that the file is from, and which letters follow
-each other in the languages of Europe. Where two readings are left, a person has to say.
+Unicode can be detected reliably, but legacy code pages cannot: the same byte is ``ł``
+on Polish Windows, ``³`` on French Windows and ``≥`` on a Mac. Candidates are ranked by
+whether the words look plausible, then by the file's country, then by letter sequences
+in European languages. If two candidates remain, the user must choose.
 """
 
 import re
@@ -23,17 +23,17 @@ _MARKS: Mapping[bytes, str] = {
     b"\xff\xfe": "utf-16",
     b"\xfe\xff": "utf-16",
 }
-# Files that are often taken for a text because of their name.
+# Signatures of binary formats that are often misnamed as text files.
 _KINDS: Mapping[bytes, str] = {
     b"PK\x03\x04": "a Word, Excel or zip file",
     b"\xd0\xcf\x11\xe0": "an old Word or Excel file",
     b"%PDF": "a PDF",
     b"{\\rtf": "a rich text file (RTF)",
-    b"\x89PNG": "a picture",
-    b"\xff\xd8\xff": "a picture",
-    b"GIF8": "a picture",
+    b"\x89PNG": "an image",
+    b"\xff\xd8\xff": "an image",
+    b"GIF8": "an image",
 }
-# The code pages in which spreadsheets and editors of Europe save, the likeliest first.
+# Code pages used by European spreadsheets and editors, most likely first.
 PAGES: Mapping[str, str] = {
     "cp1252": "Windows-1252 (Western Europe)",
     "cp1250": "Windows-1250 (Central Europe)",
@@ -62,7 +62,7 @@ _AT_HOME: Mapping[str, tuple[str, ...]] = {
     }.items()
     for country in countries.split()
 }
-# A text may hold a stray control character from copying; a program's file is full.
+# Text may contain a stray pasted control character; binary files are full of them.
 _CONTROL = re.compile(r"[\0-\x08\x0e-\x1f]")
 _FEW = 0.01
 _LOOKED_AT = 200_000
@@ -70,11 +70,11 @@ _WORD = re.compile(rb"[^\s;,.\"]+")
 _LETTER = re.compile(r"[^\W\d_a-zA-Z]|\ufffd")
 _DAMAGED = re.compile(r"[^\s;,.\"]*\ufffd[^\s;,.\"]*")
 _MOST_WORDS = 2000
-# Signs that stand at a word without being letters: quotation marks, dashes, bullets.
+# Punctuation that may touch a word: quotation marks, dashes, bullets.
 _AROUND = set("\u2018\u2019\u201a\u201c\u201d\u201e«»\u2039\u203a¿¡\u2013—…•°")
-_GREEK = "\u0370"  # from here on letters are not Latin
+_GREEK = "\u0370"  # the first non-Latin code point
 _WITHIN = {"\u2019", "\u2013"}
-# How much likelier a reading has to be than the next one.
+# The factor by which the best candidate must beat the runner-up.
 _CLEARLY = 1.2
 # Most files come from Windows.
 _WINDOWS = {page for page in PAGES if page.startswith("cp125")}
@@ -83,7 +83,7 @@ _SHOWN = 40
 
 
 class Way(NamedTuple):
-    """A way to read a file: the code page, and a word as it says it."""
+    """A candidate code page, with a sample word decoded in it."""
 
     page: str
     word: str
@@ -91,10 +91,10 @@ class Way(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decoded:
-    """The text of a file with LF line ends.
+    """A file's text with LF line endings.
 
-    ``way`` is that of an old code page, None for Unicode. Only a person can say which
-    one of ``ways`` is right, where there are any.
+    ``way`` is the legacy code page used, or None for Unicode. If ``ways`` is not empty,
+    the encoding is ambiguous and the user must pick one.
     """
 
     text: str
@@ -109,55 +109,55 @@ def decode(
     page: str | None = None,
     country: str | None = None,
 ) -> Decoded:
-    """Return the text of a file; ``page`` is what a person said it is in.
+    """Decode a file; ``page`` is an encoding chosen by the user.
 
-    ``advice`` is what to do with a file that is no text, ``country`` is where it comes
-    from, as far as that is known.
+    ``advice`` is appended to error messages. ``country`` is the file's origin, if
+    known.
 
     Raises:
-        InvalidInputError: it is no text, or damaged.
+        InvalidInputError: The file is not text, or is damaged.
     """
-    for mark, kind in _KINDS.items():
-        if data.startswith(mark):
-            raise _refused(f"This is {kind}, whatever its name says. {advice}")
+    for signature, kind in _KINDS.items():
+        if data.startswith(signature):
+            raise _refused(f"Despite its name, this is {kind}. {advice}")
     try:
-        found = Decoded(text=data.decode(page or _unicode(data)))
+        decoded = Decoded(text=data.decode(page or _unicode(data)))
     except LookupError:
-        known = ", ".join(("utf-8", "utf-16", *PAGES))
+        supported = ", ".join(("utf-8", "utf-16", *PAGES))
         raise _refused(
-            f"I do not know the encoding “{page}”. Use one of: {known}."
+            f"I don't recognise the encoding “{page}”. Use one of: {supported}."
         ) from None
     except UnicodeDecodeError as error:
         if page or error.encoding != "utf-8":
-            raise _refused(f"This file is cut off or damaged. {advice}") from None
+            raise _refused(f"This file is incomplete or damaged. {advice}") from None
         _require_undamaged(data, advice)
-        found = _from_old(data, advice, country)
-    looked_at = found.text[:_LOOKED_AT]
-    if len(_CONTROL.findall(looked_at)) > _FEW * len(looked_at) + 4:
-        raise _refused(f"This is not a text file. {advice}")
-    text = found.text.replace("\r\n", "\n").replace("\r", "\n")
-    return Decoded(text=text.removeprefix("\ufeff"), way=found.way, ways=found.ways)
+        decoded = _from_old(data, advice, country)
+    sample = decoded.text[:_LOOKED_AT]
+    if len(_CONTROL.findall(sample)) > _FEW * len(sample) + 4:
+        raise _refused(f"This isn't a text file. {advice}")
+    text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
+    return Decoded(text=text.removeprefix("\ufeff"), way=decoded.way, ways=decoded.ways)
 
 
 def text_of(data: bytes, advice: str) -> str:
-    """Return the text of a file about which nobody can be asked.
+    """Decode a file when the user cannot be asked about its encoding.
 
     Raises:
-        InvalidInputError: it is no text, or reads two ways.
+        InvalidInputError: The file is not text, or its encoding is ambiguous.
     """
-    found = decode(data, advice)
-    if found.ways:
-        words = " or ".join(f"“{way.word}”" for way in found.ways)
-        raise _refused(f"I cannot tell whether this file says {words}. {advice}")
-    return found.text
+    decoded = decode(data, advice)
+    if decoded.ways:
+        words = " or ".join(f"“{way.word}”" for way in decoded.ways)
+        raise _refused(f"I can't tell whether this file says {words}. {advice}")
+    return decoded.text
 
 
 def _unicode(data: bytes) -> str:
-    """Return the encoding that a file has if it is Unicode."""
+    """Return the file's encoding, assuming that it is Unicode."""
     for mark, encoding in _MARKS.items():
         if data.startswith(mark):
             return encoding
-    # Without a mark, many of the bytes of UTF-16 at even or at odd places are zeros.
+    # UTF-16 without a byte order mark has many zero bytes at even or odd offsets.
     for first, encoding in enumerate(("utf-16-be", "utf-16-le")):
         if data[first:_LOOKED_AT:2].count(0) > len(data[:_LOOKED_AT]) / 8:
             return encoding
@@ -165,87 +165,88 @@ def _unicode(data: bytes) -> str:
 
 
 def _require_undamaged(data: bytes, advice: str) -> None:
-    """Refuse UTF-8 into which a few letters of an old code page came."""
+    """Reject UTF-8 that contains a few characters from a legacy code page."""
     text = data.decode("utf-8", "replace")
-    found = _DAMAGED.search(text)
-    letters = sum(not sign.isascii() for sign in text)
-    if found is None or letters < 3 * text.count("\ufffd"):
+    damaged = _DAMAGED.search(text)
+    letters = sum(not char.isascii() for char in text)
+    if damaged is None or letters < 3 * text.count("\ufffd"):
         return
-    line = text.count("\n", 0, found.start()) + 1
-    word = _bare(found[0].replace("\ufffd", "?"))
+    line = text.count("\n", 0, damaged.start()) + 1
+    word = _bare(damaged[0].replace("\ufffd", "?"))
     raise _refused(
-        f"A letter in line {line} is damaged: “{word}”. Please type it again. {advice}"
+        f"A character on line {line} is corrupted: “{word}”. Please retype it. {advice}"
     )
 
 
 def _from_old(data: bytes, advice: str, country: str | None) -> Decoded:
-    """Read a file in the most likely of the old code pages.
+    """Decode a file in the most likely legacy code page.
 
     Raises:
-        InvalidInputError: it is in none of them.
+        InvalidInputError: No code page fits.
     """
     words = dict.fromkeys(word for word in _WORD.findall(data) if not word.isascii())
     sample = b" ".join(islice(words, _MOST_WORDS))
     likely = _likely(sample)
     home = _AT_HOME.get(country, _WEST) if country else PAGES
-    readings: dict[str, tuple[tuple[int, bool], float, str]] = {}
+    candidates: dict[str, tuple[tuple[int, bool], float, str]] = {}
     for page in PAGES:
-        said = sample.decode(page, "replace")
-        fits = likely.get(page, 0) * (1 if page in _WINDOWS else _RARE)
-        if fits and "\ufffd" not in said:
-            found = (_strange(said), page not in home), -fits, page
-            readings[said] = min(readings.get(said, found), found)
-    signs = sample.decode("cp1252", "replace")
-    if not _strange(signs) and _LETTER.search(signs) is None:
+        decoded = sample.decode(page, "replace")
+        confidence = likely.get(page, 0) * (1 if page in _WINDOWS else _RARE)
+        if confidence and "\ufffd" not in decoded:
+            score = (_strange(decoded), page not in home), -confidence, page
+            candidates[decoded] = min(candidates.get(decoded, score), score)
+    as_western = sample.decode("cp1252", "replace")
+    if not _strange(as_western) and _LETTER.search(as_western) is None:
         text = data.decode("cp1252", "replace")
-        return Decoded(text=text, way=Way("cp1252", _bare(signs)))
-    if not readings:
-        raise _refused(f"I cannot read the letters of this file. {advice}")
-    ranked = sorted((*found, said) for said, found in readings.items())
-    best, unlikeness, page, said = ranked[0]
+        return Decoded(text=text, way=Way("cp1252", _bare(as_western)))
+    if not candidates:
+        raise _refused(f"I can't read the characters in this file. {advice}")
+    ranked = sorted((*score, decoded) for decoded, score in candidates.items())
+    best, unlikeness, page, decoded = ranked[0]
     text = data.decode(page, "replace")
-    # Only readings that are told apart by nothing but a little likeness are in doubt.
-    for rank, other_unlikeness, other, other_said in ranked[1:]:
+    # The result is ambiguous only if two candidates differ by nothing but a small
+    # margin of confidence.
+    for rank, other_unlikeness, other, other_decoded in ranked[1:]:
         if rank == best and unlikeness > other_unlikeness * _CLEARLY:
-            word, other_word = _difference(said, other_said)
+            word, other_word = _difference(decoded, other_decoded)
             ways = (Way(page, word), Way(other, other_word))
             return Decoded(text=text, way=ways[0], ways=ways)
-    return Decoded(text=text, way=Way(page, _bare(said.partition(" ")[0])))
+    return Decoded(text=text, way=Way(page, _bare(decoded.partition(" ")[0])))
 
 
 def _likely(sample: bytes) -> Mapping[str, float]:
-    """Return how well a text fits to the languages of each code page."""
-    # Rarely needed, and heavy to load.
-    found = import_module("chardet").detect_all(
+    """Return chardet's confidence for each code page."""
+    # Imported lazily: rarely needed and slow to load.
+    results = import_module("chardet").detect_all(
         sample,
         ignore_threshold=True,
         compat_names=False,
         include_encodings=PAGES,
     )
-    return {each["encoding"]: each["confidence"] for each in found}
+    return {each["encoding"]: each["confidence"] for each in results}
 
 
 def _strange(text: str) -> int:
-    """Count what no word has: signs before letters, capitals inside, two scripts."""
-    found = 0
-    for before, sign, after in zip(" " + text, text, text[1:] + " ", strict=False):
-        if sign.isascii() or sign.isspace():
+    """Count oddities: symbols before letters, inner capitals, mixed scripts."""
+    count = 0
+    for before, char, after in zip(" " + text, text, text[1:] + " ", strict=False):
+        if char.isascii() or char.isspace():
             continue
-        if sign.isalpha():
-            is_mixed = sign >= _GREEK and before.isascii() and before.isalpha()
-            found += is_mixed or (before.islower() and sign.isupper())
-        elif sign not in _WITHIN:
-            is_beside = sign in _AROUND and not before.isalpha()
-            found += not sign.isprintable() or (after.isalpha() and not is_beside)
-    return found
+        if char.isalpha():
+            is_mixed = char >= _GREEK and before.isascii() and before.isalpha()
+            count += is_mixed or (before.islower() and char.isupper())
+        elif char not in _WITHIN:
+            is_beside = char in _AROUND and not before.isalpha()
+            count += not char.isprintable() or (after.isalpha() and not is_beside)
+    return count
 
 
 def _difference(one: str, other: str) -> tuple[str, str]:
-    """Return the longest word that two readings say in different ways."""
+    """Return the longest word that differs between two decodings."""
     pairs = zip(map(_bare, one.split()), map(_bare, other.split()), strict=False)
     differing = [pair for pair in pairs if pair[0] != pair[1]]
-    whole = _bare(one), _bare(other)
-    return max(differing, key=lambda pair: min(map(len, pair)), default=whole)
+    fallback = _bare(one), _bare(other)
+    return max(differing, key=lambda pair: min(map(len, pair)), default=fallback)
 
 
 def _bare(word: str) -> str:

@@ -1,59 +1,59 @@
-"""Errors whose message a member may read: it names the thing and says what to do."""
+"""User-facing errors. Each message says what went wrong and what to do next."""
 
 from collections.abc import Mapping
 
 
 class ConvenorError(Exception):
-    """Something a person can understand and act on.
+    """Base class for errors that a user can understand and act on.
 
-    ``str(error)`` is a plain sentence fit for Slack (before escaping) and for the
-    command line. Subclasses exist where the program must tell them apart.
+    ``str(error)`` is an unescaped sentence suitable for Slack and the command line.
+    Subclasses exist where callers need to distinguish them.
     """
 
 
 class NotFoundError(ConvenorError):
-    """The thing that was named does not exist, or not in this group."""
+    """The record does not exist, or belongs to another group."""
 
 
 class NotAllowedError(ConvenorError):
-    """The person's role does not permit this."""
+    """The user's role does not permit the operation."""
 
 
 class SetupNeededError(ConvenorError):
-    """The channel or the person does not belong to a group yet."""
+    """The channel or user does not belong to a group yet."""
 
 
 class InvalidTransitionError(ConvenorError):
-    """The state of the thing does not allow this step."""
+    """The record's state does not allow the operation."""
 
 
 class StaleVersionError(ConvenorError):
-    """Somebody else saved a newer version in the meantime."""
+    """Someone else has saved a newer version."""
 
 
 class NotSavedError(ConvenorError):
-    """The database refused to store it: nothing was saved."""
+    """The database rejected the change and nothing was saved."""
 
 
 class UnavailableError(ConvenorError):
-    """An optional part (a scope, a package) is missing."""
+    """An optional dependency (a scope or package) is missing."""
 
 
 class NotInstalledError(UnavailableError):
-    """An optional package is missing; ``extra`` of this program brings it."""
+    """An optional package is missing; installing ``extra`` provides it."""
 
     def __init__(self, what: str, *, extra: str) -> None:
         self.extra = extra
         super().__init__(
-            f"{what} not set up here. Whoever runs Convenor can add them: "
-            "convenor doctor says how."
+            f"{what} not set up here. Ask your Convenor administrator: convenor "
+            "doctor shows how to add them."
         )
 
 
 class InvalidInputError(ConvenorError):
-    """One or more fields are not acceptable.
+    """One or more fields are invalid.
 
-    ``fields`` maps a field's name to the sentence shown beside it.
+    ``fields`` maps each field name to the message shown beside it.
     """
 
     def __init__(self, fields: Mapping[str, str]) -> None:
@@ -62,7 +62,7 @@ class InvalidInputError(ConvenorError):
 
 
 class ImportRejectedError(ConvenorError):
-    """A file was refused as a whole; ``problems`` lists record, field and reason."""
+    """A whole file was rejected; ``problems`` lists record, field and reason."""
 
     def __init__(self, summary: str, problems: tuple[str, ...]) -> None:
         self.problems = problems

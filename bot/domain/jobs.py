@@ -1,19 +1,19 @@
-"""Long-running work that is recorded so that it survives a restart."""
+"""Long-running jobs, persisted so that they survive a restart."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
-# A job may be what kills the process, so it is not started again for ever.
+# The job itself may be what crashes the process, so retries are limited.
 MAX_ATTEMPTS = 4
-# After that, nobody expects a draft or a publication any more.
+# After this long, no one is still waiting for the draft or publication.
 MAX_AGE = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobRecord:
-    """A job, with the Slack request that starts it again.
+    """A job and the Slack request that restarts it.
 
     ``channel_id`` and ``ts`` locate its progress message. ``is_uploading`` is set
     before files are sent, so Slack may already have them.
@@ -29,5 +29,5 @@ class JobRecord:
     is_uploading: bool = False
 
     def is_abandoned(self, now: datetime) -> bool:
-        """Whether to report the interruption instead of trying again."""
+        """Return whether to report the interruption instead of retrying."""
         return self.attempts > MAX_ATTEMPTS or now - self.created_at > MAX_AGE

@@ -1,4 +1,4 @@
-"""Messages that must reach Slack exactly once: their kinds and states."""
+"""Kinds and states of outbox messages, which must be delivered exactly once."""
 
 import re
 from dataclasses import dataclass
@@ -9,14 +9,14 @@ from typing import Annotated, NamedTuple
 from bot.domain.records import Column
 from bot.domain.references import Kind
 
-# A message that is this late says so to its readers.
+# A message delayed by more than this includes a note that it is late.
 LATE = timedelta(minutes=10)
-# What goes somewhere as a file names its recipient after this word and a colon.
+# Recipient prefix for file deliveries: "file:<recipient>".
 FILE = "file"
 
 
 class MessageKind(StrEnum):
-    """What a message is about; the worker knows how to render each."""
+    """The type of a message, which selects its renderer."""
 
     PRACTICE_SUBMITTED = "practice_submitted"
     PRACTICE_ACCEPTED = "practice_accepted"
@@ -130,7 +130,7 @@ class MessageKind(StrEnum):
     DELIVERY_FAILED = "delivery_failed"
 
 
-# What somebody who wants no reminders does not get in private.
+# Direct messages that are suppressed for people who have turned reminders off.
 REMINDERS = frozenset(
     {
         *(each for each in MessageKind if each.endswith(("_reminder", "_nudge"))),
@@ -142,7 +142,7 @@ REMINDERS = frozenset(
 
 
 class MessageState(StrEnum):
-    """Where a message stands."""
+    """The delivery state of a message."""
 
     PENDING = "pending"
     CLAIMED = "claimed"
@@ -154,19 +154,19 @@ class MessageState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Message:
-    """One message to a channel or a person.
+    """An outbox message to a channel or person.
 
-    ``key`` is unique for ever (``practice:12:submitted:channel``); ``sig_id`` is 0
-    for what is said where no group is yet; ``object_id`` is the row it speaks of;
-    ``recipient`` a Slack channel or user id, or the ids of several people who get it
-    together, sorted and with commas between them; after ``not_after`` it is of no use.
-    ``attempts`` counts how often it was tried while the app was on and Slack there.
-    All times are aware UTC. ``is_uncertain`` means that an earlier claim ran out: Slack
-    may have it already.
+    ``key`` is a permanent idempotency key (``practice:12:submitted:channel``).
+    ``sig_id`` is 0 where there is no group yet, and ``object_id`` is the row that the
+    message is about. ``recipient`` is a Slack channel or user id, or sorted,
+    comma-separated user ids for a group message. The message expires at ``not_after``.
+    ``attempts`` counts only tries made while the app was enabled and Slack was
+    reachable. ``is_uncertain`` means that an earlier lease expired, so Slack may
+    already have the message. All times are aware UTC.
 
-    A reply says whose thread it is in: ``thread_ts`` of the recipient's channel, or
-    ``thread_key``, the key of the message it answers. It waits until that one stands
-    there, and is cancelled when it never will.
+    A reply identifies its thread by ``thread_ts`` in the recipient's channel, or by
+    ``thread_key``, the key of its parent. It waits until the parent is posted, and is
+    cancelled if that can no longer happen.
     """
 
     id: int = 0
@@ -195,7 +195,7 @@ _REMINDER = re.compile(r"meeting:\d+:reminder:(?P<minutes>\d+):")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subject:
-    """What a message is about, as its key names it: the kind of thing, and its id."""
+    """The kind and id of the record that a message's key refers to."""
 
     kind: Kind
     id: int
@@ -203,10 +203,10 @@ class Subject:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogLine:
-    """One message: never its text, nor who got it.
+    """A delivery log entry, without the message's text or recipient.
 
-    ``about`` is the thing it speaks of (``M-4``) or empty; ``minutes`` how long before
-    a meeting a reminder comes; ``reason`` why it was not sent, in Slack's word or ours.
+    ``about`` is a reference such as ``M-4``, or empty. ``minutes`` is a reminder's lead
+    time. ``reason`` is Slack's error code, or ours, if the message was not sent.
     """
 
     kind: MessageKind
@@ -220,24 +220,24 @@ class LogLine:
 
     @property
     def is_late(self) -> bool:
-        """Whether it was sent, and later than it should have been."""
+        """Whether the message was sent late."""
         return self.sent_at is not None and self.sent_at - self.due_at > LATE
 
 
 def subject_of(key: str) -> Subject | None:
-    """Return what a message with this key is about, where the key names it."""
+    """Return the record that a message key refers to, if any."""
     match = _ABOUT.match(key)
     return Subject(kind=_KINDS[match["what"]], id=int(match["id"])) if match else None
 
 
 def minutes_of(key: str) -> int | None:
-    """Return how long before its meeting a reminder with this key comes."""
+    """Return a meeting reminder's lead time in minutes, from its key."""
     match = _REMINDER.match(key)
     return int(match["minutes"]) if match else None
 
 
 class Absence(NamedTuple):
-    """A time in which the bot could not work, and what it did to a group's messages."""
+    """A period of downtime and its effect on a group's messages."""
 
     group: str
     since: datetime

@@ -1,15 +1,15 @@
-"""How a record is declared: each of its fields says, once, what it is.
+"""Declarative field metadata, shared by forms, files and storage.
 
-A record is a frozen dataclass. What people and files know of it is ``Annotated`` with
-its kind, and with its name in files or in its table where that is another one::
+A record is a frozen dataclass. Each field visible to users or files is ``Annotated``
+with its kind and, where they differ from the attribute, its JSON key or column::
 
     title: Annotated[str, Line(150)]
     due_on: Annotated[date | None, Day(), Named("due")] = None
     said_at: Annotated[datetime, Moment(), Column("created_at")]
 
-A field with a default may be left out; one without a kind is the program's own. A
-``Label`` is what people read beside it; ``Asks`` says when a form asks for it. Kinds
-are plain values: whoever reads or writes records looks up what to do with each.
+A field with a default is optional, and one without a kind is internal. ``Label`` holds
+its display text, and ``Asks`` controls its place in forms. Kinds are plain values: each
+reader or writer looks up how to handle them.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
@@ -29,10 +29,10 @@ HIGHEST = 2**31 - 1
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A text of one line; where it must be there it may be ``blank`` all the same.
+    """Single-line text; ``blank`` allows a required field to be empty.
 
-    With ``when`` it is a date as exact as one knows it: 2021, 2021-03 or 2021-03-15.
-    A ``link`` is a web address, though older files may say something else.
+    ``when`` marks a partial date: 2021, 2021-03 or 2021-03-15. ``link`` marks a URL,
+    although older files may contain other text.
     """
 
     limit: int = LONGEST
@@ -43,10 +43,10 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Words:
-    """A text of one or more lines.
+    """Multi-line text.
 
-    With ``rich`` it may have lists, links and bold in it: so many characters may be
-    there without their signs.
+    A non-zero ``rich`` allows lists, links and bold, and is the length limit excluding
+    markup.
     """
 
     limit: int = LONGEST
@@ -56,33 +56,33 @@ class Words:
 
 @dataclass(frozen=True, slots=True)
 class Verbatim:
-    """A text that stays as it is, byte for byte."""
+    """Text that is preserved byte for byte."""
 
     limit: int | None = LONGEST
 
 
 @dataclass(frozen=True, slots=True)
 class Lines:
-    """A list of texts of one line."""
+    """A list of single-line texts."""
 
     limit: int = LONGEST
 
 
 @dataclass(frozen=True, slots=True)
 class Code:
-    """A text of a given form (a regular expression), and what to say of another.
+    """Text that must match the regular expression ``form``; ``says`` is the error.
 
-    Where it is ``exact``, white space around it is wrong as well.
+    With ``exact``, surrounding whitespace is also invalid.
     """
 
     form: str
-    says: str = "This code does not have the right form."
+    says: str = "This code isn't in the right format."
     exact: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Address:
-    """A web address."""
+    """A URL."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,26 +96,26 @@ class Zone:
 
 
 class Worded(StrEnum):
-    """Values to choose from, each with the ``word`` that people read."""
+    """A string enum whose members have a display label, ``word``."""
 
     word: str
 
     @classmethod
     def said(cls, value: str | None) -> str:
-        """Return the word of a value; one that files brought speaks for itself."""
-        found = next((each for each in cls if each == value), None)
-        return found.word if found else value or ""
+        """Return a value's label; an unknown imported value is its own label."""
+        member = next((each for each in cls if each == value), None)
+        return member.word if member else value or ""
 
     def __new__(cls, value: str, word: str = "") -> Self:
-        """Make a member, which is its value and knows its word."""
-        made = str.__new__(cls, value)
-        made._value_, made.word = value, word
-        return made
+        """Create a member from its value and label."""
+        member = str.__new__(cls, value)
+        member._value_, member.word = value, word
+        return member
 
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """One of the values of an enumeration; ``nothing`` is a word for none of them."""
+    """An enum value; ``nothing`` is the string that stands for no value."""
 
     of: type[StrEnum]
     nothing: str = ""
@@ -123,19 +123,19 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Choices:
-    """Some words of a list, each once."""
+    """A list of distinct values from ``of``."""
 
     of: Collection[str]
 
 
 @dataclass(frozen=True, slots=True)
 class Flag:
-    """Yes or no."""
+    """A boolean."""
 
 
 @dataclass(frozen=True, slots=True)
 class Count:
-    """A whole number; ``also`` is one that has a meaning of its own."""
+    """An integer in a range; ``also`` is a special value allowed outside it."""
 
     low: int = 0
     high: int = HIGHEST
@@ -144,7 +144,7 @@ class Count:
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """Whole numbers, each once and in order."""
+    """A sorted list of distinct integers."""
 
     low: int
     high: int
@@ -152,101 +152,99 @@ class Counts:
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """A number from zero up that may have decimals."""
+    """A non-negative decimal number."""
 
     high: int
 
 
 @dataclass(frozen=True, slots=True)
 class Day:
-    """A calendar day."""
+    """A calendar date."""
 
 
 @dataclass(frozen=True, slots=True)
 class Moment:
-    """A point in time."""
+    """A timezone-aware timestamp."""
 
 
 @dataclass(frozen=True, slots=True)
 class WallTime:
-    """A day and a time as clocks on the wall show them."""
+    """A local date and time without a zone."""
 
 
 @dataclass(frozen=True, slots=True)
 class Clock:
-    """A time of the day, and what to say of something else."""
+    """A time of day; ``says`` is the error for invalid input."""
 
-    says: str = "Write a time like 14:00."
+    says: str = "Enter a time such as 14:00."
 
 
 @dataclass(frozen=True, slots=True)
 class Numbered:
-    """The number of the record itself, which never changes."""
+    """The record's own permanent number."""
 
     kind: Kind
 
 
 @dataclass(frozen=True, slots=True)
 class Refers:
-    """Another record; ``to`` is a ``Kind`` where it is known by number, else a word."""
+    """A reference; ``to`` is a ``Kind`` for numbered records, otherwise a type name."""
 
     to: str
 
 
 @dataclass(frozen=True, slots=True)
 class RefersAll:
-    """Other records in their order, each once."""
+    """An ordered list of distinct references."""
 
     to: str
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """A record within this one."""
+    """A nested record."""
 
     of: type[Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Records:
-    """A list of records within this one; no two have the same value in ``by``."""
+    """A list of nested records, unique by the field ``by``."""
 
     of: type[Any]
     by: str = ""
-    says: str = "{} is there twice."
+    says: str = "{} appears twice."
 
 
 @dataclass(frozen=True, slots=True)
 class Inline:
-    """A record whose fields stand among those of this one."""
+    """A nested record whose fields are flattened into its parent."""
 
     of: type[Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Named:
-    """What files call a field."""
+    """A field's key in exchange files."""
 
     name: str
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """In which column a field is stored."""
+    """A field's database column."""
 
     name: str
 
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """What people read beside a field.
+    """A field's display text.
 
-    Its menu offers the words of its choice, or those of ``offers`` where files may
-    say something else.
-
-    A form ``asks`` with other words where these say more; where one reads the answer,
-    it may have a shorter ``heading``. ``needed`` completes "Please give …". The form of
-    a register asks for each field that has one, unless it is only ``shown``.
+    Its menu lists the labels of its enum, or those of ``offers`` if files may contain
+    other values. ``asks`` overrides the label in forms, and ``heading`` is a shorter
+    one for display. ``needed`` completes the error for a missing value. A register's
+    form includes every labelled field unless it is display-only (``shown``).
     """
 
     text: str = ""
@@ -260,10 +258,11 @@ class Label:
 
 @dataclass(frozen=True, slots=True)
 class Asks:
-    """An input that asks for a field; ``by`` is its name where that is another one.
+    """How a field appears in a form; ``by`` is the input's name if it differs.
 
-    What nobody can guess comes ``first``, all else stands below *More options*: filled
-    ``again`` as the group had it last time, which the form ``says`` in a few words.
+    Fields without a sensible default come ``first``, and the rest go under *More
+    options*. ``again`` prefills the group's previous value, which the collapsed form
+    summarises with the template ``says``.
     """
 
     by: str = ""
@@ -272,7 +271,7 @@ class Asks:
     says: str = ""
 
 
-# What is known by a word and not by a number. A party is a person or a cluster.
+# References by key rather than by number. A party is a person or a cluster.
 PERSON, CLUSTER, PARTY = Refers("person"), Refers("cluster"), Refers("party")
 PARTIES = RefersAll("party")
 KEY = Code(
@@ -292,7 +291,7 @@ REVISION = Count(1, 1_000_000)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Declared:
-    """What a field of a record says of itself."""
+    """The resolved declaration of one field."""
 
     attribute: str
     kind: Any
@@ -302,12 +301,12 @@ class Declared:
 
     @property
     def is_date(self) -> bool:
-        """Whether it is a date as exact as one knows it."""
+        """Whether the field is a partial date."""
         return isinstance(self.kind, Line) and self.kind.when
 
     @property
     def words(self) -> dict[str, str]:
-        """What can be chosen, each with the word that people read."""
+        """The field's options, as labels by value."""
         offers = self.label.offers or getattr(self.kind, "of", None)
         if not (isinstance(offers, type) and issubclass(offers, Worded)):
             return {}
@@ -315,35 +314,37 @@ class Declared:
 
     @property
     def is_needed(self) -> bool:
-        """Whether it must be filled."""
+        """Whether the field is required."""
         return self.default is MISSING
 
 
 def once(work_out: Callable[P, R]) -> Callable[P, R]:
-    """Let a function keep what it has worked out for a type of records."""
-    kept: Any = cache(work_out)  # to mypy a type is not hashable
-    return kept  # type: ignore[no-any-return]
+    """Cache a function's result per record type."""
+    cached: Any = cache(work_out)  # mypy does not consider types hashable
+    return cached  # type: ignore[no-any-return]
 
 
 @once
 def declared(record: type[Any]) -> tuple[Declared, ...]:
-    """Return the fields of a record that say what they are."""
+    """Return the fields of a record type that declare a kind."""
     return tuple(_declared(record))
 
 
 def asked(record: type[Any], names: Collection[str] = ()) -> Iterable[Declared]:
-    """Return the fields that the form of a record asks for, or those of these names."""
-    known = {each.attribute: each for each in declared(record)}
+    """Return the named fields or, by default, those on the record's form."""
+    by_name = {each.attribute: each for each in declared(record)}
     if names:
-        return [known[name] for name in names]
-    return [each for each in known.values() if each.label.text and not each.label.shown]
+        return [by_name[name] for name in names]
+    return [
+        each for each in by_name.values() if each.label.text and not each.label.shown
+    ]
 
 
 @once
 def inputs(record: type[Any]) -> Mapping[str, Asks]:
-    """Return the inputs that ask for the fields of a record, by their names.
+    """Return the form options of a record's inputs, by input name.
 
-    Where nothing else is said, a field with a label is asked first if it must be there.
+    By default, a labelled field comes first if it is required.
     """
     labelled = {
         each.attribute: Asks(first=each.is_needed)
@@ -359,15 +360,17 @@ def inputs(record: type[Any]) -> Mapping[str, Asks]:
 
 
 def again(typed: Mapping[str, T], *records: type[Any]) -> dict[str, T]:
-    """Return of what was typed last time what a new form is filled with."""
+    """Return the previous values that should prefill a new form."""
     asks = {name: each for record in records for name, each in inputs(record).items()}
     return {
-        name: said for name, said in typed.items() if name in asks and asks[name].again
+        name: value
+        for name, value in typed.items()
+        if name in asks and asks[name].again
     }
 
 
 def notes_of(each: Field[Any]) -> tuple[Any, ...]:
-    """Return what is said of a field, its kind first if it has one."""
+    """Return a field's annotations, starting with its kind if it has one."""
     return getattr(each.type, "__metadata__", ())
 
 
@@ -376,12 +379,12 @@ def _declared(record: type[Any]) -> Iterator[Declared]:
         kind, *notes = notes_of(each) or (None,)
         if kind is None or isinstance(kind, Column | Asks):
             continue
-        says = {type(note): note for note in notes}
-        makes = each.default_factory
+        by_type = {type(note): note for note in notes}
+        factory = each.default_factory
         yield Declared(
             attribute=each.name,
             kind=kind,
-            name=says[Named].name if Named in says else each.name,
-            default=each.default if makes is MISSING else makes(),
-            label=says.get(Label, Label()),
+            name=by_type[Named].name if Named in by_type else each.name,
+            default=each.default if factory is MISSING else factory(),
+            label=by_type.get(Label, Label()),
         )

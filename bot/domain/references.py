@@ -1,4 +1,4 @@
-"""The short names people use: P-7, M-4, A-13, D-5, R-3."""
+"""Record references as users write them: P-7, M-4, A-13, D-5, R-3."""
 
 import re
 from enum import StrEnum
@@ -7,7 +7,7 @@ from bot.domain.errors import InvalidInputError
 
 
 class Kind(StrEnum):
-    """What is numbered per group; numbers are never reused."""
+    """The kinds of record that are numbered per group; numbers are never reused."""
 
     PRACTICE = "P"
     MEETING = "M"
@@ -22,24 +22,26 @@ _PATTERN = re.compile(
 
 
 def label(kind: Kind, number: int) -> str:
-    """Return the name people say, for example ``P-7``."""
+    """Format a reference such as ``P-7``."""
     return f"{kind}-{number}"
 
 
 def parse(text: str, kind: Kind) -> int:
-    """Read ``P-7``, ``p7``, ``P-007`` or ``7`` as the number 7.
+    """Parse ``P-7``, ``p7``, ``P-007`` or ``7`` as the number 7.
 
     Raises:
-        InvalidInputError: it is not such a name, or it names another kind of thing.
+        InvalidInputError: The text is not a reference of this kind.
     """
     match = _PATTERN.fullmatch(text.strip())
     if match and (match["kind"] or kind).upper() == kind:
         return int(match["number"])
-    message = f"I do not recognise that {kind.name.lower()}. Write it like {kind}-7."
+    message = (
+        f"I don't recognise that {kind.name.lower()}. Use its number, such as {kind}-7."
+    )
     raise InvalidInputError({"reference": message})
 
 
 def is_reference(text: str, kind: Kind) -> bool:
-    """Whether the text names a thing of this kind, such as ``P-7``."""
+    """Return whether the text is a prefixed reference of this kind, like ``P-7``."""
     match = _PATTERN.fullmatch(text.strip())
     return match is not None and (match["kind"] or "").upper() == kind

@@ -50,7 +50,7 @@ def normalise_message(message: Json) -> None:
 
 
 def remove_autolinks(value: Any) -> None:
-    """Turn the links that Slack made of domains and phone numbers back into text."""
+    """Turn domains and phone numbers that Slack auto-linked back into text."""
     for element in _objects(value):
         url, text = element.get("url"), element.get("text")
         if element.get("type") == "link" and is_autolink(str(url), str(text)):
@@ -68,7 +68,7 @@ def _objects(value: Any) -> Iterator[Json]:
 
 
 def _tables(message: Json) -> Iterator[list[list[Any]]]:
-    # The preview of a link is an attachment too, but its tables are not the sender's.
+    # Link previews are attachments too, but their tables do not come from the sender.
     own = [e for e in message.get("attachments") or () if not e.get("from_url")]
     for holder in (message, *own):
         for block in holder.get("blocks") or ():

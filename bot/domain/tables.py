@@ -1,8 +1,7 @@
-"""Tables as spreadsheets, programs and people save them (RFC 4180 and its relatives).
+"""Read and write delimited text (RFC 4180 and its variants).
 
-Which sign stands between the cells, and in which column a table says what its rows are,
-is told by the words that must be in it. So a title above it and columns in another
-order do no harm.
+The separator and the label column are detected from the labels that the table must
+contain, so a title row or reordered columns do no harm.
 """
 
 import csv
@@ -17,22 +16,22 @@ from typing import Any
 from bot.domain.errors import InvalidInputError
 
 _SEPARATORS = ";,\t|"
-# The names stand among the first rows and columns.
+# Labels are searched for only in the first rows and columns.
 _LOOKED_AT = 200
 _MOST_CELLS = 500_000
-# One object for all empty lines, of which a small file can have millions.
+# Shared by all blank lines; even a small file can have millions.
 _EMPTY: Sequence[str] = ()
-# What Excel takes for the separator, and the fence of a table copied from a chat.
+# Excel's "sep=" line, and the code fence around a table copied from a chat.
 _SAID = re.compile(r"\A\s*sep=(.)[^\r\n]*(\r\n?|\n)", re.IGNORECASE)
 _FENCE = re.compile(r"\A\s*```.*\n|\n```\s*\Z")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Table:
-    """Rows of cells; ``names`` is the column that says what each row is about.
+    """Parsed rows; ``names`` is the index of the column that holds the labels.
 
-    ``met`` counts the rows whose name is known. ``broken`` is the first row that cannot
-    be read. ``is_turned`` says that the file has the rows as columns.
+    ``met`` counts the recognised labels, and ``broken`` is the first unparsable row.
+    ``is_turned`` means that the file is transposed.
     """
 
     rows: Sequence[Sequence[str]]
@@ -42,7 +41,7 @@ class Table:
     is_turned: bool = False
 
     def cell(self, row: int, column: int) -> str:
-        """Return what a spreadsheet calls a cell of the file, for example C5."""
+        """Return a cell's spreadsheet coordinate in the file, such as C5."""
         if self.is_turned:
             row, column = column, row
         letters = ""
@@ -54,16 +53,16 @@ class Table:
 
 
 def read(text: str, is_name: Callable[[str], bool]) -> Table:
-    """Return the table in a file, read so that the most of its names are known."""
+    """Parse a table with the separator that yields the most recognised labels."""
     text, separators = _bare(text)
-    found = (_table(text, separator, is_name) for separator in separators)
-    return max(found, key=lambda table: table.met)
+    candidates = (_table(text, separator, is_name) for separator in separators)
+    return max(candidates, key=lambda table: table.met)
 
 
 def ways(text: str) -> Iterator[Sequence[Sequence[str]]]:
-    """Yield the rows as they are with each separator.
+    """Yield the rows as parsed with each candidate separator.
 
-    Where quotation marks do not pair they are text, as in cells pasted from Word.
+    Unbalanced quotation marks are treated as text, as in cells pasted from Word.
     """
     text, separators = _bare(text)
     for separator in separators:
@@ -76,8 +75,8 @@ def ways(text: str) -> Iterator[Sequence[Sequence[str]]]:
 
 def _bare(text: str) -> tuple[str, str]:
     text = _FENCE.sub("", text).rstrip("\r\n")
-    said = _SAID.match(text)
-    return (text[said.end() :], said[1]) if said else (text, _SEPARATORS)
+    declared = _SAID.match(text)
+    return (text[declared.end() :], declared[1]) if declared else (text, _SEPARATORS)
 
 
 def _split(text: str, separator: str) -> tuple[list[Sequence[str]], int | None]:
@@ -93,7 +92,7 @@ def _split(text: str, separator: str) -> tuple[list[Sequence[str]], int | None]:
 def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Table:
     rows, broken = _split(text, separator)
     looked_at = [cells[:_LOOKED_AT] for cells in rows[:_LOOKED_AT]]
-    # The column with the most names, or the row where the table lies on its side.
+    # Find the column with the most labels, or the row if the table is transposed.
     names, met = _most(zip_longest(*looked_at, fillvalue=""), is_name)
     across, met_across = _most(looked_at, is_name)
     if met_across > max(met, 1):
@@ -102,32 +101,32 @@ def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Table:
 
 
 def _turned(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
-    """Return the columns as rows, without the empty ones at the end of either.
+    """Transpose a table, dropping trailing empty rows and columns.
 
     Raises:
-        InvalidInputError: there are far more cells than any form has.
+        InvalidInputError: The table has far more cells than any form.
     """
     height = max((at + 1 for at, row in enumerate(rows) if any(row)), default=0)
     width = max((at + 1 for e in rows for at, text in enumerate(e) if text), default=0)
     if height * width > _MOST_CELLS:
-        said = f"A form can't have {height:,} rows and {width:,} columns."
-        raise InvalidInputError({"file": said})
+        message = f"A form can't have {height:,} rows and {width:,} columns."
+        raise InvalidInputError({"file": message})
     return list(zip_longest(*(row[:width] for row in rows[:height]), fillvalue=""))
 
 
 def _most(
     lines: Iterable[Sequence[str]], is_name: Callable[[str], bool]
 ) -> tuple[int, int]:
-    """Return which line has the most names, and how many."""
-    met = [sum(map(is_name, cells)) for cells in lines]
-    return (met.index(max(met)), max(met)) if met else (0, 0)
+    """Return the index of the line with the most labels, and their count."""
+    counts = [sum(map(is_name, cells)) for cells in lines]
+    return (counts.index(max(counts)), max(counts)) if counts else (0, 0)
 
 
-# A spreadsheet takes a cell that begins with one of these for a formula
-# (https://owasp.org/www-community/attacks/CSV_Injection). Where the list separator is
-# a semicolon or a tab the spreadsheet may cut our cells there, so what follows a
-# separator or a line break within a cell is guarded too.
-# White space and full-width signs are folded by some spreadsheets.
+# Spreadsheets treat a cell that starts with one of these as a formula
+# (https://owasp.org/www-community/attacks/CSV_Injection). In locales with a semicolon
+# or tab separator they may split our cells there, so text after a separator or line
+# break is guarded too. Some spreadsheets also fold whitespace and full-width
+# characters.
 _SPACE = r"[^\S\t\r\n]*"
 _FORMULA = re.compile(
     rf"(^|[,;\t\r\n])({_SPACE}(?:\"{_SPACE})?)(?=[=+\-@\t\r\uff1d\uff0b\uff0d\uff20])"
@@ -136,7 +135,7 @@ _GUARDED = re.compile(_FORMULA.pattern.replace("(?=", "'(?="))
 
 
 def cell(value: Any) -> str:
-    """Return a value as the text of a cell that no spreadsheet takes for a formula."""
+    """Format a value as cell text, guarded against formula injection."""
     if value is None:
         return ""
     if isinstance(value, bool):
@@ -149,5 +148,5 @@ def cell(value: Any) -> str:
 
 
 def unguarded(text: str) -> str:
-    """Return what a cell said before it was kept from being a formula."""
+    """Remove the formula guard that ``cell`` adds."""
     return _GUARDED.sub(r"\1\2", text)

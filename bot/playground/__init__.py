@@ -1,1 +1,1 @@
-"""The local stand-in for Slack: speaks its protocol, refuses what it refuses."""
+"""A local Slack simulator that implements Slack's protocol and validation."""

@@ -1,7 +1,7 @@
-"""What Slack refuses in messages and views, beyond the shape of each block.
+"""Slack's validation of messages and views, beyond the schema of each block.
 
-The limits are those of https://docs.slack.dev/reference/block-kit and of the
-methods' own pages.
+The limits come from https://docs.slack.dev/reference/block-kit and the reference pages
+of the methods.
 """
 
 import json
@@ -14,10 +14,10 @@ from bot.playground.records import Json
 from bot.playground.schema import SLOTS, at, choices, elements
 
 TEXT_LIMIT = 40_000
-UPDATE_TEXT_LIMIT = 4_000  # bytes, where the methods' page says characters
-MARKDOWN_LIMIT = 12_000  # over all markdown blocks of a message
-TABLE_LIMIT = 10_000  # over all tables of a message
-# Nowhere documented; measured by others at 13,172 to 13,297 characters
+UPDATE_TEXT_LIMIT = 4_000  # bytes, although the docs say characters
+MARKDOWN_LIMIT = 12_000  # total for a message's markdown blocks
+TABLE_LIMIT = 10_000  # total for a message's tables
+# Undocumented; reported as 13,172 to 13,297 characters
 # (https://github.com/slackapi/bolt-js/issues/2509).
 MESSAGE_BLOCKS_LIMIT = 13_200
 VIEW_SIZE_LIMIT = 250_000  # bytes
@@ -42,10 +42,10 @@ _URLS = ("url", "image_url", "thumb_url", "video_url", "thumbnail_url", "title_u
 
 
 def check_message(content: Json, *, is_change: bool = False) -> None:
-    """Refuse what `chat.postMessage`, or `chat.update`, refuses as a message.
+    """Validate a message as `chat.postMessage` or `chat.update` does.
 
     Raises:
-        SlackError: with `no_text`, `msg_too_long`, `invalid_blocks`, ...
+        SlackError: `no_text`, `msg_too_long`, `invalid_blocks`, ...
     """
     if content.get("markdown_text") and (content.get("text") or content.get("blocks")):
         raise SlackError("markdown_text_conflict")
@@ -73,7 +73,7 @@ def _check_attachments(attachments: Any) -> None:
 
 
 def check_blocks(blocks: Any) -> None:
-    """Refuse blocks that a message cannot have."""
+    """Validate a message's blocks."""
     shape = schema.problem("blocks", blocks)
     problems = [shape] if shape else list(_problems(blocks, "blocks", "message"))
     if problems:
@@ -83,10 +83,10 @@ def check_blocks(blocks: Any) -> None:
 
 
 def check_view(view: Any, *, kind: str) -> None:
-    """Refuse a view that is not a proper modal or Home tab.
+    """Validate a modal or Home tab.
 
     Raises:
-        SlackError: with `view_too_large` or `invalid_arguments`.
+        SlackError: `view_too_large` or `invalid_arguments`.
     """
     if len(json.dumps(view).encode()) > VIEW_SIZE_LIMIT:
         raise SlackError("view_too_large")
@@ -103,7 +103,7 @@ def check_view(view: Any, *, kind: str) -> None:
 
 
 def _check_metadata(metadata: Any) -> None:
-    """Refuse message metadata without a type or with more than flat values.
+    """Validate message metadata, which needs an event type and flat values.
 
     https://docs.slack.dev/messaging/message-metadata
     """
@@ -119,15 +119,15 @@ def _check_metadata(metadata: Any) -> None:
 
 
 def check_options(answer: Any) -> list[Json]:
-    """Return the options of an answer to `block_suggestion`.
+    """Validate a response to `block_suggestion` and return its options.
 
     Raises:
-        SlackError: with `invalid_arguments`, when Slack would show no results.
+        SlackError: `invalid_arguments`, where Slack would show no results.
     """
     if not isinstance(answer, dict) or len(answer.keys() & _OPTION_KEYS) != 1:
         raise SlackError("invalid_arguments", "either `options` or `option_groups`")
     (key,) = answer.keys() & _OPTION_KEYS
-    # No result is a proper answer, although a menu must have an option.
+    # An empty result is valid here, although a static menu needs an option.
     if answer[key] and (problem := schema.problem(key, answer[key])):
         raise SlackError("invalid_arguments", problem)
     return choices(answer)
@@ -149,10 +149,10 @@ def _problems(blocks: list[Json], pointer: str, surface: str) -> Iterator[str]:
         yield at(pointer, "only one element can have `focus_on_load`")
 
 
-def _repeated(key: str, things: list[Json], pointer: str) -> Iterator[str]:
-    given = [thing[key] for thing in things if key in thing]
-    for id_ in dict.fromkeys(given):
-        if given.count(id_) > 1:
+def _repeated(key: str, items: list[Json], pointer: str) -> Iterator[str]:
+    ids = [thing[key] for thing in items if key in thing]
+    for id_ in dict.fromkeys(ids):
+        if ids.count(id_) > 1:
             yield at(pointer, f"`{key}` {id_!r} already exists")
 
 
@@ -212,7 +212,7 @@ def _too_long_together(blocks: list[Json], pointer: str) -> Iterator[str]:
 
 
 def _shown(value: Any) -> Iterator[str]:
-    """Yield what people can read: the texts, not ids, values, types or links."""
+    """Yield the visible text, excluding ids, values, types and links."""
     if isinstance(value, list):
         for item in value:
             yield from _shown(item)

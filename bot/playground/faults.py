@@ -1,4 +1,4 @@
-"""Misbehaviour on request: slowness, refusals, lost answers; sockets have their own."""
+"""Fault injection for API calls and deliveries: latency, errors, lost responses."""
 
 import random
 import threading
@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.playground.methods import METHODS
 
-# The errors that a method may answer.
+# Returns the error codes that a method can produce.
 Errors = Callable[[str], Sequence[str]]
 
 
@@ -18,11 +18,11 @@ class _Fault:
     value: Any
     method: str | None = None
     channel: str | None = None
-    after: int = 0  # calls that it lets pass before
+    after: int = 0  # calls to let through first
 
 
 def errors_of(method: str) -> Sequence[str]:
-    """Return what Slack documents for a method."""
+    """Return a method's documented error codes."""
     return METHODS[method].errors if method in METHODS else ()
 
 
@@ -32,14 +32,14 @@ _NONE: tuple[float, random.Random, Errors] = (0.0, random.Random(0), errors_of) 
 
 
 class Faults:
-    """What the next calls and connections suffer.
+    """Faults to inject into upcoming calls and connections.
 
-    Without `method` and `channel` any call suffers. Every method may be called from any
-    thread, also while calls are under way.
+    Without `method` or `channel`, a fault applies to any call. All methods are
+    thread-safe, even while calls are in flight.
     """
 
     def __init__(self) -> None:
-        self.mend: Callable[[], None] = lambda: None  # lets sockets hear again
+        self.mend: Callable[[], None] = lambda: None  # restores deafened sockets
         self._lock = threading.Lock()
         self._waiting: dict[str, list[_Fault]] = {}  # by kind
         self._latency: dict[str | None, float] = {}
@@ -47,7 +47,7 @@ class Faults:
         self._refusals = _NONE
 
     def latency(self, seconds: float, *, method: str | None = None) -> None:
-        """Let each call take that long before it is looked at."""
+        """Delay each call before it is handled."""
         with self._lock:
             self._latency[method] = seconds
 
@@ -59,7 +59,7 @@ class Faults:
         method: str | None = None,
         channel: str | None = None,
     ) -> None:
-        """Answer the next calls with 429 and Retry-After, doing nothing."""
+        """Reject the next calls with 429 and Retry-After."""
         self._add("rate_limit", _Fault(times, retry_after, method, channel))
 
     def server_error(
@@ -70,7 +70,7 @@ class Faults:
         method: str | None = None,
         channel: str | None = None,
     ) -> None:
-        """Answer the next calls with an HTTP error, doing nothing."""
+        """Reject the next calls with an HTTP error."""
         self._add("server_error", _Fault(times, status, method, channel))
 
     def refuse(
@@ -82,31 +82,29 @@ class Faults:
         channel: str | None = None,
         after: int = 0,
     ) -> None:
-        """Answer the next calls with one of Slack's errors, doing nothing.
-
-        The first ones `after` it was said are answered as always.
-        """
+        """Reject the next calls with a Slack error, after letting `after` through."""
         self._add("refuse", _Fault(times, error, method, channel, after))
 
     def refuse_some(
         self, share: float, *, seed: int = 0, errors: Errors = errors_of
     ) -> None:
-        """Refuse calls at random, with errors that their methods document.
+        """Reject a random share of calls with their methods' documented errors.
 
-        Where Slack says that a part may have been done, it was done half of the times.
+        For errors where Slack says that the call may have partly succeeded, it is
+        carried out half of the time.
         """
         with self._lock:
-            # Reproducible chance, nothing to do with secrets.
+            # Seeded for reproducibility; not used for security.
             self._refusals = share, random.Random(seed), errors  # noqa: S311
 
     def has_done_it(self, error: str) -> bool:
-        """Whether a call that was refused at random was carried out all the same."""
+        """Return whether a randomly rejected call should take effect anyway."""
         with self._lock:
             share, chance, _ = self._refusals
             return bool(share) and error in _HALF_DONE and chance.random() < _HALF
 
     def refusal_of(self, method: str, *, channel: str | None = None) -> str | None:
-        """Return the error with which this call is refused."""
+        """Return the error to inject into this call, if any."""
         if error := self.take("refuse", method, channel=channel):
             return str(error)
         with self._lock:
@@ -118,27 +116,27 @@ class Faults:
     def lose_answer(
         self, times: int = 1, *, method: str | None = None, channel: str | None = None
     ) -> None:
-        """Do what the next calls ask and cut the connection without an answer."""
+        """Carry out the next calls, but drop the connection before responding."""
         self._add("lose_answer", _Fault(times, "lost", method, channel))
 
     def lose_answers(
         self, probability: float, *, seed: int = 0, method: str | None = None
     ) -> None:
-        """Lose answers at random, the same way for the same seed."""
+        """Drop responses at random, reproducibly for a given seed."""
         with self._lock:
-            # Reproducible chance, nothing to do with secrets.
+            # Seeded for reproducibility; not used for security.
             self._losses[method] = (probability, random.Random(seed))  # noqa: S311
 
     def refuse_tickets(self, times: int = 1) -> None:
-        """Refuse the next WebSocket connections, whatever their ticket."""
+        """Reject the next WebSocket connections, even with a valid ticket."""
         self._add("refuse_ticket", _Fault(times, "refused"))
 
     def duplicate_next(self, times: int = 1) -> None:
-        """Deliver the next interactions and events twice at once."""
+        """Deliver the next interactions and events twice, concurrently."""
         self._add("duplicate", _Fault(times, "twice"))
 
     def clear(self) -> None:
-        """Behave well again."""
+        """Remove all faults."""
         with self._lock:
             self._waiting.clear()
             self._latency.clear()
@@ -147,14 +145,14 @@ class Faults:
         self.mend()
 
     def latency_of(self, method: str) -> float:
-        """Return how long a call of `method` has to wait."""
+        """Return the injected delay for a method."""
         with self._lock:
             return self._latency.get(method, self._latency.get(None, 0.0))
 
     def take(
         self, kind: str, method: str | None = None, *, channel: str | None = None
     ) -> Any:
-        """Use up one fault that fits; return its value, or None."""
+        """Consume one matching fault and return its value, or None."""
         with self._lock:
             for fault in self._waiting.get(kind, ()):
                 if fault.method in (None, method) and fault.channel in (None, channel):
@@ -168,7 +166,7 @@ class Faults:
         return None
 
     def loses_answer(self, method: str, *, channel: str | None = None) -> bool:
-        """Say whether the answer to this call gets lost."""
+        """Return whether to drop the response to this call."""
         if self.take("lose_answer", method, channel=channel):
             return True
         with self._lock:

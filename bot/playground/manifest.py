@@ -1,4 +1,4 @@
-"""The manifest of the app that is installed here: what Slack would grant it.
+"""The manifest of the app that is installed in the simulator.
 
 https://docs.slack.dev/reference/app-manifest
 """
@@ -15,13 +15,13 @@ _PACKAGE = Path(__file__).parents[1]
 
 @cache
 def own() -> Json:
-    """Return the manifest of the checkout, else that of the installed package."""
+    """Return the manifest from the installed package or the source checkout."""
     packed = _PACKAGE / _NAME
     path = packed if packed.exists() else _PACKAGE.parent / _NAME
-    found: Json = json.loads(path.read_text("utf-8"))
-    return found
+    manifest: Json = json.loads(path.read_text("utf-8"))
+    return manifest
 
 
 def scopes() -> set[str]:
-    """Return the bot's scopes that it asks for; here nobody refuses the optional."""
+    """Return the bot scopes in the manifest; optional scopes are always granted."""
     return set(own()["oauth_config"]["scopes"]["bot"])

@@ -1,7 +1,7 @@
-"""The methods of Slack's Web API that the bot calls: scope, arguments, errors.
+"""The scopes, arguments and errors of the Web API methods that the bot calls.
 
-They are as on the methods' pages in August 2026
-(https://docs.slack.dev/reference/methods). What a method does is in ``api``.
+The data is from the reference pages as of August 2026
+(https://docs.slack.dev/reference/methods). The implementations are in ``api``.
 """
 
 import json
@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-# A method, its scope in brackets, the arguments that it needs; below, the errors at the
-# end of its page. The channel says what * is in a scope.
+# Each entry is a method, its scope in brackets and its required arguments, followed by
+# its documented errors. A * in a scope stands for the channel type.
 _TABLE = """
 apps.connections.open
     forbidden_team insecure_request internal_error invalid_auth missing_args
@@ -115,7 +115,7 @@ views.push: view trigger_id
 views.update: view
     duplicate_external_id hash_conflict not_found view_too_large
 """
-# Every method may answer these.
+# Errors that any method can return.
 _EVERYWHERE = """
     access_denied accesslimited account_inactive deprecated_endpoint
     ekm_access_denied enterprise_is_restricted fatal_error internal_error
@@ -130,7 +130,7 @@ _ENTRY = re.compile(r"^(\S+?)(?: \((.+)\))?(?:: (.+))?\n((?:    .+\n)+)", re.MUL
 
 
 class Method(NamedTuple):
-    """What Slack documents of a method; an empty ``scope`` is none."""
+    """A method's documented contract; ``scope`` is empty if none is needed."""
 
     scope: str
     needs: tuple[str, ...]
@@ -147,27 +147,27 @@ METHODS: Mapping[str, Method] = {
         entry.groups() for entry in _ENTRY.finditer(_TABLE)
     )
 }
-# What this stand-in answers though the method's page does not say so, and why: only a
-# real workspace can tell what Slack says there.
+# Undocumented errors that the simulator returns, and when. Only a real workspace can
+# confirm Slack's behaviour in these cases.
 GUESSED: Mapping[tuple[str, str], str] = {
-    ("canvases.create", "channel_not_found"): "for a channel that it cannot see",
-    ("chat.postMessage", "msg_too_long"): "where Slack cuts a text of over 40,000",
-    ("chat.postMessage", "thread_not_found"): "for an answer to what is not there",
-    ("conversations.canvases.create", "not_in_channel"): "where the bot is not inside",
+    ("canvases.create", "channel_not_found"): "for a channel that the bot cannot see",
+    ("chat.postMessage", "msg_too_long"): "where Slack truncates text over 40,000",
+    ("chat.postMessage", "thread_not_found"): "for a reply to a missing message",
+    ("conversations.canvases.create", "not_in_channel"): "when the bot is not a member",
     ("conversations.open", "cannot_dm_bot"): "for a group message with another bot",
-    ("conversations.replies", "not_in_channel"): "where the bot is not inside",
+    ("conversations.replies", "not_in_channel"): "when the bot is not a member",
     ("files.completeUploadExternal", "is_archived"): "for an archived channel",
-    ("views.publish", "user_not_found"): "for an account that is not there",
+    ("views.publish", "user_not_found"): "for an unknown user",
 }
 
 
 def is_known(method: str, error: str) -> bool:
-    """Whether an answer is documented, or known to be a guess."""
+    """Return whether an error is documented or listed in `GUESSED`."""
     return error in METHODS[method].errors or (method, error) in GUESSED
 
 
 class SlackError(Exception):
-    """What the Web API answers with `"ok": false`."""
+    """A Web API error, returned with `"ok": false`."""
 
     def __init__(self, error: str, *messages: str, **extra: Any) -> None:
         super().__init__(error, *messages)
@@ -176,12 +176,12 @@ class SlackError(Exception):
         self.extra = extra
 
     def to_json(self) -> dict[str, Any]:
-        """Return the body of the answer."""
+        """Return the response body."""
         body: dict[str, Any] = {"ok": False, "error": self.error, **self.extra}
         if self.messages:
             body["errors"] = list(self.messages)
-            told = [f"[ERROR] {message}" for message in self.messages]
-            body["response_metadata"] = {"messages": told}
+            lines = [f"[ERROR] {message}" for message in self.messages]
+            body["response_metadata"] = {"messages": lines}
         return body
 
 
@@ -192,25 +192,25 @@ class Args(dict[str, Any]):
         super().__init__({k: v for k, v in given.items() if v is not None})
 
     def require(self, *names: str) -> None:
-        """Let pass a call in which these arguments stand.
+        """Check that the named arguments are present.
 
         Raises:
             SlackError: `invalid_arguments`.
         """
         if missing := [name for name in names if self.get(name) in (None, "")]:
-            said = f"missing required field: {', '.join(missing)}"
-            raise SlackError("invalid_arguments", said)
+            message = f"missing required field: {', '.join(missing)}"
+            raise SlackError("invalid_arguments", message)
 
     def text(self, name: str) -> str:
-        """Return a text, empty when absent."""
+        """Return a string argument, or "" if it is absent."""
         return str(self.get(name) or "")
 
     def flag(self, name: str) -> bool:
-        """Return a truth value; forms write it as 1 or true."""
+        """Return a boolean argument; form data sends it as 1 or true."""
         return str(self.get(name)) in {"1", "true", "True"}
 
     def number(self, name: str, default: int, *, most: int) -> int:
-        """Return a whole number between 1 and `most`.
+        """Return an integer argument between 1 and `most`.
 
         Raises:
             SlackError: `invalid_limit`.
@@ -224,16 +224,16 @@ class Args(dict[str, Any]):
         return value or default
 
     def ids(self, name: str) -> list[str]:
-        """Return several ids, from a list or from text with commas."""
+        """Return ids given as a list or as comma-separated text."""
         value = self.get(name) or []
         listed = value.split(",") if isinstance(value, str) else value
         return [item.strip(' []"') for item in listed if item.strip(' []"')]
 
     def json(self, name: str, *, error: str = "invalid_arguments") -> Any:
-        """Return a structure; forms carry it as a JSON text.
+        """Return a structured argument, which form data sends as JSON text.
 
         Raises:
-            SlackError: with `error`.
+            SlackError: With the code `error`.
         """
         value = self.get(name)
         if not isinstance(value, str):

@@ -1,4 +1,4 @@
-"""What a workspace is made of: people, channels, messages, files and views."""
+"""The simulator's data model: users, channels, messages, files and views."""
 
 import copy
 import hashlib
@@ -33,16 +33,17 @@ class User:
     is_bot: bool = False
     deleted: bool = False
     updated: int = 0
-    # On Enterprise Grid: their workspaces. ``team_id`` may be any, or the organisation.
+    # On Enterprise Grid, the user's workspaces; ``team_id`` may be any of them or the
+    # organisation.
     teams: tuple[str, ...] = ()
 
     def belongs_to(self, team: str) -> bool:
-        """Whether they are a member of a workspace."""
+        """Return whether the user is a member of a workspace."""
         return team in (self.teams or (self.team_id,))
 
     @property
     def is_guest(self) -> bool:
-        """Whether they are in some channels only, or in one."""
+        """Whether the user is a single-channel or multi-channel guest."""
         return self.is_restricted or self.is_ultra_restricted
 
     def to_json(self, *, home_team: str, with_email: bool = False) -> Json:
@@ -50,7 +51,7 @@ class User:
         profile = {"real_name": self.real_name, "display_name": self.name}
         if with_email and self.belongs_to(home_team):
             profile["email"] = self.email or f"{self.name}@example.org"
-        shown = {
+        body = {
             "id": self.id,
             "team_id": self.team_id,
             "name": self.name,
@@ -62,12 +63,12 @@ class User:
         }
         if self.teams:
             grid = {"id": self.id, "enterprise_id": ENTERPRISE, "teams": [*self.teams]}
-            shown["enterprise_user"] = grid
+            body["enterprise_user"] = grid
         elif self.team_id != home_team:
-            shown["is_stranger"] = self.is_stranger
-        if self.deleted:  # Slack leaves the rest out
-            return shown
-        return shown | {
+            body["is_stranger"] = self.is_stranger
+        if self.deleted:  # Slack omits the remaining fields
+            return body
+        return body | {
             "real_name": self.real_name,
             "tz": self.tz,
             "is_admin": self.is_admin or self.is_owner,
@@ -80,7 +81,7 @@ class User:
 
 @dataclass(slots=True, kw_only=True)
 class Message:
-    """One message; `ephemeral_to` names the only person who sees it."""
+    """A message; `ephemeral_to` is the only user who can see it."""
 
     ts: str
     channel: str
@@ -98,21 +99,21 @@ class Message:
 
     @property
     def ephemeral(self) -> bool:
-        """Whether only one person sees it."""
+        """Whether only one user can see the message."""
         return self.ephemeral_to is not None
 
     def snapshot(self) -> "Message":
-        """Return a copy that later edits leave alone."""
+        """Return a copy that is unaffected by later edits."""
         return copy.copy(self)
 
     def to_json(self, *, full_metadata: bool = False) -> Json:
-        """Return the message as history and interaction payloads show it.
+        """Serialise the message for history and interaction payloads.
 
-        Without `include_all_metadata` only the event type of the metadata comes
-        back (https://docs.slack.dev/reference/methods/conversations.history).
+        Without `include_all_metadata`, only the metadata's event type is returned
+        (https://docs.slack.dev/reference/methods/conversations.history).
         """
-        shown: Json = {"type": "message", "user": self.user, "ts": self.ts}
-        shown["text"] = self.text
+        body: Json = {"type": "message", "user": self.user, "ts": self.ts}
+        body["text"] = self.text
         optional = {
             "bot_id": self.bot_id,
             "client_msg_id": None if self.bot_id else self.client_msg_id,
@@ -122,20 +123,20 @@ class Message:
             "files": [file.to_json() for file in self.files],
             "edited": self.edited and {"user": self.user, "ts": self.edited},
         }
-        shown |= {key: value for key, value in optional.items() if value}
+        body |= {key: value for key, value in optional.items() if value}
         if self.metadata is not None:
-            whole = _copied(self.metadata)
-            shown["metadata"] = (
-                whole if full_metadata else {"event_type": whole["event_type"]}
+            metadata = _copied(self.metadata)
+            body["metadata"] = (
+                metadata if full_metadata else {"event_type": metadata["event_type"]}
             )
-        return shown
+        return body
 
 
 @dataclass(slots=True, kw_only=True)
 class Channel:
     """A public or private channel, or a direct message with the bot.
 
-    A group direct message (``is_mpim``) is private and has its people for a name.
+    A group direct message (``is_mpim``) is private and named after its members.
     """
 
     id: str
@@ -146,7 +147,7 @@ class Channel:
     is_ext_shared: bool = False
     topic: str = ""
     created: int = 0
-    user: str | None = None  # the person of a direct message
+    user: str | None = None  # the other party of a direct message
     is_mpim: bool = False
     messages: dict[str, Message] = field(default_factory=dict)
     canvas: str | None = None
@@ -158,14 +159,14 @@ class Channel:
 
     @property
     def kind(self) -> str:
-        """The prefix of the scopes that read it: channels, groups, im or mpim."""
+        """The scope prefix for this conversation: channels, groups, im or mpim."""
         if self.is_im or self.is_mpim:
             return "im" if self.is_im else "mpim"
         return "groups" if self.private else "channels"
 
     def to_json(self, *, member: str, team: str) -> Json:
         """Return the object of `conversations.info`, as `member` sees it."""
-        shown: Json = {
+        body: Json = {
             "id": self.id,
             "created": self.created,
             "is_im": self.is_im,
@@ -178,12 +179,12 @@ class Channel:
             "context_team_id": team,
         }
         if self.is_im:
-            return shown | {"user": self.user, "is_user_deleted": False}
+            return body | {"user": self.user, "is_user_deleted": False}
         tabs: list[Json] = [{"id": "files", "label": "", "type": "files"}]
         if self.canvas:
             data = {"file_id": self.canvas}
             tabs.append({"id": "Ct0", "label": "", "type": "canvas", "data": data})
-        return shown | {
+        return body | {
             "name": self.name,
             "name_normalized": self.name,
             "is_channel": not self.private,
@@ -214,12 +215,12 @@ class File:
 
     @property
     def mimetype(self) -> str:
-        """What its name says that it is."""
+        """The MIME type, guessed from the name."""
         return mimetypes.guess_type(self.name)[0] or "application/octet-stream"
 
     def to_json(self) -> Json:
         """Return the file object of `files.info`."""
-        name = re.sub(r"[^a-z0-9._-]", "_", self.name.lower())  # others are no address
+        name = re.sub(r"[^a-z0-9._-]", "_", self.name.lower())  # keep it URL-safe
         url = f"{self.base_url}/files-pri/{self.id}/download/{name}"
         return {
             "id": self.id,
@@ -246,11 +247,11 @@ class File:
 
 @dataclass(slots=True, kw_only=True)
 class View:
-    """A modal or a Home tab, with what its person has filled in so far."""
+    """A modal or Home tab, with the values entered so far."""
 
     id: str
     user: str
-    body: Json  # as Slack keeps it: ids assigned, defaults filled in
+    body: Json  # as Slack stores it: with ids and defaults
     root_view_id: str
     previous_view_id: str | None = None
     version: int = 0
@@ -259,7 +260,7 @@ class View:
 
     @property
     def hash(self) -> str:
-        """What `views.update` compares; it changes with every version."""
+        """The hash that `views.update` checks; it changes with every version."""
         seen = json.dumps([self.id, self.version, self.body], sort_keys=True)
         return f"{self.version}.{hashlib.sha256(seen.encode()).hexdigest()[:8]}"
 
@@ -281,14 +282,14 @@ class View:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Publication:
-    """One thing the bot ever showed to somebody, kept for audits."""
+    """A record of something that the bot displayed, kept for audits."""
 
     kind: str  # "message", "ephemeral", "update", "modal" or "home"
-    to: str  # channel, or person for views and ephemeral messages
+    to: str  # a channel, or a user for views and ephemerals
     body: Json
 
 
 def _copied(value: Json) -> Json:
-    """Return a copy as it arrives over the wire, in a third of a deep copy's time."""
+    """Copy a value through JSON, which is three times as fast as a deep copy."""
     copied: Json = json.loads(json.dumps(value))
     return copied

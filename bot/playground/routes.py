@@ -1,4 +1,4 @@
-"""The HTTP face of the local Slack: Web API, uploads, downloads, response URLs."""
+"""The simulator's HTTP endpoints: Web API, uploads, downloads and response URLs."""
 
 import json
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ _SIGN_IN = "<!DOCTYPE html><html><title>Sign in</title><p>Sign in to see this fi
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """One Web API call of the bot, as it went."""
+    """A recorded Web API call and its result."""
 
     method: str
     args: Json
@@ -34,13 +34,13 @@ class Call:
 
     @property
     def ok(self) -> bool:
-        """Whether it was not refused."""
+        """Whether the call succeeded."""
         return self.error is None
 
 
 @dataclass(frozen=True, slots=True)
 class Endpoints:
-    """The routes and what they work on."""
+    """The HTTP endpoints and their dependencies."""
 
     site: Site
     faults: Faults
@@ -48,7 +48,7 @@ class Endpoints:
     calls: list[Call]
 
     def routes(self) -> list[BaseRoute]:
-        """Return everything the bot may address."""
+        """Return all the routes that the bot can call."""
         return [
             Route("/api/{method}", self.call, methods=["GET", "POST"]),
             Route("/upload/v1/{file}", self.upload, methods=["POST", "PUT"]),
@@ -58,7 +58,7 @@ class Endpoints:
         ]
 
     async def call(self, request: Request) -> Response:
-        """Answer one Web API call, or misbehave as told."""
+        """Handle a Web API call, applying any injected faults."""
         name = request.path_params["method"]
         try:
             token, args = await _arguments(request)
@@ -80,7 +80,7 @@ class Endpoints:
         self._note(name, args, body.get("error"), answered=not is_lost)
         if is_lost:
             self.wire.cut(request.client)
-            await self.wire.pause(0.001)  # it is gone before Starlette writes
+            await self.wire.pause(0.001)  # let it close before Starlette writes
         scopes = {"x-oauth-scopes": ",".join(sorted(self.site.installation.scopes))}
         has_scopes = body["ok"] and name != "apps.connections.open"
         return JSONResponse(body, headers=scopes if has_scopes else None)
@@ -95,7 +95,7 @@ class Endpoints:
             return error.to_json()
 
     def _refuse(self, name: str, args: Args, error: str, seconds: int = 30) -> Response:
-        """Refuse a call, with what Slack says besides."""
+        """Return an error response, with the details that Slack adds."""
         body = {"ok": False, "error": error}
         if error == "missing_scope" and name in METHODS and METHODS[name].scope:
             body["needed"] = METHODS[name].scope.replace("*", "channels")
@@ -112,7 +112,7 @@ class Endpoints:
             self.calls.append(Call(name, dict(args), error, answered))
 
     async def upload(self, request: Request) -> Response:
-        """Take the bytes of a file; Slack answers with their number."""
+        """Receive a file's content and, like Slack, reply with its length."""
         upload = self.site.uploads.get(request.path_params["file"])
         data, kind = await request.body(), request.headers.get("content-type", "")
         if kind.startswith(_FORM):
@@ -125,7 +125,7 @@ class Endpoints:
         return PlainTextResponse(f"OK - {len(data)}")
 
     async def download(self, request: Request) -> Response:
-        """Return a file to whom shows the bot's token, a sign-in page to others."""
+        """Serve a file if the bot's token is given, otherwise a sign-in page."""
         file = self.site.workspace.files.get(request.path_params["file"])
         app = self.site.installation
         allowed = request.headers.get("authorization") == f"Bearer {app.bot_token}"
@@ -136,33 +136,33 @@ class Endpoints:
         return Response(file.data, media_type=file.mimetype)
 
     async def respond(self, request: Request) -> Response:
-        """Take an answer to an interaction."""
+        """Handle a POST to a response URL."""
         try:
             body = _object(await request.body())
             use_response_url(self.site, request.path_params["key"], body)
         except SlackError as error:
             self.site.complaints.append(f"response_url: {error}")
-            gone = error.error in {"used_url", "expired_url", "invalid_url"}
-            status = HTTPStatus.NOT_FOUND if gone else HTTPStatus.BAD_REQUEST
+            is_unusable = error.error in {"used_url", "expired_url", "invalid_url"}
+            status = HTTPStatus.NOT_FOUND if is_unusable else HTTPStatus.BAD_REQUEST
             return JSONResponse(error.to_json(), status)
         return PlainTextResponse("ok")
 
 
 async def _arguments(request: Request) -> tuple[str | None, Args]:
-    given: Json = dict(request.query_params)
+    params: Json = dict(request.query_params)
     body = await request.body()
     kind = request.headers.get("content-type", "")
     if kind.startswith("application/json"):
-        given |= _object(body)
+        params |= _object(body)
     elif kind.startswith(_FORM):
         fields = _form_fields(body, kind)
-        given |= {name: data.decode() for name, data in fields.items()}
+        params |= {name: data.decode() for name, data in fields.items()}
     else:
-        given |= dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
+        params |= dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
     scheme, _, token = request.headers.get("authorization", "").partition(" ")
-    in_body = given.pop("token", None)
-    found = token if scheme in {"Bearer", "Basic"} and token else in_body
-    return found, Args(given)
+    in_body = params.pop("token", None)
+    credentials = token if scheme in {"Bearer", "Basic"} and token else in_body
+    return credentials, Args(params)
 
 
 def _object(body: bytes) -> Json:
@@ -176,7 +176,7 @@ def _object(body: bytes) -> Json:
 
 
 def _form_fields(body: bytes, content_type: str) -> dict[str, bytes]:
-    """Return the fields of a form, files included, by name."""
+    """Parse multipart form fields, including files, by name."""
     head = f"Content-Type: {content_type}\r\n\r\n".encode()
     form = BytesParser(policy=policy.HTTP).parsebytes(head + body)
     fields = {}

@@ -1,4 +1,4 @@
-"""Slack's Block Kit types as a JSON schema, and its refusals in Slack's words."""
+"""Validate Block Kit against a JSON schema, with Slack's error messages."""
 
 import copy
 import json
@@ -13,7 +13,7 @@ from bot.playground.records import Json
 
 
 class Slot(NamedTuple):
-    """Where an element keeps its value, where it starts from, and what empty is."""
+    """An element type's state key, initial-value key and empty value."""
 
     key: str
     initial: str
@@ -25,7 +25,7 @@ _ONE = Slot("selected_option", "initial_option", None)
 _MANY = Slot("selected_options", "initial_options", [])
 _THINGS = ("user", "channel", "conversation")
 TYPED = ("plain_text_input", "email_text_input", "url_text_input", "number_input")
-# The elements that hold a value; buttons and overflow menus hold none.
+# The elements that hold a value; buttons and overflow menus do not.
 SLOTS = {
     **dict.fromkeys(TYPED, _TEXT),
     **dict.fromkeys(("static_select", "external_select", "radio_buttons"), _ONE),
@@ -55,9 +55,9 @@ INTERACTIVE = SLOTS.keys() | _WITHOUT_VALUE
 def elements(blocks: list[Json]) -> Iterator[tuple[Json, Json]]:
     """Yield every interactive element with its block, in reading order."""
     for block in blocks:
-        found = [block.get("element"), block.get("accessory")]
-        found += block.get("elements") or []
-        for element in found:
+        candidates = [block.get("element"), block.get("accessory")]
+        candidates += block.get("elements") or []
+        for element in candidates:
             if isinstance(element, dict) and element.get("type") in INTERACTIVE:
                 yield block, element
         for name in ("child_blocks", "actions"):
@@ -65,63 +65,63 @@ def elements(blocks: list[Json]) -> Iterator[tuple[Json, Json]]:
 
 
 def choices(element: Json) -> list[Json]:
-    """Return an element's options, those of its groups included."""
+    """Return an element's options, including those in groups."""
     grouped = [o for g in element.get("option_groups") or [] for o in g["options"]]
     return list(element.get("options") or []) + grouped
 
 
 def completed(blocks: list[Json], new_id: Callable[[], str]) -> list[Json]:
-    """Return the blocks as Slack keeps them: with ids and default flags.
+    """Return blocks as Slack stores them, with ids and default flags.
 
-    Slack gives every block and interactive element an id, adds `emoji` to plain
-    text and `verbatim` to mrkdwn, so what comes back is not what was sent.
+    Slack gives every block and interactive element an id, and adds `emoji` to plain
+    text and `verbatim` to mrkdwn, so blocks do not come back as they were sent.
     """
-    kept: list[Json] = _with_defaults(blocks)
-    for block in kept:
+    stored: list[Json] = _with_defaults(blocks)
+    for block in stored:
         block.setdefault("block_id", new_id())
-    for _block, element in elements(kept):
+    for _block, element in elements(stored):
         element.setdefault("action_id", new_id())
-    return kept
+    return stored
 
 
 def _with_defaults(value: Any) -> Any:
-    """Return a copy in which every text has its flag."""
+    """Return a copy with the default flag set on every text object."""
     if isinstance(value, list):
         return [_with_defaults(item) for item in value]
     if not isinstance(value, dict):
         return value
-    kept = {key: _with_defaults(item) for key, item in value.items()}
-    if kept.get("type") == "plain_text" and "text" in kept:
-        kept.setdefault("emoji", True)
-    elif kept.get("type") == "mrkdwn" and "text" in kept:
-        kept.setdefault("verbatim", False)
-    return kept
+    result = {key: _with_defaults(item) for key, item in value.items()}
+    if result.get("type") == "plain_text" and "text" in result:
+        result.setdefault("emoji", True)
+    elif result.get("type") == "mrkdwn" and "text" in result:
+        result.setdefault("verbatim", False)
+    return result
 
 
 def state_of(
     blocks: list[Json], before: dict[str, dict[str, Json]] | None = None
 ) -> dict[str, dict[str, Json]]:
-    """Return `state.values`: what was there before, else what elements start with.
+    """Return `state.values`, from previous values or else initial ones.
 
-    A value survives an update of its view when block id and action id stay the
-    same (https://docs.slack.dev/surfaces/modals, "Updating a view").
+    A value survives a view update if its block id and action id are unchanged
+    (https://docs.slack.dev/surfaces/modals, "Updating a view").
     """
     values: dict[str, dict[str, Json]] = {}
     for block, element in elements(blocks):
         if element["type"] not in SLOTS:
             continue
         block_id, action_id = block["block_id"], element["action_id"]
-        kept = (before or {}).get(block_id, {}).get(action_id)
-        if kept is None or kept["type"] != element["type"]:
+        state = (before or {}).get(block_id, {}).get(action_id)
+        if state is None or state["type"] != element["type"]:
             slot = SLOTS[element["type"]]
             start = copy.deepcopy(element.get(slot.initial, slot.empty))
-            kept = {"type": element["type"], slot.key: start}
-        values.setdefault(block_id, {})[action_id] = kept
+            state = {"type": element["type"], slot.key: start}
+        values.setdefault(block_id, {})[action_id] = state
     return values
 
 
 def texts(value: Any) -> Iterator[str]:
-    """Yield every piece of text in a message, view or any other payload."""
+    """Yield every string in a message, view or other payload."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, dict):
@@ -132,14 +132,14 @@ def texts(value: Any) -> Iterator[str]:
             yield from texts(item)
 
 
-# One document with one property for each thing that is ever checked, so that all
-# share one compilation and every error path is already Slack's JSON pointer.
+# One schema with a property for each validated argument, so that it is compiled once
+# and error paths match Slack's JSON pointers.
 _DOCUMENT = {
     "blocks": "Blocks",
     "view": "View",
     "document_content": "DocumentContent",
 }
-# What Slack writes for each kind of violation, and what it adds to the limit.
+# Slack's message for each kind of violation, and the offset that it adds to the limit.
 _PHRASES = {
     "maxLength": ("must be less than {} characters", 1),
     "minLength": ("must be more than {} characters", -1),
@@ -155,9 +155,10 @@ _OTHERWISE = "failed to match all allowed schemas"
 
 
 def _halved(rule: Json) -> Json:
-    """Let a rule with a case for each `type` find its case by halving.
+    """Rewrite a rule with one case per `type` as a binary search.
 
-    The validator raises and catches an exception for every case that does not apply.
+    Otherwise the validator raises and catches an exception for every case that does not
+    apply.
     """
     cases = rule.get("allOf", [])
     half = len(cases) // 2
@@ -174,7 +175,7 @@ def _halved(rule: Json) -> Json:
 
 @cache
 def validator() -> Callable[[Any], Any]:
-    """Compile the schema: it takes 0.3 s, so once a process and not at import."""
+    """Compile the schema lazily and once per process, as it takes 0.3 s."""
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
     schema = json.loads(text, object_hook=_halved)
     named: dict[str, Any] = {
@@ -185,19 +186,19 @@ def validator() -> Callable[[Any], Any]:
     select = schema["definitions"]["StaticSelect"]["properties"]
     named["options"] = select["options"]
     named["option_groups"] = select["option_groups"]
-    # The page on rich text lists has it, the types that the schema comes from do not:
+    # Documented, but missing from the types that the schema is generated from:
     # https://docs.slack.dev/reference/block-kit/block-elements/rich-text-list-element
     rich_list = schema["definitions"]["RichTextList"]["properties"]
     rich_list["offset"] = {"type": "number"}
-    whole = schema | {"type": "object", "properties": named}
-    check: Callable[[Any], Any] = fastjsonschema.compile(whole, use_default=False)
+    combined = schema | {"type": "object", "properties": named}
+    check: Callable[[Any], Any] = fastjsonschema.compile(combined, use_default=False)
     return check
 
 
 def problem(name: str, value: Any) -> str | None:
-    """Say what is wrong with a value, in Slack's words, or None.
+    """Return Slack's validation error for a value, or None.
 
-    `name` is the argument it came in: blocks, view, attachments ...
+    `name` is the argument that it was passed as: blocks, view, attachments ...
     """
     try:
         validator()({name: value})
@@ -207,7 +208,7 @@ def problem(name: str, value: Any) -> str | None:
 
 
 def at(pointer: str, message: str) -> str:
-    """Return a message the way Slack points at what it is about."""
+    """Append a JSON pointer to a message, as Slack does."""
     return f"{message} [json-pointer:/{pointer}]"
 
 

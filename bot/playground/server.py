@@ -1,4 +1,4 @@
-"""The Playground: a strict local Slack for tests, the demo and benchmarks."""
+"""The Playground: a strict local Slack simulator for tests, the demo and benchmarks."""
 
 import time
 from collections.abc import Callable, Iterable
@@ -32,15 +32,15 @@ def _now() -> datetime:
 class Playground:
     """One workspace with one installed app, served on loopback.
 
-    Without `events_url` the bot connects by Socket Mode, with it every payload is
-    posted there, signed. `commands`, `events` and `shortcuts` (callback ids) are what
-    the manifest registers; None stands for all. Use it as a context manager, or
-    `start` and `close` it.
+    Without `events_url` the bot connects by Socket Mode; with it, payloads are signed
+    and posted there. `commands`, `events` and `shortcuts` (callback ids) are what the
+    manifest registers, and None means all. Use it as a context manager, or call `start`
+    and `close`.
     """
 
-    # Lets a day pass, where the clock can be put forward; the page offers it then.
+    # Advances the clock by a day; if set, the page shows a button for it.
     next_day: Callable[[], object] | None = None
-    # How many seconds whoever waits for something does so, unless told otherwise.
+    # The default timeout for waits, in seconds.
     patience = 60.0
 
     def __init__(
@@ -92,27 +92,28 @@ class Playground:
             sockets=self.sockets,
         )
         self.admin = Admin(self.site)
-        # Every attempt to deliver something, in order.
+        # Every delivery attempt, in order.
         self.deliveries = self.courier.deliveries
-        # What was wrong with answers of the bot that Slack tells nobody.
+        # Errors in the bot's responses that Slack would ignore silently.
         self.complaints = self.site.complaints
         self._people: dict[str, Person] = {}
 
-    # Life
+    # Lifecycle
 
     def start(self) -> Self:
-        """Listen; the addresses are known afterwards."""
-        # Now, not in the first call: a trigger id lives three seconds.
+        """Start the server; its URLs are available afterwards."""
+        # Compile now rather than on the first call: trigger ids expire in three
+        # seconds.
         schema.validator()
         endpoints = Endpoints(self.site, self.faults, self._wire, self.calls)
         routes = [*endpoints.routes(), *self.extra_routes]
-        gone: Any = {ClientDisconnect: lambda *_: Response(status_code=400)}
-        self._wire.start(Starlette(routes=routes, exception_handlers=gone))
+        handlers: Any = {ClientDisconnect: lambda *_: Response(status_code=400)}
+        self._wire.start(Starlette(routes=routes, exception_handlers=handlers))
         self.workspace.base_url = self.url
         return self
 
     def close(self) -> None:
-        """Cut every connection and stop."""
+        """Close all connections and stop the server."""
         self._wire.close()
 
     def __enter__(self) -> Self:
@@ -123,19 +124,19 @@ class Playground:
 
     @property
     def url(self) -> str:
-        """Where it listens, without a slash at the end."""
+        """The server's URL, without a trailing slash."""
         return self._wire.url
 
     @property
     def api_url(self) -> str:
-        """What the SDK calls `base_url`."""
+        """The SDK's `base_url`."""
         return f"{self.url}/api/"
 
     def wait_for_bot(self, timeout: float | None = None) -> None:
-        """Wait until a socket is connected, or the request URL answers.
+        """Wait until a socket connects or the request URL responds.
 
         Raises:
-            TimeoutError: with what was seen instead.
+            TimeoutError: With a dump of recent activity.
         """
         webhooks = self._webhooks
         if not webhooks:
@@ -144,64 +145,66 @@ class Playground:
         deadline = time.monotonic() + (timeout or self.patience)
         while not webhooks.is_answering():
             if time.monotonic() > deadline:
-                raise TimeoutError(f"{webhooks.url} does not answer\n{self.dump()}")
+                raise TimeoutError(f"{webhooks.url} is not responding\n{self.dump()}")
             time.sleep(0.02)
 
-    # People and what happens
+    # Users and events
 
     def person(self, user_id: str) -> Person:
-        """Return somebody who can act and see; the same object each time."""
+        """Return the simulated user for an id; always the same object."""
         with self.workspace.look():
             if user_id not in self.workspace.users:
-                raise LookupError(f"nobody has the id {user_id}")
+                raise LookupError(f"no user has the id {user_id}")
             if user_id not in self._people:
                 self._people[user_id] = Person(user_id, self.site)
             return self._people[user_id]
 
     def event(self, type: str, **fields: Any) -> Delivery:  # noqa: A002 - Slack's word
-        """Deliver any event, whether subscribed or not; returns at once."""
+        """Deliver an event in the background, whether or not it is subscribed to."""
         return self.site.notify({"type": type, **fields})
 
     def redeliver_last(self) -> Delivery:
-        """Deliver the last payload once more, the same ids in it."""
+        """Redeliver the last payload with the same ids."""
         return self.courier.redeliver(self.courier.deliveries[-1])
 
-    # Looking
+    # Inspection
 
     @property
     def late_acks(self) -> list[Delivery]:
-        """What was acknowledged only after the time limit."""
+        """The deliveries that were acknowledged after the timeout."""
         return [each for each in self.deliveries if each.late]
 
     def said(self, text: str) -> list[Json]:
-        """Return everything the bot ever showed that contains `text`."""
-        shown = self.workspace.published
-        found = [p for p in shown if any(text in piece for piece in texts(p.body))]
-        return [{"kind": p.kind, "to": p.to, "body": p.body} for p in found]
+        """Return everything that the bot has displayed that contains `text`."""
+        published = self.workspace.published
+        matches = [
+            p for p in published if any(text in piece for piece in texts(p.body))
+        ]
+        return [{"kind": p.kind, "to": p.to, "body": p.body} for p in matches]
 
     def wait_until(
         self, predicate: Callable[[], object], timeout: float | None = None
     ) -> Any:
-        """Wait until something holds, woken by every change; return its value.
+        """Wait until a predicate is true, and return its value.
 
         Raises:
-            TimeoutError: with a description of what there is instead.
+            TimeoutError: With a dump of recent activity.
         """
         seconds = timeout or self.patience
         if value := self.workspace.wait_until(predicate, seconds):
             return value
-        raise TimeoutError(f"not within {seconds} s\n{self.dump()}")
+        raise TimeoutError(f"timed out after {seconds} s\n{self.dump()}")
 
     def dump(self) -> str:
-        """Describe the last calls, deliveries and messages."""
+        """Describe the most recent calls, deliveries and messages."""
         lines = [f"call {c.method}: {c.error or 'ok'}" for c in self.calls[-20:]]
         lines += [
             f"delivery {d.kind} {d.payload.get('type', d.payload.get('command'))}: "
             f"{d.state}"
             for d in self.deliveries[-20:]
         ]
-        for shown in self.workspace.published[-10:]:
-            text = " / ".join(list(texts(shown.body))[:12])
-            lines.append(f"{shown.kind} to {shown.to}: {text[:300]}")
+        for item in self.workspace.published[-10:]:
+            text = " / ".join(list(texts(item.body))[:12])
+            lines.append(f"{item.kind} to {item.to}: {text[:300]}")
         lines += [f"complaint {text}" for text in self.complaints[-10:]]
         return "\n".join(lines) or "nothing happened"

@@ -1,4 +1,4 @@
-"""What the parts of the local Slack share: one workspace with one installed app."""
+"""State shared across the simulator: one workspace with one installed app."""
 
 import itertools
 import secrets
@@ -15,11 +15,11 @@ from bot.playground.workspace import Workspace
 RESPONSE_URL_USES = 5
 RESPONSE_URL_SECONDS = 30 * 60
 
-# What a message event calls each kind of channel.
+# The `channel_type` of message events, by kind of channel.
 CHANNEL_TYPES = {"channels": "channel", "groups": "group", "im": "im", "mpim": "mpim"}
 _MESSAGES = {word: f"message.{kind}" for kind, word in CHANNEL_TYPES.items()}
-# The events that this stand-in knows, by the scope that lets an app see them
-# (https://docs.slack.dev/reference/events); of two scopes one is enough.
+# The simulated events, by the scope that they require
+# (https://docs.slack.dev/reference/events). If listed under two, either is enough.
 _BOTH = (
     *("member_joined_channel", "member_left_channel"),
     *("channel_id_changed", "channel_shared", "channel_unshared"),
@@ -34,15 +34,15 @@ _EVENTS = {
     "files:read": ["file_shared"],
     **{f"{kind}:history": [f"message.{kind}"] for kind in CHANNEL_TYPES},
 }
-# What is delivered when nothing is said about subscriptions. What people say to
-# each other is left out: an app has to ask for it.
+# The default subscriptions exclude conversations between users, which an app must opt
+# in to.
 _TALK = {"message.channels", "message.groups", "message.mpim"}
 _DEFAULT = {name for names in _EVENTS.values() for name in names} - _TALK
 
 
 @dataclass(slots=True, kw_only=True)
 class Installation:
-    """The app as it is installed: its tokens, scopes, and what it registers."""
+    """The installed app: its tokens, scopes and registrations."""
 
     app_id: str = "A0CONVENOR"
     bot_token: str = "xoxb-playground-bot"  # noqa: S105 - no secret, a stand-in's token
@@ -50,9 +50,9 @@ class Installation:
     signing_secret: str = "playground-signing-secret"  # noqa: S105 - the same
     verification_token: str = "playground-verification"  # noqa: S105 - the same
     scopes: set[str] = field(default_factory=manifest.scopes)
-    commands: set[str] | None = None  # None: whatever is typed
-    events: set[str] | None = None  # None: everything this stand-in knows
-    shortcuts: set[str] | None = None  # callback ids; None: whatever is chosen
+    commands: set[str] | None = None  # None: any command
+    events: set[str] | None = None  # None: the default events
+    shortcuts: set[str] | None = None  # callback ids; None: any shortcut
     methods_off: set[str] = field(default_factory=set)
     escapes_commands: bool = True  # `should_escape` of the manifest
     home_tab: bool = True
@@ -61,16 +61,16 @@ class Installation:
     client_id: str = "1.2"
     client_secret: str = "playground-client"  # noqa: S105 - no secret either
     rotates: bool = False
-    # Codes, each with where it was sent, and refresh tokens.
+    # Authorisation codes with their redirect URIs, and refresh tokens.
     grants: dict[str, str] = field(default_factory=dict)
     expiries: dict[str, float] = field(default_factory=dict)
 
     def knows(self, *given: str | None) -> bool:
-        """Whether one of these is a token or a code of this workspace."""
+        """Return whether any of these is a token or code for this workspace."""
         return not {self.bot_token, *self.grants, *self.expiries}.isdisjoint(given)
 
     def wants(self, event: Json) -> bool:
-        """Whether it subscribes to an event and may see it."""
+        """Return whether the app subscribes to an event and has the scope for it."""
         name = event["type"]
         if name == "message":
             name = _MESSAGES[event["channel_type"]]
@@ -82,7 +82,7 @@ class Installation:
 
 @dataclass(slots=True)
 class Trigger:
-    """What a trigger id stands for: who acted, from which modal, until when."""
+    """The user, originating modal and expiry of a trigger id."""
 
     user: str
     root_view_id: str | None
@@ -92,7 +92,7 @@ class Trigger:
 
 
 class Triggers:
-    """Trigger ids: one use each, three seconds long.
+    """Single-use trigger ids, valid for three seconds.
 
     https://docs.slack.dev/interactivity/handling-user-interaction
     """
@@ -106,7 +106,7 @@ class Triggers:
     def issue(
         self, user: str, root_view_id: str | None = None, *, submitted: bool = False
     ) -> str:
-        """Return a new trigger id for what `user` just did."""
+        """Issue a trigger id for a user's action."""
         trigger_id = f"{next(self._numbers)}.{secrets.token_hex(8)}"
         expires = time.monotonic() + self.lifetime
         self._given[trigger_id] = Trigger(
@@ -118,7 +118,7 @@ class Triggers:
         """Exchange a trigger id.
 
         Raises:
-            SlackError: when it is unknown, used or too old.
+            SlackError: It is unknown, already used or expired.
         """
         trigger = self._given.get(trigger_id)
         if trigger is None:
@@ -133,12 +133,12 @@ class Triggers:
 
 @dataclass(slots=True, kw_only=True)
 class ResponseUrl:
-    """Where an app may answer one interaction: five times within half an hour."""
+    """An interaction's response URL, usable five times within 30 minutes."""
 
     channel: str
     user: str
     expires: float
-    original: str | None = None  # ts of the message that was acted on
+    original: str | None = None  # ts of the source message
     uses_left: int = RESPONSE_URL_USES
 
 
@@ -153,7 +153,7 @@ class Upload:
 
 @dataclass(slots=True, kw_only=True)
 class Site:
-    """Everything a Web API method or a person may need."""
+    """The shared context of Web API methods and simulated users."""
 
     workspace: Workspace
     installation: Installation
@@ -162,18 +162,20 @@ class Site:
     triggers: Triggers = field(default_factory=Triggers)
     response_urls: dict[str, ResponseUrl] = field(default_factory=dict)
     uploads: dict[str, Upload] = field(default_factory=dict)
-    # What was wrong in answers, and Slack shows to nobody.
+    # Errors in the bot's responses that Slack would ignore silently.
     complaints: list[str] = field(default_factory=list)
-    # Other workspaces whose Web API has this address.
+    # Other workspaces that are served at the same Web API URL.
     neighbours: list["Site"] = field(default_factory=list)
 
     def emit(self, event: Json) -> Delivery | None:
-        """Deliver an event if the app subscribes to it and may see it."""
+        """Deliver an event if the app subscribes to it and has the scope for it."""
         if not self.installation.wants(event):
             return None
         channel = event.get("channel") or event.get("channel_id")
-        place = self.workspace.channels.get(str(channel))
-        return self.notify(event, shared=place is not None and place.is_ext_shared)
+        conversation = self.workspace.channels.get(str(channel))
+        return self.notify(
+            event, shared=conversation is not None and conversation.is_ext_shared
+        )
 
     def notify(self, event: Json, *, shared: bool = False) -> Delivery:
         """Deliver any event in its envelope (https://docs.slack.dev/apis/events-api)."""
@@ -204,7 +206,7 @@ class Site:
         return self.courier.notify(envelope)
 
     def move(self, user: str, place: Channel, *, is_joining: bool) -> Delivery | None:
-        """Let somebody join a channel or leave it."""
+        """Add a user to a channel or remove them, and emit the event."""
         with self.workspace.change():
             (place.members.append if is_joining else place.members.remove)(user)
         event = {
@@ -219,7 +221,7 @@ class Site:
     def new_response_url(
         self, channel: str, user: str, *, original: str | None = None
     ) -> str:
-        """Return a URL to which the app may post answers."""
+        """Issue a response URL."""
         key = secrets.token_hex(12)
         self.response_urls[key] = ResponseUrl(
             channel=channel,
@@ -230,10 +232,10 @@ class Site:
         return f"{self.workspace.base_url}/response/{key}"
 
     def require(self, *scopes: str) -> None:
-        """Refuse unless one of the scopes is granted.
+        """Require at least one of the scopes.
 
         Raises:
-            SlackError: `missing_scope`, with what is needed and what is there.
+            SlackError: `missing_scope`, with the needed and provided scopes.
         """
         granted = self.installation.scopes
         if scopes and not granted.intersection(scopes):

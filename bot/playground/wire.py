@@ -1,4 +1,4 @@
-"""The event loop in its own thread, the HTTP server in it, and cut wires."""
+"""The simulator's HTTP server and event loop thread, with network fault injection."""
 
 import asyncio
 import logging
@@ -15,14 +15,14 @@ import uvicorn
 from starlette.applications import Starlette
 
 Result = TypeVar("Result")
-Client = tuple[str, int] | None  # the address of a connection's other end
+Client = tuple[str, int] | None  # a connection's peer address
 logger = logging.getLogger(__name__)
 
-_POSTING_THREADS = 64  # HTTP deliveries under way at once
+_POSTING_THREADS = 64  # concurrent HTTP deliveries
 
 
 class _Server(uvicorn.Server):
-    """uvicorn that starts and stops at once instead of by its 0.1 s tick."""
+    """A uvicorn server that starts and stops without waiting for its 0.1 s tick."""
 
     def __init__(self, config: uvicorn.Config) -> None:
         super().__init__(config)
@@ -47,7 +47,7 @@ class _Server(uvicorn.Server):
 
 
 class _Deaf(asyncio.Protocol):
-    """Hears nothing and says nothing, but passes the end of the line on."""
+    """A protocol that drops all traffic but forwards the disconnection."""
 
     def __init__(self, hearing: asyncio.BaseProtocol) -> None:
         self.hearing = hearing
@@ -70,7 +70,7 @@ class Wire:
         self.url = ""
 
     def start(self, app: Starlette) -> None:
-        """Listen and serve; return as soon as calls are answered."""
+        """Start the server, and return once it accepts requests."""
         self.pool = ThreadPoolExecutor(_POSTING_THREADS, "playground-post")
         listening = socket.create_server((self._host, self._port), backlog=512)
         self._port = listening.getsockname()[1]
@@ -93,8 +93,8 @@ class Wire:
         server.up.wait()
 
     def close(self) -> None:
-        """Cut every connection and end the thread."""
-        loop, self._loop = self._loop, None  # nothing new from now on
+        """Abort all connections and stop the thread."""
+        loop, self._loop = self._loop, None  # accept no new work
         if loop is None or self._server is None or self._thread is None:
             return
         loop.call_soon_threadsafe(self._server.stopping.set)
@@ -108,12 +108,12 @@ class Wire:
         try:
             await server.serve(sockets=[listening])
         finally:
-            server.up.set()  # whoever waits for a server that failed goes on
+            server.up.set()  # release waiters even if startup failed
 
-    # Work in the loop
+    # Running work in the loop
 
     def call(self, function: Callable[..., object], *args: object) -> None:
-        """Call a function in the loop, now or soon."""
+        """Schedule a function call in the loop."""
         if self._loop is not None:
             self._loop.call_soon_threadsafe(function, *args)
 
@@ -125,7 +125,7 @@ class Wire:
         return asyncio.run_coroutine_threadsafe(work, self._loop).result()
 
     def spawn(self, work: Coroutine[Any, Any, object]) -> None:
-        """Start a coroutine in the loop from any thread and leave it alone."""
+        """Start a coroutine in the loop from any thread, without waiting for it."""
         if self._loop is None:
             work.close()
             return
@@ -139,18 +139,18 @@ class Wire:
     def _drop_task(self, task: asyncio.Task[Any]) -> None:
         self._tasks.discard(task)
         if not task.cancelled() and (error := task.exception()):
-            logger.error("a delivery broke", exc_info=error)
+            logger.error("delivery failed", exc_info=error)
 
     async def pause(self, seconds: float) -> None:
-        """Sleep, but not past the end of the server."""
+        """Sleep, waking early if the server stops."""
         if self._server is not None and seconds > 0:
             with suppress(TimeoutError):
                 await asyncio.wait_for(self._server.stopping.wait(), seconds)
 
-    # Connections; these run in the loop
+    # Connection faults; these run in the loop
 
     def cut(self, client: Client, *, reset: bool = False) -> None:
-        """Close a connection without an answer, or with a TCP reset."""
+        """Close a connection without a response, optionally with a TCP reset."""
         transport = self._transport(client)
         if reset:
             raw = transport.get_extra_info("socket")
@@ -158,12 +158,12 @@ class Wire:
         transport.abort()
 
     def deafen(self, client: Client) -> None:
-        """Let a connection stay open while nothing on it is heard."""
+        """Keep a connection open but drop everything sent on it."""
         transport = self._transport(client)
         transport.set_protocol(_Deaf(transport.get_protocol()))
 
     def mend(self, client: Client) -> None:
-        """Hear a deaf connection again."""
+        """Restore a connection after `deafen`."""
         transport = self._transport(client)
         protocol = transport.get_protocol()
         if isinstance(protocol, _Deaf):

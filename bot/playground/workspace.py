@@ -1,4 +1,4 @@
-"""The state of the local Slack: one workspace behind one lock."""
+"""The simulator's state: one workspace, guarded by one lock."""
 
 import itertools
 import threading
@@ -26,15 +26,15 @@ Clock = Callable[[], datetime]
 
 
 def direct_id(user: str) -> str:
-    """Return the id that somebody's direct message with the bot has, or will have."""
+    """Return the id of a user's direct message with the bot, open or not."""
     return f"D{user[1:]}"
 
 
 class Workspace:
-    """People, channels, messages, views and files of one workspace.
+    """The users, channels, messages, views and files of one workspace.
 
-    Every public method may be called from any thread. Each change wakes who
-    waits with `wait_until` or `wait_for_change`.
+    All public methods are thread-safe. Every change wakes callers of `wait_until` and
+    `wait_for_change`.
     """
 
     def __init__(self, *, clock: Clock, team_id: str, bot: User, app_id: str) -> None:
@@ -48,9 +48,9 @@ class Workspace:
         self.channels: dict[str, Channel] = {}
         self.files: dict[str, File] = {}
         self.canvases: dict[str, Json] = {}
-        self.is_free = False  # a plan with one canvas for each channel
+        self.is_free = False  # the free plan allows one canvas per channel
         self.enterprise_id: str | None = None  # the organisation on Enterprise Grid
-        self.modals: dict[str, list[View]] = {}  # per person, the stack
+        self.modals: dict[str, list[View]] = {}  # the modal stack of each user
         self.homes: dict[str, View] = {}
         self.ephemerals: dict[str, list[Message]] = {}
         self.published: list[Publication] = []
@@ -64,32 +64,32 @@ class Workspace:
 
     @contextmanager
     def change(self) -> Iterator[None]:
-        """Hold the lock for a change; who waits is woken afterwards."""
+        """Hold the lock for a change, then wake any waiters."""
         with self._changed:
             yield
             self.version += 1
             self._changed.notify_all()
 
     def look(self) -> AbstractContextManager[object]:
-        """Hold the lock for reading several things that belong together."""
+        """Hold the lock for a consistent read."""
         return self._changed
 
     def touch(self) -> None:
-        """Wake who waits: something beside the workspace has changed."""
+        """Wake waiters after a change outside the workspace."""
         with self.change():
             pass
 
     def wait_for_change(self, version: int, timeout: float) -> int:
-        """Wait until something changed after `version`; return the version now."""
+        """Wait for a change after `version`, and return the current version."""
         with self._changed:
             self._changed.wait_for(lambda: self.version > version, timeout)
             return self.version
 
     def wait_until(self, predicate: Callable[[], object], timeout: float) -> object:
-        """Wait until `predicate` holds; return its value, falsy after `timeout`.
+        """Wait until `predicate` is true and return its value (falsy on timeout).
 
-        The lock is not held while it is asked: it may call the bot, which may call
-        this Slack.
+        The predicate runs without the lock, because it may call the bot, which may call
+        the simulator.
         """
         deadline = time.monotonic() + timeout
         while True:
@@ -98,31 +98,31 @@ class Workspace:
             remaining = deadline - time.monotonic()
             if value or remaining <= 0:
                 return value
-            # Also looks again by itself: not all that a predicate asks about, the
-            # bot's database for one, is a change of the workspace.
+            # Poll as well: the predicate may depend on outside state, such as the bot's
+            # database.
             self.wait_for_change(before, min(remaining, _LOOK_AGAIN))
 
-    # Time and numbers
+    # Time and ids
 
     def now(self) -> float:
         """Return Slack's time in seconds."""
         return self._clock().astimezone(UTC).timestamp()
 
     def new_ts(self) -> str:
-        """Return a message time stamp that nobody had and none comes before."""
+        """Return a unique, increasing message timestamp."""
         with self._changed:
             self._last_ts = max(round(self.now() * 1_000_000), self._last_ts + 1)
             seconds, micros = divmod(self._last_ts, 1_000_000)
             return f"{seconds}.{micros:06d}"
 
     def new_id(self, prefix: str) -> str:
-        """Return an id of Slack's shape that was never given out."""
+        """Return a unique id in Slack's format."""
         return f"{prefix}{next(self._numbers):010d}"
 
-    # People and channels
+    # Users and channels
 
     def add_user(self, **fields: Any) -> User:
-        """Add a person; the arguments are the fields of `User`."""
+        """Add a user; the arguments are the fields of `User`."""
         fields["team_id"] = fields.get("team_id") or self.team_id
         fields.setdefault("name", fields["id"].lower())
         fields.setdefault("real_name", fields["name"].title())
@@ -144,14 +144,14 @@ class Workspace:
         return channel
 
     def direct_channel(self, user: str) -> Channel:
-        """Return the direct message of a person with the bot, made when needed."""
+        """Return a user's direct message with the bot, creating it if needed."""
         with self._changed:
             if (id_ := direct_id(user)) not in self.channels:
                 self.add_channel(id=id_, name="", user=user, members=[user])
             return self.channels[id_]
 
     def group_channel(self, users: list[str]) -> Channel:
-        """Return the group message of these people with the bot, made when needed."""
+        """Return these users' group message with the bot, creating it if needed."""
         with self._changed:
             members = [*users, self.bot.id]
             for channel in self.channels.values():
@@ -167,11 +167,11 @@ class Workspace:
             )
 
     def user_named(self, name: str) -> User | None:
-        """Return the person with that handle, or the name that others see."""
+        """Return the user with this handle or display name."""
         with self._changed:
-            known = list(self.users.values())
-        handles = {each.name: each for each in known}
-        return handles.get(name) or {each.real_name: each for each in known}.get(name)
+            users = list(self.users.values())
+        handles = {each.name: each for each in users}
+        return handles.get(name) or {each.real_name: each for each in users}.get(name)
 
     def channel_named(self, name: str) -> Channel | None:
         """Return the channel with that name."""
@@ -181,7 +181,10 @@ class Workspace:
     # Messages
 
     def post(self, channel: Channel, **fields: Any) -> Message:
-        """Store a message, the bot's without a `user`; `ephemeral_to` hides it."""
+        """Store a message, from the bot unless `user` is given.
+
+        With `ephemeral_to`, only that user sees it.
+        """
         if "user" not in fields:
             fields |= {"user": self.bot.id, "bot_id": self.bot_id}
         fields["blocks"] = completed(fields.get("blocks") or [], self.new_block_id)
@@ -205,7 +208,7 @@ class Workspace:
             self._publish(message, "update")
 
     def remove(self, message: Message) -> None:
-        """Take a message away, from the channel or from its only reader."""
+        """Delete a channel message or an ephemeral message."""
         with self.change():
             if message.ephemeral_to is not None:
                 self.ephemerals[message.ephemeral_to].remove(message)
@@ -217,30 +220,34 @@ class Workspace:
     ) -> Message | None:
         """Return a message of a channel, or an ephemeral one of `reader`."""
         with self._changed:
-            place = self.channels.get(channel)
-            if place is not None and ts in place.messages:
-                return place.messages[ts]
-            mine = self.ephemerals.get(reader, [])
-            return next((m for m in mine if m.ts == ts), None)
+            conversation = self.channels.get(channel)
+            if conversation is not None and ts in conversation.messages:
+                return conversation.messages[ts]
+            ephemerals = self.ephemerals.get(reader, [])
+            return next((m for m in ephemerals if m.ts == ts), None)
 
     def visible_to(self, user: str, channel: str) -> list[Message]:
-        """Return the messages a person sees in a channel, in time order."""
+        """Return the messages that a user sees in a channel, oldest first."""
         with self._changed:
-            place = self.channels.get(channel)
-            if place is None or user not in place.members:
+            conversation = self.channels.get(channel)
+            if conversation is None or user not in conversation.members:
                 return []
-            mine = [m for m in self.ephemerals.get(user, []) if m.channel == channel]
-            seen = sorted([*place.messages.values(), *mine], key=lambda m: m.ts)
+            ephemerals = [
+                m for m in self.ephemerals.get(user, []) if m.channel == channel
+            ]
+            seen = sorted(
+                [*conversation.messages.values(), *ephemerals], key=lambda m: m.ts
+            )
             return [message.snapshot() for message in seen]
 
     def new_file(self, name: str, user: str) -> File:
-        """Return a file without content, of which nobody knows yet."""
+        """Return a new empty file that is not yet stored in the workspace."""
         return File(id=self.new_id("F"), name=name, user=user, base_url=self.base_url)
 
     # Views
 
     def new_view(self, user: str, body: Json, *, under: View | None = None) -> View:
-        """Make a view from a checked body, on top of another one or alone."""
+        """Create a view from a validated body, optionally on top of another."""
         view_id = self.new_id("V")
         root = under.root_view_id if under else view_id
         view = View(id=view_id, user=user, body={}, root_view_id=root)
@@ -249,7 +256,7 @@ class Workspace:
         return view
 
     def show(self, view: View, body: Json) -> None:
-        """Give a view a new body; values survive where both ids stay the same."""
+        """Replace a view's body; inputs keep their values if both ids are unchanged."""
         with self.change():
             blocks = completed(body["blocks"], self.new_block_id)
             modal = body["type"] == "modal"
@@ -265,12 +272,12 @@ class Workspace:
             self.published.append(Publication(kind=kind, to=view.user, body=view.body))
 
     def stack(self, user: str) -> list[View]:
-        """Return a person's modals, the visible one last."""
+        """Return a user's modal stack, with the visible modal last."""
         with self._changed:
             return self.modals.setdefault(user, [])
 
     def close(self, view: View) -> None:
-        """Take a modal off its stack."""
+        """Remove a modal from its stack."""
         with self.change():
             if view in (stack := self.stack(view.user)):
                 stack.remove(view)
@@ -286,14 +293,14 @@ class Workspace:
             return None
 
     def view_json(self, view: View) -> Json:
-        """Return a view as the API and interaction payloads show it."""
+        """Serialise a view for API responses and interaction payloads."""
         with self._changed:
             return view.to_json(team=self.team_id, app=self.app_id, bot=self.bot_id)
 
-    # Inside
+    # Internals
 
     def new_block_id(self) -> str:
-        """Return an id for a block or element that came without one."""
+        """Generate an id for a block or element that has none."""
         return f"x{next(self._numbers):04x}"
 
     def _publish(self, message: Message, kind: str) -> None:

@@ -1,4 +1,4 @@
-"""Import and export of a whole group as files."""
+"""Import and export a whole group as files."""
 
 import json
 import shutil
@@ -39,29 +39,29 @@ from storage.mapping import record_of
 
 JSON_NAME = "convenor.json"
 MARKDOWN_NAME = "convenor.md"
-# What one record and several are called, where the name of their list does not say it.
+# Singular and plural labels for lists whose names are not suitable for display.
 _WORDS = {
-    "successions": ("change of clusters", "changes of clusters"),
-    "offers": ("need or offer", "needs and offers"),
-    "calls": ("question to all clusters", "questions to all clusters"),
+    "successions": ("merger or split", "mergers and splits"),
+    "offers": ("offer or request", "offers and requests"),
+    "calls": ("survey", "surveys"),
 }
-# Of these there is one each.
+# Labels for the parts that occur only once.
 _SINGLE = {
     "white_paper": "the white paper",
-    "meeting_series": "the series of meetings",
-    "sig": "what is said of the group itself",
-    "file": "what is said at the top of the file",
+    "meeting_series": "the meeting series",
+    "sig": "the group's settings",
+    "file": "the file's metadata",
 }
 _FEW = 5
-# What a file for programs holds that people take out of Slack.
+# The keys of a JSON practice export made from Slack.
 _PRACTICES = ("schema_version", "practices", REFERS_TO)
-# Far in the east it is tomorrow already.
+# The latest date anywhere on Earth is in UTC+14.
 _FAR_EAST = timedelta(hours=14)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportReport(Difference):
-    """What an import did to a group, and what somebody should look at."""
+    """What an import changed, and any warnings."""
 
     sig: Sig
     is_new_group: bool
@@ -69,36 +69,35 @@ class ImportReport(Difference):
 
     @property
     def lines(self) -> tuple[str, ...]:
-        """The report in plain words, one fact a line."""
+        """The report as lines of plain text."""
         to_check = [f"  please check: {doubt}" for doubt in self.doubts]
         if self.is_empty:
-            held = f"{self.sig.name} already holds everything in this file."
-            return (f"Nothing to change: {held}", *to_check)
+            reason = f"{self.sig.name} already has everything in this file."
+            return (f"Nothing to change: {reason}", *to_check)
         into = "a new group" if self.is_new_group else "the group"
-        said = [f"Imported into {into}: {self.sig.name} (id {self.sig.id})"]
-        said += [f"  new: {_counted(*each)}" for each in self.added.items()]
-        said += [
+        report = [f"Imported into {into}: {self.sig.name} (id {self.sig.id})"]
+        report += [f"  new: {_counted(*each)}" for each in self.added.items()]
+        report += [
             f"  changed: {_counted(*e, is_listed=True)}" for e in self.changed.items()
         ]
         if self.unchanged:
-            said.append(f"  as before: {self.unchanged} records")
-        return (*said, *to_check)
+            report.append(f"  unchanged: {self.unchanged} records")
+        return (*report, *to_check)
 
 
 def import_file(
     db: Database, clock: Clock, source: Path | str | bytes, *, sig_id: int | None = None
 ) -> ImportReport:
-    """Take a file of the exchange format into a group, all or nothing.
+    """Import an exchange file into a group in one transaction.
 
-    The group is the one with ``sig_id``, else the only one there is, else a new one.
-    Importing the same file again changes nothing; records that differ are changed;
-    nothing is deleted; numbers stay.
+    The target is the group with ``sig_id``, or else the only group, or else a new one.
+    The import is idempotent: differing records are updated, nothing is deleted and
+    numbers never change.
 
     Raises:
-        ImportRejectedError: with every problem of the file; nothing was saved.
-        NotFoundError: there is no such file or group, or several groups to choose
-            from.
-        NotSavedError: the database refused; nothing was saved.
+        ImportRejectedError: Lists every problem in the file; nothing was saved.
+        NotFoundError: The file or group does not exist, or the group is ambiguous.
+        NotSavedError: The database rejected the changes; nothing was saved.
     """
     raw = decode(source if isinstance(source, bytes) else _bytes_of(Path(source)))
     return _import(db, clock, lambda _: raw, sig_id)
@@ -107,12 +106,12 @@ def import_file(
 def import_table(
     db: Database, clock: Clock, file_name: str, text: str, *, sig_id: int | None = None
 ) -> ImportReport:
-    """Take a table of an export back, changed or not.
+    """Re-import an exported CSV table, whether edited or not.
 
     Raises:
-        ImportRejectedError: with every problem of the file; nothing was saved.
-        NotFoundError: there are several groups to choose from.
-        NotSavedError: the database refused; nothing was saved.
+        ImportRejectedError: Lists every problem in the file; nothing was saved.
+        NotFoundError: The group is ambiguous.
+        NotSavedError: The database rejected the changes; nothing was saved.
     """
     name = sheets.name_of(file_name, text) or ""
     return _import(
@@ -123,22 +122,24 @@ def import_table(
 def practices_in(
     db: Database, clock: Clock, *, caller: Caller, data: bytes
 ) -> tuple[PracticeRecord, ...]:
-    """Return the practices in a file, as the group would have them then.
+    """Return a file's practices as they would be after an import.
 
     Raises:
-        ImportRejectedError: with every problem of the file.
-        NotAllowedError: the caller may not read practices.
-        NotFoundError: the file names one that is not for the caller.
+        ImportRejectedError: Lists every problem in the file.
+        NotAllowedError: The caller may not read practices.
+        NotFoundError: The file refers to a practice that the caller may not see.
     """
     require_permission(clock, caller, Permission.READ_PRACTICES)
     with db.read() as session:
         group = rows.load(session, caller.sig.id)
-    held = group.known("practices")
+    stored = group.known("practices")
     document, problems = _read_practices(data, group, (clock() + _FAR_EAST).date())
     records = complete(document, group).all(PracticeRecord)
     for each in records:
-        if each.number in held and not may_read(clock, caller, held[each.number].value):
-            raise NotFoundError(f"There is no practice {each.ref} for you.")
+        if each.number in stored and not may_read(
+            clock, caller, stored[each.number].value
+        ):
+            raise NotFoundError(f"I can't find practice {each.ref}.")
     if problems:
         raise ImportRejectedError(" ".join(problems[:_FEW]), problems)
     return tuple(records)
@@ -156,25 +157,27 @@ def _read_practices(
 def import_changes(
     db: Database, clock: Clock, changes: Sequence[Change], *, sig_id: int
 ) -> ImportReport:
-    """Save what a table changes that somebody took out of Slack.
+    """Save the changes from an edited table that was exported from Slack.
+
+    Nothing is saved if any error is raised.
 
     Raises:
-        ImportRejectedError: with every problem of the file; nothing was saved.
-        InvalidInputError: a reason is missing, or a day is over; likewise.
-        InvalidTransitionError: an action item cannot come there; likewise.
-        NotSavedError: the database refused; nothing was saved.
+        ImportRejectedError: Lists every problem in the file.
+        InvalidInputError: A reason is missing, or a date is in the past.
+        InvalidTransitionError: An action item cannot move to that status.
+        NotSavedError: The database rejected the changes.
     """
     return _import(db, clock, lambda group: _changed(group, changes, clock), sig_id)
 
 
 def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
     keys, (sig,) = keys_of(group), group.all(SigRecord)
-    said: Json = {}
+    data: Json = {}
     for change in changes:
         if "content" in change.values:
-            known = group.known("practices")[change.record.number].value
-            new = replace(known, **change.values)
-            said.setdefault("practices", []).append(written(new, keys))
+            stored = group.known("practices")[change.record.number].value
+            new = replace(stored, **change.values)
+            data.setdefault("practices", []).append(written(new, keys))
             continue
         if change.record:
             item = group.known("action_items")[change.record.number].value
@@ -183,20 +186,23 @@ def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
             keys[Kind.ACTION][number] = label(Kind.ACTION, number)
             item = ActionRecord(number=number, title="")
         item = changed(item, change.values, today=today(clock, sig))
-        said.setdefault("action_items", []).append(written(item, keys))
-    return said
+        data.setdefault("action_items", []).append(written(item, keys))
+    return data
 
 
 def _import(
-    db: Database, clock: Clock, said: Callable[[Document], Json], sig_id: int | None
+    db: Database,
+    clock: Clock,
+    build_data: Callable[[Document], Json],
+    sig_id: int | None,
 ) -> ImportReport:
     with db.begin() as session:
-        alone(session)  # two first imports at once would make two groups
+        alone(session)  # two concurrent first imports would create two groups
         sig = sig_rows.chosen(session, sig_id)
         is_new = sig is None
         group = Document() if sig is None else rows.load(session, sig.id)
         day = (clock() + _FAR_EAST).date()
-        document, problems, misspelt = read(said(group), group, today=day)
+        document, problems, misspelt = read(build_data(group), group, today=day)
         if problems:
             raise _rejected(problems)
         if sig is None:
@@ -207,26 +213,28 @@ def _import(
             _store(Work(session=session, sig=sig, now=clock()), difference.to_store)
         sig = sig_rows.get(session, sig.id)
         replan(Work(session=session, sig=sig, now=clock()))
-    found = (*misspelt, *doubts(document, group))
+    warnings = (*misspelt, *doubts(document, group))
     return record_of(
-        ImportReport, difference, sig=sig, is_new_group=is_new, doubts=found
+        ImportReport, difference, sig=sig, is_new_group=is_new, doubts=warnings
     )
 
 
 def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Path, ...]:
-    """Write a group into a folder: JSON, one CSV per table, and a Markdown list.
+    """Export a group to a folder: JSON, one CSV per table, and a Markdown list.
 
-    A new folder appears complete or not at all; in one that is there each file is
-    replaced at once, and files of other names are left alone.
+    A new folder is created atomically. In an existing folder each file is replaced
+    atomically, and other files are left alone.
 
     Raises:
-        NotFoundError: there is no such group, or several to choose from.
-        ConvenorError: the folder cannot be written.
+        NotFoundError: The group does not exist or is ambiguous.
+        ConvenorError: The folder cannot be written.
     """
     with db.read() as session:
         sig = sig_rows.chosen(session, sig_id)
         if sig is None:
-            raise NotFoundError("There is no group yet, so there is nothing to export.")
+            raise NotFoundError(
+                "There's nothing to export, because no group has been set up yet."
+            )
         value = write(rows.load(session, sig.id))
     text = json.dumps(value, ensure_ascii=False, indent=2, allow_nan=False)
     files = {JSON_NAME: f"{text}\n", MARKDOWN_NAME: sheets.markdown(value)}
@@ -236,7 +244,7 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
         _write_all(files, target)
     except OSError as error:
         reason = error.strerror or type(error).__name__
-        raise ConvenorError(f"I cannot write to {target}: {reason}.") from error
+        raise ConvenorError(f"I can't write to {target}: {reason}.") from error
     return tuple(target / name for name in files)
 
 
@@ -254,31 +262,34 @@ def _bytes_of(path: Path) -> bytes:
         with path.open("rb") as file:
             return file.read(MAX_BYTES + 1)
     except FileNotFoundError:
-        raise NotFoundError(f"There is no file {path}.") from None
+        raise NotFoundError(f"I can't find the file {path}.") from None
     except OSError as error:
         reason = error.strerror or type(error).__name__
-        raise NotFoundError(f"I cannot read {path}: {reason}.") from error
+        raise NotFoundError(f"I can't read {path}: {reason}.") from error
 
 
 def _store(work: Work, document: Document) -> None:
     session, sig = work.session, work.sig
     others = (e for e in document.all(SigRecord) if e.objectives != sig.objectives)
-    said = next(others, None)
-    # What the group was for so far is kept, unless the file tells that history.
-    if said and sig.objectives not in {"", *(each.text for each in said.history)}:
+    imported = next(others, None)
+    # Archive the current objectives, unless the file's history already includes them.
+    if imported and sig.objectives not in {
+        "",
+        *(each.text for each in imported.history),
+    }:
         sig_rows.keep_objectives(session, sig)
     try:
         rows.save(session, sig.id, document=document)
     except InvalidInputError as error:
         raise _rejected(tuple(error.fields.values())) from error
-    if said:
-        sig_rows.keep_objectives(session, said, today(work.clock, said))
+    if imported:
+        sig_rows.keep_objectives(session, imported, today(work.clock, imported))
     work.log("imported", "sig", sig.id)
 
 
 def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:
-    found = "is 1 problem" if len(problems) == 1 else f"are {len(problems)} problems"
-    summary = f"Nothing was imported: there {found} in this file."
+    count = "is 1 problem" if len(problems) == 1 else f"are {len(problems)} problems"
+    summary = f"Nothing was imported: there {count} in this file."
     return ImportRejectedError(summary, problems)
 
 

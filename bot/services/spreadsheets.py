@@ -1,4 +1,4 @@
-"""Save the rows of a planned table import, each through the use case of its form."""
+"""Apply an import plan, saving each row through the same use case as its form."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
@@ -43,17 +43,17 @@ def take(
     plan: Plan,
     since: datetime | None = None,
 ) -> Plan:
-    """Save each row whole or not at all, and once.
+    """Save each row atomically and at most once.
 
     The result has a refusal for each row that can no longer be saved as planned. Rows
-    that were saved ``since`` belong to this import, which was interrupted.
+    saved after ``since`` belong to an interrupted run of this import.
     """
     for table in plan.tables:
         if not all(row.refusal for row in table.rows):
             require_permission(clock, caller, PERMISSIONS[table.kind])
-    with db.read() as session:  # somebody may have scheduled one since the preview
-        known = meetings.all_meetings(session, caller.sig.id)
-    starts = {each.starts_at for each in known if each.status in COMING}
+    with db.read() as session:  # a meeting may have been scheduled since the preview
+        existing = meetings.all_meetings(session, caller.sig.id)
+    starts = {each.starts_at for each in existing if each.status in COMING}
 
     def rows(table: PlannedTable) -> Iterator[PlannedRow]:
         for row in table.rows:
@@ -75,18 +75,24 @@ def take(
 
 
 def for_operator(db: Database, sig: Sig, sponsor: str | None) -> Caller:
-    """Return in whose name the operator brings a table: a cluster's voice, or a chair.
+    """Return the caller for a command-line import: a representative or a chair.
 
     Raises:
-        NotFoundError: there is nobody.
+        NotFoundError: The group has no such person.
     """
-    voice = collecting.sponsor(db, sig, sponsor).person.id if sponsor else None
+    representative_id = (
+        collecting.sponsor(db, sig, sponsor).person.id if sponsor else None
+    )
     with db.read() as session:
         people = [each for each in members.roster(session, sig.id) if each.is_active]
     for each in sorted(people, key=lambda each: not each.person.user_id):
-        if each.person.id == voice or (not voice and each.place.role in LEADERS):
+        if each.person.id == representative_id or (
+            not representative_id and each.place.role in LEADERS
+        ):
             return Caller.of(sig, each)
-    raise NotFoundError("The group has no chair yet. Type /sig setup in Slack first.")
+    raise NotFoundError(
+        "The group doesn't have a chair yet. Run /sig setup in Slack first."
+    )
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -103,7 +109,7 @@ class _Saver:
     taken_starts: Collection[datetime]
 
     def save(self, kind: Kind, since: datetime | None) -> None:
-        if kind is Kind.MEMBERS:  # adding a cluster or a contact twice changes nothing
+        if kind is Kind.MEMBERS:  # adding a cluster or contact is idempotent
             self._member(**self.row.values)
             return
         key = self.row.key
@@ -142,16 +148,18 @@ class _Saver:
             self._run(clusters.add, nonce=self.row.key, typed=cluster)
         if contact:
             with self.db.read() as session:
-                known = cluster_rows.active(session, self.caller.sig.id)
-            key = names.same_as(name, ((each.name, each.key) for each in known))
+                active = cluster_rows.active(session, self.caller.sig.id)
+            key = names.same_as(name, ((each.name, each.key) for each in active))
             self._run(mailboxes.invite, typed=contact | {"cluster": key})
 
     def _meeting(self) -> None:
         typed = self.row.values | {"repeats": Repeats.ONCE}
-        made = self._run(scheduling.schedule, nonce=self.row.key, typed=typed).meetings
-        if not made:
+        scheduled = self._run(
+            scheduling.schedule, nonce=self.row.key, typed=typed
+        ).meetings
+        if not scheduled:
             raise InvalidInputError({"row": THERE})
-        if made[0].starts_at in self.taken_starts:
+        if scheduled[0].starts_at in self.taken_starts:
             raise InvalidInputError({"day": SAME_TIME})
 
     def _run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:

@@ -1,4 +1,4 @@
-"""Work out what each row of a table will become, without saving anything."""
+"""Plan a table import without saving anything."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -39,8 +39,8 @@ PERMISSIONS = {
     Kind.MEMBERS: Permission.MANAGE_CLUSTERS,
     Kind.DATES: Permission.SCHEDULE_MEETINGS,
 }
-THERE = "It is there already."
-SAME_TIME = "There is already a meeting at that time."
+THERE = "It already exists."
+SAME_TIME = "There's already a meeting at that time."
 _MODES = {Mode.ONLINE: "online", Mode.PLACE: "in person", Mode.HYBRID: "hybrid"}
 
 
@@ -54,7 +54,7 @@ def plan(
     has_mail: bool = False,
     slack_names: SlackNames | None = None,
 ) -> tuple[PlannedTable, ...]:
-    """Plan every row. ``defaults`` fill in what the row of a meeting leaves open."""
+    """Plan every row; ``defaults`` fill in missing meeting fields."""
     planner = _Planner(work, questions, defaults, slack_names or {}, has_mail=has_mail)
     return tuple(
         PlannedTable(
@@ -70,7 +70,7 @@ def plan(
 
 
 def action_change(row: PlannedRow) -> Change:
-    """Return a planned action item as the change that records it."""
+    """Convert a planned action item into the change that creates it."""
     types: dict[str, Any] = {"title": str, "detail": str, "due_on": date.fromisoformat}
     types |= {"owner": str, "status": ActionStatus}
     values = {e: read(row.values[e]) for e, read in types.items() if e in row.values}
@@ -78,7 +78,7 @@ def action_change(row: PlannedRow) -> Change:
 
 
 class _Planner:
-    """Loads the group once, and remembers what earlier rows will add to it."""
+    """Loads the group once and tracks what earlier rows will add to it."""
 
     def __init__(
         self,
@@ -101,7 +101,7 @@ class _Planner:
         self._all_clusters = work.clusters()
 
     def rows(self, table: Table) -> tuple[PlannedRow, ...]:
-        work, found = self.work, []
+        work, planned_rows = self.work, []
         try:
             work.require(PERMISSIONS[table.kind])
         except ConvenorError as error:
@@ -126,16 +126,17 @@ class _Planner:
                 self.seen.add(key)
             except ConvenorError as error:
                 planned = replace(planned, refusal=str(error))
-            found.append(planned)
-        return tuple(found)
+            planned_rows.append(planned)
+        return tuple(planned_rows)
 
     def _require_new(self, kind: Kind, key: str) -> None:
         session, sig_id = self.work.session, self.work.sig.id
-        # A cluster is known by its name, and its contact may be invited only later.
+        # Clusters are matched by name instead, so a later import can still invite the
+        # contact.
         is_known = key in self.seen or (
             kind is not Kind.MEMBERS and imported_rows.imported_at(session, key)
         )
-        # The keys of imported rows are deleted after a while; the records stay.
+        # The keys of imported rows expire, but the records remain.
         if is_known or (
             kind is Kind.PRACTICES and practices.by_nonce(session, sig_id, key)
         ):
@@ -147,16 +148,16 @@ class _Planner:
         if not (is_own or self.work.may(Permission.ACCEPT_PRACTICE)):
             cluster = None
         if cluster is None:
-            row.keep("cluster", "is not a cluster that you can write for")
+            row.keep("cluster", "isn't a cluster you can submit practices for")
         content = tidy(row.practice(self.questions))
         if not content.title:
             raise InvalidInputError({"title": "It has no title."})
         require_valid(check_lengths(content))
         other = None if is_own else cluster
-        whose = f"a draft for {other.name}" if other else "your draft"
+        destination = f"a draft for {other.name}" if other else "your draft"
         return replace(
             planned,
-            summary=", ".join((f"{content.title}: {whose}", *_facts(content))),
+            summary=", ".join((f"{content.title}: {destination}", *_facts(content))),
             values={"cluster_id": other.id if other else None},
             practice=content,
         )
@@ -170,12 +171,14 @@ class _Planner:
         if len(title) > MAX_TITLE:
             row.keep("title", "is too long")
         if status is not ActionStatus.OPEN and owner in {None, ALL_CLUSTERS}:
-            row.keep("status", "needs one owner" if owner else "needs an owner")
+            row.keep("status", "needs a single owner" if owner else "needs an owner")
             status = ActionStatus.OPEN
         detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.kept)))
         if len(detail) > MAX_DETAIL:
-            said = f"Its details have {len(detail)} characters; {MAX_DETAIL} fit."
-            raise InvalidInputError({"detail": said})
+            message = (
+                f"Its details have {len(detail)} characters; the limit is {MAX_DETAIL}."
+            )
+            raise InvalidInputError({"detail": message})
         title, is_open = shortened(title, MAX_TITLE), status is ActionStatus.OPEN
         facts = (name, due and f"due {due:%-d %B %Y}", not is_open and "in progress")
         values = {"title": title, "detail": detail, "due_on": due and str(due)}
@@ -193,7 +196,7 @@ class _Planner:
         return planned
 
     def _owner(self, row: Reader) -> tuple[str | None, str]:
-        """Return the owner's key and name; a cell with other names is kept as text."""
+        """Return the owner's key and name; extra or unknown names are kept as text."""
         written, directory = row["owner"], self._directory
         if means_everyone(written):
             return ALL_CLUSTERS, "all clusters"
@@ -202,8 +205,10 @@ class _Planner:
         keys = self._owners[written]
         if len(keys) != 1 or keys[0] is None:
             is_first = keys and keys[0]
-            why = "names several owners" if is_first else "is nobody I can identify"
-            row.keep("owner", why)
+            reason = (
+                "names several owners" if is_first else "doesn't match anyone I know"
+            )
+            row.keep("owner", reason)
         if not keys or keys[0] is None:
             return None, "no owner yet"
         person_id = directory.find(keys[0])[0]
@@ -246,13 +251,11 @@ class _Planner:
         elif not contact:
             raise InvalidInputError({"cluster": THERE})
         elif row["country"] or row["city"] or row["website"]:
-            row.doubts.append(
-                "the cluster exists already; its details stay as they are"
-            )
+            row.doubts.append("the cluster already exists, so its details won't change")
         if contact:
             values["contact"] = contact
             who = f"{contact['name']} ({contact['email']})"
-            facts.append(f"{who} will be invited to take part by e-mail")
+            facts.append(f"{who} will be invited to take part by email")
         summary = f"{values['name']}: {'; '.join(filter(None, facts))}"
         return replace(planned, summary=summary, values=values)
 
@@ -263,12 +266,12 @@ class _Planner:
         form = Typed(typed)
         cluster_rules.read_basics(form, cluster_rules.BLANK)
         if former := names.same_as(name, ((e.name, e) for e in self._all_clusters)):
-            form.complain("name", f"{former.name} is a former cluster of the group.")
+            form.complain("name", f"{former.name} is a former member of the group.")
         form.require()
         if row["website"] and not typed["website"]:
-            row.doubt("website", "is not a web address, and is left out")
+            row.doubt("website", "isn't a web address and will be skipped")
         if row["country"] and not row.country("country"):
-            row.doubt("country", "is not a country; the city decides")
+            row.doubt("country", "isn't a country, so I used the city instead")
         self.new_clusters.update(names.keys(name))
         return typed
 
@@ -279,11 +282,13 @@ class _Planner:
                 name = shortened(row["person"], NAME_LIMIT) or "Contact"
                 contact = {"name": name, "email": read_address(addresses[0])}
                 if addresses[1:]:
-                    row.doubt("email", "has several addresses; the first is invited")
+                    row.doubt("email", "has several addresses; I'll invite the first")
                 return contact
         if row["email"] or row["person"]:
-            why = "has no e-mail address" if self.has_mail else "needs e-mail set up"
-            row.doubts.append(f"the contact is left out, as it {why}")
+            reason = (
+                "there's no email address" if self.has_mail else "email isn't set up"
+            )
+            row.doubts.append(f"the contact will be skipped because {reason}")
         return None
 
     def _meeting(self, row: Reader, planned: PlannedRow) -> PlannedRow:
@@ -306,16 +311,18 @@ class _Planner:
         return replace(planned, summary=summary, values=typed_of_meeting(meeting))
 
     def _cluster(self, name: str) -> Cluster | None:
-        found = {e.id: e for key in names.keys(name) for e in self._named.get(key, ())}
-        return found.popitem()[1] if len(found) == 1 else None
+        matches = {
+            e.id: e for key in names.keys(name) for e in self._named.get(key, ())
+        }
+        return matches.popitem()[1] if len(matches) == 1 else None
 
     @cached_property
     def _named(self) -> Mapping[str, list[Cluster]]:
-        found: dict[str, list[Cluster]] = {}
+        by_name: dict[str, list[Cluster]] = {}
         for cluster in self.work.active_clusters():
             for key in {key for name in cluster.called for key in names.keys(name)}:
-                found.setdefault(key, []).append(cluster)
-        return found
+                by_name.setdefault(key, []).append(cluster)
+        return by_name
 
     @cached_property
     def _index(self) -> OwnerIndex:
@@ -323,12 +330,12 @@ class _Planner:
 
     @cached_property
     def _starts(self) -> set[datetime]:
-        known = meetings.all_meetings(self.work.session, self.work.sig.id)
-        return {each.starts_at for each in known if each.status in COMING}
+        existing = meetings.all_meetings(self.work.session, self.work.sig.id)
+        return {each.starts_at for each in existing if each.status in COMING}
 
 
 def _facts(content: PracticeContent) -> list[str]:
-    """Return the values of a practice that were converted, for a check by eye."""
+    """Return a practice's parsed values, so that the user can check them."""
     funding = content.funding
     amount = funding and funding.total and f"{funding.total:,} {funding.currency}"
     dates = (

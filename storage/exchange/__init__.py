@@ -1,4 +1,4 @@
-"""A whole group as one document: read in a constant number of queries, and written."""
+"""Load a whole group as a document in a constant number of queries, and save one."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -34,22 +34,21 @@ from storage.exchange.meetings import (
     save_series,
 )
 from storage.exchange.rows import TABLES, Rows
-from storage.practices.indexing import reindex
 from storage.tables import OfferRow, SigRow
 
 _MEANWHILE = (
-    "Nothing was saved: somebody changed the group at the same moment. "
-    "Please import the file again."
+    "Nothing was saved, because someone changed the group at the same time. Please "
+    "import the file again."
 )
 
 
 def load(session: Session, sig_id: int) -> Document:
-    """Return a group with everything that a file of it holds.
+    """Load everything that an export of the group contains.
 
-    Drafts are left out: they are private, and have no number yet.
+    Drafts are omitted: they are private and have no number yet.
 
     Raises:
-        NotFoundError: there is no such group.
+        NotFoundError: The group does not exist.
     """
     rows = Rows(session, sig_id)
     sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
@@ -73,32 +72,32 @@ def load(session: Session, sig_id: int) -> Document:
         PAPER: paper.load(rows),
     }
     lists = {name: _entries(rows, name, each) for name, each in listed.items()}
-    # What is not known of the group itself stands with that of the file's top level.
+    # The group's unrecognised keys are stored with the file's top-level ones.
     extra = dict(session.get_one(SigRow, sig_id).extra or {})
     lists[SIG] = (Entry(value=sig, extra=extra.pop(SIG, {})),)
     return Document(lists=lists | group.load_people(rows), extra=extra)
 
 
 def _entries(rows: Rows, name: str, records: Sequence[Any]) -> tuple[Entry[Any], ...]:
-    """Return records with what their files said that the program does not know."""
+    """Pair records with their stored unrecognised keys."""
     table, by = TABLES.get(name, (None, ""))
     extras = rows.column(table, "extra", by=by) if table and records else {}
     return tuple(Entry(value=e, extra=extras.get(_key(rows, e)) or {}) for e in records)
 
 
 def _key(rows: Rows, record: Any) -> Any:
-    """Return what the row of a record is known by in ``TABLES``."""
+    """Return the value that identifies a record's row in ``TABLES``."""
     if isinstance(record, Cluster):
         return rows.ids("cluster")[record.key]
     return rows.sig_id if isinstance(record, PaperRecord) else identity(record)
 
 
 def save(session: Session, sig_id: int, *, document: Document) -> None:
-    """Store the records of a document; those that it does not hold stay.
+    """Store a document's records, leaving all other records unchanged.
 
     Raises:
-        InvalidInputError: one names something that the group does not know.
-        NotSavedError: somebody stored a record of the same number meanwhile.
+        InvalidInputError: A record refers to something that is not in the group.
+        NotSavedError: A record with the same number was stored concurrently.
     """
     try:
         _save(session, sig_id, document)
@@ -107,7 +106,7 @@ def save(session: Session, sig_id: int, *, document: Document) -> None:
 
 
 def _save(session: Session, sig_id: int, document: Document) -> None:
-    """Store each after what it names; new ``Rows`` know the names of what is stored."""
+    """Save in dependency order; a new ``Rows`` picks up newly stored keys."""
     rows = Rows(session, sig_id)
     rows.save("sources", document)
     rows.save("themes", document, "merged_into")
@@ -125,12 +124,14 @@ def _save(session: Session, sig_id: int, document: Document) -> None:
     work.save_recommendations(rows, document)
     stated = {each.nonce for each in document.all(OfferRecord)}
     for row in rows.all(OfferRow) if stated else ():
-        row.version += row.nonce in stated  # whoever edits it meanwhile is told
+        row.version += (
+            row.nonce in stated
+        )  # so that a concurrent edit gets a version conflict
     rows.save("offers", document)
     work.save_calls(rows, document)
     for each in document.all(PaperRecord):
         paper.save(rows, each)
-    # They may belong to anything of the above, also to a section of the paper.
+    # Actions come last: they can refer to any of the above, including sections.
     actions.save(session, sig_id, document.all(ActionRecord))
     save_series(rows, document)
     save_parts(Rows(session, sig_id), document)
@@ -138,16 +139,15 @@ def _save(session: Session, sig_id: int, document: Document) -> None:
     for kind in Kind:
         if numbers := document.keys(kind):
             sigs.raise_counter(session, sig_id, kind=kind, number=max(numbers))
-    reindex(session, sig_id)
 
 
 def _save_extras(rows: Rows, document: Document) -> None:
-    """Store what the file says that the program does not know."""
+    """Store the file's unrecognised keys."""
     for name, (table, by) in TABLES.items():
         entries = [each for each in document.lists.get(name, ()) if each.extra]
-        known = rows.by(table, by) if entries else {}
+        by_key = rows.by(table, by) if entries else {}
         for each in entries:
-            known[_key(rows, each.value)].extra = dict(each.extra)
+            by_key[_key(rows, each.value)].extra = dict(each.extra)
     extra = dict(document.extra)
     for each in document.lists.get(SIG, ()):
         extra |= {SIG: each.extra} if each.extra else {}

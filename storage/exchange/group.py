@@ -1,4 +1,4 @@
-"""The group of a document: its settings, its clusters, and its people."""
+"""Load and save a document's group settings, clusters and people."""
 
 from typing import Any
 
@@ -31,13 +31,13 @@ from storage.tables import (
 
 
 def load_sig(rows: Rows) -> SigRecord:
-    """Return the group with the texts that its objectives have had."""
+    """Load the group with the history of its objectives."""
     history = rows.parts(Purpose, SigObjectivesRow.sig_id, "revision")[rows.sig_id]
     return rows.record(SigRecord, sigs.get(rows.session, rows.sig_id), history=history)
 
 
 def save_sig(rows: Rows, document: Document) -> None:
-    """Store settings and older texts; the group's channels are Slack's matter."""
+    """Store settings and objectives history, but not the workspace or channel."""
     for sig in document.all(SigRecord):
         row = rows.session.get_one(SigRow, rows.sig_id)
         rows.update(row, sig, leave={"team_id", "channel_id"})
@@ -47,31 +47,34 @@ def save_sig(rows: Rows, document: Document) -> None:
 
 
 def save_clusters(rows: Rows, document: Document) -> None:
-    """Store clusters, and what became of them: history that moves nothing here.
+    """Store clusters and their merger history, without reassigning any records.
 
-    Of a change that is known only day and note are taken.
+    For an existing merger, only the date and note are updated.
 
     Raises:
-        InvalidInputError: a change was taken back here, which no file undoes.
+        InvalidInputError: The merger has been undone, which an import cannot reverse.
     """
     for cluster in document.all(Cluster):
         is_known = cluster.key in rows.ids("cluster")
         save = clusters.update_cluster if is_known else clusters.add_cluster
         save(rows.session, rows.sig_id, cluster)
-    known = rows.by(SuccessionRow, "nonce")
+    stored = rows.by(SuccessionRow, "nonce")
     for each in document.all(Succession):
-        if (row := known.get(each.nonce)) is None:
+        if (row := stored.get(each.nonce)) is None:
             successions.add(rows.session, rows.sig_id, each)
         elif row.undone_at is None:
             row.effective_on, row.note = each.effective_on, each.note
             row.version += 1
         else:
-            message = f"The change {each.nonce} was undone here. Take it out."
+            message = (
+                f"The merger or split {each.nonce} has been undone. Please remove it "
+                "from the file."
+            )
             raise InvalidInputError({"successions": message})
 
 
 def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
-    """Return the people of a group by the list they belong to."""
+    """Load the group's people, keyed by the list that they belong to."""
     query = (
         select(MembershipRow, PersonRow, OrganisationRow, ContributorCreditRow)
         .join(PersonRow, col(PersonRow.id) == MembershipRow.person_id)
@@ -89,14 +92,16 @@ def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
         .order_by(col(MembershipRow.position), col(PersonRow.id))
         .execution_options(populate_existing=True)
     )
-    found: dict[str, tuple[Entry[Member], ...]] = {}
-    listed: Any = rows.session.exec(query)  # the last two may be missing
-    for place, person, organisation, credit in listed:
+    by_list: dict[str, tuple[Entry[Member], ...]] = {}
+    listed: Any = rows.session.exec(
+        query
+    )  # the last two are outer joins and may be None
+    for membership, person, organisation, credit in listed:
         member = rows.record(
-            LISTS[place.listed_as],
-            place,
+            LISTS[membership.listed_as],
+            membership,
             person,
-            key=person_key(person, place),
+            key=person_key(person, membership),
             organisation=(organisation.name or None) if organisation else None,
             kind=organisation.kind if organisation else None,
             country=(organisation.country or None) if organisation else None,
@@ -104,41 +109,51 @@ def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
             and tuple(each for each in CreditRole if each in credit.roles),
             credit_by=rows.who.people.get(credit.changed_by or 0) if credit else None,
         )
-        entry = Entry(value=member, extra=place.extra or {})
-        found[place.listed_as] = (*found.get(place.listed_as, ()), entry)
-    return found
+        entry = Entry(value=member, extra=membership.extra or {})
+        by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)
+    return by_list
 
 
 def save_people(rows: Rows, document: Document) -> None:
-    """Store people; a Slack account that is known anywhere stays one person.
+    """Store people, reusing the existing person for a known Slack account.
 
     Raises:
-        InvalidInputError: a Slack account belongs to somebody else.
+        InvalidInputError: A Slack account belongs to someone else.
     """
     listed = [(name, each) for name in PEOPLE for each in document.lists.get(name, ())]
     if not listed:
         return
     position = max((row.position for row in rows.all(MembershipRow)), default=0)
-    places = []
+    memberships = []
     for name, entry in listed:
-        member, known = entry.value, rows.ids("person").get(entry.value.key)
-        person_id = _save_person(rows, member, known) if known else _add(rows, member)
-        place = _save_place(rows, person_id, member)
-        place.key, place.title, place.listed_as = member.key, member.title, name
-        place.extra = dict(entry.extra) or None
-        if not known:
-            place.position = position = position + 1
-        place.organisation_id = _save_organisation(rows, place, member)
-        places.append((place, member))
-    # Who invited whom, and corrected roles, once all of them are there.
+        member, existing_id = entry.value, rows.ids("person").get(entry.value.key)
+        person_id = (
+            _save_person(rows, member, existing_id)
+            if existing_id
+            else _add(rows, member)
+        )
+        membership = _save_place(rows, person_id, member)
+        membership.key, membership.title, membership.listed_as = (
+            member.key,
+            member.title,
+            name,
+        )
+        membership.extra = dict(entry.extra) or None
+        if not existing_id:
+            membership.position = position = position + 1
+        membership.organisation_id = _save_organisation(rows, membership, member)
+        memberships.append((membership, member))
+    # Inviters and corrected contributor roles, now that everyone is stored.
     rows = Rows(rows.session, rows.sig_id)
     corrected = rows.by(ContributorCreditRow, "person_id")
-    for place, member in places:
-        place.invited_by = rows.id_of(PERSON, member.invited_by, place.invited_by)
-        if member.credit is not None and place.person_id not in corrected:
+    for membership, member in memberships:
+        membership.invited_by = rows.id_of(
+            PERSON, member.invited_by, membership.invited_by
+        )
+        if member.credit is not None and membership.person_id not in corrected:
             row = ContributorCreditRow(
                 sig_id=rows.sig_id,
-                person_id=place.person_id,
+                person_id=membership.person_id,
                 roles=list(member.credit),
                 changed_by=rows.id_of(PERSON, member.credit_by),
             )
@@ -146,18 +161,18 @@ def save_people(rows: Rows, document: Document) -> None:
 
 
 def _save_place(rows: Rows, person_id: int, member: Member) -> MembershipRow:
-    known = members.place(rows.session, rows.sig_id, person_id)
-    place = record_of(
+    existing = members.place(rows.session, rows.sig_id, person_id)
+    membership = record_of(
         Membership,
         member,
         sig_id=rows.sig_id,
         person_id=person_id,
         cluster_id=rows.who.find(member.cluster)[1],
         sponsor_cluster_id=rows.who.find(member.sponsor)[1],
-        invited_by=known.invited_by if known else None,
+        invited_by=existing.invited_by if existing else None,
     )
-    members.set_membership(rows.session, place)
-    # Somebody who was erased here had this key, and needs it no more.
+    members.set_membership(rows.session, membership)
+    # Release the key if an erased person still holds it.
     others = {"sig_id": rows.sig_id, "key": member.key, "person_id": Not(person_id)}
     update_rows(rows.session, MembershipRow, {"key": None}, **others)
     key = rows.sig_id, person_id
@@ -179,35 +194,41 @@ def _save_person(rows: Rows, member: Member, person_id: int) -> int:
 
 
 def _add(rows: Rows, member: Member) -> int:
-    session, known = rows.session, None
+    session, existing = rows.session, None
     if member.user_id and member.team_id:
-        known = members.find_person(session, member.team_id, member.user_id)
-    if known is None:
+        existing = members.find_person(session, member.team_id, member.user_id)
+    if existing is None:
         new = record_of(Person, member, display_name=member.name)
         return members.add_person(session, new).id
-    place = session.get(MembershipRow, (rows.sig_id, known.id), populate_existing=True)
-    if place is not None and place.key is not None:
-        message = f"The Slack account of {member.key} is known as {place.key}."
+    membership = session.get(
+        MembershipRow, (rows.sig_id, existing.id), populate_existing=True
+    )
+    if membership is not None and membership.key is not None:
+        message = (
+            f"The Slack account of {member.key} already belongs to {membership.key}."
+        )
         raise InvalidInputError({"people": message})
-    row = session.get_one(PersonRow, known.id)
-    if row.state is PersonState.ACTIVE:  # no file brings somebody back
+    row = session.get_one(PersonRow, existing.id)
+    if row.state is PersonState.ACTIVE:  # an import never reactivates a person
         row.state = member.state
     row.display_name = member.name or row.display_name
-    return known.id
+    return existing.id
 
 
-def _save_organisation(rows: Rows, place: MembershipRow, member: Member) -> int | None:
-    """Store what is known of an external's organisation."""
-    says = (member.kind, member.country, member.organisation)
-    if member.role is not Role.EXTERNAL or not any(says):
+def _save_organisation(
+    rows: Rows, membership: MembershipRow, member: Member
+) -> int | None:
+    """Store a guest's organisation."""
+    details = (member.kind, member.country, member.organisation)
+    if member.role is not Role.EXTERNAL or not any(details):
         return None
     values: dict[str, Any] = {
         "kind": member.kind or "other",
         "country": member.country or "",
         "name": member.organisation or "",
     }
-    by = "id" if place.organisation_id else "key"
-    row = rows.by(OrganisationRow, by).get(place.organisation_id or member.key)
+    by = "id" if membership.organisation_id else "key"
+    row = rows.by(OrganisationRow, by).get(membership.organisation_id or member.key)
     row = row or OrganisationRow(sig_id=rows.sig_id, key=member.key, **values)
     rows.session.add(row.sqlmodel_update(values))
     rows.session.flush()

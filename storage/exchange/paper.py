@@ -1,4 +1,4 @@
-"""The paper of a document with what belongs to it: texts, comments, edited drafts."""
+"""Load and save a document's paper with its revisions, comments and edited drafts."""
 
 from collections.abc import Iterable, Mapping
 from hashlib import sha256
@@ -30,7 +30,7 @@ from storage.whitepaper import editions
 
 
 def load(rows: Rows) -> list[PaperRecord]:
-    """Return a group's paper, if it has one, with all that a file holds of it."""
+    """Load the group's paper for export, if it has one."""
     session, sig_id = rows.session, rows.sig_id
     paper = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
     if paper is None:
@@ -56,17 +56,17 @@ def load(rows: Rows) -> list[PaperRecord]:
 def _section(
     rows: Rows, section: Section, texts: Iterable[SectionRevisionRow]
 ) -> SectionRecord:
-    """Return a section with its texts; of the newest only who wrote it, and why.
+    """Return a section with its revisions; the newest has only author and reason.
 
-    A newest text that came with a file says nothing of that.
+    The newest is omitted if it has neither, as after an import.
     """
-    found = []
+    revisions = []
     for row in texts:
         if row.revision < section.revision:
-            found.append(rows.record(Text, row))
+            revisions.append(rows.record(Text, row))
         elif rows.who.people.get(row.author_id or 0) or row.reason:
-            found.append(rows.record(Text, row, body=None))
-    return rows.record(SectionRecord, section, texts=tuple(found))
+            revisions.append(rows.record(Text, row, body=None))
+    return rows.record(SectionRecord, section, texts=tuple(revisions))
 
 
 def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, ...]:
@@ -85,12 +85,12 @@ def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, .
 
 
 def save(rows: Rows, paper: PaperRecord) -> None:
-    """Store the paper with what belongs to it; what is there stays as it is."""
+    """Store the paper and its parts, leaving existing parts unchanged."""
     session, sig_id = rows.session, rows.sig_id
     whitepaper.update_paper(session, sig_id, paper)
-    known = {edition.version for edition in editions.all_editions(session, sig_id)}
+    versions = {edition.version for edition in editions.all_editions(session, sig_id)}
     for edition in paper.editions:
-        if edition.version not in known:
+        if edition.version not in versions:
             editions.add(session, sig_id, edition)
     for section in paper.sections:
         for text in section.texts:
@@ -103,7 +103,7 @@ def save(rows: Rows, paper: PaperRecord) -> None:
 
 
 def _save_text(rows: Rows, section_id: int, text: Text) -> None:
-    """Store a text; of one that is there only who wrote it and why can be new."""
+    """Store a revision; an existing one can only gain an author and reason."""
     body = text.body or ""
     more = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
     by = "section_id", "revision"
@@ -113,21 +113,21 @@ def _save_text(rows: Rows, section_id: int, text: Text) -> None:
 
 
 def _save_comments(rows: Rows, comments: Iterable[CommentRecord]) -> None:
-    """Store what was said; of what is known here only the answer can be new."""
+    """Store comments; an existing one can only gain an answer."""
     windows = {e.nonce: e for e in comment_rows.windows(rows.session, rows.sig_id)}
-    taken = set(rows.column(SectionCommentRow, "nonce").values())
-    known, new = {}, []
+    used_nonces = set(rows.column(SectionCommentRow, "nonce").values())
+    by_key, new = {}, []
     for each in comments:
         by = ["nonce"] if each.key else ["section_id", "cluster_id", "window_id"]
         row = rows.row(SectionCommentRow, each, "kind", *by, consolidates=[])
-        known[each.key] = row
+        by_key[each.key] = row
         if not row.id:
-            if not each.key:  # of clusters that are gone it is not known again
+            if not each.key:  # a deleted cluster's position cannot be matched again
                 window = windows.get(each.window or "")
                 nonce = position_nonce(row.section_id, row.cluster_id or 0, window)
-                free = (f"{nonce}:{place}" for place in range(len(taken) + 1))
-                row.nonce = next(n for n in (nonce, *free) if n not in taken)
-            taken.add(row.nonce)
+                free = (f"{nonce}:{index}" for index in range(len(used_nonces) + 1))
+                row.nonce = next(n for n in (nonce, *free) if n not in used_nonces)
+            used_nonces.add(row.nonce)
             new.append((row, each))
         elif row.state is CommentState.OPEN is not each.state:
             row.state, row.answer = each.state, each.answer
@@ -135,11 +135,11 @@ def _save_comments(rows: Rows, comments: Iterable[CommentRecord]) -> None:
             row.version += 1
     rows.session.flush()
     for row, each in new:
-        row.consolidates = [known[key].id for key in each.consolidates]
+        row.consolidates = [by_key[key].id for key in each.consolidates]
 
 
 def _save_import(rows: Rows, draft: ImportRecord) -> None:
-    """Store conflicts; the edited drafts themselves are in no file."""
+    """Store an edited draft's conflicts; exports never contain the draft itself."""
     more: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
     row = rows.row(PaperImportRow, draft, "sha256", "state", **more)
     rows.session.flush()

@@ -1,4 +1,4 @@
-"""Rows of a group as records of a file and back: others are named, not known by id."""
+"""Convert between a group's rows and exchange records, mapping ids to keys."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
@@ -35,7 +35,7 @@ from storage.tables import (
 )
 
 R = TypeVar("R")
-# Where the records of a list are kept, and in which column what they are known by.
+# The table and identifying column of each list.
 TABLES: Mapping[str, tuple[Any, str]] = {
     "sources": (SourceRow, "key"),
     "themes": (ThemeRow, "slug"),
@@ -52,7 +52,7 @@ TABLES: Mapping[str, tuple[Any, str]] = {
     "calls": (CallRow, "nonce"),
     PAPER: (WhitePaperRow, "sig_id"),
 }
-# The same for what fields refer to.
+# The table and identifying column of each reference type.
 _NAMED: Mapping[str, tuple[Any, str]] = {
     "theme": TABLES["themes"],
     "network": TABLES["networks"],
@@ -64,7 +64,7 @@ _NAMED: Mapping[str, tuple[Any, str]] = {
 
 
 class Rows:
-    """The rows of a group, and what they are called in its files."""
+    """Access to a group's rows and their identifiers in exchange files."""
 
     def __init__(self, session: Session, sig_id: int) -> None:
         self.session, self.sig_id = session, sig_id
@@ -77,47 +77,47 @@ class Rows:
         self._unmet: dict[Any, defaultdict[Any, list[Any]]] = {}
 
     def names(self, to: str) -> Mapping[int, Any]:
-        """Return what records of a kind are known by, by id."""
+        """Return the file identifiers of a kind of record, by database id."""
         if to not in self._names:
             self._names[to] = self._read_names(to)
         return self._names[to]
 
     def ids(self, to: str) -> Mapping[Any, int]:
-        """Return the ids of records of a kind by what they are known by."""
+        """Return the database ids of a kind of record, by file identifier."""
         if to not in self._ids:
-            self._ids[to] = {name: found for found, name in self.names(to).items()}
+            self._ids[to] = {name: row_id for row_id, name in self.names(to).items()}
         return self._ids[to]
 
     def _read_names(self, to: str) -> dict[int, Any]:
-        if to == "series":  # they are counted
+        if to == "series":  # numbered in order
             rows = enumerate(self.all(MeetingSeriesRow), start=1)
-            return {row.id: f"S-{place}" for place, row in rows}
-        if to == "point":  # the number of its meeting, and its place there
+            return {row.id: f"S-{position}" for position, row in rows}
+        if to == "point":  # identified by meeting number and position
             agendas = self.owned(AgendaItemRow.meeting_id, "position")
             return {
-                row.id: (self.names(Kind.MEETING)[owner], place)
+                row.id: (self.names(Kind.MEETING)[owner], position)
                 for owner, rows in agendas.items()
-                for place, row in enumerate(rows, start=1)
+                for position, row in enumerate(rows, start=1)
             }
         return self.column(*_NAMED[to])
 
     def place(self, point_id: int | None, meeting: int | None) -> int | None:
-        """Return the place of a point if it is on the agenda of this meeting."""
+        """Return an agenda item's position if it belongs to this meeting."""
         number, place = self.names("point").get(point_id or 0, (0, None))
         return place if number == meeting else None
 
     def column(self, table: Any, name: str, *, by: str = "id") -> dict[Any, Any]:
-        """Return what the rows of the group have in a column."""
+        """Return one column of the group's rows, keyed by another."""
         query = select(getattr(table, by), getattr(table, name))
         return dict(self._read(query, table.__table__))
 
     def all(self, table: Any, *order: str) -> list[Any]:
-        """Return the rows of the group; their keys decide what ``order`` does not."""
+        """Return the group's rows, sorted by ``order`` and then by primary key."""
         query = select(table).order_by(*(getattr(table, name) for name in order))
         return self._read(query.order_by(*table.__table__.primary_key), table.__table__)
 
     def _read(self, query: Any, table: Any) -> list[Any]:
-        """Ask for the group's own; a part belongs to what its first link names."""
+        """Run a query for this group, joining parents by the first foreign key."""
         while "sig_id" not in table.c:
             (key,) = next(each.foreign_keys for each in table.c if each.foreign_keys)
             table = key.column.table
@@ -126,17 +126,17 @@ class Rows:
         return list(self.session.exec(query.execution_options(populate_existing=True)))
 
     def by(self, table: Any, name: str) -> dict[Any, Any]:
-        """Return the rows of the group by a column that tells them apart."""
+        """Return the group's rows, keyed by a unique column."""
         return {getattr(row, name): row for row in self.all(table)}
 
     def owned(self, link: Any, *order: str) -> defaultdict[int, list[Any]]:
-        """Return the rows of a table by the row of the group that a column names."""
+        """Return a table's rows, grouped by a foreign key column."""
         return _grouped(self.all(link.class_, *order), link.key)
 
     def record(self, kind: type[R], /, *rows: Any, **others: Any) -> R:
-        """Return rows, or domain values, as a record that names others as files do.
+        """Build a record from rows or domain values, converting ids to keys.
 
-        ``others`` are the fields that do not stand there.
+        ``others`` supplies or overrides fields.
         """
         for row in rows:
             for each in places(kind, type(row)):
@@ -148,89 +148,89 @@ class Rows:
     def parts(
         self, kind: type[R], link: Any, *order: str
     ) -> defaultdict[int, tuple[R, ...]]:
-        """Return the rows of a table as records, by the row that they belong to."""
-        found: defaultdict[int, tuple[R, ...]] = defaultdict(tuple)
+        """Return a table's rows as records, grouped by parent id."""
+        by_parent: defaultdict[int, tuple[R, ...]] = defaultdict(tuple)
         for owner, rows in self.owned(link, *order).items():
-            found[owner] = tuple(self.record(kind, row) for row in rows)
-        return found
+            by_parent[owner] = tuple(self.record(kind, row) for row in rows)
+        return by_parent
 
     def values(
         self, record: Any, table: Any, *, leave: Collection[str] = (), row: Any = None
     ) -> dict[str, Any]:
-        """Return what a file says of a record as values of columns.
+        """Convert a record to column values, except for the fields in ``leave``.
 
-        But for the fields to ``leave``; ``row`` is what there is of it already.
+        ``row`` is the existing row, if any.
         """
-        known = places(type(record), table)
-        own = {each.field for each in known if each.kind is None}
+        mappings = places(type(record), table)
+        own = {each.field for each in mappings if each.kind is None}
         return values_of(record, table, leave={*leave, *own}) | {
             each.column: self.id_of(
                 each.kind, getattr(record, each.field), getattr(row, each.column, None)
             )
-            for each in known
+            for each in mappings
             if each.is_link and each.field not in leave
         }
 
     def id_of(self, kind: Refers, name: Any, before: int | None = None) -> int | None:
-        """Return the id of another record; without a name nobody is meant.
+        """Resolve a reference to a database id; an empty name means None.
 
-        But whoever left the group is in no file: when ``before``, who is named now, is
-        such a person, they stay.
+        Exports omit people who have left, so an empty name keeps the current id,
+        ``before``, if it refers to such a person.
         """
         if name and kind == PERSON:
-            return self.who.find(name)[0]  # also by role
+            return self.who.find(name)[0]  # also resolves role names
         if name:
             return self.ids(kind.to).get(name)
         return None if before in self.names(kind.to) else before
 
     def row(self, table: Any, record: Any, *by: str, **more: Any) -> Any:
-        """Return the row of a record: one that is there as it is, else a new one.
+        """Return a record's existing row unchanged, or add a new one.
 
-        It is known ``by`` these columns, else by its key; of two that are alike the
-        second is the second. ``more`` are values of columns beyond the record's.
+        Rows are matched on the ``by`` columns, or else the primary key, and duplicates
+        are matched in order. ``more`` supplies additional column values.
         """
         by = by or (*table.__table__.primary_key.columns.keys(),)
         values = self.values(record, table) | more
         if (table, by) not in self._unmet:
             self._unmet[table, by] = _grouped(self.all(table), *by)
-        if there := self._unmet[table, by][itemgetter(*by)(values)]:
-            return there.pop(0)
+        if matches := self._unmet[table, by][itemgetter(*by)(values)]:
+            return matches.pop(0)
         own = {"sig_id": self.sig_id} if hasattr(table, "sig_id") else {}
         self.session.add(row := table(**own, **values))
         return row
 
     def update(self, row: Any, record: Any, *, leave: Collection[str] = ()) -> None:
-        """Store a record in place of what a row says; whoever left the group stays."""
+        """Update a row from a record, keeping references to people who have left."""
         row.sqlmodel_update(self.values(record, type(row), leave=leave, row=row))
 
     def add_to(self, row: Any, record: Any, **more: Any) -> None:
-        """Store what only files know of a record, where its row does not say it yet."""
+        """Fill a row's empty columns from a record's exchange-only fields."""
         leave = [each.name for each in fields(type(record).__mro__[1])]
         for name, value in (self.values(record, type(row), leave=leave) | more).items():
             if value is not None and getattr(row, name) is None:
                 setattr(row, name, value)
 
     def save(self, name: str, document: Document, *leave: str) -> list[Any]:
-        """Store the records of a list, new or in place of older ones; return rows."""
+        """Insert or update the records of a list, and return their rows."""
         table, by = TABLES[name]
         records = [each.value for each in document.lists.get(name, ())]
-        known = self.by(table, by) if records else {}
-        last = max((getattr(row, "position", 0) for row in known.values()), default=0)
+        stored = self.by(table, by) if records else {}
+        last = max((getattr(row, "position", 0) for row in stored.values()), default=0)
         for record in records:
-            if row := known.get(identity(record)):
+            if row := stored.get(identity(record)):
                 self.update(row, record, leave=leave)
                 continue
             values = self.values(record, table, leave=leave)
             if hasattr(table, "position"):
                 values["position"] = last = last + 1
-            known[values[by]] = row = table(sig_id=self.sig_id, **values)
+            stored[values[by]] = row = table(sig_id=self.sig_id, **values)
             self.session.add(row)
         self.session.flush()
-        return [known[identity(record)] for record in records]
+        return [stored[identity(record)] for record in records]
 
 
 def _grouped(rows: Iterable[Any], *by: str) -> defaultdict[Any, list[Any]]:
-    found, name = defaultdict(list), attrgetter(*by)
+    groups, key_of = defaultdict(list), attrgetter(*by)
     for row in rows:
-        found[name(row)].append(row)
-    return found
+        groups[key_of(row)].append(row)
+    return groups

@@ -1,4 +1,4 @@
-"""Practices of a document, and the recommendations and calls that name them."""
+"""Load and save a document's practices, recommendations and surveys."""
 
 from collections.abc import Collection
 from dataclasses import asdict, replace
@@ -43,28 +43,32 @@ _PRINTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 
 
 def load_practices(rows: Rows) -> list[PracticeRecord]:
-    """Return the practices of a group that have a number."""
-    known = load(rows.session, sig_id=rows.sig_id, number=Not(None))
+    """Load the group's numbered practices."""
+    numbered = load(rows.session, sig_id=rows.sig_id, number=Not(None))
     revised = {
-        e.id: e.revision for e in known if e.accepted_revision not in {None, e.revision}
+        e.id: e.revision
+        for e in numbered
+        if e.accepted_revision not in {None, e.revision}
     }
     printed = load(rows.session, printable=True, id=[*revised])
     accepted = {e.id: e.content for e in printed if e.revision != revised[e.id]}
-    return [rows.record(PracticeRecord, e, accepted=accepted.get(e.id)) for e in known]
+    return [
+        rows.record(PracticeRecord, e, accepted=accepted.get(e.id)) for e in numbered
+    ]
 
 
 def save_practices(rows: Rows, document: Document) -> None:
-    """Store practices; the text of a known one becomes a new revision if it differs.
+    """Store practices; changed content becomes a new revision.
 
     Raises:
-        InvalidInputError: a theme or network is not known in the group.
+        InvalidInputError: A theme or network does not exist in the group.
     """
     listed = document.all(PracticeRecord)
-    known = rows.by(PracticeRow, "number") if listed else {}
-    _add(rows, [each for each in listed if each.number not in known])
+    stored = rows.by(PracticeRow, "number") if listed else {}
+    _add(rows, [each for each in listed if each.number not in stored])
     for each in listed:
-        if each.number in known:
-            _change(rows, known[each.number], each)
+        if each.number in stored:
+            _change(rows, stored[each.number], each)
 
 
 def _add(rows: Rows, listed: Collection[PracticeRecord]) -> None:
@@ -111,8 +115,10 @@ def _row(rows: Rows, practice: PracticeRecord) -> PracticeRow:
 
 
 def _accepted_text(session: Session, practice_id: int) -> PracticeContent | None:
-    shown = load(session, printable=True, id=practice_id)
-    return shown[0].content if shown[0].status is PracticeStatus.ACCEPTED else None
+    printable = load(session, printable=True, id=practice_id)
+    return (
+        printable[0].content if printable[0].status is PracticeStatus.ACCEPTED else None
+    )
 
 
 def _change(rows: Rows, row: PracticeRow, record: PracticeRecord) -> None:
@@ -131,7 +137,7 @@ def _change(rows: Rows, row: PracticeRow, record: PracticeRecord) -> None:
     session.refresh(row)
     if after.status in _PRINTED:
         row.accepted_revision = row.revision
-    # Authors who left the group are in no file and stay authors.
+    # Exports omit authors who have left, so keep the stored author in that case.
     if after.cluster_key:
         row.cluster_id = rows.ids("cluster").get(after.cluster_key)
     if record.author:
@@ -142,15 +148,15 @@ def _change(rows: Rows, row: PracticeRow, record: PracticeRecord) -> None:
 
 
 def load_recommendations(rows: Rows) -> list[RecommendationRecord]:
-    """Return the recommendations of a group with what was said in their rounds."""
+    """Load the group's recommendations with their rounds and positions."""
     rounds = rows.owned(RecommendationRoundRow.recommendation_id, "number")
     positions = rows.owned(RecommendationPositionRow.recommendation_id)
 
     def one(row: RecommendationRoundRow) -> RoundRecord:
         listed = (e for e in positions[row.recommendation_id] if e.number == row.number)
-        said = [rows.record(PositionRecord, each) for each in listed]
+        records = [rows.record(PositionRecord, each) for each in listed]
         return rows.record(
-            RoundRecord, row, positions=in_order(said, "said_at", "cluster")
+            RoundRecord, row, positions=in_order(records, "said_at", "cluster")
         )
 
     return [
@@ -162,36 +168,43 @@ def load_recommendations(rows: Rows) -> list[RecommendationRecord]:
 
 
 def save_recommendations(rows: Rows, document: Document) -> None:
-    """Store recommendations; in their rounds the later word of a cluster counts."""
+    """Store recommendations; each cluster's latest position in a round wins."""
     listed = document.all(RecommendationRecord)
     recommendations.save(rows.session, rows.sig_id, listed)
-    known = rows.by(RecommendationRow, "number") if listed else {}
+    stored = rows.by(RecommendationRow, "number") if listed else {}
     for each in listed:
-        rows.update(known[each.number], each, leave=Recommendation.__dataclass_fields__)
-        for asked in each.rounds:
-            place = {"recommendation_id": known[each.number].id, "number": asked.number}
-            row = rows.row(RecommendationRoundRow, asked, **place)
-            row.ended_at = row.ended_at or asked.ended_at
-            for said in asked.positions:
-                row = rows.row(RecommendationPositionRow, said, **place)
-                if row.said_at < said.said_at:  # whoever left is in no file
-                    row.sqlmodel_update(rows.values(said, RecommendationPositionRow))
+        rows.update(
+            stored[each.number], each, leave=Recommendation.__dataclass_fields__
+        )
+        for round_ in each.rounds:
+            round_key = {
+                "recommendation_id": stored[each.number].id,
+                "number": round_.number,
+            }
+            row = rows.row(RecommendationRoundRow, round_, **round_key)
+            row.ended_at = row.ended_at or round_.ended_at
+            for position in round_.positions:
+                row = rows.row(RecommendationPositionRow, position, **round_key)
+                if row.said_at < position.said_at:  # exports omit people who have left
+                    row.sqlmodel_update(
+                        rows.values(position, RecommendationPositionRow)
+                    )
 
 
 def load_calls(rows: Rows) -> list[CallRecord]:
-    """Return the calls of a group with their answers, and what was shared for them."""
-    said = rows.parts(AnswerRecord, CallAnswerRow.call_id, "said_at")
-    brought, numbers = rows.owned(CallPracticeRow.call_id), rows.names(Kind.PRACTICE)
+    """Load the group's surveys with their answers and shared practices."""
+    answers = rows.parts(AnswerRecord, CallAnswerRow.call_id, "said_at")
+    links, numbers = rows.owned(CallPracticeRow.call_id), rows.names(Kind.PRACTICE)
 
     def one(row: CallRow) -> CallRecord:
-        shared = filter(None, (numbers[each.practice_id] for each in brought[row.id]))
-        return rows.record(CallRecord, row, answers=said[row.id], shared=(*shared,))
+        shared = filter(None, (numbers[each.practice_id] for each in links[row.id]))
+        return rows.record(CallRecord, row, answers=answers[row.id], shared=(*shared,))
 
     return list(map(one, rows.all(CallRow)))
 
 
 def save_calls(rows: Rows, document: Document) -> None:
-    """Store calls with their answers, and what was shared for them."""
+    """Store surveys with their answers and shared practices."""
     stored = rows.save("calls", document, "answers")
     for row, call in zip(stored, document.all(CallRecord), strict=True):
         for each in call.answers:

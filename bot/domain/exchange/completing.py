@@ -1,4 +1,4 @@
-"""What a document makes of a group: what members decided outlives an older file."""
+"""Merge an imported document into a group. Members' decisions override older files."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
@@ -30,24 +30,30 @@ _WITH_THEMES = (PracticeRecord, RecommendationRecord, OfferRecord)
 
 
 def complete(document: Document, group: Document) -> Document:
-    """Return the records of a document as they should be after it is imported."""
-    here, there = group.decisions(), document.decisions()
+    """Return a document's records as they should be after the import."""
+    stored, imported = group.decisions(), document.decisions()
     series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
     has_other_series = _has_other_series(document, group)
     follow = _following(document, group)
 
     def decided(new: DecisionRecord) -> Any:
-        """Complete a decision, wherever it was: it may have moved to a meeting."""
-        return completed(new, here[new.number]) if new.number in here else new
+        """Merge a decision by number, since it may have moved into a meeting."""
+        return completed(new, stored[new.number]) if new.number in stored else new
 
     def one(new: Entry[Any], old: Entry[Any] | None) -> Entry[Any]:
         value = new.value
         if isinstance(value, MeetingRecord):
-            held = old.value.decisions if old else ()
-            left = (each for each in held if each.number not in there)
-            value = replace(value, decisions=(*map(decided, value.decisions), *left))
+            stored_decisions = old.value.decisions if old else ()
+            remaining = (
+                each for each in stored_decisions if each.number not in imported
+            )
+            value = replace(
+                value, decisions=(*map(decided, value.decisions), *remaining)
+            )
             if has_other_series:
-                value = replace(value, series=None)  # the file's are not taken
+                value = replace(
+                    value, series=None
+                )  # the file's series are not imported
         if isinstance(value, DecisionRecord):
             value = decided(value)
         elif old:
@@ -65,23 +71,23 @@ def complete(document: Document, group: Document) -> Document:
 
 
 def _has_other_series(document: Document, group: Document) -> bool:
-    """Whether the group has series of meetings that are not those of the file."""
+    """Return whether the group has meeting series that differ from the file's."""
     return group.all(SeriesRecord) not in ([], document.all(SeriesRecord))
 
 
 def _following(document: Document, group: Document) -> Callable[[Any], Any]:
-    """Return what lets a record follow the themes and clusters that went up in others.
+    """Return a function that redirects a record to merged themes and clusters.
 
-    A file may be older than a merger, or speak of it itself: what it says of a cluster
-    that has ended is read as said of the one that speaks for it now. Practices,
-    meetings that were held, finished actions and closed offers keep the old name.
+    A file may predate a merger or contain it. Either way, references to a former
+    cluster are redirected to its successor. Practices, past meetings, completed actions
+    and closed offers keep the old name.
     """
     last = successors(_after("themes", document, group))
     has_merged = any(slug != into for slug, into in last.items())
     lineage = Lineage(tuple(_after("successions", document, group)))
 
     def voice(key: str | None) -> Any:
-        """Return who speaks for a cluster now; itself after a split."""
+        """Return a cluster's current successor, or the cluster itself after a split."""
         return lineage.voice(key) or key if key else key
 
     def follow(value: Any) -> Any:
@@ -95,16 +101,16 @@ def _following(document: Document, group: Document) -> Callable[[Any], Any]:
 
 
 def _after(name: str, document: Document, group: Document) -> list[Any]:
-    """Return the records that a list has after the import."""
-    held, said = group.known(name), document.known(name)
-    return [each.value for key, each in held.items() if key not in said] + [
-        completed(each.value, held[key].value) if key in held else each.value
-        for key, each in said.items()
+    """Return the records that a list will contain after the import."""
+    stored, imported = group.known(name), document.known(name)
+    return [each.value for key, each in stored.items() if key not in imported] + [
+        completed(each.value, stored[key].value) if key in stored else each.value
+        for key, each in imported.items()
     ]
 
 
 def _renamed(record: Any, last: Mapping[str, str]) -> Any:
-    """Return a record that names the themes that others went up in."""
+    """Return a record with merged themes replaced by their successors."""
     changes: dict[str, Any] = {}
     for each in declared(type(record)):
         value = getattr(record, each.attribute)
@@ -120,7 +126,7 @@ def _renamed(record: Any, last: Mapping[str, str]) -> Any:
 
 
 def doubts(document: Document, group: Document) -> Iterator[str]:
-    """Say what somebody should look at after a document is imported."""
+    """Yield warnings about things to check after importing a document."""
     keys, in_file = keys_of(group, document), document.keys(Kind.PRACTICE)
     practices = (*group.all(PracticeRecord), *document.all(PracticeRecord))
     titles = {each.number or 0: each.content.title for each in practices}
@@ -130,24 +136,27 @@ def doubts(document: Document, group: Document) -> Iterator[str]:
         if first != number and number in in_file:
             other = keys[Kind.PRACTICE][first]
             yield f"{in_file[number]} has the same title as {other}."
-    called = {name: keys[kind] for kind, name in NUMBERED.items()}
+    keys_by_list = {name: keys[kind] for kind, name in NUMBERED.items()}
     for name in (SIG, *LISTS):
         for new, old in document.paired(name, group) if name != "decisions" else ():
-            key = called[name][new.value.number] if name in called else ""
+            key = keys_by_list[name][new.value.number] if name in keys_by_list else ""
             yield from kept(new.value, old.value, key) if old else ()
-    known = group.decisions()
-    for number, said in document.decisions().items():
-        if number in known:
-            yield from kept(said, known[number], keys[Kind.DECISION][number])
+    stored = group.decisions()
+    for number, imported in document.decisions().items():
+        if number in stored:
+            yield from kept(imported, stored[number], keys[Kind.DECISION][number])
     for new, old in document.paired(PAPER, group):
         yield from kept(new.value, old.value, "") if old else ()
     if document.lists.get(SERIES) and _has_other_series(document, group):
-        yield "The group has its own series of meetings; the file's were not taken."
+        yield (
+            "The group already has its own meeting series, so those in the file "
+            "weren't imported."
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """Identifiers of records by the name of their list, and the records to store."""
+    """Added and changed record ids by list name, and the records to store."""
 
     added: Mapping[str, tuple[str, ...]]
     changed: Mapping[str, tuple[str, ...]]
@@ -156,12 +165,12 @@ class Difference:
 
     @property
     def is_empty(self) -> bool:
-        """Whether the group holds everything already."""
+        """Whether the import would change nothing."""
         return not (self.added or self.changed)
 
 
 def compare(document: Document, group: Document) -> Difference:
-    """Return what differs between a completed document and the group."""
+    """Compare a merged document with the group."""
     before, after = keys_of(group), keys_of(group, document)
     added, changed = (
         defaultdict[str, list[str]](list),
@@ -174,10 +183,12 @@ def compare(document: Document, group: Document) -> Difference:
         return bool(new != old)
 
     def is_new(name: str, new: Entry[Any], old: Entry[Any] | None) -> bool:
-        # Somebody who is in another list than before has changed.
-        said = new.written(after), type(new.value)
-        held = old and (old.written(before), type(old.value))
-        return differs(name, said[0]["id"] if name in LISTS else name, said, held)
+        # A person who has moved to another list counts as changed.
+        imported = new.written(after), type(new.value)
+        stored = old and (old.written(before), type(old.value))
+        return differs(
+            name, imported[0]["id"] if name in LISTS else name, imported, stored
+        )
 
     lists = {}
     for name in (*LISTS, PAPER, SIG):
@@ -186,7 +197,7 @@ def compare(document: Document, group: Document) -> Difference:
             pairs = document.paired(name, group)
             lists[name] = tuple(new for new, old in pairs if is_new(name, new, old))
         elif entries and differs(name, name, entries, group.lists.get(name)):
-            lists[name] = entries  # they are taken as one
+            lists[name] = entries  # series are imported together
     has_extra = differs("file", "file", document.extra, group.extra)
     return Difference(
         added={name: tuple(ids) for name, ids in added.items()},

@@ -1,4 +1,4 @@
-"""What a document of the exchange format holds, and how it is written as a file."""
+"""The in-memory model of an exchange document, and its serialisation to JSON."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -23,11 +23,12 @@ from bot.domain.schemes import Scheme
 from bot.domain.successions import Succession
 
 SCHEMA_VERSION = "1.0"
-# Registers that an excerpt names: only a group that lacks them takes them from it.
+# Register entries that a partial export refers to; imported only if the group lacks
+# them.
 REFERS_TO = "refers_to"
 SIG, PAPER, SERIES = "sig", "white_paper", "meeting_series"
 PEOPLE = ("roles", "external_stakeholders", "members")
-# The lists of a file, in their order, and what is in them.
+# A file's lists in order, with their record types.
 LISTS: Mapping[str, type[Any]] = {
     "sources": Source,
     "themes": Theme,
@@ -47,9 +48,9 @@ LISTS: Mapping[str, type[Any]] = {
     "funding_schemes": Scheme,
     "calls": CallRecord,
 }
-# Of these two there is one each: a document has them as lists all the same.
+# The group and the paper are single objects, but a document stores them as lists too.
 PARTS: Mapping[str, type[Any]] = {SIG: SigRecord, **LISTS, PAPER: PaperRecord}
-# These are there only when they hold something; older files know nothing of the lists.
+# Written only when not empty; older files do not have these lists.
 _IF_ANY = {
     *(SIG, PAPER, "successions", "members", SERIES, "decisions", "offers"),
     *("funding_schemes", "calls"),
@@ -65,55 +66,57 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry(Generic[T]):
-    """A record, and what its file said that the program does not know.
+    """A record together with the unrecognised keys from its file.
 
-    ``extra`` has the record's shape: it is laid under the record when that is
-    written, so nothing of a file is lost.
+    ``extra`` mirrors the record's structure and is merged back in on export, so nothing
+    in a file is lost.
     """
 
     value: T
     extra: Mapping[str, Any] = field(default_factory=dict)
 
     def written(self, keys: Keys) -> Json:
-        """Return what a file says of it."""
+        """Serialise the entry to JSON values."""
         extra = dict(self.extra)
         if isinstance(self.value, PracticeRecord):
-            # Where it is not written it is the consent's; the file's is out of date.
+            # If omitted, attribution follows the consent; the file's value is stale.
             extra.pop("attribution", None)
-        found: Json = _merged(written(self.value, keys), extra)
-        return found
+        result: Json = _merged(written(self.value, keys), extra)
+        return result
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Document:
-    """A group with everything that belongs to it.
+    """A group and all its records.
 
-    ``extra`` is what the file said at its top level that the program does not know;
-    ``lists`` have the names of ``PARTS``.
+    ``extra`` holds the file's unrecognised top-level keys. ``lists`` is keyed like
+    ``PARTS``.
     """
 
     lists: Mapping[str, tuple[Entry[Any], ...]] = field(default_factory=dict)
     extra: Mapping[str, Any] = field(default_factory=dict)
 
     def all(self, kind: type[T]) -> list[T]:
-        """Return the records of a kind, in the order of the file."""
+        """Return the records of a type, in file order."""
         names = (name for name, each in PARTS.items() if issubclass(each, kind))
         return [each.value for name in names for each in self.lists.get(name, ())]
 
     def decisions(self) -> dict[int, DecisionRecord]:
-        """Return the decisions by number, in meetings and outside."""
-        found = [each for held in self.all(MeetingRecord) for each in held.decisions]
-        return {each.number: each for each in (*found, *self.all(DecisionRecord))}
+        """Return all decisions by number, whether or not they belong to a meeting."""
+        in_meetings = [
+            each for meeting in self.all(MeetingRecord) for each in meeting.decisions
+        ]
+        return {each.number: each for each in (*in_meetings, *self.all(DecisionRecord))}
 
     def keys(self, kind: Kind) -> dict[int, str]:
-        """Return the identifiers of one kind of records, by number."""
+        """Return the identifiers of one kind of record, by number."""
         records: Any = self.decisions().values()
         if kind is not Kind.DECISION:
             records = self.all(LISTS[NUMBERED[kind]])
         return {each.number: each.key or label(kind, each.number) for each in records}
 
     def known(self, name: str) -> dict[Any, Entry[Any]]:
-        """Return the entries of a list by identity; people may be in another list."""
+        """Return a list's entries by identity; people lists are searched together."""
         names = PEOPLE if name in PEOPLE else (name,)
         entries = (each for one in names for each in self.lists.get(one, ()))
         return {identity(each.value): each for each in entries}
@@ -121,14 +124,14 @@ class Document:
     def paired(
         self, name: str, group: "Document"
     ) -> Iterator[tuple[Entry[Any], Entry[Any] | None]]:
-        """Yield the entries of a list, each with the one that the group has of it."""
-        held = group.known(name)
+        """Yield each entry of a list with the group's matching entry, if any."""
+        stored = group.known(name)
         for each in self.lists.get(name, ()):
-            yield each, held.get(identity(each.value))
+            yield each, stored.get(identity(each.value))
 
 
 def identity(record: Any) -> Any:
-    """Return what a record is known by in its group: its number or its key."""
+    """Return the number or key that identifies a record within its group."""
     if isinstance(record, SigRecord | PaperRecord):
         return None
     for each in declared(type(record)):
@@ -138,7 +141,7 @@ def identity(record: Any) -> Any:
 
 
 def keys_of(*documents: Document) -> dict[Kind, dict[int, str]]:
-    """Return what the numbered records of documents are called; the last one counts."""
+    """Return the identifiers of numbered records; later documents take precedence."""
     return {
         kind: {n: key for each in documents for n, key in each.keys(kind).items()}
         for kind in Kind
@@ -146,7 +149,7 @@ def keys_of(*documents: Document) -> dict[Kind, dict[int, str]]:
 
 
 def write(document: Document) -> Json:
-    """Return a document as JSON values, with everything its file once said."""
+    """Serialise a document to JSON values, including unrecognised keys."""
     keys = keys_of(document)
     file = {"schema_version": SCHEMA_VERSION, **document.extra}
     for name in PARTS:
@@ -157,14 +160,14 @@ def write(document: Document) -> Json:
 
 
 def as_part(name: str, records: list[Json]) -> Any:
-    """Return records as a file holds them: sources by their names, the paper alone."""
+    """Arrange records as in a file: sources keyed by id, single objects unwrapped."""
     if name == "sources":
         return {each.pop("id"): each for each in records}
     return records if name in LISTS else records[0]
 
 
 def records_in(file: Json, name: str) -> list[Json]:
-    """Return a part of a file as a list, whichever way it is held there."""
+    """Return a part of a file as a list, however the file stores it."""
     if not (part := file.get(name)):
         return []
     if name == "sources":
@@ -173,30 +176,30 @@ def records_in(file: Json, name: str) -> list[Json]:
 
 
 def surplus(raw: Any, known: Any) -> Json:
-    """Return what is in ``raw`` and not in ``known``, in the shape of ``raw``.
+    """Return what is in ``raw`` but not in ``known``, structured like ``raw``.
 
-    Where both have a value the known one is the truth. Elements of lists are told
-    apart by their ``id`` or ``key``, else by their place.
+    Where both have a value, ``known`` wins. List elements are matched by ``id`` or
+    ``key``, or else by position.
     """
-    found: Json = {}
+    unknown: Json = {}
     if raw == known:
-        return found
+        return unknown
     if isinstance(raw, dict) and isinstance(known, dict):
         for name, item in raw.items():
             if name not in known:
-                found[name] = storable(item)
+                unknown[name] = storable(item)
             elif inner := surplus(item, known[name]):
-                found[name] = inner
+                unknown[name] = inner
     elif isinstance(raw, list) and isinstance(known, list):
-        held = dict(_told_apart(known))
+        known_items = dict(_told_apart(known))
         for name, item in _told_apart(raw):
-            if inner := surplus(item, held.get(name)):
-                found[storable(name)] = inner
-    return found
+            if inner := surplus(item, known_items.get(name)):
+                unknown[storable(name)] = inner
+    return unknown
 
 
 def _merged(known: Any, extra: Any) -> Any:
-    """Return ``known`` with the surplus laid under it."""
+    """Return ``known`` with the unrecognised keys merged back in."""
     if extra and isinstance(known, dict):
         merged = {name: _merged(item, extra.get(name)) for name, item in known.items()}
         return merged | extra | merged
@@ -206,14 +209,14 @@ def _merged(known: Any, extra: Any) -> Any:
 
 
 def _told_apart(items: list[Any]) -> Iterator[tuple[str, Any]]:
-    for place, item in enumerate(items):
-        said = item if isinstance(item, dict) else {}
-        by = next((e for e in ("id", "key") if isinstance(said.get(e), str)), None)
-        yield f"{by}:{said[by]}" if by else f"place:{place}", item
+    for index, item in enumerate(items):
+        fields = item if isinstance(item, dict) else {}
+        by = next((e for e in ("id", "key") if isinstance(fields.get(e), str)), None)
+        yield f"{by}:{fields[by]}" if by else f"place:{index}", item
 
 
 def storable(value: Any) -> Any:
-    """Return a JSON value that can be written as UTF-8."""
+    """Replace lone surrogates so that a JSON value can be encoded as UTF-8."""
     if isinstance(value, str):
         return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
     if isinstance(value, list):

@@ -1,6 +1,6 @@
-"""One object of a file, and how each kind of field stands in it.
+"""Read the fields of a JSON object according to their declared kinds.
 
-What is wrong is noted by its place, and nothing is raised.
+Errors are collected with their paths instead of being raised.
 """
 
 import re
@@ -55,11 +55,10 @@ _NOT_A = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scene:
-    """What the objects of a file share while it is read.
+    """State shared while parsing one file.
 
-    ``known`` tells for each kind of record what one with this identifier is known by:
-    the identifier, or a number. ``points`` counts those on the agendas of meetings;
-    ``seen`` is for what must not be there twice.
+    ``known`` maps each record kind and file identifier to the record's key or number.
+    ``points`` counts each meeting's agenda items, and ``seen`` detects duplicates.
     """
 
     today: date
@@ -73,7 +72,7 @@ class Scene:
 
 
 class Fields:
-    """One object; ``wrong`` are its fields that something was said about."""
+    """A reader for one JSON object; ``wrong`` holds the fields that have errors."""
 
     def __init__(
         self, raw: Any, scene: Scene, *, record: str = "", path: str = ""
@@ -86,66 +85,69 @@ class Fields:
 
     @property
     def identifier(self) -> str:
-        """What the record is called, or nothing."""
-        found = self.raw.get("id")
-        return found if isinstance(found, str) else ""
+        """The record's id, or "" if it has none."""
+        value = self.raw.get("id")
+        return value if isinstance(value, str) else ""
 
     def complain(self, name: str, reason: str) -> None:
-        """Note a problem of a field."""
+        """Record an error for a field."""
         self.wrong.add(name)
-        place = f"{self.path}{name}".rstrip(".")
-        said = ": ".join(filter(None, (self.record, place, reason)))
-        self.scene.problems.append(said)
+        path = f"{self.path}{name}".rstrip(".")
+        message = ": ".join(filter(None, (self.record, path, reason)))
+        self.scene.problems.append(message)
 
     def complain_of(self, problems: Mapping[str, str]) -> None:
-        """Note problems of fields, but of those of which one is known."""
+        """Record errors, skipping fields that already have one."""
         for name, reason in problems.items():
             if not self.wrong & {name, ""}:
                 self.complain(name, reason)
 
     def note_repeated(
-        self, name: str, keys: Iterable[Any], says: str = "{} is there twice."
+        self, name: str, keys: Iterable[Any], says: str = "{} appears twice."
     ) -> None:
-        """Note what is there more than once."""
+        """Record an error for each duplicate key."""
         for key in repeated(keys):
             self.complain(name, says.format(short(str(key))))
 
     def note_order(self, record: Any, first: str, *later: str) -> None:
-        """Note what ends before it begins; fields have the same names in the file."""
+        """Record an error for each ``later`` field that precedes ``first``.
+
+        The attributes must have the same names in the file.
+        """
         for name in later:
             begins, ends = getattr(record, first), getattr(record, name)
             if begins and ends and ends < begins and not self.wrong & {first, name}:
                 self.complain(name, ENDS_FIRST)
 
     def says(self, name: str) -> bool:
-        """Whether the field is there and not null."""
+        """Return whether the field is present and not null."""
         return self.raw.get(name) is not None
 
     def get(self, name: str, kind: type) -> Any:
-        """Return a value of a type of JSON, or None."""
+        """Return a field's value if it has the given JSON type, otherwise None."""
         value = self.raw.get(name)
-        # For Python true is a number as well, for the file it is not.
+        # Compare exact types: in Python, unlike JSON, a bool is also an int.
         if value is None or type(value) is kind:
             return value
         self.complain(name, _NOT_A[kind])
         return None
 
     def inner(self, name: str) -> "Fields | None":
-        """Return an object within this one, or None."""
+        """Return a reader for a nested object, or None."""
         value = self.get(name, dict)
         return None if value is None else self._inner(value, name)
 
     def inners(self, name: str) -> list["Fields"]:
-        """Return the objects of a list within this one."""
+        """Return readers for the objects in a nested list."""
         listed = enumerate(self.get(name, list) or ())
-        return [self._inner(value, f"{name}[{place}]") for place, value in listed]
+        return [self._inner(value, f"{name}[{index}]") for index, value in listed]
 
     def objects(self, name: str) -> list["Fields"]:
-        """Return the same quietly: what is wrong is said when they are read."""
+        """Like ``inners``, but skip invalid items; they are reported when parsed."""
         listed = self.raw.get(name)
         return [
-            self._inner(value, f"{name}[{place}]")
-            for place, value in enumerate(listed if isinstance(listed, list) else ())
+            self._inner(value, f"{name}[{index}]")
+            for index, value in enumerate(listed if isinstance(listed, list) else ())
             if isinstance(value, dict)
         ]
 
@@ -155,162 +157,166 @@ class Fields:
 
 
 def short(key: str) -> str:
-    """Return an identifier as it is shown in a report: short, on one line."""
+    """Shorten an identifier to one brief line for a report."""
     key = normalise_line(key)
     return key if len(key) <= _SHOWN else f"{key[: _SHOWN - 1]}…"
 
 
 def number_in(key: str) -> int | None:
     """Return the number at the end of an identifier."""
-    found = _NUMBER.fullmatch(key)
-    return int(found[1]) if found else None
+    match = _NUMBER.fullmatch(key)
+    return int(match[1]) if match else None
 
 
 def repeated(keys: Iterable[K]) -> list[K]:
-    """Return what is there more than once, in order."""
+    """Return the duplicate keys, sorted."""
     return sorted(key for key, count in Counter(keys).items() if key and count > 1)
 
 
-def _text(given: Fields, name: str, kind: Line | Words) -> str | None:
-    said = given.get(name, str)
-    if said is None:
+def _text(reader: Fields, name: str, kind: Line | Words) -> str | None:
+    raw = reader.get(name, str)
+    if raw is None:
         return None
-    clean = normalise(said) if isinstance(kind, Words) else normalise_line(said)
-    return _fitting(given, name, clean, kind.limit)
+    clean = normalise(raw) if isinstance(kind, Words) else normalise_line(raw)
+    return _fitting(reader, name, clean, kind.limit)
 
 
-def _fitting(given: Fields, name: str, text: str, limit: int | None) -> str:
-    if limit is not None and (said := too_long(text, limit)):
-        given.complain(name, said)
+def _fitting(reader: Fields, name: str, text: str, limit: int | None) -> str:
+    if limit is not None and (error := too_long(text, limit)):
+        reader.complain(name, error)
     return text
 
 
-def _verbatim(given: Fields, name: str, kind: Verbatim) -> str | None:
-    said: str = given.get(name, str)
-    if said is None:
+def _verbatim(reader: Fields, name: str, kind: Verbatim) -> str | None:
+    raw: str = reader.get(name, str)
+    if raw is None:
         return None
-    if "\x00" in said or any("\ud800" <= sign <= "\udfff" for sign in said):
-        given.complain(name, "This holds a character that cannot be stored.")
+    if "\x00" in raw or any("\ud800" <= char <= "\udfff" for char in raw):
+        reader.complain(name, "This contains a character that can't be stored.")
         return ""
-    return _fitting(given, name, said, kind.limit)
+    return _fitting(reader, name, raw, kind.limit)
 
 
-def _lines(given: Fields, name: str, kind: Lines) -> tuple[str, ...]:
-    found = []
-    for place, said in enumerate(given.get(name, list) or ()):
-        where = f"{name}[{place}]"
-        if isinstance(said, str):
-            found.append(_fitting(given, where, normalise_line(said), kind.limit))
+def _lines(reader: Fields, name: str, kind: Lines) -> tuple[str, ...]:
+    lines = []
+    for index, raw in enumerate(reader.get(name, list) or ()):
+        path = f"{name}[{index}]"
+        if isinstance(raw, str):
+            lines.append(_fitting(reader, path, normalise_line(raw), kind.limit))
         else:
-            given.complain(where, _NOT_A[str])
-    return tuple(found)
+            reader.complain(path, _NOT_A[str])
+    return tuple(lines)
 
 
-def _address(given: Fields, name: str, _kind: Address) -> str:
-    form = Typed({name: _text(given, name, Line())})
+def _address(reader: Fields, name: str, _kind: Address) -> str:
+    form = Typed({name: _text(reader, name, Line())})
     address = form.address(name, None) or ""
-    given.complain_of(form.problems)
+    reader.complain_of(form.problems)
     return address
 
 
-def _country(given: Fields, name: str, _kind: Country) -> str | None:
-    code = _text(given, name, Line())
+def _country(reader: Fields, name: str, _kind: Country) -> str | None:
+    code = _text(reader, name, Line())
     if code is not None and code not in COUNTRIES:
-        given.complain(name, "I do not know this code (ISO 3166, e.g. GR).")
+        reader.complain(name, "Unknown country code. Use ISO 3166, e.g. GR.")
     return code
 
 
-def _choices(given: Fields, name: str, kind: Choices) -> tuple[str, ...]:
-    said = tuple(dict.fromkeys(_lines(given, name, Lines())))
-    for each in said:
+def _choices(reader: Fields, name: str, kind: Choices) -> tuple[str, ...]:
+    values = tuple(dict.fromkeys(_lines(reader, name, Lines())))
+    for each in values:
         if each not in list(kind.of):
-            known = ", ".join(kind.of)
-            given.complain(name, f"I do not know {short(each)}. Choose from: {known}.")
-    return said
+            allowed = ", ".join(kind.of)
+            reader.complain(
+                name, f"Unknown value: {short(each)}. Choose from: {allowed}."
+            )
+    return values
 
 
-def _counts(given: Fields, name: str, kind: Counts) -> tuple[int, ...]:
-    listed = enumerate(given.get(name, list) or ())
-    found = (
-        _parsed(given, f"{name}[{place}]", Count(kind.low, kind.high), said)
-        for place, said in listed
+def _counts(reader: Fields, name: str, kind: Counts) -> tuple[int, ...]:
+    listed = enumerate(reader.get(name, list) or ())
+    numbers = (
+        _parsed(reader, f"{name}[{index}]", Count(kind.low, kind.high), raw)
+        for index, raw in listed
     )
-    return tuple(sorted({each for each in found if each is not None}))
+    return tuple(sorted({each for each in numbers if each is not None}))
 
 
-def _refers(given: Fields, name: str, kind: Refers) -> Any:
-    key = _text(given, name, Line())
-    return None if key is None else _known(given, name, kind.to, key)
+def _refers(reader: Fields, name: str, kind: Refers) -> Any:
+    key = _text(reader, name, Line())
+    return None if key is None else _known(reader, name, kind.to, key)
 
 
-def _refers_all(given: Fields, name: str, kind: RefersAll) -> tuple[Any, ...]:
-    keys = _lines(given, name, Lines())
-    found = [_known(given, name, kind.to, key) for key in keys]
+def _refers_all(reader: Fields, name: str, kind: RefersAll) -> tuple[Any, ...]:
+    keys = _lines(reader, name, Lines())
+    targets = [_known(reader, name, kind.to, key) for key in keys]
     if not isinstance(kind.to, Kind):
-        given.note_repeated(name, keys)
-    return tuple(dict.fromkeys(each for each in found if each))
+        reader.note_repeated(name, keys)
+    return tuple(dict.fromkeys(each for each in targets if each))
 
 
-def _known(given: Fields, name: str, to: str, key: str) -> Any:
-    found = given.scene.known[to].get(key)
-    if found is None:
-        given.complain(name, f"I do not know {short(key)}.")
-    return found
+def _known(reader: Fields, name: str, to: str, key: str) -> Any:
+    target = reader.scene.known[to].get(key)
+    if target is None:
+        reader.complain(name, f"Unknown reference: {short(key)}.")
+    return target
 
 
-def _code(said: str, kind: Code) -> str:
-    code = said if kind.exact else normalise_line(said)
+def _code(raw: str, kind: Code) -> str:
+    code = raw if kind.exact else normalise_line(raw)
     if not re.fullmatch(kind.form, code, re.ASCII):
         raise ValueError(kind.says)
     return code
 
 
-def _zone(said: str, _kind: Zone) -> str:
+def _zone(raw: str, _kind: Zone) -> str:
     with suppress(ZoneInfoNotFoundError, ValueError, OSError):
-        return ZoneInfo(said).key
-    raise ValueError("Write a time zone like Europe/Brussels.")
+        return ZoneInfo(raw).key
+    raise ValueError("Enter a time zone such as Europe/Brussels.")
 
 
-def _choice(said: str, kind: Choice) -> Any:
+def _choice(raw: str, kind: Choice) -> Any:
     with suppress(ValueError):
-        return None if said == kind.nothing != "" else kind.of(said)
+        return None if raw == kind.nothing != "" else kind.of(raw)
     raise ValueError(f"Choose one of: {', '.join(kind.of)}.")
 
 
-def _number(said: float, kind: Count | Amount) -> float:
+def _number(raw: float, kind: Count | Amount) -> float:
     low, also = (kind.low, kind.also) if isinstance(kind, Count) else (0, None)
-    if said != also and not low <= said <= kind.high:
-        raise ValueError(f"Write a number from {low} to {kind.high}.")
-    return said
+    if raw != also and not low <= raw <= kind.high:
+        raise ValueError(f"Enter a number from {low} to {kind.high}.")
+    return raw
 
 
-def _day(said: str, _kind: Day) -> date:
+def _day(raw: str, _kind: Day) -> date:
     with suppress(ValueError):
-        if _FULL_DATE.fullmatch(said):
-            return date.fromisoformat(said)
-    raise ValueError("Write a date like 2021-03-15.")
+        if _FULL_DATE.fullmatch(raw):
+            return date.fromisoformat(raw)
+    raise ValueError("Enter a date such as 2021-03-15.")
 
 
-def _moment(said: str, kind: Moment | WallTime) -> datetime:
-    is_wall, found = isinstance(kind, WallTime), None
+def _moment(raw: str, kind: Moment | WallTime) -> datetime:
+    is_wall, moment = isinstance(kind, WallTime), None
     with suppress(ValueError):
-        found = datetime.fromisoformat(said)
-    if found is None or (found.tzinfo is None) != is_wall:
-        example = "a wall time like 2021-03-15T14:00" if is_wall else None
-        raise ValueError(f"Write {example or 'a time like 2021-03-15T13:00Z'}.")
-    if not _FIRST_YEAR <= found.year <= _LAST_YEAR:  # so that every zone can count it
-        raise ValueError(f"Write a year from {_FIRST_YEAR} to {_LAST_YEAR}.")
-    return found
+        moment = datetime.fromisoformat(raw)
+    if moment is None or (moment.tzinfo is None) != is_wall:
+        example = "a local time such as 2021-03-15T14:00" if is_wall else None
+        raise ValueError(f"Enter {example or 'a time such as 2021-03-15T13:00Z'}.")
+    if (
+        not _FIRST_YEAR <= moment.year <= _LAST_YEAR
+    ):  # so that it converts to any time zone
+        raise ValueError(f"Enter a year from {_FIRST_YEAR} to {_LAST_YEAR}.")
+    return moment
 
 
-def _clock(said: str, kind: Clock) -> time | None:
+def _clock(raw: str, kind: Clock) -> time | None:
     with suppress(ValueError):
-        return time.fromisoformat(said) if said else None
+        return time.fromisoformat(raw) if raw else None
     raise ValueError(kind.says)
 
 
-# Values that are right or wrong as a whole: what reads them, or raises a sentence, and
-# their types in JSON.
+# Scalar kinds: the parser, which raises ValueError with a user-facing message, and the
+# accepted JSON types.
 _PARSE: Mapping[type, tuple[Callable[[Any, Any], Any], tuple[type, ...]]] = {
     Code: (_code, (str,)),
     Zone: (_zone, (str,)),
@@ -325,22 +331,22 @@ _PARSE: Mapping[type, tuple[Callable[[Any, Any], Any], tuple[type, ...]]] = {
 }
 
 
-def _parsed(given: Fields, place: str, kind: Any, said: Any) -> Any:
+def _parsed(reader: Fields, path: str, kind: Any, raw: Any) -> Any:
     parse, types = _PARSE[type(kind)]
     try:
-        if type(said) in types:
-            return parse(said, kind)
-        given.complain(place, _NOT_A[types[0]])
+        if type(raw) in types:
+            return parse(raw, kind)
+        reader.complain(path, _NOT_A[types[0]])
     except ValueError as error:
-        given.complain(place, str(error))
+        reader.complain(path, str(error))
     return None
 
 
-def _whole(given: Fields, name: str, kind: Any) -> Any:
-    return _parsed(given, name, kind, given.raw[name])
+def _whole(reader: Fields, name: str, kind: Any) -> Any:
+    return _parsed(reader, name, kind, reader.raw[name])
 
 
-# What reads a field that says something; None is nothing that can be used.
+# The reader for each kind of non-null field; it returns None for an unusable value.
 READ: Mapping[type, Callable[[Fields, str, Any], Any]] = {
     Line: _text,
     Words: _text,

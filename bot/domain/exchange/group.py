@@ -1,4 +1,4 @@
-"""The group itself, and its people, as files hold them."""
+"""Exchange records for the group and its members."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -47,7 +47,7 @@ from bot.domain.whitepaper.credit import CreditRole
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Purpose:
-    """What the group was for from a day on."""
+    """One revision of the group's objectives."""
 
     revision: Annotated[int, REVISION]
     text: Annotated[str, Words(setup.OBJECTIVES_LIMIT)] = ""
@@ -57,11 +57,11 @@ class Purpose:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SigRecord(Sig):
-    """The group with the texts that its objectives have had, oldest first."""
+    """The group with the history of its objectives, oldest first."""
 
     history: Annotated[
         tuple[Purpose, ...],
-        Records(Purpose, by="revision", says="Revision {} is there twice."),
+        Records(Purpose, by="revision", says="Revision {} appears twice."),
         Named("objectives_history"),
     ] = ()
 
@@ -75,13 +75,13 @@ lay_out(
 
 
 @checked.register
-def _sig(sig: SigRecord, given: Fields) -> SigRecord:
+def _sig(sig: SigRecord, reader: Fields) -> SigRecord:
     typed, bare = setup.typed_of(sig), replace(sig, holiday_countries=())
     for names in (("holiday_countries",), ("min_clusters", "max_clusters")):
         try:
             setup.applied(typed, names, to=bare)
         except InvalidInputError as error:
-            given.complain_of(error.fields)
+            reader.complain_of(error.fields)
     countries = tuple(dict.fromkeys(sig.holiday_countries))
     history = in_order(sig.history, "revision")
     return replace(sig, holiday_countries=countries, history=history)
@@ -89,27 +89,34 @@ def _sig(sig: SigRecord, given: Fields) -> SigRecord:
 
 @completed.register
 def _completed_sig(new: SigRecord, old: SigRecord) -> SigRecord:
-    # Where the group lives in Slack is decided there.
-    there = ("id", "team_id", "channel_id", "chairs_channel_id", "state", "is_shared")
+    # An import never changes the group's Slack workspace or channels.
+    slack_fields = (
+        "id",
+        "team_id",
+        "channel_id",
+        "chairs_channel_id",
+        "state",
+        "is_shared",
+    )
     history = in_order(merged(new.history, old.history, "revision"), "revision")
-    return taken(replace(new, history=history), old, *there)
+    return taken(replace(new, history=history), old, *slack_fields)
 
 
 @kept.register
 def _kept_sig(new: SigRecord, old: SigRecord, _name: str) -> Iterator[str]:
-    held = {each.revision: each.text for each in old.history}
+    stored = {each.revision: each.text for each in old.history}
     for each in new.history:
-        if held.get(each.revision, each.text) != each.text:
-            yield another(f"Text {each.revision} of the objectives' history")
+        if stored.get(each.revision, each.text) != each.text:
+            yield another(f"Revision {each.revision} of the objectives")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A person with their place in the group, as a record of ``members``.
+    """A person and their role, as a record in ``members``.
 
-    ``title`` is the role in words; ``organisation``, ``kind`` and ``country`` say where
-    an external comes from; ``meetings`` are the numbers of those they may attend (None:
-    all). ``credit`` are roles in the paper that somebody corrected.
+    ``title`` is the role as free text. ``organisation``, ``kind`` and ``country``
+    describe a guest's affiliation, and ``meetings`` lists the meetings they may attend
+    (None: all). ``credit`` holds manually corrected contributor roles for the paper.
     """
 
     key: Annotated[str, KEY, Named("id")]
@@ -135,30 +142,30 @@ class Member:
 
     @property
     def is_named(self) -> bool:
-        """Whether they have a name beside the words for their role."""
+        """Whether the person has a name other than their role title."""
         return self.name not in {"", self.title}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Titled(Member):
-    """A record of ``roles``: the role is told in words, the permission on its own."""
+    """A record in ``roles``, with a free-text role and a separate permission."""
 
     role: Annotated[Role, Choice(Role), Named("permission")] = Role.MEMBER
     title: Annotated[str | None, Line(100), Named("role")] = None
 
     @property
     def usual_role(self) -> Role:
-        """The role in the group that goes without saying."""
+        """The default role, which files omit."""
         return Role(self.key) if self.key in list(Role) else Role.MEMBER
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stakeholder(Titled):
-    """A record of ``external_stakeholders``."""
+    """A record in ``external_stakeholders``."""
 
     @property
     def usual_role(self) -> Role:
-        """The role in the group that goes without saying."""
+        """The default role, which files omit."""
         return Role.EXTERNAL
 
 
@@ -168,37 +175,39 @@ lay_out(Stakeholder, "id role! kind country sponsor cluster? tz * name permissio
 
 
 @checked.register
-def _member(member: Member, given: Fields) -> Member:
+def _member(member: Member, reader: Fields) -> Member:
     if (member.user_id is None) != (member.team_id is None):
-        given.complain_of({"slack_user_id": "Give slack_team_id together with it."})
+        reader.complain_of({"slack_user_id": "This also requires slack_team_id."})
     if member.state is PersonState.ERASED:
-        given.complain("state", "Somebody who was erased cannot be in a file.")
-    doubt_unknown(given, type(member), short(member.key))
-    if isinstance(member, Titled) and not given.says("permission"):
+        reader.complain(
+            "state", "A person whose data has been erased can't be imported."
+        )
+    doubt_unknown(reader, type(member), short(member.key))
+    if isinstance(member, Titled) and not reader.says("permission"):
         member = replace(member, role=member.usual_role)
     credit = member.credit
-    if credit is not None:  # in the order of the standard
+    if credit is not None:  # in the order of the CRediT standard
         credit = tuple(each for each in CreditRole if each in credit)
     return replace(member, name=member.name or member.title or "", credit=credit)
 
 
 @shown.register
-def _shown_member(member: Member, said: Json) -> Json:
+def _shown_member(member: Member, data: Json) -> Json:
     if isinstance(member, Titled) and not member.is_named:
-        del said["name"]
+        del data["name"]
     if isinstance(member, Titled) and member.role is member.usual_role:
-        del said["permission"]
-    return said
+        del data["permission"]
+    return data
 
 
 @completed.register
 def _completed_member(new: Member, old: Member) -> Member:
     after = filled(new, old, "team_id", "user_id", "zone")
-    # The name somebody chose, and that they left, outlive an older file.
+    # A chosen name and a departure take precedence over an older file.
     name = (new if new.is_named else old).name
     state = (new if old.state is PersonState.ACTIVE else old).state
     after = replace(after, name=name, state=state)
-    # So do the roles in the paper that somebody chose.
+    # So do manually chosen contributor roles.
     return after if old.credit is None else taken(after, old, "credit", "credit_by")
 
 
@@ -213,4 +222,4 @@ def _kept_member(new: Member, old: Member, _name: str) -> Iterator[str]:
     if new.role is not old.role:
         yield f"member {new.key}: role {old.role.value} -> {new.role.value}"
     if new.credit is not None and old.credit not in {None, new.credit}:
-        yield f"member {new.key}: the roles in the paper were chosen here and stay."
+        yield f"member {new.key}: the existing contributor roles were kept."

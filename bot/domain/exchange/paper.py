@@ -1,4 +1,4 @@
-"""The white paper with its sections, editions, comments and edited drafts."""
+"""Exchange records for the paper: sections, editions, comments and edited drafts."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -60,14 +60,14 @@ from bot.domain.whitepaper.sections import (
     first_state,
 )
 
-# What the program proposes of an edited draft has this before its name. No other
-# colon: positions of clusters are called by ids that mean something else elsewhere.
+# Comments generated from an edited draft have the prefix "edit:". No other colon is
+# allowed: the keys of cluster positions contain database ids, which are not portable.
 _COMMENT = Code(rf"(edit:)?{KEY.form}", KEY.says)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Text:
-    """One text of a section; the newest has no ``body``: it is the section's own."""
+    """A revision of a section; the section itself holds the newest ``body``."""
 
     revision: Annotated[int, REVISION]
     body: Annotated[str | None, Verbatim(), Named("body_md")] = None
@@ -78,7 +78,7 @@ class Text:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WindowRecord:
-    """A time for comments on some sections, on all where none is named."""
+    """A comment period for some sections, or for all if none are listed."""
 
     key: Annotated[str, KEY, Named("id"), Column("nonce")]
     sections: Annotated[tuple[str, ...], RefersAll("section")] = ()
@@ -90,7 +90,7 @@ class WindowRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CommentRecord:
-    """A comment; the position of a cluster has no ``key``, there is one in a window."""
+    """A comment, or a cluster's position, which has no ``key`` (one per period)."""
 
     key: Annotated[str, _COMMENT, Named("id"), Column("nonce")] = ""
     section: Annotated[str, Refers("section")]
@@ -109,13 +109,13 @@ class CommentRecord:
 
     @property
     def name(self) -> str:
-        """What it is known by; of a position, whose and where it is."""
+        """The comment's key or, for a position, its section, cluster and period."""
         return self.key or f"position {self.section} {self.cluster} {self.window}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictRecord:
-    """Two texts of a section that an edited draft left, and what was chosen."""
+    """A conflict between a section and an edited draft, and its resolution."""
 
     section: Annotated[str, Line(TITLE_LIMIT, blank=True), Column("section_key")]
     title: Annotated[str, Line(TITLE_LIMIT, blank=True)]
@@ -130,7 +130,7 @@ class ConflictRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportRecord:
-    """An edited draft that was taken, with the conflicts it left."""
+    """An imported edited draft and its conflicts."""
 
     sha256: Annotated[str, Line(64, blank=True)]
     file: Annotated[str, Line(1000, blank=True), Column("name")]
@@ -142,18 +142,18 @@ class ImportRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SectionRecord(Section):
-    """A section with the texts it has had, the oldest first."""
+    """A section with its revisions, oldest first."""
 
     texts: Annotated[
         tuple[Text, ...],
-        Records(Text, by="revision", says="Revision {} is there twice."),
+        Records(Text, by="revision", says="Revision {} appears twice."),
         Named("revisions"),
     ] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperRecord(Paper):
-    """The white paper with the editions drafted so far, and what was said about it."""
+    """The white paper with its editions and comments."""
 
     sections: Annotated[
         tuple[SectionRecord, ...], Records(SectionRecord, by="key")
@@ -183,78 +183,89 @@ runs(WindowRecord, "opened_at", "closes_at")
 
 
 @checked.register
-def _text(text: Text, given: Fields) -> Text:
+def _text(text: Text, reader: Fields) -> Text:
     if text.body and holds_marker(text.body):
-        given.complain_of({"body_md": MARKED})
+        reader.complain_of({"body_md": MARKED})
     return text
 
 
 @checked.register
-def _comment(comment: CommentRecord, given: Fields) -> CommentRecord:
+def _comment(comment: CommentRecord, reader: Fields) -> CommentRecord:
     is_position = comment.kind is CommentKind.POSITION
     if is_position == bool(comment.key):
-        reason = "A position has none." if is_position else "This is missing."
-        given.complain_of({"id": reason})
+        reason = (
+            "A position must not have an id." if is_position else "This is missing."
+        )
+        reader.complain_of({"id": reason})
     return comment
 
 
 @checked.register
-def _section(section: SectionRecord, given: Fields) -> SectionRecord:
+def _section(section: SectionRecord, reader: Fields) -> SectionRecord:
     if section.key and not is_section_key(section.key):
-        given.complain_of({"key": "Use letters, digits, dots, dashes and underscores."})
+        reader.complain_of(
+            {"key": "Use letters, digits, dots, dashes and underscores."}
+        )
     if section.body and holds_marker(section.body):
-        given.complain_of({"body_md": MARKED})
+        reader.complain_of({"body_md": MARKED})
     newest = section.revision
-    for place, text in enumerate(section.texts):
-        is_newest, at = text.revision == newest, f"revisions[{place}]"
+    for index, text in enumerate(section.texts):
+        is_newest, path = text.revision == newest, f"revisions[{index}]"
         if text.revision > newest:
-            given.complain(f"{at}.revision", f"The newest text is revision {newest}.")
+            reader.complain(f"{path}.revision", f"The latest revision is {newest}.")
         elif (text.body is None) != is_newest:
-            reason = "The section says this." if is_newest else "This is missing."
-            given.complain(f"{at}.body_md", reason)
+            reason = (
+                "Leave this out: the section holds the latest text."
+                if is_newest
+                else "This is missing."
+            )
+            reader.complain(f"{path}.body_md", reason)
         elif is_newest and section.body is None:
-            given.complain("body_md", "This is missing.")
-    doubt_unknown(given, SectionRecord, section.title)
-    state = section.state if given.says("state") else first_state(section.body)
+            reader.complain("body_md", "This is missing.")
+    doubt_unknown(reader, SectionRecord, section.title)
+    state = section.state if reader.says("state") else first_state(section.body)
     return replace(section, state=state, texts=in_order(section.texts, "revision"))
 
 
 @shown.register
-def _shown_section(section: Section, said: Json) -> Json:
+def _shown_section(section: Section, data: Json) -> Json:
     if section.state is first_state(section.body):
-        said.pop("state", None)
-    return said
+        data.pop("state", None)
+    return data
 
 
 @checked.register
-def _paper(paper: PaperRecord, _given: Fields) -> PaperRecord:
+def _paper(paper: PaperRecord, _reader: Fields) -> PaperRecord:
     listed = enumerate(paper.sections, start=1)
-    sections = tuple(replace(each, position=place) for place, each in listed)
+    sections = tuple(replace(each, position=position) for position, each in listed)
     return replace(paper, sections=sections)
 
 
 @completed.register
 def _completed_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
-    """Return the paper after an import.
+    """Merge an imported paper into the stored one.
 
-    What is known here stays as it is, but an open comment can be answered.
+    Existing editions and comments are unchanged, except that an open comment can be
+    answered.
     """
-    held = named(old.sections, "key")
-    written = {
-        each.key: _completed_section(each, held[each.key]) if each.key in held else each
+    stored = named(old.sections, "key")
+    imported = {
+        each.key: _completed_section(each, stored[each.key])
+        if each.key in stored
+        else each
         for each in new.sections
     }
-    left = (each for each in old.sections if each.key not in written)
-    said = named(new.comments, "name")
+    remaining = (each for each in old.sections if each.key not in imported)
+    imported_comments = named(new.comments, "name")
     comments = [
-        _answered(said[key], each) if key in said else each
+        _answered(imported_comments[key], each) if key in imported_comments else each
         for key, each in named(old.comments, "name").items()
     ]
     return replace(
         new,
         id=old.id,
         contact=new.contact or old.contact,
-        sections=(*written.values(), *left),
+        sections=(*imported.values(), *remaining),
         editions=merged(new.editions, old.editions, "version"),
         windows=merged(new.windows, old.windows, "key"),
         comments=merged(new.comments, comments, "name"),
@@ -269,7 +280,7 @@ def _answered(new: CommentRecord, old: CommentRecord) -> CommentRecord:
 
 
 def _keeps_text(new: Section, old: Section) -> bool:
-    """Whether editors changed a section after the file was written."""
+    """Return whether the section was edited after the file was exported."""
     is_other = new.body is not None and new.body != old.body
     return is_other and old.revision > new.revision
 
@@ -279,7 +290,7 @@ def _completed_section(new: SectionRecord, old: SectionRecord) -> SectionRecord:
     body = old.body if new.body is None or is_kept else new.body
     state = new.state
     if body == old.body and (is_kept or state is first_state(new.body)):
-        state = old.state  # a file that does not say changes nothing of that
+        state = old.state  # a file without a state leaves the stored one unchanged
     revision, texts = _completed_texts(new, old, body)
     return replace(new, body=body, revision=revision, state=state, texts=texts)
 
@@ -287,39 +298,41 @@ def _completed_section(new: SectionRecord, old: SectionRecord) -> SectionRecord:
 def _completed_texts(
     new: SectionRecord, old: SectionRecord, body: str | None
 ) -> tuple[int, tuple[Text, ...]]:
-    """Return the number of a section's newest text, and the texts it has had.
+    """Return a section's latest revision number and its merged history.
 
-    ``body`` is what it says after the import. A history that goes on from the group's
-    is taken as it is; of another one only the newest text is, and nobody is said to
-    have written what may have been changed in the file.
+    ``body`` is the text after the import. A history that continues the stored one is
+    imported in full. From a divergent history only the latest text is imported, with no
+    author, because it may have been edited in the file.
     """
     file, group = _by_number(new), _by_number(old)
     is_same = _is_one_history(new, old)
-    listed = {**file, **group} if is_same else {**group}
+    revisions = {**file, **group} if is_same else {**group}
     revision = old.revision
     if body is not None and body != old.body:
-        is_told = _bodies(new).get(old.revision) == old.body
-        goes_on = is_same and is_told and new.revision > old.revision
+        has_stored_body = _bodies(new).get(old.revision) == old.body
+        continues = is_same and has_stored_body and new.revision > old.revision
         revision = old.revision + 1
         if new.revision not in group:
-            listed.pop(new.revision, None)
-        if goes_on or old.body is None:
+            revisions.pop(new.revision, None)
+        if continues or old.body is None:
             revision = max(revision, new.revision)
             if newest := file.get(new.revision):
-                listed[revision] = replace(newest, revision=revision)
+                revisions[revision] = replace(newest, revision=revision)
     return revision, tuple(
-        replace(listed[number], body=None) if number == revision else listed[number]
-        for number in sorted(listed)
+        replace(revisions[number], body=None)
+        if number == revision
+        else revisions[number]
+        for number in sorted(revisions)
         if number <= revision
     )
 
 
 def _is_one_history(new: SectionRecord, old: SectionRecord) -> bool:
-    """Whether no older text of a section is another one in the file than here."""
-    said, here = _bodies(new), _bodies(old)
+    """Return whether the older revisions in the file match the stored ones."""
+    imported, stored = _bodies(new), _bodies(old)
     newest = min(new.revision, old.revision)
-    both = said.keys() & here.keys()
-    return all(said[number] == here[number] for number in both if number < newest)
+    both = imported.keys() & stored.keys()
+    return all(imported[number] == stored[number] for number in both if number < newest)
 
 
 def _bodies(section: SectionRecord) -> Mapping[int, str | None]:
@@ -328,7 +341,7 @@ def _bodies(section: SectionRecord) -> Mapping[int, str | None]:
 
 
 def _by_number(section: SectionRecord) -> Mapping[int, Text]:
-    """Return texts by their number, the newest with the words of the section."""
+    """Return revisions by number, with the section's body filled into the newest."""
     newest = section.revision
     return {
         each.revision: replace(each, body=section.body)
@@ -346,25 +359,28 @@ def _followed_paper(paper: PaperRecord, voice: Voice) -> PaperRecord:
 
 @kept.register
 def _kept_paper(new: PaperRecord, old: PaperRecord, _name: str) -> Iterator[str]:
-    held = named(old.sections, "key")
-    both = [(each, held[each.key]) for each in new.sections if each.key in held]
-    for section, known in both:
-        if _keeps_text(section, known):
-            title = known.title
-            yield f"{title} was changed here since; the file's text was not taken."
+    stored = named(old.sections, "key")
+    pairs = [(each, stored[each.key]) for each in new.sections if each.key in stored]
+    for section, existing in pairs:
+        if _keeps_text(section, existing):
+            title = existing.title
+            yield (
+                f"{title} has been edited since the export, so the text in the file "
+                "wasn't imported."
+            )
     editions = {each.version: replace(each, id=0) for each in old.editions}
     for edition in new.editions:
         if editions.get(edition.version, edition) != edition:
             yield (
-                f"Edition {edition.version} has another content here; the file's was "
-                "not taken."
+                f"Edition {edition.version} differs from the one in the file, which "
+                "wasn't imported."
             )
-    for section, known in both:
-        if not _is_one_history(section, known):
-            yield another(f"The history of {known.title}")
+    for section, existing in pairs:
+        if not _is_one_history(section, existing):
+            yield another(f"The history of {existing.title}")
     after = _completed_paper(new, old)
     for name in not_taken(new.windows, after.windows, "key"):
-        yield another(f"The time for comments {name}")
+        yield another(f"Comment period {name}")
     for name in not_taken(new.comments, after.comments, "name"):
         is_position = " " in str(name)
         yield another(f"The {name}" if is_position else f"Comment {name}")

@@ -1,7 +1,7 @@
-"""From the bytes of a file to a document, with a list of what is wrong.
+"""Parse and validate an exchange file.
 
-What a file does not say of a record that the group knows stays as it is. What it says
-as ``null`` it does say: that is cleared.
+Fields that the file omits from an existing record keep their values. An explicit
+``null`` clears the field.
 """
 
 import json
@@ -44,14 +44,14 @@ from bot.domain.successions import Succession
 from bot.domain.text import normalise_line
 
 _NOTHING_KNOWN = (
-    "This file holds nothing that I know. It should be a file that convenor export "
-    "wrote."
+    "I can't find any records in this file. Please use a file created by convenor "
+    "export."
 )
 _MEETINGS, _PRACTICES = "meetings", "practices"
-# Lists within records whose elements are told apart by this field.
+# Nested lists, and the field that identifies their elements.
 _WITHIN = {_MEETINGS: ("decisions", "id"), PAPER: ("sections", "key")}
 _REGION = ("nuts_name", "nuts_version")
-# What is said of the one field is not true of another value of it.
+# Dependent fields: their stored values no longer apply once the key field changes.
 _OF: Mapping[str, Mapping[str, Collection[str]]] = {
     "clusters": {"nuts": _REGION},
     _PRACTICES: {
@@ -62,17 +62,18 @@ _OF: Mapping[str, Mapping[str, Collection[str]]] = {
     "action_items": {"status": ("done_on", "reason")},
     _MEETINGS: {"starts_local": ("starts_utc",), "tz": ("starts_utc",)},
 }
-# What these say is another thing in another list of people.
+# These fields mean different things in the different people lists.
 _OF_LIST = ("role", "permission")
-# These say how old a file is, or belong to an account: to be silent means something.
+# Never filled in from the group: they date the file or identify an account, so their
+# absence is significant.
 _NEVER = {
     "sections": ("revision", "revisions"),
     PAPER: ("editions", "comment_windows", "comments", "edited_drafts"),
     SIG: ("slack_team_id", "slack_channel_id"),
 }
-# Of practices only these: what is decided in its workflow is kept elsewhere.
+# The only practice fields that are filled in; workflow fields are merged elsewhere.
 _PRACTICE = {*names_in(PracticeContent), "number", "status", "licence", "consent"}
-# The lists whose records others refer to by these words.
+# The lists that each reference type points to.
 _WORDS = {
     "theme": ("themes",),
     "network": ("networks",),
@@ -91,106 +92,112 @@ _IN_PAPER = {
 def read(
     raw: Json, group: Document, *, today: date
 ) -> tuple[Document, tuple[str, ...], tuple[str, ...]]:
-    """Return the document in ``raw``, everything that is wrong with it, and doubts.
+    """Parse ``raw`` and return the document, its errors and its warnings.
 
-    References may point to what ``group`` has already; of records that it knows the
-    file need not say everything. When there are problems the document is incomplete
-    and of no use.
+    References may point to records already in ``group``, and existing records may be
+    given partially. If there are errors, the document is incomplete and must not be
+    used.
     """
-    scene = Scene(today=today)
-    top = Fields(raw, scene)
+    context = Scene(today=today)
+    top = Fields(raw, context)
     version = raw.get("schema_version", SCHEMA_VERSION)
     if version not in [None, SCHEMA_VERSION]:
-        reason = f"This is {short(str(version))}; I read {SCHEMA_VERSION}."
+        reason = (
+            f"The file has version {short(str(version))}, but I can only read "
+            f"{SCHEMA_VERSION}."
+        )
         top.complain("schema_version", reason)
     elif not raw.keys() & PARTS.keys():
         top.complain("", _NOTHING_KNOWN)
     top.raw = _filled(_introduced(_with_sources(top), group), group)
     lists = {name: _records(top, name) for name in PARTS}
-    _collect(scene, lists, group)
+    _collect(context, lists, group)
     entries = {
-        name: tuple(Entry(value=shapes.read(PARTS[name], each)) for each in found)
-        for name, found in lists.items()
+        name: tuple(Entry(value=shapes.read(PARTS[name], each)) for each in readers)
+        for name, readers in lists.items()
     }
-    if scene.problems:
-        return Document(lists=entries), tuple(scene.problems), ()
-    # What the program does not know of the file is kept with its records.
+    if context.problems:
+        return Document(lists=entries), tuple(context.problems), ()
+    # Unrecognised keys are stored with their records.
     keys = keys_of(group, Document(lists=entries))
-    for name, found in lists.items():
+    for name, readers in lists.items():
         entries[name] = tuple(
-            Entry(value=each.value, extra=surplus(given.raw, written(each.value, keys)))
-            for each, given in zip(entries[name], found, strict=True)
+            Entry(
+                value=each.value, extra=surplus(reader.raw, written(each.value, keys))
+            )
+            for each, reader in zip(entries[name], readers, strict=True)
         )
-    known = {*PARTS, "schema_version"}
-    extra = {name: storable(e) for name, e in top.raw.items() if name not in known}
-    return Document(lists=entries, extra=extra), (), tuple(scene.doubts)
+    known_keys = {*PARTS, "schema_version"}
+    extra = {name: storable(e) for name, e in top.raw.items() if name not in known_keys}
+    return Document(lists=entries, extra=extra), (), tuple(context.doubts)
 
 
 def _introduced(raw: Json, group: Document) -> Json:
-    """Return a file with the registers that it refers to, where the group lacks them.
+    """Add the referenced register entries that the group lacks to the file.
 
-    Practices of another group name its themes, networks, clusters and sources.
+    Practices exported from another group refer to its themes, networks, clusters and
+    sources.
     """
-    named = raw.get(REFERS_TO)
-    if not isinstance(named, dict):
+    referenced = raw.get(REFERS_TO)
+    if not isinstance(referenced, dict):
         return raw
-    said = {name: value for name, value in raw.items() if name != REFERS_TO}
-    if isinstance(named.get("sources"), dict):
-        named = named | {"sources": records_in(named, "sources")}
+    result = {name: value for name, value in raw.items() if name != REFERS_TO}
+    if isinstance(referenced.get("sources"), dict):
+        referenced = referenced | {"sources": records_in(referenced, "sources")}
     for name in ("sources", "themes", "networks", "clusters"):
-        listed, others = said.get(name) or [], named.get(name)
+        listed, others = result.get(name) or [], referenced.get(name)
         if isinstance(listed, list) and isinstance(others, list):
-            known = {*group.known(name), *(_key(each, "id") for each in listed)}
-            new = [each for each in others if _key(each, "id") not in known]
-            said |= {name: [*listed, *new]} if new else {}
-    return said
+            existing = {*group.known(name), *(_key(each, "id") for each in listed)}
+            new = [each for each in others if _key(each, "id") not in existing]
+            result |= {name: [*listed, *new]} if new else {}
+    return result
 
 
 def _with_sources(top: Fields) -> Json:
-    """Return a file whose sources are a list: they are an object of objects in it."""
+    """Return the file with its ``sources`` object converted to a list."""
     sources = top.get("sources", dict)
     if sources is None:
         return {name: value for name, value in top.raw.items() if name != "sources"}
-    found = (
-        (key, Fields(said, top.scene, record=f"sources {short(key)}"))
-        for key, said in sources.items()
+    readers = (
+        (key, Fields(source, top.scene, record=f"sources {short(key)}"))
+        for key, source in sources.items()
     )
-    return top.raw | {"sources": [{"id": key, **each.raw} for key, each in found]}
+    return top.raw | {"sources": [{"id": key, **each.raw} for key, each in readers]}
 
 
 def _records(top: Fields, name: str) -> list[Fields]:
     if name not in LISTS:
         return [*filter(None, [top.inner(name)])]
-    found = []
-    for place, value in enumerate(top.get(name, list) or ()):
+    readers = []
+    for index, value in enumerate(top.get(name, list) or ()):
         key = value.get("id") if isinstance(value, dict) else None
-        shown = f" {short(key)}" if isinstance(key, str) else ""
-        # Sources have no place: in the file they are known by their names.
-        record = f"{name}{shown}" if name == "sources" else f"{name}[{place}]{shown}"
-        found.append(Fields(value, top.scene, record=record))
-    return found
+        suffix = f" {short(key)}" if isinstance(key, str) else ""
+        # Sources have no index: the file keys them by name.
+        record = f"{name}{suffix}" if name == "sources" else f"{name}[{index}]{suffix}"
+        readers.append(Fields(value, top.scene, record=record))
+    return readers
 
 
 def _filled(raw: Json, group: Document) -> Json:
-    """Return a file with what it leaves out of records that the group knows."""
+    """Fill in the fields that the file omits from existing records."""
     keys, filled = keys_of(group), dict(raw)
     for name in raw.keys() & PARTS.keys() - {SERIES}:
-        held = []
+        stored = []
         for entry in group.known(name).values():
-            held.append(said := written(entry.value, keys))
+            stored.append(data := written(entry.value, keys))
             if name in PEOPLE and type(entry.value) is not PARTS[name]:
                 for field in _OF_LIST:
-                    said.pop(field, None)
+                    data.pop(field, None)
         if name not in LISTS:
-            filled[name] = _one(raw[name], next(iter(held), None), name)
+            filled[name] = _one(raw[name], next(iter(stored), None), name)
         elif isinstance(raw[name], list):
-            filled[name] = _all(raw[name], held, name, by="id")
+            filled[name] = _all(raw[name], stored, name, by="id")
     return filled
 
 
-def _all(raw: list[Any], held: Iterable[Json], name: str, *, by: str) -> list[Any]:
-    known = {record[by]: record for record in held}
-    return [_one(each, known.get(_key(each, by)), name) for each in raw]
+def _all(raw: list[Any], stored: Iterable[Json], name: str, *, by: str) -> list[Any]:
+    by_key = {record[by]: record for record in stored}
+    return [_one(each, by_key.get(_key(each, by)), name) for each in raw]
 
 
 def _key(record: Any, by: str) -> str:
@@ -198,28 +205,28 @@ def _key(record: Any, by: str) -> str:
     return key if isinstance(key, str) else ""
 
 
-def _one(raw: Any, held: Mapping[str, Any] | None, name: str) -> Any:
-    if held is None or not isinstance(raw, dict):
+def _one(raw: Any, stored: Mapping[str, Any] | None, name: str) -> Any:
+    if stored is None or not isinstance(raw, dict):
         return raw
     left_out = {*_NEVER.get(name, ()), *raw}
-    for field, those in _OF.get(name, {}).items():
-        if field in raw and raw[field] != held.get(field):
-            left_out.update(those)
+    for field, dependants in _OF.get(name, {}).items():
+        if field in raw and raw[field] != stored.get(field):
+            left_out.update(dependants)
     part, by = _WITHIN.get(name, ("", ""))
     if isinstance(raw.get(part), list):
-        raw = raw | {part: _all(raw[part], held[part], part, by=by)}
+        raw = raw | {part: _all(raw[part], stored[part], part, by=by)}
     if name == _MEETINGS and "agenda" in raw:
-        raw = raw | {"agenda": filled_agenda(raw["agenda"], held["agenda"])}
-    left = {
+        raw = raw | {"agenda": filled_agenda(raw["agenda"], stored["agenda"])}
+    inherited = {
         field: value
-        for field, value in held.items()
+        for field, value in stored.items()
         if field not in left_out and (name != _PRACTICES or field in _PRACTICE)
     }
-    return raw | left
+    return raw | inherited
 
 
 def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -> None:
-    """Note what records are called, of the group and of a file; none may be twice."""
+    """Index the identifiers in the group and the file, and report duplicates."""
     known = scene.known
     for kind, name in NUMBERED.items():
         _number(scene, kind, lists[name], group)
@@ -231,14 +238,14 @@ def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -
         scene.points[number] = len(agenda) if isinstance(agenda, list) else 0
         decisions += meeting.objects("decisions")
     _number(scene, Kind.DECISION, [*decisions, *lists["decisions"]], group)
-    # People and clusters share one set of identifiers: both can own an action.
+    # People and clusters share a namespace, because either can own an action.
     parties: dict[str, str] = {}
     for word, names in _WORDS.items():
         seen = parties if word in {"person", "cluster"} else {}
         for name in names:
             _note_twice(lists[name], seen)
-            said = filter(None, (each.identifier for each in lists[name]))
-            known[word] |= {key: key for key in (*group.known(name), *said)}
+            identifiers = filter(None, (each.identifier for each in lists[name]))
+            known[word] |= {key: key for key in (*group.known(name), *identifiers)}
     known["party"] = known["person"] | known["cluster"]
     offers = repeated(each.identifier for each in lists["offers"])
     scene.seen.update((TWICE, key) for key in offers)
@@ -246,11 +253,13 @@ def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -
     people = group.known("members")
     for each in lists["clusters"]:
         if each.identifier in people:
-            each.complain("id", "A person of this group has this identifier.")
+            each.complain("id", "A person in this group already has this identifier.")
     for word, (name, by) in _IN_PAPER.items():
         listed = [e.raw.get(by) for paper in lists[PAPER] for e in paper.objects(name)]
-        for held in group.all(PaperRecord):
-            listed += [each.key for each in getattr(held, f"{word}s") if each.key]
+        for stored_paper in group.all(PaperRecord):
+            listed += [
+                each.key for each in getattr(stored_paper, f"{word}s") if each.key
+            ]
         known[word] = {key: key for key in listed if isinstance(key, str)}
     known[SUCCESSION] = {each.nonce: each for each in group.all(Succession)}
     known[MADE_HERE] = {e.ref: e for e in group.all(PracticeRecord) if e.key is None}
@@ -259,21 +268,24 @@ def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -
 def _number(
     scene: Scene, kind: Kind, listed: Iterable[Fields], group: Document
 ) -> None:
-    """Give each record the number that it has or says, and that nobody else has."""
+    """Assign each record its existing or declared number, and report clashes."""
     owners = group.keys(kind)
     known = scene.known[kind]
     known |= {key: number for number, key in owners.items()}
     for each in _note_twice(listed, {}):
         key = each.identifier
-        said = shapes.value(each, "number", Count(1, 999_999_999), None)
+        declared_number = shapes.value(each, "number", Count(1, 999_999_999), None)
         if key in known:
-            if said not in {None, known[key]}:
-                reason = f"{key} has the number {known[key]}; numbers never change."
+            if declared_number not in {None, known[key]}:
+                reason = (
+                    f"{key} already has the number {known[key]}, and numbers can't be "
+                    "changed."
+                )
                 each.complain("number", reason)
             continue
-        number = said or number_in(key)
+        number = declared_number or number_in(key)
         if number is None:
-            each.complain("id", "There is no number at its end, as in P-07.")
+            each.complain("id", "The id must end in a number, as in P-07.")
             continue
         owner = owners.setdefault(number, key)
         if owner != key:
@@ -282,11 +294,11 @@ def _number(
 
 
 def _note_twice(listed: Iterable[Fields], seen: dict[str, str]) -> list[Fields]:
-    """Note records whose identifier another one had before; return the others."""
+    """Report records with a duplicate identifier, and return the others."""
     firsts = []
     for each in listed:
         if (key := each.identifier) in seen:
-            reason = f"{short(key)} is there twice; the first is {seen[key]}."
+            reason = f"{short(key)} appears twice; the first is {seen[key]}."
             each.complain("id", reason)
         elif key:
             seen[key] = f"{each.record} {each.path}".rstrip(" .")
@@ -294,7 +306,7 @@ def _note_twice(listed: Iterable[Fields], seen: dict[str, str]) -> list[Fields]:
     return firsts
 
 
-# Far more than a group writes in its life, so that its own export always fits.
+# Far more than any group will produce, so its own export always fits.
 MAX_BYTES = 1024 * 1024 * 1024
 _MAX_DEPTH = 40
 _TOO_DEEP = "The file is nested too deeply."
@@ -304,11 +316,11 @@ _SAVE_AS = "Please save it as UTF-8, or export the group again."
 def decode(data: bytes) -> dict[str, Any]:
     """Return the JSON object in a file (RFC 8259).
 
-    An editor may have saved it in another encoding. Two entries of one object with the
-    same name are refused: one of them would be lost.
+    Other encodings than UTF-8 are accepted, since an editor may have re-saved the file.
+    Duplicate keys are rejected, because one of the values would be lost.
 
     Raises:
-        ImportRejectedError: it is too large, no text, not JSON or not an object.
+        ImportRejectedError: The file is too large, not text, or not a JSON object.
     """
     if len(data) > MAX_BYTES:
         raise _rejected(f"This file is larger than {MAX_BYTES // 2**20} MB.")
@@ -324,16 +336,16 @@ def decode(data: bytes) -> dict[str, Any]:
         raise _rejected(str(error)) from None
     except json.JSONDecodeError as error:
         where = f"line {error.lineno}, column {error.colno}"
-        raise _rejected(f"The file is not JSON: {error.msg} ({where}).") from None
+        raise _rejected(f"The file isn't valid JSON: {error.msg} ({where}).") from None
     except ValueError as error:
-        raise _rejected(f"The file is not JSON: {error}.") from None
+        raise _rejected(f"The file isn't valid JSON: {error}.") from None
     except RecursionError:
         raise _rejected(_TOO_DEEP) from None
     if repeated:
         names = ", ".join(repeated[:10])
-        raise _rejected(f"The file says some things twice: {names}.")
+        raise _rejected(f"The file has duplicate keys: {names}.")
     if not isinstance(value, dict):
-        raise _rejected("The file must hold one JSON object: { ... }.")
+        raise _rejected("The file must contain a single JSON object: { ... }.")
     if _is_deep(value):
         raise _rejected(_TOO_DEEP)
     return value
@@ -349,12 +361,12 @@ def _object(pairs: Iterable[tuple[str, Any]], repeated: list[str]) -> dict[str, 
 
 
 def _refuse(name: str) -> float:
-    # NaN and Infinity are not JSON, although Python reads them.
+    # NaN and Infinity are not valid JSON, although Python accepts them.
     raise ValueError(f"{name} is not a number in JSON")
 
 
 def _finite(text: str) -> float:
-    # Python reads a number that is too large as infinite, which JSON cannot hold.
+    # Python parses an overflowing number as infinity, which JSON cannot represent.
     number = float(text)
     if not math.isfinite(number):
         raise ValueError(f"{text[:20]} is too large a number")

@@ -1,7 +1,6 @@
-"""Themes, networks, clusters, what became of them, and their needs and offers.
+"""Exchange records for themes, networks, clusters, mergers, offers and requests.
 
-They are checked as the forms of the registers check them, so that both let the same
-pass.
+They are validated by the same code as the forms, so both accept the same input.
 """
 
 from collections.abc import Iterable, Iterator
@@ -31,14 +30,14 @@ _DETAILS = ("acronym", "website", "next_step", "scope", "ended_on")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkRecord(Network):
-    """A network, and who keeps contact with it."""
+    """A network and its liaison."""
 
     liaison: Annotated[str | None, PERSON, Column("liaison_person_id")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OfferRecord(Offer):
-    """A need or an offer, whose it is, and whom to ask."""
+    """An offer or request, with its cluster and contact person."""
 
     cluster: Annotated[str, Refers("cluster")]
     contact: Annotated[str | None, PERSON, Column("person_id")] = None
@@ -73,7 +72,7 @@ runs(Scheme, "starts_on", "ends_on")
 
 
 def _typed(record: Any, names: Iterable[str]) -> dict[str, str]:
-    """Return values as somebody would type them into a form."""
+    """Return field values as form input."""
     values = {name: getattr(record, name) for name in names}
     return {name: "" if each is None else str(each) for name, each in values.items()}
 
@@ -83,87 +82,87 @@ def _said_in(form: Typed, names: Iterable[str]) -> dict[str, str]:
 
 
 @checked.register
-def _theme(theme: Theme, given: Fields) -> Theme:
+def _theme(theme: Theme, reader: Fields) -> Theme:
     if theme.merged_into == theme.slug:
-        given.complain_of({"merged_into": "A theme cannot be merged with itself."})
+        reader.complain_of({"merged_into": "A theme can't be merged with itself."})
     return theme
 
 
 @completed.register
 def _completed_theme(new: Theme, old: Theme) -> Theme:
-    # Only members undo that, not a file.
+    # Only members can undo a merge; an import cannot.
     return replace(new, merged_into=old.merged_into or new.merged_into)
 
 
 @kept.register
 def _kept_theme(new: Theme, old: Theme, _name: str) -> Iterator[str]:
     if old.merged_into not in {None, new.merged_into}:
-        yield f"theme {old.slug}: merged into {old.merged_into} here and stays so."
+        yield f"theme {old.slug}: remains merged into {old.merged_into}."
 
 
 @checked.register
-def _network(network: NetworkRecord, given: Fields) -> NetworkRecord:
+def _network(network: NetworkRecord, reader: Fields) -> NetworkRecord:
     contact = network.last_contact_on
     form = Typed(_typed(network, _DETAILS) | {"day": str(contact or "")})
-    # What a form knows already it does not check.
-    read = read_form(form, replace(network, website=None))
+    # Clear the website, because the form skips validation of unchanged values.
+    parsed = read_form(form, replace(network, website=None))
     if contact:
-        networks.read_contact(form, network, today=given.scene.today)
+        networks.read_contact(form, network, today=reader.scene.today)
     if problem := form.problems.get("day"):
-        given.complain_of({"last_contact_on": problem})
-    given.complain_of(_said_in(form, _DETAILS))
-    return taken(network, read, *_DETAILS)
+        reader.complain_of({"last_contact_on": problem})
+    reader.complain_of(_said_in(form, _DETAILS))
+    return taken(network, parsed, *_DETAILS)
 
 
 @completed.register
 def _completed_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
-    # No older file hides the last contact.
+    # An older file never overwrites a more recent contact date.
     days = [each.last_contact_on for each in (new, old) if each.last_contact_on]
     return replace(new, last_contact_on=max(days)) if new.last_contact_on else new
 
 
 @checked.register
-def _cluster(cluster: Cluster, given: Fields) -> Cluster:
+def _cluster(cluster: Cluster, reader: Fields) -> Cluster:
     hubs = (f"{hub.city},{hub.nuts}" if hub.nuts else hub.city for hub in cluster.hubs)
     form = Typed(_typed(cluster, _PROFILE) | {"hubs": "\n".join(hubs)})
     bare = replace(cluster, website=None, strategy_url=None)
-    read = clusters.read_profile(
-        form, clusters.read_basics(form, bare), networks=(), today=given.scene.today
+    parsed = clusters.read_profile(
+        form, clusters.read_basics(form, bare), networks=(), today=reader.scene.today
     )
-    given.complain_of(_said_in(form, _PROFILE))
+    reader.complain_of(_said_in(form, _PROFILE))
     edition = cluster.nuts_version if cluster.nuts else None
     if edition and cluster.nuts:
         problem = clusters.check_nuts(cluster.nuts, cluster.country, edition)
-        given.complain_of({"nuts_version": problem} if problem else {})
-    return taken(replace(cluster, nuts_version=edition or None), read, *_PROFILE)
+        reader.complain_of({"nuts_version": problem} if problem else {})
+    return taken(replace(cluster, nuts_version=edition or None), parsed, *_PROFILE)
 
 
 @completed.register
 def _completed_cluster(new: Cluster, old: Cluster) -> Cluster:
-    # That it has ended outlives an older file.
-    is_said = new.status is not OrganisationStatus.ACTIVE
-    return replace(new, status=(new if is_said else old).status)
+    # An older file does not reactivate a cluster.
+    has_ended = new.status is not OrganisationStatus.ACTIVE
+    return replace(new, status=(new if has_ended else old).status)
 
 
 @checked.register
-def _succession(succession: Succession, given: Fields) -> Succession:
-    """Return what became of clusters; with what is known it makes no circle."""
-    if not given.says("made_at"):
+def _succession(succession: Succession, reader: Fields) -> Succession:
+    """Validate a merger or split, which must not form a cycle with existing ones."""
+    if not reader.says("made_at"):
         made_at = datetime.combine(succession.effective_on, time(), UTC)
         succession = replace(succession, made_at=made_at)
-    nonce, known = succession.nonce, given.scene.known[SUCCESSION]
-    if (SUCCESSION, nonce) in given.scene.seen:
-        given.complain("id", f"{nonce} is there twice.")
+    nonce, known = succession.nonce, reader.scene.known[SUCCESSION]
+    if (SUCCESSION, nonce) in reader.scene.seen:
+        reader.complain("id", f"{nonce} appears twice.")
     elif nonce in known:
-        held = known[nonce]
-        if (succession.kind, _pairs(succession)) != (held.kind, _pairs(held)):
-            reason = "What became of which cluster cannot be changed by a file."
-            given.complain("parts", reason)
+        stored = known[nonce]
+        if (succession.kind, _pairs(succession)) != (stored.kind, _pairs(stored)):
+            reason = "An import can't change which clusters were merged or split."
+            reader.complain("parts", reason)
     else:
         lineage = Lineage(tuple(known.values()))
         problem = shape_problem(succession.kind, _pairs(succession), lineage)
-        given.complain_of({"parts": problem} if problem else {})
-    given.scene.seen.add((SUCCESSION, nonce))
+        reader.complain_of({"parts": problem} if problem else {})
+    reader.scene.seen.add((SUCCESSION, nonce))
     known[nonce] = succession
     return succession
 
@@ -183,27 +182,28 @@ def _completed_succession(new: Succession, old: Succession) -> Succession:
 
 
 @checked.register
-def _offer(offer: OfferRecord, given: Fields) -> OfferRecord:
-    today = given.scene.today
-    if (TWICE, offer.nonce) in given.scene.seen:
-        given.complain("id", f"{short(offer.nonce)} is there twice.")
+def _offer(offer: OfferRecord, reader: Fields) -> OfferRecord:
+    today = reader.scene.today
+    if (TWICE, offer.nonce) in reader.scene.seen:
+        reader.complain("id", f"{short(offer.nonce)} appears twice.")
     if offer.stated_on > today:
-        given.complain_of({"stated_on": "That day is still to come."})
-    elif not given.wrong:
-        # What is over is fine in a file; the form counts from the day it is sent.
+        reader.complain_of({"stated_on": "This date is in the future."})
+    elif not reader.wrong:
+        # Files may contain expired offers, whereas the form validates against the day
+        # of submission.
         day = max(offer.stated_on, min(offer.until, today))
         statement = Statement(
             kind=offer.kind, theme=offer.theme, text=offer.text, until=offer.until
         )
-        given.complain_of(check_statement(statement, day=day, themes=()))
+        reader.complain_of(check_statement(statement, day=day, themes=()))
     return offer
 
 
 @completed.register
 def _completed_offer(new: OfferRecord, old: OfferRecord) -> OfferRecord:
-    """Return what is stated; a file opens nothing that is closed, nor prints it.
+    """Merge an offer; an import cannot reopen it or make it printable.
 
-    Whose it is and since when is decided where it was stated.
+    The stored cluster and start date are kept.
     """
     return replace(
         new,
@@ -223,6 +223,6 @@ def _followed_offer(offer: OfferRecord, voice: Voice) -> OfferRecord:
 @kept.register
 def _kept_offer(new: OfferRecord, old: OfferRecord, _name: str) -> Iterator[str]:
     if new.state is OfferState.OPEN is not old.state:
-        yield f"{old.kind.value} {old.nonce}: closed here and stays so."
+        yield f"{old.kind.value} {old.nonce}: remains closed."
     if new.may_print and not old.may_print:
-        yield f"{old.kind.value} {old.nonce}: may not be printed; that stays so."
+        yield f"{old.kind.value} {old.nonce}: remains excluded from the paper."

@@ -1,7 +1,7 @@
-"""What a file changes of a record that the group has, and what it cannot.
+"""Rules for merging an imported record into an existing one.
 
-Each record has its own rules beside its declaration: ``completed.register`` says how it
-is after an import, ``kept.register`` what of the file was not taken.
+Each record type registers its rules beside its declaration: ``completed.register`` for
+the merge, and ``kept.register`` for warnings about what was not imported.
 """
 
 from collections import Counter
@@ -18,80 +18,80 @@ if TYPE_CHECKING:
 
 P = TypeVar("P")
 R = TypeVar("R", bound="DataclassInstance")
-# Returns who speaks for a person or cluster now.
+# Maps a person or cluster to its current successor.
 Voice = Callable[[str | None], Any]
 
 
 @singledispatch
 def completed(new: Any, _old: Any) -> Any:
-    """Return a record as it is after an import; ``old`` is what the group has."""
+    """Return the result of merging the imported ``new`` into the stored ``old``."""
     return new
 
 
 @singledispatch
 def kept(_new: Any, _old: Any, _name: str) -> Iterator[str]:
-    """Say what of a record was not taken; ``name`` is what the file calls it."""
+    """Yield warnings about what was not imported for the record with this id."""
     return iter(())
 
 
 @singledispatch
 def followed(record: Any, _voice: Voice) -> Any:
-    """Return a record that leaves nothing open with a cluster that has ended."""
+    """Return a record with former clusters' open items moved to successors."""
     return record
 
 
 def taken(record: R, of: Any, *names: str) -> R:
-    """Return a record in which these fields are as another one has them."""
+    """Return a copy of ``record`` with the named fields taken from ``of``."""
     return replace(record, **{name: getattr(of, name) for name in names})
 
 
 def filled(new: R, old: R, *names: str) -> R:
-    """Return a record in which those of these fields that say nothing are as before."""
+    """Return ``new`` with the named fields taken from ``old`` where they are empty."""
     return taken(new, old, *(name for name in names if not getattr(new, name)))
 
 
 def stays(name: str, here: str, there: str) -> str:
-    """Say that a status stays."""
+    """Return the warning that a stored status was kept."""
     here, there = here.replace("_", " "), there.replace("_", " ")
-    return f"{name} is {here} here and stays so; the file says {there}."
+    return f"{name} remains {here}, although the file says {there}."
 
 
 def another(what: str) -> str:
-    """Say that something is another thing here."""
-    return f"{what} is another one here; the file's was not taken."
+    """Return the warning that a conflicting value was not imported."""
+    return f"{what} differs from the version in the file, which wasn't imported."
 
 
 def merged(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
-    """Return the parts that there are: those known here as they are, then new ones."""
-    held = named(old, by)
-    return tuple((held | named(new, by) | held).values())
+    """Return the existing parts unchanged, followed by the new ones."""
+    existing = named(old, by)
+    return tuple((existing | named(new, by) | existing).values())
 
 
 def not_taken(new: Iterable[P], after: Iterable[P], by: str) -> Iterator[Hashable]:
-    """Yield the names of what in a file is another thing than is there after it."""
-    held = named(after, by)
+    """Yield the keys of imported parts that differ from the merged result."""
+    result = named(after, by)
     for key, each in named(new, by).items():
-        if key in held and _nameless(each) != _nameless(held[key]):
+        if key in result and _nameless(each) != _nameless(result[key]):
             yield key
 
 
 def in_order(parts: Iterable[P], *by: str) -> tuple[P, ...]:
-    """Return parts sorted by these fields."""
+    """Sort parts by the given fields."""
     return tuple(sorted(parts, key=attrgetter(*by)))
 
 
 def named(parts: Iterable[P], by: str) -> dict[Hashable, P]:
-    """Return parts by what they are known by; the second of a name says so."""
+    """Index parts by a field; repeated values get a suffix such as " (2)"."""
     seen: Counter[Hashable] = Counter()
-    found: dict[Hashable, P] = {}
+    indexed: dict[Hashable, P] = {}
     for each in parts:
         name = attrgetter(by)(each)
         seen[name] += 1
-        found[name if seen[name] == 1 else f"{name} ({seen[name]})"] = each
-    return found
+        indexed[name if seen[name] == 1 else f"{name} ({seen[name]})"] = each
+    return indexed
 
 
 def _nameless(part: Any) -> Any:
-    """Return a part without people: whoever left the group is in no file."""
+    """Clear a part's person fields, since exports omit people who have left."""
     people = [each.attribute for each in declared(type(part)) if each.kind == PERSON]
     return replace(part, **dict.fromkeys(people))

@@ -1,8 +1,8 @@
-"""From an object of a file to a record and back, as the record is declared.
+"""Convert between JSON objects and records, driven by the records' declarations.
 
-What a record's fields alone cannot say is ordinary code beside the record:
-``@checked.register`` for what is particular when it is read, ``@shown.register`` when
-it is written, ``lay_out`` for how files have always shown it.
+Anything that declarations cannot express is registered beside the record:
+``@checked.register`` for validation, ``@shown.register`` for serialisation, and
+``lay_out`` for the established field order.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -38,13 +38,13 @@ from bot.domain.text import normalise_line
 
 R = TypeVar("R")
 Json = dict[str, Any]
-# What numbered records are called, by their numbers.
+# The identifiers of numbered records, by kind and number.
 Keys = Mapping[Kind, Mapping[int, str]]
-# Writes a value as JSON.
+# Converts a value to JSON.
 Writer = Callable[[Any, Keys], Any]
-# Stands in where a file does not say when; it is derived from something else then.
+# Placeholder for a missing timestamp, which is then derived from other fields.
 UNSAID = datetime(2000, 1, 1, tzinfo=UTC)
-# Stand in for what a file does not say and must: that was noted.
+# Placeholders for missing required fields, used after the error has been recorded.
 _BLANKS: Mapping[type, Any] = {
     Count: 0,
     Day: date.min,
@@ -54,29 +54,30 @@ _BLANKS: Mapping[type, Any] = {
     WallTime: UNSAID.replace(tzinfo=None),
     Clock: time(),
 }
-# They have no name of their own in a file.
+# Kinds that have no key of their own in a file.
 _UNNAMED = {Inline, Numbered}
 _SHOWN = 40
 _LAYOUTS: dict[type[Any], tuple[str, Json]] = {object: ("", {})}
 
 
 def lay_out(record: type[Any], first: str = "", /, **usual: Any) -> None:
-    """Say how files have shown a record since the first of them, byte for byte.
+    """Declare a record's field order, so that exports stay identical byte for byte.
 
-    A field in ``first`` is always there, one with a "?" only when it says something;
-    one with a "!" must say something. All others follow as they are declared, at the
-    "*" or last, where they say something: a new field needs no word here. ``usual`` is
-    what fields are where a file is silent.
+    Fields listed in ``first`` are always written. A "?" suffix omits the field when it
+    has its default, and "!" makes it required on import. Unlisted fields follow in
+    declaration order, at the "*" or at the end, and are omitted when they have their
+    default, so new fields need not be listed. ``usual`` supplies defaults for fields
+    missing from a file.
     """
     _LAYOUTS[record] = first, usual
 
 
 class Shape(NamedTuple):
-    """How files hold the records of a type, worked out once for all of them.
+    """The precomputed JSON layout of a record type.
 
-    ``usual`` is what they are where a file is silent, by attribute. For each attribute
-    ``written`` has its name, the value that goes without saying, and what makes JSON of
-    others: texts are written as they are. ``order`` is that of the names.
+    ``usual`` holds the import default of each attribute. ``written`` lists each
+    attribute with its key, the value that is omitted on export, and its converter (None
+    for text). ``order`` is the order of the keys.
     """
 
     usual: Mapping[str, Any]
@@ -86,8 +87,10 @@ class Shape(NamedTuple):
 
 @once
 def shape_of(record: type[Any]) -> Shape:
-    """Return how files hold the records of a type."""
-    first, given = next(_LAYOUTS[each] for each in record.__mro__ if each in _LAYOUTS)
+    """Return the JSON layout of a record type."""
+    first, overrides = next(
+        _LAYOUTS[each] for each in record.__mro__ if each in _LAYOUTS
+    )
     marks = {each.rstrip("?!"): each[-1] for each in first.split()}
     is_numbered = any(isinstance(each.kind, Numbered) for each in declared(record))
     usual, written = {}, []
@@ -95,73 +98,73 @@ def shape_of(record: type[Any]) -> Shape:
         name = "" if type(each.kind) in _UNNAMED else each.name
         mark = marks.get(each.name, "?")
         usual[each.attribute] = each.default if name and mark != "!" else MISSING
-        silent = each.default if name and mark == "?" else MISSING
-        if each.name != "id" or not is_numbered:  # the number tells it
+        omitted = each.default if name and mark == "?" else MISSING
+        if each.name != "id" or not is_numbered:  # the id is written with the number
             write = _writer(each, is_always=mark != "?")
-            written.append((each.attribute, name, silent, write))
+            written.append((each.attribute, name, omitted, write))
     order = [*(marks | {"*": ""})]
     at = order.index("*")
     order[at : at + 1] = [name for name in names_in(record) if name not in marks]
-    return Shape(usual | given, written, order)
+    return Shape(usual | overrides, written, order)
 
 
 @once
 def names_in(record: type[Any]) -> tuple[str, ...]:
-    """Return what files call the fields of a record."""
-    found: list[str] = []
+    """Return the JSON keys of a record type."""
+    names: list[str] = []
     for each in declared(record):
         if isinstance(each.kind, Inline):
-            found += shape_of(each.kind.of).order
+            names += shape_of(each.kind.of).order
         elif isinstance(each.kind, Numbered):
-            found += "id", "number"
+            names += "id", "number"
         else:
-            found.append(each.name)
-    return tuple(dict.fromkeys(found))
+            names.append(each.name)
+    return tuple(dict.fromkeys(names))
 
 
 @singledispatch
 def checked(record: Any, _given: Fields) -> Any:
-    """Return a record that was read; what is wrong with it as a whole is noted."""
+    """Validate a parsed record as a whole, recording any errors, and return it."""
     return record
 
 
 def runs(record: type[Any], begin: str, *ends: str) -> None:
-    """Say that a record is in order where it does not end before it begins."""
+    """Register a check that a record does not end before it begins."""
 
     @checked.register(record)
-    def _in_order(found: Any, given: Fields) -> Any:
-        given.note_order(found, begin, *ends)
-        return found
+    def _in_order(parsed: Any, reader: Fields) -> Any:
+        reader.note_order(parsed, begin, *ends)
+        return parsed
 
 
 @singledispatch
 def shown(_record: Any, said: Json) -> Json:
-    """Return what a file says of a record, by the names of the fields."""
+    """Adjust a record's serialised fields before export."""
     return said
 
 
 def read(record: type[R], given: Fields) -> R:
-    """Return the record that an object says; what is wrong with it is noted."""
-    values, said = dict(shape_of(record).usual), given.raw
+    """Parse an object into a record, recording any errors."""
+    values, raw = dict(shape_of(record).usual), given.raw
     for each in declared(record):
         default = values[each.attribute]
-        if default is MISSING or said.get(each.name) is not None:
+        if default is MISSING or raw.get(each.name) is not None:
             values[each.attribute] = value(given, each.name, each.kind, default)
-    found: R = checked(record(**values), given)
-    return found
+    parsed: R = checked(record(**values), given)
+    return parsed
 
 
 def value(given: Fields, name: str, kind: Any, default: Any = MISSING) -> Any:
-    """Return what a field says; without a default it must say something."""
-    found = None
+    """Parse one field, which is required unless it has a default."""
+    parsed = None
     if given.raw.get(name) is not None or type(kind) in _UNNAMED:
-        found = _READ[type(kind)](given, name, kind)
+        parsed = _READ[type(kind)](given, name, kind)
     if default is not MISSING:
-        return default if found is None or (found == "" and default) else found
-    if found == "" and not getattr(kind, "blank", True):
+        return default if parsed is None or (parsed == "" and default) else parsed
+    if parsed == "" and not getattr(kind, "blank", True):
         given.complain_of({name: "This is empty."})
-    if found is not None:
-        return found
+    if parsed is not None:
+        return parsed
     if isinstance(kind, Choice):
         choose = f"Choose one of: {', '.join(kind.of)}."
         given.complain_of({name: f"This is missing. {choose}"})
@@ -170,16 +173,18 @@ def value(given: Fields, name: str, kind: Any, default: Any = MISSING) -> Any:
     return _BLANKS.get(type(kind), "")
 
 
-def _record(given: Fields, name: str, kind: Record) -> Any:
-    inner = given.inner(name)
+def _record(reader: Fields, name: str, kind: Record) -> Any:
+    inner = reader.inner(name)
     return read(kind.of, inner) if inner else None
 
 
-def _records(given: Fields, name: str, kind: Records) -> tuple[Any, ...]:
-    found = tuple(read(kind.of, each) for each in given.inners(name))
+def _records(reader: Fields, name: str, kind: Records) -> tuple[Any, ...]:
+    records = tuple(read(kind.of, each) for each in reader.inners(name))
     if kind.by:
-        given.note_repeated(name, (getattr(each, kind.by) for each in found), kind.says)
-    return found
+        reader.note_repeated(
+            name, (getattr(each, kind.by) for each in records), kind.says
+        )
+    return records
 
 
 _READ: Mapping[type, Callable[[Fields, str, Any], Any]] = {
@@ -192,19 +197,19 @@ _READ: Mapping[type, Callable[[Fields, str, Any], Any]] = {
 
 
 def written(record: Any, keys: Keys) -> Json:
-    """Return what a file says of a record; what goes without saying is left out."""
+    """Serialise a record, omitting default values."""
     shape = shape_of(type(record))
-    said: Json = {}
-    for attribute, name, silent, write in shape.written:
-        found = getattr(record, attribute)
-        if silent is MISSING or found != silent:
-            value = write(found, keys) if write and found is not None else found
+    data: Json = {}
+    for attribute, name, omitted, write in shape.written:
+        current = getattr(record, attribute)
+        if omitted is MISSING or current != omitted:
+            value = write(current, keys) if write and current is not None else current
             if name:
-                said[name] = value
+                data[name] = value
             else:
-                said |= value
-    said = shown(record, said)
-    return {name: said[name] for name in shape.order if name in said}
+                data |= value
+    data = shown(record, data)
+    return {name: data[name] for name in shape.order if name in data}
 
 
 def _writer(each: Declared, *, is_always: bool) -> Writer | None:
@@ -216,22 +221,26 @@ def _writer(each: Declared, *, is_always: bool) -> Writer | None:
     return _TIMES.get(each.name) or _WRITE.get(type(kind))
 
 
-def _numbers(found: int, keys: Keys, *, kind: Kind, is_always: bool) -> Json:
-    """Return identifier and number; most identifiers say the number already."""
-    key = keys[kind][found]
-    is_said = number_in(key) == found and not is_always
-    return {"id": key} if is_said else {"id": key, "number": found}
+def _numbers(number: int, keys: Keys, *, kind: Kind, is_always: bool) -> Json:
+    """Return the id, plus the number if it is required or the id does not end in it."""
+    key = keys[kind][number]
+    is_implied = number_in(key) == number and not is_always
+    return {"id": key} if is_implied else {"id": key, "number": number}
 
 
-def _names(found: Any, keys: Keys, *, kind: Kind) -> Any:
+def _names(numbers: Any, keys: Keys, *, kind: Kind) -> Any:
     names = keys[kind]
-    return [names[each] for each in found] if isinstance(found, tuple) else names[found]
+    return (
+        [names[each] for each in numbers]
+        if isinstance(numbers, tuple)
+        else names[numbers]
+    )
 
 
-def _moment(found: datetime, _keys: Keys) -> str:
-    """Return a time, with seconds only where it has some."""
-    exact = "auto" if found.second or found.microsecond else "minutes"
-    moment = found.astimezone(UTC) if found.tzinfo else found
+def _moment(timestamp: datetime, _keys: Keys) -> str:
+    """Format a timestamp, with seconds only if they are not zero."""
+    exact = "auto" if timestamp.second or timestamp.microsecond else "minutes"
+    moment = timestamp.astimezone(UTC) if timestamp.tzinfo else timestamp
     return moment.isoformat(timespec=exact).replace("+00:00", "Z")
 
 
@@ -239,8 +248,8 @@ def _exact(moment: datetime, _keys: Keys) -> str:
     return moment.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
-# What makes JSON of each kind, where its value is none. A choice is no member of an
-# enumeration any more.
+# Converters for kinds whose values are not already JSON. Enum members become plain
+# strings.
 _WRITE: Mapping[type, Writer] = {
     Choice: lambda found, _: str(found),
     Choices: lambda found, _: [str(each) for each in found],
@@ -255,7 +264,7 @@ _WRITE: Mapping[type, Writer] = {
     Records: lambda found, keys: [written(each, keys) for each in found],
     Inline: written,
 }
-# Times that files have always shown in a way of their own.
+# Timestamps with an established format of their own.
 _TIMES: Mapping[str, Writer] = {
     "submitted_at": _exact,
     "accepted_at": _exact,
@@ -264,21 +273,24 @@ _TIMES: Mapping[str, Writer] = {
 }
 
 
-def _unknown(given: Fields, record: type[Any], *others: str) -> list[str]:
-    """Return the fields of an object that its record does not have."""
-    known = {*names_in(record), "number", *others}
-    return [normalise_line(name)[:_SHOWN] for name in given.raw if name not in known]
+def _unknown(reader: Fields, record: type[Any], *others: str) -> list[str]:
+    """Return the keys of an object that its record type does not declare."""
+    declared_names = {*names_in(record), "number", *others}
+    return [
+        normalise_line(name)[:_SHOWN]
+        for name in reader.raw
+        if name not in declared_names
+    ]
 
 
 def refuse_unknown(given: Fields, record: type[Any]) -> None:
-    """Note a problem of each field that the record does not have."""
+    """Record an error for each undeclared key."""
     for name in _unknown(given, record):
-        given.complain(name, "I do not know this field.")
+        given.complain(name, "Unknown field.")
 
 
 def doubt_unknown(given: Fields, record: type[Any], who: str, *others: str) -> None:
-    """Note as a doubt each field that the record does not have: misspelt, perhaps."""
+    """Record a warning for each undeclared key, which may be a typo."""
     given.scene.doubts.extend(
-        f"{who}: I do not know the field {name}."
-        for name in _unknown(given, record, *others)
+        f"{who}: unknown field {name}." for name in _unknown(given, record, *others)
     )

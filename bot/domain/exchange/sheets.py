@@ -1,4 +1,4 @@
-"""A file as tables (CSV) and as a list to read, and a table that comes back changed."""
+"""Export a document as CSV tables or Markdown, and re-import an edited table."""
 
 import csv
 import io
@@ -11,7 +11,7 @@ from bot.domain.exchange.shapes import Json
 from bot.domain.tables import cell, unguarded
 from bot.domain.text import normalise_line
 
-# Lists within records that are tables of their own: whose they are, and which field.
+# Nested lists that are exported as separate tables: parent list and field.
 _PARTS = {
     "succession_parts": ("successions", "parts"),
     "agenda_items": ("meetings", "agenda"),
@@ -22,15 +22,15 @@ _PARTS = {
 }
 _OWNERS = {parent for parent, _ in _PARTS.values()}
 _SEPARATORS = ",;\t"
-# What a record of a part is known by, where it has a name of its own.
+# The fields that can identify a nested record.
 _NAMES = ("id", "key")
-# As references, because a backslash is not understood before each of these by each
-# reader of Markdown.
+# Numeric references, because not every Markdown parser accepts a backslash before each
+# of these.
 _SPECIAL = {ord(sign): f"&#{ord(sign)};" for sign in "\\`*_{}[]<>()#+-=|~^$!:&@%"}
 
 
 def csv_files(file: Json) -> dict[str, str]:
-    """Return the text of each table by file name; the same tables for any group."""
+    """Return each table's CSV by file name; every group gets the same set of files."""
     tables = {name: records_in(file, name) for name in LISTS}
     for name, (parent, part) in _PARTS.items():
         tables[name] = [
@@ -42,7 +42,7 @@ def csv_files(file: Json) -> dict[str, str]:
         {"meeting": None, **e} for e in records_in(file, "decisions")
     ]
     hidden = dict.fromkeys(_OWNERS, frozenset(part for _, part in _PARTS.values()))
-    # Older texts of sections are for the program, not for a spreadsheet.
+    # Old section revisions are of no use in a spreadsheet.
     hidden["sections"] = frozenset({"revisions"})
     return {
         f"{name}.csv": _csv(records, without=hidden.get(name, ()))
@@ -51,7 +51,7 @@ def csv_files(file: Json) -> dict[str, str]:
 
 
 def _first_column(table: str) -> str:
-    """Return the column that names a record, or whose part it is."""
+    """Return the column that identifies a record or its parent."""
     return _PARTS[table][0].removesuffix("s") if table in _PARTS else "id"
 
 
@@ -77,18 +77,18 @@ def _csv(records: list[Json], *, without: Collection[str]) -> str:
 
 
 def name_of(file_name: str, text: str) -> str | None:
-    """Return which table a file holds: by its name, and by its first column."""
-    # A browser calls a second copy "practices (1).csv".
+    """Identify an exported table by its file name and first column."""
+    # Browsers name a second download "practices (1).csv".
     name = file_name.lower().removesuffix(".csv").partition(" ")[0]
     first = next(iter(_rows(text)), [""])[0]
     return name if name in {*LISTS, *_PARTS} and first == _first_column(name) else None
 
 
 def read_sheet(name: str, text: str, held: Json) -> Json:
-    """Return a table as the part of a file that it is; ``held`` is the group's own.
+    """Convert an edited table to a partial document; ``held`` is the group's export.
 
-    A cell that is as it was written says nothing new, so nothing is lost on the way
-    through a cell. A changed one is read like the others in its column.
+    Unchanged cells keep their stored value, so the round trip is lossless. A changed
+    cell is parsed as the same type as the rest of its column.
     """
     head, *cells = _rows(text)
     if name == "attendance":
@@ -97,9 +97,9 @@ def read_sheet(name: str, text: str, held: Json) -> Json:
     if name in _PARTS:
         return _parts(name, held, rows)
     listed = records_in(held, name)
-    known = {each["id"]: each for each in listed}
-    read = [_record(row, known.get(row["id"]), listed) for row in rows]
-    return {name: as_part(name, read)}
+    by_id = {each["id"]: each for each in listed}
+    records = [_record(row, by_id.get(row["id"]), listed) for row in rows]
+    return {name: as_part(name, records)}
 
 
 def _rows(text: str) -> list[list[str]]:
@@ -112,19 +112,19 @@ def _rows(text: str) -> list[list[str]]:
 
 
 def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) -> Json:
-    """Return a record with what a row says that is new."""
-    said: Json = dict(old or {})
+    """Return a record with a row's changes applied."""
+    record: Json = dict(old or {})
     for name, text in row.items():
         before = (old or {}).get(name)
         if name in _NAMES and text.strip():
-            said[name] = text.strip()
+            record[name] = text.strip()
         elif text.replace("\r\n", "\n") != cell(before):
-            said[name] = _value(text, [before, *(each.get(name) for each in others)])
-    return said
+            record[name] = _value(text, [before, *(each.get(name) for each in others)])
+    return record
 
 
 def _value(text: str, like: Sequence[Any]) -> Any:
-    """Read a cell as what stands in its column elsewhere."""
+    """Parse a cell as the type of the other values in its column."""
     text = unguarded(text)
     sample = next((each for each in like if each is not None), "")
     if not text.strip():
@@ -136,61 +136,64 @@ def _value(text: str, like: Sequence[Any]) -> Any:
     try:
         return json.loads(text)
     except ValueError:
-        return text  # whoever reads the record says what belongs there
+        return text  # validation will report the expected type
 
 
-def _parts(table: str, held: Json, rows: list[dict[str, str]]) -> Json:
-    """Return the owners of a table's records, each with all that it has."""
+def _parts(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
+    """Return the parents of a table's rows, each with its complete nested list."""
     (parent, part), owner = _PARTS[table], _first_column(table)
-    listed = records_in(held, parent)
+    listed = records_in(stored, parent)
     others = [each for one in listed for each in _within(one, part)]
     changed = [
-        one | {part: list(_joined(mine, _within(one, part), others, owner))}
+        one | {part: list(_joined(own_rows, _within(one, part), others, owner))}
         for one in listed
-        if (mine := [row for row in rows if row[owner] == str(one.get("id") or "")])
+        if (own_rows := [row for row in rows if row[owner] == str(one.get("id") or "")])
     ]
     return {parent: as_part(parent, changed)} if changed else {}
 
 
-def _attendance(held: Json, rows: Sequence[Sequence[str]]) -> Json:
-    """Return who was where; a meeting without a row stays as it is."""
+def _attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
+    """Return updated attendance; meetings without rows are unchanged."""
     changed = []
-    for meeting in held.get("meetings") or ():
-        said = [row[1:3] for row in rows if row[0] == meeting["id"]]
-        if said:
+    for meeting in stored.get("meetings") or ():
+        entries = [row[1:3] for row in rows if row[0] == meeting["id"]]
+        if entries:
             before = meeting.get("attendance") or {}
-            states = dict.fromkeys((*before, *(state for _, state in said)))
-            now = {
-                state: [who for who, where in said if where == state]
+            states = dict.fromkeys((*before, *(state for _, state in entries)))
+            updated = {
+                state: [who for who, where in entries if where == state]
                 if isinstance(before.get(state, []), list)
                 else before[state]
                 for state in states
             }
-            changed.append({"id": meeting["id"], "attendance": now})
+            changed.append({"id": meeting["id"], "attendance": updated})
     return {"meetings": changed}
 
 
 def _joined(
-    rows: Sequence[Mapping[str, str]], kept: list[Json], others: list[Json], owner: str
+    rows: Sequence[Mapping[str, str]],
+    stored: list[Json],
+    others: list[Json],
+    owner: str,
 ) -> Iterator[Json]:
-    """Yield records with their rows' changes; those without a row stay."""
-    left = list(kept)
-    for place, row in enumerate(rows):
+    """Yield records with their rows' changes applied, then those without a row."""
+    remaining = list(stored)
+    for index, row in enumerate(rows):
         cells = {name: text for name, text in row.items() if name != owner}
         name = next((each for each in _NAMES if cells.get(each)), "")
         old = next(
-            (each for each in kept if name and each.get(name) == cells[name]), None
+            (each for each in stored if name and each.get(name) == cells[name]), None
         )
-        if not name and place < len(kept):
-            old = kept[place]
+        if not name and index < len(stored):
+            old = stored[index]
         if old is not None:
-            left.remove(old)
+            remaining.remove(old)
         yield _record(cells, old, others)
-    yield from left
+    yield from remaining
 
 
 def markdown(file: Json) -> str:
-    """Return practices, meetings, actions and recommendations as a list."""
+    """Return a Markdown list of practices, meetings, actions and recommendations."""
     parts = {
         "Practices": _listed(file, "practices", "organisation", "country"),
         "Meetings and decisions": _meetings(file),
@@ -198,8 +201,8 @@ def markdown(file: Json) -> str:
         "Recommendations": _listed(file, "recommendations", "horizon"),
     }
     lines = [f"# {_plain((file.get('sig') or {}).get('name') or 'Group')}"]
-    for title, found in parts.items():
-        lines += ["", f"## {title}", "", *([*found] or ["None yet."])]
+    for title, items in parts.items():
+        lines += ["", f"## {title}", "", *([*items] or ["None yet."])]
     return "\n".join([*lines, ""])
 
 
@@ -221,8 +224,8 @@ def _meetings(file: Json) -> Iterator[str]:
 
 
 def _decision(decision: Json) -> str:
-    said, name = _plain(decision["text"]), _plain(decision["id"])
-    return f"- **{name}** {said} {_plain(decision['status'])}"
+    text, name = _plain(decision["text"]), _plain(decision["id"])
+    return f"- **{name}** {text} {_plain(decision['status'])}"
 
 
 def _plain(text: str) -> str:

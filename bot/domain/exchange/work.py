@@ -1,4 +1,4 @@
-"""Action items, recommendations with their rounds, series of meetings, and calls."""
+"""Exchange records for action items, recommendations, meeting series and surveys."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -52,7 +52,7 @@ _NEEDED = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CarryRecord:
-    """A meeting that left an action open, or heard of it as done."""
+    """A meeting at which an action was carried over or reported as done."""
 
     meeting: Annotated[int, Refers(Kind.MEETING)]
     is_read_out: Annotated[bool, Flag(), Named("read_out"), Column("read_out")] = False
@@ -60,7 +60,7 @@ class CarryRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionRecord(ActionItem):
-    """An action, where it comes from, who wrote it down, and which meetings had it."""
+    """An action item with its origin, recorder and the meetings that reviewed it."""
 
     point: Annotated[int | None, POINT] = None
     recorder: Annotated[
@@ -74,14 +74,14 @@ class ActionRecord(ActionItem):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnswerRecord(Answer):
-    """What a cluster said, and who said it."""
+    """A cluster's answer and who gave it."""
 
     person: Annotated[str | None, PERSON] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallRecord(Call):
-    """A call with its answers, who asked, and the numbers of what was shared."""
+    """A survey with its author, its answers and the practices shared in response."""
 
     author: Annotated[str | None, PERSON] = None
     answers: Annotated[
@@ -101,18 +101,20 @@ lay_out(
 
 
 @checked.register
-def _action(action: ActionRecord, given: Fields) -> ActionRecord:
-    if action.point and not given.says("meeting"):
-        given.complain("point", "Say of which meeting this is a point.")
+def _action(action: ActionRecord, reader: Fields) -> ActionRecord:
+    if action.point and not reader.says("meeting"):
+        reader.complain("point", "An agenda item also requires a meeting.")
     elif action.point:
-        note_point(given, action.point, given.scene.points.get(action.meeting or 0, 0))
+        note_point(
+            reader, action.point, reader.scene.points.get(action.meeting or 0, 0)
+        )
     if len({each.meeting for each in action.carries}) < len(action.carries):
-        given.complain("carried", "A meeting is there twice.")
+        reader.complain("carried", "A meeting appears twice.")
     return action
 
 
 def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
-    """Whether somebody said here that it is done, and the file does not know yet."""
+    """Return whether the action was marked as done here but is open in the file."""
     return old.done_by is not None and new.is_open
 
 
@@ -145,7 +147,7 @@ def _kept_action(new: ActionRecord, old: ActionRecord, name: str) -> Iterator[st
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PositionRecord:
-    """What a cluster said in a round, and who said it for them."""
+    """A cluster's position in a round, and who gave it."""
 
     cluster: Annotated[str, CLUSTER]
     person: Annotated[str | None, PERSON] = None
@@ -157,7 +159,7 @@ class PositionRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoundRecord(Round):
-    """A round in which the clusters were asked, with what was said in it."""
+    """A consultation round with the clusters' positions."""
 
     positions: Annotated[
         tuple[PositionRecord, ...], Records(PositionRecord, by="cluster")
@@ -169,10 +171,10 @@ runs(RoundRecord, "opened_at", "closes_at", "ended_at")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecommendationRecord(Recommendation):
-    """A recommendation with its rounds.
+    """A recommendation with its consultation rounds.
 
-    ``other`` is the number of the one that took its place, ``reason`` why it did or why
-    it was rejected.
+    ``other`` is the number of the recommendation that replaced it. ``reason`` explains
+    a replacement or rejection.
     """
 
     author: Annotated[str | None, PERSON] = None
@@ -181,12 +183,12 @@ class RecommendationRecord(Recommendation):
     reason: Annotated[str, Words(REASON_LIMIT)] = ""
     rounds: Annotated[
         tuple[RoundRecord, ...],
-        Records(RoundRecord, by="number", says="Round {} is there twice."),
+        Records(RoundRecord, by="number", says="Round {} appears twice."),
     ] = ()
 
     @property
     def progress(self) -> tuple[int, bool]:
-        """How far the clusters have been asked: in how many rounds, and if it ended."""
+        """The number of the latest round, and whether it has ended."""
         last = max(self.rounds, key=lambda each: each.number, default=None)
         return (last.number, last.ended_at is not None) if last else (0, False)
 
@@ -210,19 +212,23 @@ def _completed_recommendation(
 ) -> RecommendationRecord:
     rounds = {each.number: each for each in (*new.rounds, *old.rounds)}
     for each in new.rounds:
-        held = rounds[each.number]
-        said = in_order(_later(each.positions, held.positions), "said_at", "cluster")
-        rounds[each.number] = replace(filled(held, each, "ended_at"), positions=said)
+        stored = rounds[each.number]
+        positions = in_order(
+            _later(each.positions, stored.positions), "said_at", "cluster"
+        )
+        rounds[each.number] = replace(
+            filled(stored, each, "ended_at"), positions=positions
+        )
     after = replace(new, rounds=in_order(rounds.values(), "number"))
     after = filled(after, old, "author", "author_cluster")
     if new.progress >= old.progress:
         return after
-    # The clusters were asked here about more than the file knows of.
+    # The stored consultation is further along than the file's.
     return taken(after, old, "status", "decision", "dissent", "other", "reason")
 
 
 def _later(new: Iterable[Said], old: Iterable[Said]) -> tuple[Said, ...]:
-    """Return the later word of each cluster."""
+    """Return each cluster's most recent response."""
     last = {each.cluster: each for each in old}
     for each in new:
         if each.cluster not in last or last[each.cluster].said_at < each.said_at:
@@ -240,7 +246,7 @@ def _kept_recommendation(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeriesRecord(Series):
-    """The rule of a series; ``replaces`` is the one that it goes on from."""
+    """A series' recurrence rule; ``replaces`` is the series that it continues."""
 
     key: Annotated[str, KEY, Named("id")]
     replaces: Annotated[str | None, KEY] = None
@@ -250,22 +256,23 @@ lay_out(SeriesRecord, "id")
 
 
 @checked.register
-def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
-    refuse_unknown(given, SeriesRecord)
-    if series.replaces and ("series", series.replaces) not in given.scene.seen:
-        given.complain_of({"replaces": "No series before this one has this id."})
-    given.scene.seen.add(("series", series.key))
-    needed = () if "cadence" in given.wrong else _NEEDED[series.cadence]
-    given.complain_of(
-        {each: "This is missing." for each in needed if not given.says(each)}
+def _series(series: SeriesRecord, reader: Fields) -> SeriesRecord:
+    refuse_unknown(reader, SeriesRecord)
+    if series.replaces and ("series", series.replaces) not in reader.scene.seen:
+        reader.complain_of({"replaces": "No earlier series in the file has this id."})
+    reader.scene.seen.add(("series", series.key))
+    needed = () if "cadence" in reader.wrong else _NEEDED[series.cadence]
+    reader.complain_of(
+        {each: "This is missing." for each in needed if not reader.says(each)}
     )
-    # One that was ended or changed from its first meeting on ends the day before.
+    # A series that was ended or changed from its first meeting ends the day before it
+    # starts.
     first, last = series.starts_on, series.ends_on
-    if "starts_on" in given.wrong or not last or (first - last).days != 1:
-        given.note_order(series, "starts_on", "ends_on")
+    if "starts_on" in reader.wrong or not last or (first - last).days != 1:
+        reader.note_order(series, "starts_on", "ends_on")
     if not set(series.holiday_countries) <= set(public_holidays.countries()):
-        reason = "I do not know the public holidays of one of these."
-        given.complain_of({"holiday_countries": reason})
+        reason = "Public holidays aren't available for one of these countries."
+        reader.complain_of({"holiday_countries": reason})
     reminders = series.reminder_minutes
     if reminders is not None:
         reminders = tuple(sorted(reminders, reverse=True))
@@ -277,7 +284,7 @@ runs(CallRecord, "opened_at", "closes_at")
 
 @completed.register
 def _completed_call(new: CallRecord, old: CallRecord) -> CallRecord:
-    # What became of it is decided where it was asked.
+    # An import adds answers and practices but never changes the survey itself.
     shared = tuple(dict.fromkeys((*old.shared, *new.shared)))
     return replace(old, answers=_later(new.answers, old.answers), shared=shared)
 
@@ -285,4 +292,4 @@ def _completed_call(new: CallRecord, old: CallRecord) -> CallRecord:
 @kept.register
 def _kept_call(new: CallRecord, old: CallRecord, _name: str) -> Iterator[str]:
     if (new.text, new.closes_at) != (old.text, old.closes_at):
-        yield another(f"The question {old.nonce}")
+        yield another(f"Survey {old.nonce}")

@@ -1,4 +1,4 @@
-"""Text with light formatting: from Slack's editor to Markdown and back."""
+"""Convert rich text between Slack's editor format and Markdown."""
 
 from bot.domain.rich_text.blocks import (
     Block,

@@ -1,4 +1,4 @@
-"""Light formatting: paragraphs, lists, quotes, code, a few styles; as Slack has them.
+"""The rich text model (paragraphs, lists, quotes, code, styles) and its Slack format.
 
 https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
 """
@@ -11,20 +11,20 @@ from typing import Any
 
 from bot.domain.text import clean
 
-# Slack's editor indents lists up to eight times.
+# Slack's editor allows up to eight levels of list indentation.
 DEEPEST = 8
 _SAFE_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n[^\S\n]*(?:\n[^\S\n]*)+")
-# No Markdown reader counts further (CommonMark 0.31.2, section 5.2).
+# The largest list number that Markdown allows (CommonMark 0.31.2, section 5.2).
 _LAST_NUMBER = 999_999_999
 Json = Mapping[str, Any]
-# What a mentioned person or channel is called; None: it has no name to show.
+# Looks up the name of a mentioned user or channel; None if it has none.
 Names = Callable[[str], str | None]
 _STYLES = ("bold", "italic", "strike", "code")
 
 
 class BlockKind(StrEnum):
-    """What a block is."""
+    """The type of a rich text block."""
 
     PARAGRAPH = "paragraph"
     ITEM = "item"
@@ -34,9 +34,9 @@ class BlockKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A run of text of one style; it may go over several lines.
+    """A run of text in one style, possibly spanning several lines.
 
-    Code has no other style. ``url`` is an address of http, https or mailto.
+    Code has no other style. ``url`` is an http, https or mailto URL.
     """
 
     text: str
@@ -47,16 +47,16 @@ class Span:
     url: str | None = None
 
     def like(self, other: "Span") -> bool:
-        """Whether both look the same, whatever they say."""
+        """Return whether two spans have the same formatting."""
         return replace(self, text=other.text) == other
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
-    """A paragraph, a list item, a quotation or lines of code.
+    """A paragraph, list item, quotation or code block.
 
-    ``level`` is how deep an item is nested, from 0; ``number`` the number of an
-    ordered item, None for a bullet.
+    ``level`` is an item's nesting depth, from 0. ``number`` is an ordered item's
+    number, or None for a bullet.
     """
 
     kind: BlockKind = BlockKind.PARAGRAPH
@@ -66,7 +66,7 @@ class Block:
 
     @property
     def text(self) -> str:
-        """What it says, without styles."""
+        """The block's text without formatting."""
         return "".join(span.text for span in self.spans)
 
 
@@ -74,11 +74,11 @@ Document = tuple[Block, ...]
 
 
 def tidy(blocks: Iterable[Block]) -> Document:
-    """Return the blocks in one canonical form; idempotent, and no word is lost.
+    """Normalise blocks to a canonical form; idempotent, and no text is lost.
 
-    Empty lines part paragraphs, white space has no style, runs of one style are one
-    span, items are never deeper than one below the item before, ordered items count
-    up, an address that is not safe is shown as text.
+    Blank lines split paragraphs, whitespace is unstyled, adjacent spans of one style
+    are merged, items nest at most one level below the previous item, ordered items are
+    numbered consecutively, and unsafe URLs become plain text.
     """
     parted = (part for block in blocks for part in _parted(block))
     return tuple(_counted(block for block in parted if block.spans))
@@ -89,7 +89,7 @@ def _parted(block: Block) -> Iterator[Block]:
         text = "\n".join(line.rstrip() for line in clean(block.text).split("\n"))
         text = text.strip("\n")
         yield replace(block, spans=(Span(text),) if text.strip() else ())
-    elif block.spans == (Span(block.text),):  # most texts, in a fraction of the time
+    elif block.spans == (Span(block.text),):  # fast path for unformatted text
         for text in _EMPTY_LINES.split(clean(block.text)):
             yield replace(block, spans=_trimmed([Span(text)]))
     else:
@@ -99,31 +99,31 @@ def _parted(block: Block) -> Iterator[Block]:
 
 
 def _safe(span: Span) -> Span:
-    """Show an address that is not safe instead of following it."""
+    """Turn an unsafe link into plain text that shows its URL."""
     if span.url is None or _SAFE_ADDRESS.fullmatch(span.url):
         return span
-    shown = clean(span.url)
-    text = span.text if shown in span.text else f"{span.text} ({shown})"
+    url = clean(span.url)
+    text = span.text if url in span.text else f"{span.text} ({url})"
     return replace(span, text=text, url=None)
 
 
 def _split(spans: list[Span]) -> Iterator[list[Span]]:
-    """Part at empty lines, which may begin in one span and end in another."""
+    """Split at blank lines, which may cross span boundaries."""
     text = "".join(span.text for span in spans)
     cuts = [match.span() for match in _EMPTY_LINES.finditer(text)]
     edges = [0, *(edge for cut in cuts for edge in cut), len(text)]
     for begin, end in zip(edges[::2], edges[1::2], strict=True):
         part, at = [], 0
         for span in spans:
-            shown = span.text[max(begin - at, 0) : max(end - at, 0)]
-            if shown:
-                part.append(replace(span, text=shown))
+            piece = span.text[max(begin - at, 0) : max(end - at, 0)]
+            if piece:
+                part.append(replace(span, text=piece))
             at += len(span.text)
         yield part
 
 
 def _bare_spaces(spans: Iterable[Span]) -> Iterator[Span]:
-    """Take the style from white space at the edges; code keeps to one line."""
+    """Unstyle leading and trailing whitespace, and keep inline code on one line."""
     for span in spans:
         text = span.text
         if span.code:
@@ -152,23 +152,23 @@ def _joined(spans: Iterable[Span]) -> list[Span]:
 
 
 def _trimmed(spans: list[Span]) -> tuple[Span, ...]:
-    """Remove white space at the ends of the block and of each of its lines."""
-    shown = []
+    """Trim whitespace from the ends of the block and of each line."""
+    trimmed = []
     for index, span in enumerate(spans):
         text = span.text
         if not span.code:
-            # In this order: the other way round is quadratic in a run of spaces.
+            # The opposite order would take quadratic time on a run of spaces.
             text = re.sub(r" ?\n ?", "\n", re.sub(r"[^\S\n]+", " ", text))
         if index == 0:
             text = text.lstrip()
         if index == len(spans) - 1:
             text = text.rstrip()
-        shown.append(replace(span, text=text))
-    return tuple(span for span in shown if span.text)
+        trimmed.append(replace(span, text=text))
+    return tuple(span for span in trimmed if span.text)
 
 
 def _counted(blocks: Iterable[Block]) -> Iterator[Block]:
-    """Give items their level and their number, and nothing else either."""
+    """Normalise the levels and numbers of items, and clear them on other blocks."""
     last: dict[int, int | None] = {}
     for block in blocks:
         if block.kind is not BlockKind.ITEM:
@@ -185,15 +185,15 @@ def _counted(blocks: Iterable[Block]) -> Iterator[Block]:
 
 
 def readable(document: Document) -> str:
-    """Return what the document says without the signs of its formatting."""
+    """Return the document as plain text."""
     parts = []
     for index, block in enumerate(document):
         is_item = block.kind is BlockKind.ITEM
         if index:
             parts.append("\n" if is_item else "\n\n")
         if is_item:
-            sign = "• " if block.number is None else f"{block.number}. "
-            parts.append("  " * block.level + sign)
+            marker = "• " if block.number is None else f"{block.number}. "
+            parts.append("  " * block.level + marker)
         for span in block.spans:
             is_bare = span.url in {None, span.text}
             parts.append(span.text if is_bare else f"{span.text} ({span.url})")
@@ -201,30 +201,35 @@ def readable(document: Document) -> str:
 
 
 def from_slack(block: Json, names: Names = lambda _: None) -> Document:
-    """Read what somebody wrote in Slack's editor.
+    """Parse a ``rich_text`` block from Slack's editor.
 
-    Mentions become names, emoji their characters; an element that is not known yet
-    is kept as far as it has a text. ``names`` gives the name for an id.
+    Mentions become names, looked up with ``names``, and emoji become characters.
+    Unknown elements are reduced to their text.
     """
     return tidy(_blocks(block.get("elements") or (), names))
 
 
 def to_slack(document: Document) -> dict[str, Any]:
-    """Return a ``rich_text`` block that says the same, to go on editing.
+    """Convert a document to an editable ``rich_text`` block.
 
-    What Slack shows as one list is joined, and neighbours are parted by an empty line.
+    Consecutive items are joined into one list, and adjacent paragraphs or quotes are
+    separated by a blank line.
     """
-    made: list[dict[str, Any]] = []
+    elements: list[dict[str, Any]] = []
     for element in map(_element, document):
-        kind = element["type"] if made and made[-1]["type"] == element["type"] else None
+        kind = (
+            element["type"]
+            if elements and elements[-1]["type"] == element["type"]
+            else None
+        )
         if kind in {"rich_text_section", "rich_text_quote"}:
             gap = {"type": "text", "text": "\n\n"}
-            made[-1]["elements"] += [gap, *element["elements"]]
-        elif kind == "rich_text_list" and _goes_on(made[-1], element):
-            made[-1]["elements"] += element["elements"]
+            elements[-1]["elements"] += [gap, *element["elements"]]
+        elif kind == "rich_text_list" and _goes_on(elements[-1], element):
+            elements[-1]["elements"] += element["elements"]
         else:
-            made.append(element)
-    return {"type": "rich_text", "elements": made}
+            elements.append(element)
+    return {"type": "rich_text", "elements": elements}
 
 
 def _blocks(elements: Any, names: Names) -> Iterator[Block]:
@@ -258,8 +263,8 @@ def _items(element: Json, names: Names) -> Iterator[Block]:
 
 def _read(elements: Any, names: Names) -> Iterator[Span]:
     for element in elements:
-        given = element.get("style") or {}
-        styles = {name: True for name in _STYLES if given.get(name)}
+        style = element.get("style") or {}
+        styles = {name: True for name in _STYLES if style.get(name)}
         url = element.get("url") if element.get("type") == "link" else None
         yield Span(_text(element, names), **styles, url=url)
 
@@ -274,13 +279,15 @@ def _text(element: Json, names: Names) -> str:
         return f"#{names(str(element.get('channel_id'))) or 'channel'}"
     if kind == "broadcast":
         return f"@{element.get('range') or 'channel'}"
-    # Links, dates, colours and text each say themselves under another name.
-    said = (element.get(name) for name in ("text", "fallback", "url", "value"))
-    return str(next((text for text in said if text), "@group" * (kind == "usergroup")))
+    # Links, dates, colours and text each store their content under a different key.
+    candidates = (element.get(name) for name in ("text", "fallback", "url", "value"))
+    return str(
+        next((text for text in candidates if text), "@group" * (kind == "usergroup"))
+    )
 
 
 def _emoji(element: Json) -> str:
-    """Return the character of an emoji; one that a workspace made has only a name."""
+    """Return an emoji's character, or its name if it is a custom emoji."""
     try:
         return "".join(
             chr(int(code, 16)) for code in str(element["unicode"]).split("-")
@@ -295,28 +302,28 @@ def _element(block: Block) -> dict[str, Any]:
     section = {"type": f"rich_text_{name}", "elements": spans}
     if block.kind is not BlockKind.ITEM:
         return section
-    made: dict[str, Any] = {
+    list_element: dict[str, Any] = {
         "type": "rich_text_list",
         "style": "bullet" if block.number is None else "ordered",
         "indent": block.level,
         "elements": [section],
     }
     if block.number is not None and block.number > 1:
-        made["offset"] = block.number - 1
-    return made
+        list_element["offset"] = block.number - 1
+    return list_element
 
 
 def _span(span: Span) -> dict[str, Any]:
     style = {name: True for name in _STYLES if getattr(span, name)}
-    shown: dict[str, Any] = {"type": "text", "text": span.text}
+    element: dict[str, Any] = {"type": "text", "text": span.text}
     if span.url is not None:
-        shown = {"type": "link", "url": span.url, "text": span.text}
-    return shown | ({"style": style} if style else {})
+        element = {"type": "link", "url": span.url, "text": span.text}
+    return element | ({"style": style} if style else {})
 
 
 def _goes_on(before: Json, element: Json) -> bool:
     same = all(before[name] == element[name] for name in ("style", "indent"))
     if element["style"] == "ordered":
-        goes_on = int(before.get("offset", 0)) + len(before["elements"])
-        return same and goes_on == int(element.get("offset", 0))
+        next_offset = int(before.get("offset", 0)) + len(before["elements"])
+        return same and next_offset == int(element.get("offset", 0))
     return same

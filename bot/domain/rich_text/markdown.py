@@ -1,4 +1,4 @@
-"""Light formatting as Markdown (CommonMark 0.31.2 with ``~~`` for strike)."""
+"""Convert rich text to and from Markdown (CommonMark 0.31.2 plus ``~~strike~~``)."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,11 +21,11 @@ def _reader() -> "MarkdownIt":
     from markdown_it import MarkdownIt  # noqa: PLC0415 - only now: the start stays quick
 
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
-    # Addresses are checked when the text is tidied, and shown as they were written.
+    # ``tidy`` validates URLs, and they are displayed as written.
     reader.validateLink = lambda url: True  # type: ignore[method-assign]  # noqa: ARG005
     reader.normalizeLink = lambda url: url  # type: ignore[method-assign]
     reader.normalizeLinkText = lambda link: link  # type: ignore[method-assign]
-    reader.parse("")  # it gets its rules ready, before threads share it
+    reader.parse("")  # compile the rules before threads share the parser
     return reader
 
 
@@ -36,10 +36,10 @@ _LINE_START = re.compile(r"^(?:[#+\-=]|\d+(?=[.)]))", re.MULTILINE)
 
 
 def to_markdown(document: Document) -> str:
-    """Return the document as Markdown that reads back as the same document.
+    """Serialise a document to Markdown that parses back to the same document.
 
-    Signs of the text are escaped by a backslash where they would mean something.
-    A style that Markdown cannot express at its place is left out, never a word.
+    Special characters are escaped with a backslash. A style that Markdown cannot
+    express at its position is dropped, but text never is.
     """
     parts: list[str] = []
     for before, block in zip((None, *document), document, strict=False):
@@ -50,7 +50,7 @@ def to_markdown(document: Document) -> str:
 
 
 def _is_tight(before: Block, block: Block) -> bool:
-    """Whether the item may follow at once without being read as the text before."""
+    """Return whether an item can follow the previous one without a blank line."""
     if before.kind is not BlockKind.ITEM or block.kind is not BlockKind.ITEM:
         return False
     if block.number is None or block.number == 1:
@@ -68,14 +68,14 @@ def _block(block: Block) -> str:
         return "\n".join(f"> {line}" for line in text.split("\n"))
     if block.kind is BlockKind.ITEM:
         margin = " " * (_INDENT * block.level)
-        sign = "-" if block.number is None else f"{block.number}."
+        marker = "-" if block.number is None else f"{block.number}."
         inside = f"\n{margin}{' ' * _INDENT}"
-        return f"{margin}{sign} " + inside.join(text.split("\n"))
+        return f"{margin}{marker} " + inside.join(text.split("\n"))
     return text
 
 
 def _faithful(spans: tuple[Span, ...]) -> str:
-    """Write with every style, or with fewer where Markdown would lose or add one."""
+    """Serialise spans, dropping styles if they would not survive a round trip."""
     plainer = tuple(
         span if span.code else replace(span, bold=False, italic=False, strike=False)
         for span in spans
@@ -91,7 +91,7 @@ def _inline(spans: tuple[Span, ...]) -> str:
     text = ""
     for span in spans:
         if span.url is not None and text.endswith("!"):
-            text = f"{text[:-1]}\\!"  # or the link would be a picture
+            text = f"{text[:-1]}\\!"  # otherwise the link would become an image
         text += _span(span)
     return _LINE_START.sub(_at_line_start, text).replace("\n", "\\\n")
 
@@ -105,14 +105,14 @@ def _at_line_start(match: re.Match[str]) -> str:
 def _span(span: Span) -> str:
     if span.url is not None and span.text == span.url and _is_plain(span):
         return f"<{span.url}>"
-    shown = _code(span.text) if span.code else _SIGNS.sub(r"\\\g<0>", span.text)
-    for sign, is_set in (("~~", span.strike), ("*", span.italic), ("**", span.bold)):
+    rendered = _code(span.text) if span.code else _SIGNS.sub(r"\\\g<0>", span.text)
+    for marker, is_set in (("~~", span.strike), ("*", span.italic), ("**", span.bold)):
         if is_set:
-            shown = f"{sign}{shown}{sign}"
+            rendered = f"{marker}{rendered}{marker}"
     if span.url is not None:
         target = re.sub(r"[\\<>]", r"\\\g<0>", span.url)
-        return f"[{shown}](<{target}>)"
-    return shown
+        return f"[{rendered}](<{target}>)"
+    return rendered
 
 
 def _is_plain(span: Span) -> bool:
@@ -131,10 +131,10 @@ def _code(text: str) -> str:
 
 
 def from_markdown(text: str) -> Document:
-    """Read Markdown; what light formatting does not know keeps its words.
+    """Parse Markdown, keeping the text of unsupported constructs.
 
-    A heading becomes a bold paragraph, a picture its description and address; HTML
-    is text.
+    A heading becomes a bold paragraph, an image becomes its alt text and URL, and HTML
+    is treated as text.
     """
     return tidy(_Reading(_reader().parse(text)).blocks())
 
@@ -216,7 +216,7 @@ def _text(token: "Token") -> str:
     if token.type == "hardbreak":
         return "\n"
     if token.type == "softbreak":
-        return " "  # an editor that wraps lines means nothing by it
+        return " "  # a soft wrap is not a line break
     if token.type == "image":
         return f"{token.content} ({token.attrGet('src')})"
     return token.content

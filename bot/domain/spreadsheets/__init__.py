@@ -1,1 +1,1 @@
-"""Tables as people keep them: of practices, actions, members or dates."""
+"""Interpret users' own spreadsheets of practices, actions, members or meetings."""

@@ -1,4 +1,4 @@
-"""Which column says what: told by its heading, and by what stands below it."""
+"""Match a table's columns to fields, by heading and by cell content."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -12,7 +12,7 @@ from bot.domain.spreadsheets.markup import label_and_link, without_struck
 
 
 class Kind(Worded):
-    """What the rows of a table are."""
+    """The kind of record that a table holds."""
 
     PRACTICES = "practices", "practices"
     ACTIONS = "actions", "action items"
@@ -21,9 +21,9 @@ class Kind(Worded):
 
 
 class Column(NamedTuple):
-    """A heading and the field below it; a guess rests on the cells alone.
+    """A column's heading and its field; ``is_guess`` if matched by content alone.
 
-    Texts about a practice that fit no field are ``kept`` in its description.
+    Practice text that matches no field is appended to the description (``is_kept``).
     """
 
     heading: str
@@ -33,18 +33,19 @@ class Column(NamedTuple):
 
     @property
     def key(self) -> str:
-        """What a row calls its cell; nothing where the column stays out."""
+        """The key of this column's cell in a row, or "" if the column is skipped."""
         return f"+{self.heading}" if self.is_kept else self.field
 
 
 class Told(NamedTuple):
-    """What somebody said of a table: its kind, and perhaps the field of each column."""
+    """The user's choice of a table's kind and, optionally, each column's field."""
 
     kind: Kind
     fields: Sequence[str] = ()
 
 
-# The fields of each kind, after = the headings that mean them. The first names a row.
+# The fields of each kind, with their heading meanings after "=". The first field names
+# the row.
 _FIELDS = {
     Kind.PRACTICES: "title=name,practice summary problem description organisation "
     "country place cluster themes stage=stage,status start end funding_total "
@@ -67,7 +68,7 @@ ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
 _DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
 _STATE = re.compile("|".join(STATES.values()).replace(".*", r"\w*"))
 _FEW, _SHORT = 10, 32
-# What cells can look like, the most particular first.
+# Cell type detectors, most specific first.
 _LOOKS: Mapping[str, Callable[[str], object]] = {
     "email": ADDRESS.search,
     "link": re.compile(r"https?://|www\.|[\w.-]+\.[a-z]{2,3}(/\S*)?$").match,
@@ -84,7 +85,7 @@ _LOOKS: Mapping[str, Callable[[str], object]] = {
     "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(folded(cell)),
     "country": lambda cell: len(cell) < _SHORT and country_names.is_one(cell),
 }
-# What the cells of a field look like, where it is no text.
+# The expected cell type of each non-text field.
 _WANTS = {
     **dict.fromkeys(("start", "end", "due", "day"), "date"),
     **dict.fromkeys(("links", "link", "website"), "link"),
@@ -104,21 +105,21 @@ _SAMPLE, _LEAST = 20, 0.01
 
 
 def look(cell: str) -> str:
-    """Return what a cell looks like; nothing for a text."""
+    """Return a cell's type, or "" for plain text."""
     return next((name for name, fits in _LOOKS.items() if fits(cell[:300])), "")
 
 
 def _look_below(head: str, cell: str) -> str:
-    """Judge a cell with a link behind it by its text, unless the column is of links."""
+    """Classify a hyperlinked cell by its text, unless the column holds links."""
     text, link = label_and_link(without_struck(cell)[0] or cell.strip("~"))
     return "link" if link and "links" in meanings(head) else look(text)
 
 
 def is_guess(kind: Kind, columns: Sequence[Column]) -> bool:
-    """Whether no heading says what kind of table this is."""
+    """Return whether no heading confirms the table's kind."""
     used = [each for each in columns if each.field and not each.is_guess]
     fields = {each.field for each in used}
-    signs = {
+    indicators = {
         word
         for each in used
         for word, weight in meanings(each.heading).items()
@@ -126,7 +127,7 @@ def is_guess(kind: Kind, columns: Sequence[Column]) -> bool:
     }
     if kind is Kind.DATES and fields & {"time", "end_day"}:
         return False
-    return signs.isdisjoint(_SIGNS[kind].split())
+    return indicators.isdisjoint(_SIGNS[kind].split())
 
 
 def matched(
@@ -136,9 +137,9 @@ def matched(
     labels: Mapping[str, str],
     told: Told | None = None,
 ) -> tuple[Kind, Sequence[Column]]:
-    """Return what a table is most likely of, and its columns.
+    """Return a table's most likely kind and its matched columns.
 
-    ``labels`` are the questions of the group's own form, with their fields.
+    ``labels`` maps the questions on the group's own form to their fields.
     """
     if told and len(told.fields) == len(heads):
         return told.kind, [
@@ -152,42 +153,48 @@ def matched(
         [_look_below(head, cell) for cell in cells]
         for head, cells in zip(heads, filled, strict=True)
     ]
-    # Text wins only where it is most: "ongoing" stands among dates.
-    usual = [
+    # Text wins only with a majority: date columns often contain "ongoing".
+    column_types = [
         max(sorted({"", *e}, reverse=True), key=e.count) if e else "" for e in looks
     ]
-    found = {
-        each: _assigned(each, heads, usual, labels if each is Kind.PRACTICES else {})
+    assignments = {
+        each: _assigned(
+            each, heads, column_types, labels if each is Kind.PRACTICES else {}
+        )
         for each in ([told.kind] if told else Kind)
     }
-    scores = {kind: score for kind, (score, _) in found.items()}
+    scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(Kind.DATES):
         scores[Kind.DATES] += _TIMED * sum(map(_are_meeting_times, heads, filled))
     best = max(scores, key=lambda each: scores[each])
-    columns, first = found[best][1], next(iter(FIELDS[best]))
+    columns, first = assignments[best][1], next(iter(FIELDS[best]))
     if first not in {each.field for each in columns}:
-        texts = [at for at, cells in enumerate(filled) if cells and not usual[at]]
+        texts = [
+            at for at, cells in enumerate(filled) if cells and not column_types[at]
+        ]
         free = [at for at in texts if not columns[at].field]
         free = free or [at for at in texts if columns[at].field == "detail"]
         if free:
             at = max(free, key=lambda e: min(len(max(filled[e], key=len)), _SHORT // 2))
             columns[at] = Column(heads[at], first, is_guess=True)
     for at, each in enumerate(columns if best is Kind.PRACTICES else ()):
-        is_text = not usual[at] and len(max(filled[at], key=len, default="")) > _FEW
+        is_text = (
+            not column_types[at] and len(max(filled[at], key=len, default="")) > _FEW
+        )
         if is_text and not each.field and "person" not in meanings(each.heading):
             columns[at] = each._replace(is_kept=True)
     return best, columns
 
 
 def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
-    """Whether a column has round times of day: meetings do, time stamps do not."""
+    """Return whether a column has round times, as meetings do and timestamps do not."""
     hours = (clocks.read_times(each).hours for each in cells if ":" in each[:_SHORT])
     round_ = sum(bool(e and e[0].hour and not e[0].minute % 5) for e in hours)
     return 2 * round_ > len(cells) and not {"due", "noted"} & meanings(head).keys()
 
 
 def _end_or_zone(head: str, looks: str) -> str:
-    """Return the field of a column that must not be taken for a meeting's start."""
+    """Return the field of an end or zone column, so it is not read as the start."""
     if _ZONE.search(folded(head)) and looks not in {"time", "date"}:
         return "zone"
     if "end" not in meanings(head) or "start" in meanings(head):
@@ -199,17 +206,19 @@ def _end_or_zone(head: str, looks: str) -> str:
 def _assigned(
     kind: Kind, heads: Sequence[str], looks: Sequence[str], labels: Mapping[str, str]
 ) -> tuple[float, list[Column]]:
-    """Give each field its surest column; return also how well all of that fits."""
+    """Assign each field its best column; return the total score and the columns."""
     scores = {}
     for at, head in enumerate(heads):
         if looks[at] == "date" and "noted" in meanings(head):
-            continue  # when the row was written
+            continue  # the date on which the row was entered
         if kind is Kind.DATES and (field := _end_or_zone(head, looks[at])):
             scores[at, field] = _LEAST
             continue
-        for field, called in FIELDS[kind].items():
-            said = sorted(meanings(head).get(each, 0) for each in called)
-            scores[at, field] = _score(field, said[-1] + sum(said[:-1]) / 2, looks[at])
+        for field, synonyms in FIELDS[kind].items():
+            weights = sorted(meanings(head).get(each, 0) for each in synonyms)
+            scores[at, field] = _score(
+                field, weights[-1] + sum(weights[:-1]) / 2, looks[at]
+            )
         if own := names.same_as(head, labels.items()):
             scores[at, own] = scores.get((at, own), 0) or _OWN_LABEL
     columns, taken = [Column(each) for each in heads], dict[str, float]()
@@ -225,17 +234,17 @@ def _assigned(
 def _score(field: str, by_heading: float, looks: str) -> float:
     wanted = _WANTS.get(field, "")
     if looks == "state":
-        if field == "title":  # "All day event" over True and False
+        if field == "title":  # e.g. an "All day event" column of True and False
             return 0
         return by_heading or _BY_CELLS * (field in {"status", "stage"})
     if wanted and looks == wanted:
-        # A date may be that of anything, such as the last change.
+        # A date could mean anything, such as the last update.
         by_cells = 0 if field in {"start", "end"} else _BY_CELLS
         return by_heading + _FITS if by_heading else by_cells
     if not looks:
         return by_heading if not wanted or by_heading > _FITS else 0
     is_number = looks in {"count", "time"} and wanted in {"length", "time", "money"}
-    # 44270 is a date that lost its format, or an amount.
+    # 44270 is either an unformatted date or an amount.
     is_number |= looks == "serial" and wanted == "money"
     is_number |= looks in {"serial", "money"} and wanted == "date" and by_heading > 1
     may_be_text = looks in {"country", "date"} and not wanted and by_heading > _FITS

@@ -1,4 +1,4 @@
-"""Tables on a sheet: where each begins, which rows are records and which are not."""
+"""Detect the tables on a sheet, their header rows and their records."""
 
 import csv
 import io
@@ -27,7 +27,7 @@ from bot.domain.tables import unguarded
 from bot.domain.text import normalise, shortened
 
 MOST_ROWS, MOST_COLUMNS = 500, 60
-# With titles, notes and empty lines.
+# Including titles, notes and blank lines.
 MOST_LINES = 4 * MOST_ROWS
 _SUM = re.compile(
     r"((grand|sub|eind) ?)?(totale?s?|totaal|totalt|sum|summe|summa|suma|gesamt\w*"
@@ -43,7 +43,7 @@ Cells = Sequence[str]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sheet:
-    """Rows of cells; ``hidden`` are numbers of rows, ``notes`` worth a look."""
+    """A grid of cells, with the numbers of hidden rows and notes for the user."""
 
     rows: Sequence[Cells]
     name: str = ""
@@ -52,16 +52,16 @@ class Sheet:
 
     @property
     def as_csv(self) -> bytes:
-        """The same as a file, for the readers of the bot's own tables."""
+        """The sheet as CSV, for the parsers of Convenor's own exports."""
         text = io.StringIO()
         csv.writer(text).writerows(self.rows)
         return text.getvalue().encode()
 
 
 class Row(NamedTuple):
-    """The filled cells by field; ``others`` are the rest, each with its heading.
+    """A row's non-empty cells by field, and unmatched cells with their headings.
 
-    ``struck`` is the text that is struck out, each with its field.
+    ``struck`` lists struck-through text with its field.
     """
 
     number: int
@@ -72,9 +72,10 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Table:
-    """One table; ``left`` says which rows are no records, and why.
+    """A detected table; ``left`` describes the rows that are not records.
 
-    ``around`` is the text of those rows. ``is_guess``: no heading confirms the kind.
+    ``around`` is the text of those rows. ``is_guess`` means that no heading confirms
+    the kind.
     """
 
     kind: Kind
@@ -91,28 +92,31 @@ class Table:
 
     @cached_property
     def date_order(self) -> Sequence[str]:
-        """The cells that show whether the table's dates begin with day or month."""
+        """The cells that reveal whether dates are day-first or month-first."""
         fields = ("day", "end_day", "due", "start", "end")
         return dates.telling(cell for each in fields for cell in self.column(each))
 
     def heading(self, field: str) -> str:
-        """Return what the table calls a field."""
+        """Return the heading of a field's column."""
         return next((e.heading for e in self.columns if e.field == field), field)
 
 
 def too_large(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
-    """Return the refusal of a table with too many rows or columns."""
-    has, most = (
+    """Return the error for a table with too many rows or columns."""
+    actual, limit = (
         (f"{columns:,} columns", MOST_COLUMNS)
         if columns > MOST_COLUMNS
         else (f"{rows:,} rows", MOST_ROWS)
     )
-    said = f"This table has {has}; I can read {most} at once. Please send it in parts."
-    return InvalidInputError({"file": said})
+    message = (
+        f"This table has {actual}, but I can only read {limit} at a time. Please send "
+        "it in parts."
+    )
+    return InvalidInputError({"file": message})
 
 
 def sheet_of(text: str) -> Sheet:
-    """Return CSV, cells that were pasted, or a table in Markdown as a sheet."""
+    """Parse CSV, pasted cells or a Markdown table into a sheet."""
     return Sheet(rows=max(tables.ways(text), key=_headings_in))
 
 
@@ -126,10 +130,10 @@ def _headings_in(rows: Sequence[Cells]) -> tuple[int, int]:
 def tables_in(
     sheet: Sheet, labels: Mapping[str, str], told: Told | None = None
 ) -> Sequence[Table]:
-    """Return the tables below and beside each other.
+    """Return all tables on a sheet, whether stacked or side by side.
 
     Raises:
-        InvalidInputError: the sheet is too large.
+        InvalidInputError: The sheet is too large.
     """
     ends = (at + 1 for row in sheet.rows for at, each in enumerate(row) if each)
     width = max(ends, default=0)
@@ -152,7 +156,7 @@ def tables_in(
 
 
 def _readable(cell: str) -> str:
-    """Return a cell normalised, with numbers and time stamps as people write them."""
+    """Normalise a cell, expanding exponents and compact timestamps."""
     text = normalise(unguarded(cell))
     if _EXPONENT.fullmatch(text):
         return f"{float(text.replace(',', '.')):.15g}"
@@ -167,13 +171,13 @@ def _stands_alone(table: Table) -> bool:
 def _below(
     sheet: Sheet, labels: Mapping[str, str], told: Told | None
 ) -> Sequence[Table]:
-    """Return the tables below each other; each other row is named by one of them."""
+    """Return vertically stacked tables; the first one lists all unused rows."""
     heads = [*_heads(sheet.rows)]
     spans = pairwise([*heads, len(sheet.rows)])
-    found = [_table(sheet, head, end, labels, told) for head, end in spans]
+    detected = [_table(sheet, head, end, labels, told) for head, end in spans]
     used = {
         number
-        for head, table in zip(heads, found, strict=True)
+        for head, table in zip(heads, detected, strict=True)
         if table.rows
         for number in (head + 1, *(row.number for row in table.rows))
     }
@@ -183,11 +187,11 @@ def _below(
         for number, row in enumerate(sheet.rows, start=1)
         if number not in used and _has_words(row) and row not in repeated
     ]
-    left = [_why_left(sheet, number, row) for number, row in rest]
+    skipped = [_why_left(sheet, number, row) for number, row in rest]
     around = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
     return [
-        replace(table, left=() if at else left, around=around)
-        for at, table in enumerate(table for table in found if table.rows)
+        replace(table, left=() if at else skipped, around=around)
+        for at, table in enumerate(table for table in detected if table.rows)
     ]
 
 
@@ -204,19 +208,19 @@ def _table(
     rows, records = sheet.rows, []
     full = [row for row in rows[head + 1 : end] if _filled(row) > 1]
     headings = [label_and_link(each)[0] for each in rows[head]]
-    kind, found = matched(headings, full, labels=labels, told=told)
+    kind, matched_columns = matched(headings, full, labels=labels, told=told)
     columns = [
         each._replace(heading=f"Column {at + 1}")
         if not each.heading and any(row[at] for row in rows[head + 1 : end])
         else each
-        for at, each in enumerate(found)
+        for at, each in enumerate(matched_columns)
     ]
     first = next(iter(FIELDS[kind]))
     for number, row in enumerate(rows[head + 1 : end], start=head + 2):
         if not _has_words(row) or row == rows[head] or number in sheet.hidden:
             continue
         record = _record(number, row, columns)
-        # A title alone, between records, is a record that says little.
+        # A title-only row between records is itself a record.
         is_amid = full and any(_filled(e) > 1 for e in rows[number : number + 1])
         is_bare = first in record.cells and (not full or (is_amid and number < end))
         is_record = (record.cells or record.struck) and (_filled(row) > 1 or is_bare)
@@ -235,9 +239,9 @@ def _table(
 def _record(number: int, row: Cells, columns: Sequence[Column]) -> Row:
     cells, others, struck = dict[str, str](), [], []
     for column, cell in zip(columns, row, strict=True):
-        text, gone = without_struck(cell)
-        struck += [(column.key, each) for each in gone if column.key]
-        if text and column.key:  # two columns can have the same heading
+        text, struck_parts = without_struck(cell)
+        struck += [(column.key, each) for each in struck_parts if column.key]
+        if text and column.key:  # two columns may share a heading
             cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()
         elif text:
             others.append((column.heading, text))
@@ -249,21 +253,21 @@ def _has_words(row: Cells) -> bool:
 
 
 def _heads(rows: Sequence[Cells]) -> Iterator[int]:
-    """Yield the rows of headings: the first one, and plain ones after a gap."""
+    """Yield header rows: the first one, and unmistakable ones after a gap."""
     is_first = True
     for at, row in enumerate(rows):
         if _filled(row) < _FEWEST or not (is_first or _filled(rows[at - 1]) < _FEWEST):
             continue
         later = filter(_has_words, rows[at + 1 : at + 4])
-        known, below = _known(row), next(later, ())
+        heading_count, below = _known(row), next(later, ())
         if not is_first:
             is_short = len(" ".join(row).split()) <= 2 * _filled(row)
-            if is_short and known >= max(_FEWEST, 0.75 * _filled(row)):
+            if is_short and heading_count >= max(_FEWEST, 0.75 * _filled(row)):
                 yield at
-        # Not one that gathers the headings below it, nor a few facts above the table.
+        # Skip a row that only groups the headings below it, or facts above the table.
         elif (
-            (known >= _FEWEST or (known and any(map(look, below))))
-            and not (_known(below) > known and _filled(below) > _filled(row))
+            (heading_count >= _FEWEST or (heading_count and any(map(look, below))))
+            and not (_known(below) > heading_count and _filled(below) > _filled(row))
             and 2 * _filled(row) > max(map(_filled, rows[at : at + 5]))
         ):
             is_first = False
@@ -271,7 +275,7 @@ def _heads(rows: Sequence[Cells]) -> Iterator[int]:
 
 
 def _known(row: Cells) -> int:
-    """Return how many cells read as headings; none beside a date or an amount."""
+    """Count the cells that look like headings; 0 if the row has a date or amount."""
     cells = [each.strip() for each in row[:MOST_COLUMNS] if each]
     if any(map(_is_value, cells)):
         return 0
@@ -279,7 +283,7 @@ def _known(row: Cells) -> int:
 
 
 def _is_value(cell: str) -> bool:
-    """Whether it can be no heading, which a year or a quarter can."""
+    """Return whether a cell cannot be a heading; a year or a quarter can be."""
     is_one = len(cell.split()) == 1 and not re.fullmatch(r"20\d\d|[A-Z]+\d", cell)
     return is_one and look(cell) in {
         "date",
@@ -296,6 +300,6 @@ def _filled(row: Cells) -> int:
 
 
 def _is_no_record(row: Cells) -> bool:
-    """Whether it is a sum, or only numbers the columns."""
+    """Return whether a row is a total or only numbers the columns."""
     cells = [each for each in row if each]
     return bool(_SUM.fullmatch(folded(cells[0]))) or all(map(str.isdecimal, cells))

@@ -1,8 +1,8 @@
-"""What people write above a column, in the languages of the group's countries.
+"""Column heading vocabulary in the languages of the member countries.
 
-Each entry is the beginning of a word without accents; a long one may stand inside a
-word, a short one is a whole word. Words with _ follow each other. What stands after |
-says little by itself.
+Each entry is an unaccented word stem. Long stems may match inside a word, and short
+ones must match a whole word. An underscore joins consecutive words. Entries after | are
+weak evidence.
 """
 
 import re
@@ -122,7 +122,7 @@ duration: duration dauer duree duracion durata duur trwania delka varighe langd 
 noted: raised added created updated modified logged timestamp erfasst angelegt maj
     birth born geburt naissance nacimiento geboorte reminder erinnerung rappel
 """
-# What they write into a cell to say how far something is.
+# Status values as they appear in cells.
 STATES = {
     ActionStatus.OPEN: "open|offen|ouvert|new|to ?do|no|not .*|pas .*|a faire|pend.*|"
     "false|falsch|faux|nein|non|nee|0|",
@@ -136,12 +136,12 @@ STATES = {
     "|no longer (needed|relevant)",
 }
 POSTPONED = "postponed|verschoben|vertagt|reportee?|uitgesteld|aplazad[oa]|rinviat[oa]"
-# Headings of a column in which a tick or a date says that the row is finished.
+# Headings of columns in which a tick or date marks the row as finished.
 FINISHED = re.compile(
     r"\b(done|completed?|completion|closed|finished|erledigt|abgeschlossen|fait"
     r"|terminee?|realisee?|afgerond|klaar)\b"
 )
-# A status that begins like this says more than that it is done: "Closed, duplicate".
+# A status that means done and adds a detail, such as "Closed, duplicate".
 DONE_AND_MORE = re.compile(
     r"(done|completed|closed|finished|erledigt|abgeschlossen|terminee?|afgerond)"
     r" (?!by|bis|\d+$|partly|in part|except|but)"
@@ -161,22 +161,22 @@ _WHOLE, _INSIDE = 3, 6
 
 
 def folded(text: str) -> str:
-    """Return the words of a text in small letters without accents."""
+    """Return a text's words in lower case without accents."""
     return " ".join(re.findall("[a-z0-9]+", anyascii(text).lower()))
 
 
 @lru_cache(maxsize=2048)
 def meanings(heading: str) -> Mapping[str, float]:
-    """Return what a heading may mean, and how surely; its first word counts most."""
+    """Return a heading's possible meanings with scores; its first word weighs most."""
     from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
 
-    words, found = folded(heading[:200]), dict[str, float]()
+    words, scores = folded(heading[:200]), dict[str, float]()
     for meaning, weight, pattern in _patterns():
-        if met := pattern.search(words):
-            sure = weight + (" " in met[0]) + 0.4 * (met.start() == 0)
-            found[meaning] = max(sure, found.get(meaning, 0))
-    if found:
-        return found
+        if match := pattern.search(words):
+            score = weight + (" " in match[0]) + 0.4 * (match.start() == 0)
+            scores[meaning] = max(score, scores.get(meaning, 0))
+    if scores:
+        return scores
     near = process.extractOne(words, _MISTYPED, scorer=fuzz.ratio, score_cutoff=85)
     return meanings(near[0]) if near else {}
 

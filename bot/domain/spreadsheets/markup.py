@@ -1,4 +1,4 @@
-"""Links and struck-out text in a cell, written alike for Excel, Word and Slack."""
+"""A common notation for links and strikethrough in Excel, Word and Slack cells."""
 
 import re
 
@@ -7,25 +7,27 @@ _LINKED = re.compile(r" \((https?://\S{1,2000})\)\Z")
 
 
 def struck(text: str) -> str:
-    """Mark a text as struck out."""
+    """Mark text as struck through."""
     words = text.replace("~", " ").strip()
     return f" ~{words}~ " if words else text
 
 
 def linked(text: str, url: str) -> str:
-    """Write a text with the address behind it."""
+    """Append a link's URL to its text."""
     address = url.removeprefix("mailto:")
     is_shown = address.partition("://")[2].rstrip("/") == text or address in text
     return text if is_shown or not address else f"{text} ({address})".strip()
 
 
 def without_struck(cell: str) -> tuple[str, list[str]]:
-    """Return what still counts of a cell, and what is struck out in it."""
-    found = _STRUCK.findall(cell)
-    return (re.sub(" +", " ", _STRUCK.sub("", cell)).strip() if found else cell), found
+    """Split a cell into its remaining text and its struck-through parts."""
+    struck_parts = _STRUCK.findall(cell)
+    return (
+        re.sub(" +", " ", _STRUCK.sub("", cell)).strip() if struck_parts else cell
+    ), struck_parts
 
 
 def label_and_link(cell: str) -> tuple[str, str]:
-    """Return the text of a cell, and the address behind it if it has one."""
-    found = _LINKED.search(cell)
-    return (cell[: found.start()], found[1]) if found else (cell, "")
+    """Split a cell into its text and its URL, if any."""
+    match = _LINKED.search(cell)
+    return (cell[: match.start()], match[1]) if match else (cell, "")

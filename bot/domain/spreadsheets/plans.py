@@ -1,4 +1,4 @@
-"""What an import will save. The preview shows a plan, and saving applies that plan."""
+"""Import plans: the preview shows a plan, and saving applies that same plan."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -10,9 +10,9 @@ from bot.domain.spreadsheets.columns import Column, Kind
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedRow:
-    """One row: the values to save, or in ``refusal`` why it is left out.
+    """The values to save for a row, or in ``refusal`` the reason for skipping it.
 
-    ``key`` is the same whenever the same row is imported. ``summary`` shows the values.
+    ``key`` is stable across imports of the same row. ``summary`` describes the values.
     """
 
     number: int
@@ -26,7 +26,7 @@ class PlannedRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedTable:
-    """One table; ``left`` names the rows that are no records."""
+    """A planned table; ``left`` describes the rows that are not records."""
 
     kind: Kind
     is_guess: bool
@@ -38,7 +38,7 @@ class PlannedTable:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The tables of a file; ``notes`` name what else is in it."""
+    """The planned tables of a file, with notes about its other content."""
 
     tables: tuple[PlannedTable, ...]
     notes: tuple[str, ...] = ()
@@ -50,5 +50,5 @@ class Plan:
 
     @property
     def taken(self) -> int:
-        """How many rows are to be saved."""
+        """The number of rows that will be saved."""
         return sum(not row.refusal for row in self.rows())

@@ -1,4 +1,4 @@
-"""What a row says, as forms would say it; what cannot be read is told, and kept."""
+"""Convert a row into form values; unreadable cells are reported and kept as text."""
 
 import re
 import unicodedata
@@ -40,17 +40,17 @@ _SCALED = re.compile(r"000|[Tt]sd|[Tt]hous|[Mm]i[ol]|\b[kMT]\b")
 _TICK = re.compile(
     r"[x✓✔☑☒✅]\ufe0f?|:\w*check\w*:|y|yes|ja|oui|true|wahr|vrai|100 ?%", re.IGNORECASE
 )
-# Where a title says its status: "Cancelled: …", "CANCELLED …", "(…)", "… - postponed".
+# A status within a title: "Cancelled: …", "CANCELLED …", "(…)", "… - postponed".
 _MARK = re.compile(r"^[^:]+(?=:)|^[A-Z]{6,}\b|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$")
 _FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
-# In a column of notes "cancelled" counts only by itself or with its reason.
+# In a notes column, "cancelled" counts only on its own or followed by a reason.
 _REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
 _PLACE, _LONGEST = 100, 200
 
 
 @dataclass(slots=True)
 class Reader:
-    """Reads one row. ``kept`` are cells that found no field, for a record's text."""
+    """Reads one row; ``kept`` collects unusable cells for the record's free text."""
 
     table: Table
     row: Row
@@ -61,80 +61,80 @@ class Reader:
     def __post_init__(self) -> None:
         for name, text in self.row.struck:
             heading = self.table.heading(name).removeprefix(KEPT)
-            self.doubts.append(f"{heading} “{shortened(text, 30)}” is struck out")
+            self.doubts.append(f"{heading} “{shortened(text, 30)}” is crossed out")
 
     def __getitem__(self, name: str) -> str:
         return normalise_line(self.row.cells.get(name, ""))
 
     def doubt(self, name: str, why: str) -> None:
-        """Report what is wrong with a cell."""
+        """Add a warning about a cell."""
         self.doubts.append(
             f"{self.table.heading(name)} “{shortened(self[name], 30)}” {why}"
         )
 
-    def keep(self, name: str, why: str = "is not understood") -> None:
-        """Keep a filled cell in the record's text, and report that."""
+    def keep(self, name: str, why: str = "isn't recognised") -> None:
+        """Preserve a non-empty cell in the record's free text, with a warning."""
         line = f"{self.table.heading(name)}: {self.row.cells.get(name)}"
         if self[name] and line not in self.kept:
-            self.doubt(name, f"{why}, so it is kept in the text")
+            self.doubt(name, f"{why}, so it will be kept as text")
             self.kept.append(line)
 
     def label(self, name: str, *, is_kept: bool = False) -> str:
-        """Return a cell without the link behind it, which is kept or reported."""
+        """Return a cell's text without its link, which is either kept or reported."""
         text, link = label_and_link(self[name])
         if link and is_kept:
             self.kept.append(link)
         elif link:
-            self.doubts.append(f"the link behind “{shortened(text, 30)}” is left out")
+            self.doubts.append(f"the link on “{shortened(text, 30)}” will be skipped")
         return text
 
     def name(self) -> str:
-        """Return what the row is called, also where that is struck out."""
+        """Return the row's title, even if it is struck through."""
         first = next(iter(FIELDS[self.table.kind]))
         return self[first] or dict(self.row.struck).get(first, "")
 
     def require_not_struck(self) -> None:
-        """Refuse a row whose title or day is struck out."""
+        """Reject a row whose title or date is struck through."""
         names = {next(iter(FIELDS[self.table.kind])), "day"}
         if any(name in names and not self[name] for name, _ in self.row.struck):
-            raise InvalidInputError({"row": "It is struck out."})
+            raise InvalidInputError({"row": "It's crossed out."})
 
     def require_not_cancelled(self) -> None:
-        """Refuse a row that a status, a tick or a note on its title calls off."""
-        ways = STATES[ActionStatus.CANCELLED]
-        ways += f"|{POSTPONED}" * (self.table.kind is Kind.DATES)
+        """Reject a row marked as cancelled by a status, a tick or its title."""
+        pattern = STATES[ActionStatus.CANCELLED]
+        pattern += f"|{POSTPONED}" * (self.table.kind is Kind.DATES)
         own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
         marks = _MARK.findall(self["title"])
         for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
-            is_ticked = _is_ticked(cell) and re.fullmatch(ways, folded(heading))
+            is_ticked = _is_ticked(cell) and re.fullmatch(pattern, folded(heading))
             is_status = "status" in meanings(heading)
-            said = re.match(
-                rf"({ways})\b{'' if is_status else _REASON}", folded(cell[:99])
+            match = re.match(
+                rf"({pattern})\b{'' if is_status else _REASON}", folded(cell[:99])
             )
-            if is_ticked or said:
+            if is_ticked or match:
                 word = shortened(
                     heading if is_ticked else cell.strip("([])- \u2013"), 40
                 )
-                raise InvalidInputError({"status": f"It is marked “{word}”."})
+                raise InvalidInputError({"status": f"It's marked “{word}”."})
 
     def require_member(self) -> None:
-        """Refuse a cluster that the table lists as a former member."""
+        """Reject a cluster that the table lists as a former member."""
         for _, cell in self.row.others:
             if _FORMER.fullmatch(folded(cell[:99])):
-                raise InvalidInputError({"status": f"It is marked “{cell}”."})
+                raise InvalidInputError({"status": f"It's marked “{cell}”."})
 
     def days(self, name: str) -> tuple[date, ...]:
-        """Return the day of a cell, or its first and last; of a month its last day."""
+        """Return a cell's date or date range; a month means its last day."""
         cell = label_and_link(self[name])[0][:_LONGEST]
         days = []
         for part in dated.first_and_last(cell) or [cell]:
             text = self._date(name, part)
             is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
             now = dates.Now(day=self.today)
-            found = dates.read(f"end of {text}" if is_month else text, now)
-            if not isinstance(found, dates.Understood | dates.Past):
+            parsed = dates.read(f"end of {text}" if is_month else text, now)
+            if not isinstance(parsed, dates.Understood | dates.Past):
                 return ()
-            days.append(found.day)
+            days.append(parsed.day)
         if days[0] > days[-1]:  # 30 December - 2 January 2027
             days[0] -= relativedelta(years=1)
         weekday = next((e.value for e in taken_apart(cell) if e.kind in "Ww"), None)
@@ -145,41 +145,41 @@ class Reader:
         return tuple(days)
 
     def due(self) -> date | None:
-        """Return the due date; a cell that says more than a day is kept as well."""
+        """Return the due date; a cell with extra detail is also kept as text."""
         days, cell = self.days("due"), self["due"]
         if not days or days[-1] < self.today:
-            self.keep("due", "is in the past" if days else "is not a date")
+            self.keep("due", "is in the past" if days else "isn't a date")
             return None
         if days[1:] or dated.has_more(cell[:_LONGEST]) or _has_hour(cell):
-            self.keep("due", "says more than a day")
+            self.keep("due", "contains more than a date")
         return days[-1]
 
     def _date(self, name: str, cell: str) -> str:
         text, is_guess = dated.plain(cell, self.table.date_order)
         if is_guess:
             self.doubt(name, f"was read as {text}")
-        if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # a month, in Excel
+        if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # Excel's month format
             with suppress(ValueError):
                 return f"{short[1]} {dates.partial(f'{short[1]}-{short[2]}')[:4]}"
         return text
 
     def address(self, name: str) -> str:
-        """Return a web address; people leave out how it begins."""
+        """Return a cell's URL, adding the scheme if it is missing."""
         text, link = label_and_link(self[name])
         if link or look(text) != "link":
             return link
         return text if "://" in text else f"https://{text}"
 
     def country(self, *names: str) -> str | None:
-        """Return the one country that the first such cell names."""
-        found = (country_names.meant(self[name]) for name in names if self[name])
-        return next((each[0] for each in found if len(each) == 1), None)
+        """Return the country from the first of these cells that names exactly one."""
+        matches = (country_names.meant(self[name]) for name in names if self[name])
+        return next((each[0] for each in matches if len(each) == 1), None)
 
     def status(self) -> ActionStatus:
         """Return whether an action item is open or in progress.
 
         Raises:
-            InvalidInputError: it is done or cancelled.
+            InvalidInputError: It is done or cancelled.
         """
         self.require_not_cancelled()
         is_done = any(self._is_finished(*each) for each in self.row.others)
@@ -187,47 +187,47 @@ class Reader:
             self._is_finished(self.table.heading(e), self[e]) for e in ("status", "due")
         )
         words = folded(self["status"])
-        states = (k for k, ways in STATES.items() if re.fullmatch(ways, words))
-        found = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
-        if is_done or DONE_AND_MORE.match(words) or found is ActionStatus.DONE:
-            raise InvalidInputError({"status": "It is done already."})
-        if found is None:
+        states = (k for k, pattern in STATES.items() if re.fullmatch(pattern, words))
+        state = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
+        if is_done or DONE_AND_MORE.match(words) or state is ActionStatus.DONE:
+            raise InvalidInputError({"status": "It's already done."})
+        if state is None:
             self.keep("status")
-        return found or ActionStatus.OPEN
+        return state or ActionStatus.OPEN
 
     def _is_finished(self, heading: str, cell: str) -> bool:
-        """Whether a column like "Done" or "Completed on" has a tick or a past day."""
+        """Return whether a column such as "Done" has a tick or a past date."""
         words = folded(heading)
         if not FINISHED.search(words) or PLANNED.search(words):
             return False
         if look(cell) in {"date", "serial"}:
             text, _ = dated.plain(cell[:_LONGEST], self.table.date_order)
-            found = dates.read(text, dates.Now(day=self.today))
-            return not isinstance(found, dates.Understood) or found.day == self.today
+            parsed = dates.read(text, dates.Now(day=self.today))
+            return not isinstance(parsed, dates.Understood) or parsed.day == self.today
         is_done = re.fullmatch(STATES[ActionStatus.DONE], folded(cell[:_LONGEST]))
         return bool(is_done or _is_ticked(cell) or (cell == "1" and "%" not in heading))
 
     def practice(self, questions: Sequence[Question]) -> PracticeContent:
-        """Return the row as a practice; what fits nowhere ends its description."""
-        said = {e.name: self.row.cells[e.name] for e in questions if self[e.name]}
-        if "title" in said:
-            said["title"] = self.label("title", is_kept=True)
-        for name, text in said.items():
-            said[name] = self._answer(name, text)
+        """Return the row as a practice, appending unmatched text to its description."""
+        answers = {e.name: self.row.cells[e.name] for e in questions if self[e.name]}
+        if "title" in answers:
+            answers["title"] = self.label("title", is_kept=True)
+        for name, text in answers.items():
+            answers[name] = self._answer(name, text)
         while True:
             filled = {
-                name: Given(Place(cell=name), text) for name, text in said.items()
+                name: Given(Place(cell=name), text) for name, text in answers.items()
             }
-            found, problems = understand(filled, questions)
+            parsed, problems = understand(filled, questions)
             if not problems:
                 break
             for each in problems:
                 name = each.place.cell
-                if _NUMBER.fullmatch(said.pop(name)) and name == "funding_total":
-                    self.keep(name, "is without a currency")
+                if _NUMBER.fullmatch(answers.pop(name)) and name == "funding_total":
+                    self.keep(name, "has no currency")
                 else:
                     self.keep(name)
-        content = found.content
+        content = parsed.content
         if len(self["place"]) > _PLACE:
             self.keep("place", "is too long")
         self.kept += [
@@ -250,7 +250,7 @@ class Reader:
             if name == "end" and re.fullmatch(STAGES["running"], words):
                 return ""
             if dated.first_and_last(text[:_LONGEST]) or dated.has_more(text[:_LONGEST]):
-                self.keep(name, "says more than a date")
+                self.keep(name, "contains more than a date")
             return self._date(name, self[name])
         if name == "stage":
             return next((k for k, e in STAGES.items() if re.fullmatch(e, words)), text)
@@ -262,16 +262,16 @@ class Reader:
         return (self.address(name) or text) if name == "links" else text
 
     def _amount(self, name: str) -> str:
-        """Return money without cents, in its heading's currency if it has none."""
+        """Return a rounded amount, using the heading's currency if it has none."""
         text, heading = (
             unicodedata.normalize("NFKC", self[name]),
             self.table.heading(name),
         )
         if cents := _CENTS.search(text):
-            whole = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
-            text = text.replace(cents[0], str(whole))
+            rounded = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
+            text = text.replace(cents[0], str(rounded))
             if int(cents[2]):
-                self.doubt(name, "is rounded")
+                self.doubt(name, "was rounded")
         unit = None if _SCALED.search(heading) else _CURRENCY.search(heading)
         return f"{text} {unit[0]}" if unit and _NUMBER.fullmatch(text) else text
 

@@ -1,4 +1,4 @@
-"""Slack's Web API: what its methods do, and refusals with Slack's names."""
+"""The simulated Web API: method dispatch, with Slack's error codes."""
 
 from collections.abc import Callable, Mapping, Sequence
 
@@ -38,15 +38,17 @@ _DOES: Mapping[str, Callable[[Site, Args], Json]] = {
 
 
 def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
-    """Run one method the way Slack does: method, token, scope, then the rest.
+    """Run an API method, checking method, token, scope and arguments as Slack does.
 
     Raises:
-        SlackError: with Slack's name for the reason.
+        SlackError: With Slack's error code.
     """
     if name not in METHODS or name in site.installation.methods_off:
         raise SlackError("unknown_method", req_method=name)
-    given = token, args.text("code"), args.text("refresh_token")
-    site = next((e for e in site.neighbours if e.installation.knows(*given)), site)
+    credentials = token, args.text("code"), args.text("refresh_token")
+    site = next(
+        (e for e in site.neighbours if e.installation.knows(*credentials)), site
+    )
     if name == "oauth.v2.access":
         return {"ok": True, **oauth.access(site, token, args)}
     oauth.check_token(site, token, is_app_level=name == _APP_LEVEL)
@@ -58,7 +60,7 @@ def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
 
 
 def _scopes(site: Site, scope: str, args: Args) -> Sequence[str]:
-    """Return what is needed; of a channel that is not there, that of any kind."""
+    """Return the accepted scopes; for an unknown channel, those of any type."""
     if "*" not in scope:
         return [scope] if scope else []
     channel = site.workspace.channels.get(args.text("channel"))

@@ -1,4 +1,4 @@
-"""Web API: chat.* and response URLs, everything the bot says."""
+"""Web API: the chat.* methods and response URLs."""
 
 from bot.playground import checks
 from bot.playground.methods import Args, SlackError
@@ -15,7 +15,7 @@ _STRUCTURES = {
 
 
 def post_message(site: Site, args: Args) -> Json:
-    """Post to a channel, or to a person's direct messages by user id."""
+    """Post to a channel, or to a user's direct message by user id."""
     channel = _writable(site, args.text("channel"))
     content = _content(args)
     message = site.workspace.post(
@@ -28,7 +28,7 @@ def post_message(site: Site, args: Args) -> Json:
 
 
 def post_ephemeral(site: Site, args: Args) -> Json:
-    """Show something to one person in a channel."""
+    """Post an ephemeral message."""
     channel = find_channel(site, args.text("channel"))
     user = args.text("user")
     if channel.archived:
@@ -39,7 +39,7 @@ def post_ephemeral(site: Site, args: Args) -> Json:
     content = _content(args)
     thread_ts = args.get("thread_ts")
     if thread_ts and all(m.thread_ts != thread_ts for m in channel.messages.values()):
-        # In a thread that nobody has begun Slack shows it to nobody, and says ok.
+        # In a thread with no replies, Slack reports success but shows nothing.
         return {"message_ts": site.workspace.new_ts(), **_warnings(content)}
     message = site.workspace.post(
         channel, ephemeral_to=user, thread_ts=thread_ts, **content
@@ -48,7 +48,7 @@ def post_ephemeral(site: Site, args: Args) -> Json:
 
 
 def update(site: Site, args: Args) -> Json:
-    """Change one of the bot's own messages."""
+    """Update one of the bot's own messages."""
     channel = find_channel(site, args.text("channel"))
     message = _message(channel, args.text("ts"))
     if message.user != site.workspace.bot.id:
@@ -56,7 +56,7 @@ def update(site: Site, args: Args) -> Json:
     if channel.archived:
         raise SlackError("is_inactive")
     content = _content(args, is_change=True)
-    # What is not given stays; blocks go away only by an empty list.
+    # Omitted fields are kept; only an empty list removes blocks.
     site.workspace.edit(message, **content)
     return _shown(message) | {"text": message.text}
 
@@ -72,7 +72,7 @@ def delete(site: Site, args: Args) -> Json:
 
 
 def get_permalink(site: Site, args: Args) -> Json:
-    """Return the address of a message."""
+    """Return a message's permalink."""
     channel = find_channel(site, args.text("channel"))
     ts = _message(channel, args.text("message_ts")).ts
     link = f"{site.workspace.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
@@ -80,7 +80,7 @@ def get_permalink(site: Site, args: Args) -> Json:
 
 
 def find_channel(site: Site, given: str) -> Channel:
-    """Return a channel the bot can know of.
+    """Return a channel that is visible to the bot.
 
     Raises:
         SlackError: `channel_not_found`, also for private channels it is not in.
@@ -93,21 +93,21 @@ def find_channel(site: Site, given: str) -> Channel:
 
 
 def need_inside(site: Site, channel: Channel) -> None:
-    """Refuse unless the bot is a member of the channel."""
+    """Raise `not_in_channel` unless the bot is a member."""
     if site.workspace.bot.id not in channel.members:
         raise SlackError("not_in_channel")
 
 
-def _writable(site: Site, given: str) -> Channel:
-    """Return the channel, or the direct message of a user id, to post into."""
-    if given.startswith(("U", "W")):
-        if not _is_reachable(site, given):
+def _writable(site: Site, target: str) -> Channel:
+    """Resolve a channel id, #name or user id to a channel that the bot can post in."""
+    if target.startswith(("U", "W")):
+        if not _is_reachable(site, target):
             raise SlackError("channel_not_found")
-        return site.workspace.direct_channel(given)
-    if given.startswith("#"):
-        named = site.workspace.channel_named(given[1:])
-        given = named.id if named else given
-    channel = find_channel(site, given)
+        return site.workspace.direct_channel(target)
+    if target.startswith("#"):
+        named = site.workspace.channel_named(target[1:])
+        target = named.id if named else target
+    channel = find_channel(site, target)
     if channel.archived:
         raise SlackError("is_archived")
     if "chat:write.public" not in site.installation.scopes:
@@ -116,7 +116,7 @@ def _writable(site: Site, given: str) -> Channel:
 
 
 def _content(args: Args, *, is_change: bool = False) -> Json:
-    """Return text, blocks, attachments and metadata, or refuse them."""
+    """Validate and return a message's text, blocks, attachments and metadata."""
     content: Json = {n: args.text(n) for n in ("text", "markdown_text") if n in args}
     for name, error in _STRUCTURES.items():
         if name in args:
@@ -133,7 +133,7 @@ def _is_reachable(site: Site, user_id: str) -> bool:
     space = site.workspace
     if user.team_id == space.team_id or direct_id(user_id) in space.channels:
         return True
-    # People of other workspaces only where the bot shares a channel with them.
+    # Users of other workspaces are reachable only through a shared channel.
     both = {user_id, space.bot.id}
     return any(both <= set(channel.members) for channel in space.channels.values())
 
@@ -156,8 +156,8 @@ def _message(channel: Channel, ts: str) -> Message:
 
 
 def _shown(message: Message) -> Json:
-    whole = message.to_json(full_metadata=True)
-    return {"channel": message.channel, "ts": message.ts, "message": whole}
+    body = message.to_json(full_metadata=True)
+    return {"channel": message.channel, "ts": message.ts, "message": body}
 
 
 def _warnings(content: Json) -> Json:
@@ -168,12 +168,12 @@ def _warnings(content: Json) -> Json:
 
 
 def use_response_url(site: Site, key: str, body: Json) -> None:
-    """Show what was posted to a response URL.
+    """Handle a POST to a response URL.
 
     https://docs.slack.dev/interactivity/handling-user-interaction#message_responses
 
     Raises:
-        SlackError: `used_url`, `expired_url`, or what is wrong with the message.
+        SlackError: `used_url`, `expired_url`, or a message validation error.
     """
     url = site.response_urls.get(key)
     if url is None:
@@ -189,10 +189,10 @@ def use_response_url(site: Site, key: str, body: Json) -> None:
 def show_answer(
     site: Site, body: Json, *, channel: str, user: str, original: str | None = None
 ) -> Message | None:
-    """Post, replace or delete as an answer says; only the person sees it by default.
+    """Post, replace or delete a message for a response; ephemeral by default.
 
     Raises:
-        SlackError: what is wrong with the message.
+        SlackError: The message is invalid.
     """
     space = site.workspace
     before = space.find_message(channel, original, reader=user) if original else None
@@ -210,7 +210,7 @@ def show_answer(
     return space.post(
         space.channels[channel],
         ephemeral_to=None if public else user,
-        # Only what everybody reads can go into a thread this way.
+        # Only in-channel responses can be threaded.
         thread_ts=body.get("thread_ts") if public else None,
         **content,
     )

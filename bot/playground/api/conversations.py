@@ -1,6 +1,6 @@
-"""Web API: conversations.* and users.*: channels, who is there and what was said.
+"""Web API: the conversations.* and users.* methods.
 
-Pages follow https://docs.slack.dev/apis/web-api/pagination.
+Pagination follows https://docs.slack.dev/apis/web-api/pagination.
 """
 
 import base64
@@ -13,25 +13,25 @@ from bot.playground.methods import Args, SlackError
 from bot.playground.records import Channel, Json, Message
 from bot.playground.site import Site
 
-_MOST_PEOPLE = 8  # in one group message, beside the app
+_MOST_PEOPLE = 8  # per group message, excluding the app
 Item = TypeVar("Item")
 
 
 def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
-    """Return one page, and the cursor that leads to the next if there is one.
+    """Return one page of items and the next cursor, if any.
 
     Raises:
         SlackError: `invalid_cursor` or `invalid_limit`.
     """
     limit = args.number("limit", 100, most=1000)
     try:
-        asked = base64.b64decode(args.text("cursor"), validate=True).decode()
-        start = int(asked.split(":")[1]) if asked else 0
+        decoded = base64.b64decode(args.text("cursor"), validate=True).decode()
+        start = int(decoded.split(":")[1]) if decoded else 0
     except (ValueError, IndexError):
         raise SlackError("invalid_cursor") from None
-    rest = start + limit
-    cursor = base64.b64encode(f"next:{rest}".encode()).decode()
-    return list(items[start:rest]), cursor if rest < len(items) else ""
+    end = start + limit
+    cursor = base64.b64encode(f"next:{end}".encode()).decode()
+    return list(items[start:end]), cursor if end < len(items) else ""
 
 
 def info(site: Site, args: Args) -> Json:
@@ -42,12 +42,12 @@ def info(site: Site, args: Args) -> Json:
 
 def members(site: Site, args: Args) -> Json:
     """Return the ids of a channel's members."""
-    shown, cursor = page(find_channel(site, args.text("channel")).members, args)
-    return {"members": shown, "response_metadata": {"next_cursor": cursor}}
+    member_ids, cursor = page(find_channel(site, args.text("channel")).members, args)
+    return {"members": member_ids, "response_metadata": {"next_cursor": cursor}}
 
 
 def history(site: Site, args: Args) -> Json:
-    """Return a channel's messages, the latest first; replies are not among them."""
+    """Return a channel's messages, newest first, without thread replies."""
     channel = find_channel(site, args.text("channel"))
     need_inside(site, channel)
     own = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
@@ -55,7 +55,7 @@ def history(site: Site, args: Args) -> Json:
 
 
 def replies(site: Site, args: Args) -> Json:
-    """Return a thread, its parent first."""
+    """Return a thread, starting with its parent."""
     channel = find_channel(site, args.text("channel"))
     need_inside(site, channel)
     parent = channel.messages.get(args.text("ts"))
@@ -66,25 +66,24 @@ def replies(site: Site, args: Args) -> Json:
 
 
 def open_direct(site: Site, args: Args) -> Json:
-    """Open the direct message with one person, or with several together.
+    """Open a direct or group message, or return the existing one.
 
-    Opening it again returns the one there is
-    (https://docs.slack.dev/reference/methods/conversations.open).
+    https://docs.slack.dev/reference/methods/conversations.open
     """
     if "channel" in args:
         channel = _opened(site, args.text("channel"))
     else:
         channel = _opened_for(site, args)
-    shown = _shown(site, channel) if args.flag("return_im") else {"id": channel.id}
-    return {"channel": shown}
+    body = _shown(site, channel) if args.flag("return_im") else {"id": channel.id}
+    return {"channel": body}
 
 
-def _opened(site: Site, given: str) -> Channel:
-    known = site.workspace.channels.get(given)
-    if known is not None and known.kind not in {"im", "mpim"}:
+def _opened(site: Site, channel_id: str) -> Channel:
+    channel = site.workspace.channels.get(channel_id)
+    if channel is not None and channel.kind not in {"im", "mpim"}:
         raise SlackError("method_not_supported_for_channel_type")
-    site.require(f"{known.kind if known else 'im'}:write")
-    return find_channel(site, given)
+    site.require(f"{channel.kind if channel else 'im'}:write")
+    return find_channel(site, channel_id)
 
 
 def _opened_for(site: Site, args: Args) -> Channel:
@@ -126,11 +125,11 @@ def _moment(args: Args, name: str, default: str) -> float:
         raise SlackError(f"invalid_ts_{name}") from None
 
 
-def _messages(channel: Channel, found: list[Message], args: Args) -> Json:
-    shown, cursor = page(found, args)
-    whole = args.flag("include_all_metadata")
+def _messages(channel: Channel, messages: list[Message], args: Args) -> Json:
+    selected, cursor = page(messages, args)
+    full_metadata = args.flag("include_all_metadata")
     counts = Counter(m.thread_ts for m in channel.messages.values())
-    bodies = [_with_replies(m, counts[m.ts], whole=whole) for m in shown]
+    bodies = [_with_replies(m, counts[m.ts], whole=full_metadata) for m in selected]
     more = {"response_metadata": {"next_cursor": cursor}} if cursor else {}
     return {"messages": bodies, "has_more": bool(cursor), **more}
 
@@ -148,7 +147,7 @@ def _shown(site: Site, channel: Channel) -> Json:
 
 
 def user_info(site: Site, args: Args) -> Json:
-    """Return one person."""
+    """Return one user."""
     user = site.workspace.users.get(args["user"])
     if user is None:
         raise SlackError("user_not_found")

@@ -1,4 +1,4 @@
-"""Web API: uploads in three steps, looking at files, and canvases.
+"""Web API: three-step uploads, file info and canvases.
 
 https://docs.slack.dev/messaging/working-with-files
 https://docs.slack.dev/surfaces/canvases
@@ -17,7 +17,7 @@ _CHANNELS, _FILES = 100, 10
 
 
 def get_upload_url(site: Site, args: Args) -> Json:
-    """Give out an address for the bytes of one file."""
+    """Issue an upload URL for one file."""
     name = args.text("filename")
     try:
         length = int(args.text("length"))
@@ -32,14 +32,14 @@ def get_upload_url(site: Site, args: Args) -> Json:
 
 
 def complete_upload(site: Site, args: Args) -> Json:
-    """Keep the uploaded files and share them; works once for each file."""
+    """Finalise and share uploaded files; each can be completed only once."""
     wanted = args.json("files")
     if not isinstance(wanted, list) or not wanted:
         raise SlackError("invalid_arguments", "missing required field: files")
     if len(wanted) > _FILES:
         raise SlackError("invalid_arguments", f"no more than {_FILES} files at once")
     files = [_uploaded(site, item) for item in wanted]
-    channels = [_shareable(site, given) for given in _targets(args)]
+    channels = [_shareable(site, target) for target in _targets(args)]
     thread_ts = args.get("thread_ts")
     if thread_ts is not None and len(channels) != 1:
         raise SlackError("invalid_arguments", "thread_ts needs exactly one channel")
@@ -63,7 +63,7 @@ def info(site: Site, args: Args) -> Json:
 
 
 def share(site: Site, files: list[File], channel: Channel, **message: Any) -> None:
-    """Show files in a channel as one message."""
+    """Share files in a channel as one message."""
     posted = site.workspace.post(channel, files=files, **message)
     kind = "public" if channel.kind == "channels" else "private"
     where = {"ts": posted.ts}
@@ -103,10 +103,10 @@ def _targets(args: Args) -> list[str]:
     return listed
 
 
-def _shareable(site: Site, given: str) -> Channel:
-    if given.startswith("U") and given in site.workspace.users:
-        return site.workspace.direct_channel(given)
-    channel = find_channel(site, given)
+def _shareable(site: Site, target: str) -> Channel:
+    if target.startswith("U") and target in site.workspace.users:
+        return site.workspace.direct_channel(target)
+    channel = find_channel(site, target)
     need_inside(site, channel)
     if channel.archived:
         raise SlackError("is_archived")
@@ -120,7 +120,7 @@ _WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename", "replace"}
 
 
 def create(site: Site, args: Args) -> Json:
-    """Make a canvas of the bot's own; nobody sees it before access is given."""
+    """Create a canvas owned by the bot, which is private until access is granted."""
     channel = args.get("channel_id")
     if channel is not None:
         if find_channel(site, channel).canvas and site.workspace.is_free:
@@ -131,7 +131,7 @@ def create(site: Site, args: Args) -> Json:
 
 
 def create_in_channel(site: Site, args: Args) -> Json:
-    """Make the canvas of a channel; a channel has one."""
+    """Create a channel's canvas; each channel can have only one."""
     channel = find_channel(site, args.text("channel_id"))
     if channel.canvas is not None:
         raise SlackError("channel_canvas_already_exists")
@@ -142,7 +142,7 @@ def create_in_channel(site: Site, args: Args) -> Json:
 
 
 def edit(site: Site, args: Args) -> Json:
-    """Change a canvas by one operation a call."""
+    """Edit a canvas; each call takes exactly one operation."""
     canvas = _canvas(site, args)
     changes = args.json("changes")
     if not isinstance(changes, list) or [type(c) for c in changes] != [dict]:
@@ -150,7 +150,7 @@ def edit(site: Site, args: Args) -> Json:
     change = changes[0]
     operation = change.get("operation")
     if operation in _AT_SECTION:
-        # Sections are not kept apart here, so none can be found.
+        # The simulator does not track sections, so none can be found.
         raise SlackError("canvas_editing_failed", detail="section not found")
     if operation not in _WITHOUT_SECTION:
         raise SlackError("invalid_arguments", f"unsupported operation: {operation}")
@@ -158,14 +158,14 @@ def edit(site: Site, args: Args) -> Json:
     text = _markdown(change.get(name), error="canvas_editing_failed")
     before = canvas["markdown"]
     around = {"insert_at_start": [text, before], "insert_at_end": [before, text]}
-    whole = "\n".join(filter(None, around.get(operation, [text])))
+    content = "\n".join(filter(None, around.get(operation, [text])))
     with site.workspace.change():
-        canvas["title" if operation == "rename" else "markdown"] = whole
+        canvas["title" if operation == "rename" else "markdown"] = content
     return {}
 
 
 def set_access(site: Site, args: Args) -> Json:
-    """Let channels or people, not both, see a canvas."""
+    """Grant canvas access to channels or to users, but not both."""
     canvas = _canvas(site, args)
     level = args.text("access_level")
     channels, users = args.ids("channel_ids"), args.ids("user_ids")

@@ -1,4 +1,4 @@
-"""Web API: adding the app, its tokens, and what they open.
+"""Web API: app installation, tokens and authentication.
 
 https://docs.slack.dev/authentication/installing-with-oauth
 https://docs.slack.dev/authentication/using-token-rotation
@@ -16,18 +16,18 @@ _SECONDS = 12 * 3600
 
 
 def allow(site: Site, address: str) -> str:
-    """Press Allow on the page that an app led to; return where the browser goes."""
-    app, asked = site.installation, dict(parse_qsl(urlsplit(address).query))
-    if asked["client_id"] != app.client_id:
+    """Simulate clicking Allow on the consent page, and return the redirect URL."""
+    app, query = site.installation, dict(parse_qsl(urlsplit(address).query))
+    if query["client_id"] != app.client_id:
         raise SlackError("invalid_client_id")
     code = secrets.token_hex()
-    app.scopes, app.grants[code] = set(asked["scope"].split(",")), asked["redirect_uri"]
-    back = urlencode({"code": code, "state": asked["state"]})
-    return f"{asked['redirect_uri']}?{back}"
+    app.scopes, app.grants[code] = set(query["scope"].split(",")), query["redirect_uri"]
+    back = urlencode({"code": code, "state": query["state"]})
+    return f"{query['redirect_uri']}?{back}"
 
 
 def access(site: Site, credentials: str | None, args: Args) -> Json:
-    """Give tokens for a code or a refresh token; each works once."""
+    """Exchange a single-use code or refresh token for tokens."""
     app, space = site.installation, site.workspace
     client_id, _, secret = base64.b64decode(credentials or "").decode().partition(":")
     if client_id != app.client_id:
@@ -52,7 +52,7 @@ def access(site: Site, credentials: str | None, args: Args) -> Json:
 
 
 def check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
-    """Refuse a token that is none, of the wrong kind, or no longer good."""
+    """Reject a token that is missing, of the wrong type, revoked or expired."""
     if not token:
         raise SlackError("not_authed")
     app = site.installation
@@ -70,7 +70,7 @@ def check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
 
 
 def auth_test(site: Site, _args: Args) -> Json:
-    """Say whose token this is."""
+    """Return the identity behind the token."""
     space = site.workspace
     return {
         "url": f"https://{space.domain}.slack.com/",
@@ -84,5 +84,5 @@ def auth_test(site: Site, _args: Args) -> Json:
 
 
 def open_connection(site: Site, _args: Args) -> Json:
-    """Give out a WebSocket address that works once."""
+    """Issue a single-use WebSocket URL."""
     return {"url": site.sockets.open_ticket()}

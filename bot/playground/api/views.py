@@ -1,4 +1,4 @@
-"""Web API: views.*, modals and Home tabs, and what the bot answers to a submission.
+"""Web API: the views.* methods, and the bot's responses to modal submissions.
 
 https://docs.slack.dev/surfaces/modals#handling_submissions
 """
@@ -8,18 +8,18 @@ from bot.playground.methods import Args, SlackError
 from bot.playground.records import Json, View
 from bot.playground.site import Site
 
-_STACK = 3  # modals on top of each other
+_STACK = 3  # maximum depth of the modal stack
 
 
 def open_view(site: Site, args: Args) -> Json:
-    """Open a modal for the person behind a trigger id."""
+    """Open a modal for the user that a trigger id belongs to."""
     body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     view = site.workspace.new_view(trigger.user, body)
     if trigger.is_of_submission:
-        # As on phones: the call succeeds and no modal appears
+        # As on mobile, the call succeeds but no modal appears
         # (https://github.com/slackapi/bolt-python/issues/481).
-        site.complaints.append("views.open: the trigger is that of a submitted modal")
+        site.complaints.append("views.open: the trigger belongs to a submitted modal")
         return _shown(site, view)
     with site.workspace.change():
         site.workspace.stack(trigger.user)[:] = [view]
@@ -27,7 +27,7 @@ def open_view(site: Site, args: Args) -> Json:
 
 
 def push(site: Site, args: Args) -> Json:
-    """Put a modal on top of the one the trigger id comes from."""
+    """Push a modal onto the stack that the trigger id came from."""
     body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     stack = site.workspace.stack(trigger.user)
@@ -37,7 +37,7 @@ def push(site: Site, args: Args) -> Json:
 
 
 def update(site: Site, args: Args) -> Json:
-    """Change an open modal."""
+    """Update an open modal."""
     view = site.workspace.find_view(
         view_id=args.text("view_id"), external_id=args.text("external_id")
     )
@@ -52,7 +52,7 @@ def update(site: Site, args: Args) -> Json:
 
 
 def publish(site: Site, args: Args) -> Json:
-    """Publish a person's Home tab."""
+    """Publish a user's Home tab."""
     user = args.text("user_id")
     if not site.installation.home_tab:
         raise SlackError("not_enabled")
@@ -70,10 +70,10 @@ def publish(site: Site, args: Args) -> Json:
 
 
 def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
-    """Close, keep, update or push as the answer says; return the errors to show.
+    """Apply a submission's `response_action`, and return the errors to display.
 
     Raises:
-        SlackError: when the answer is none that Slack takes.
+        SlackError: Slack would reject the response.
     """
     action = answer.get("response_action")
     if not answer:

@@ -1,1 +1,1 @@
-"""From Slack to the bot: payloads, and the two ways they travel."""
+"""Deliver payloads to the bot over Socket Mode or HTTP."""

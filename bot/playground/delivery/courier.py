@@ -1,4 +1,4 @@
-"""Getting payloads to the bot, events again and again, and what became of each."""
+"""Dispatch payloads to the bot, retry events, and record each outcome."""
 
 import asyncio
 import threading
@@ -13,17 +13,17 @@ from bot.playground.records import Json
 from bot.playground.wire import Wire
 
 COMMAND, INTERACTIVE, EVENT = "slash_commands", "interactive", "events_api"
-# Slack's reasons for delivering an event again.
+# Slack's retry reasons.
 TIMEOUT, CONNECTION, HTTP_ERROR = "http_timeout", "connection_failed", "http_error"
 
 
 @dataclass(slots=True, kw_only=True, eq=False)
 class Delivery:
-    """A payload under way; `state` tells how it ended.
+    """One attempt to deliver a payload; `state` holds the outcome.
 
-    `acked`: in time. `timed_out`: not acknowledged in time; `late` then says
-    whether it still was afterwards. `failed`: it could not be handed over, or the
-    bot answered with an error; `failure` is Slack's word for why.
+    `acked`: acknowledged in time. `timed_out`: not acknowledged in time; `late` is set
+    if the acknowledgement came afterwards. `failed`: the bot was unreachable or
+    returned an error; `failure` is Slack's reason code.
     """
 
     kind: str
@@ -45,18 +45,18 @@ class Delivery:
         return self.state == "acked"
 
     def settle(self, answer: Json) -> None:
-        """Note that the bot acknowledged in time."""
+        """Record a timely acknowledgement."""
         self.state, self.answer = "acked", answer
         self._settled.set()
 
     def fail(self, failure: str) -> None:
-        """Note that it did not, and why."""
+        """Record a failure and its reason."""
         self.failure = failure
         self.state = "timed_out" if failure == TIMEOUT else "failed"
         self._settled.set()
 
     async def expect(self, coming: asyncio.Future[Json | str], seconds: float) -> None:
-        """Wait so long for the bot's answer, or the word for why there is none."""
+        """Wait up to `seconds` for the bot's response or a failure reason."""
         start = time.monotonic()
         await asyncio.wait({coming}, timeout=seconds)
         if not coming.done():
@@ -68,12 +68,12 @@ class Delivery:
             self.seconds = time.monotonic() - start
             self.settle(answer)
 
-    def _note_late(self, came: asyncio.Future[Json | str]) -> None:
-        if not came.cancelled() and isinstance(answer := came.result(), dict):
+    def _note_late(self, future: asyncio.Future[Json | str]) -> None:
+        if not future.cancelled() and isinstance(answer := future.result(), dict):
             self.answer, self.late = answer, True
 
     def wait(self, timeout: float | None = None) -> bool:
-        """Wait until this attempt has ended; say whether it was acknowledged."""
+        """Wait for the attempt to end, and return whether it was acknowledged."""
         self._settled.wait(timeout)
         return self.acked
 
@@ -88,16 +88,16 @@ class Delivery:
 
 
 class Carrier(Protocol):
-    """A way to the bot: sockets or signed HTTP."""
+    """A transport to the bot: Socket Mode or signed HTTP."""
 
     async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit, part of the contract
-        """Hand a payload over and settle the delivery."""
+        """Send a payload and record the outcome on the delivery."""
 
 
 class Courier:
-    """Hands payloads to a carrier and keeps a record of each attempt."""
+    """Sends payloads over a transport and records every attempt."""
 
-    # How many seconds Slack waits for an acknowledgement.
+    # Slack's acknowledgement timeout, in seconds.
     timeout = 3.0
     # https://docs.slack.dev/apis/events-api#retries
     retry_delays: tuple[float, ...] = (0.0, 60.0, 300.0)
@@ -112,15 +112,15 @@ class Courier:
         self._changed = changed
 
     def interact(self, kind: str, payload: Json) -> Delivery:
-        """Deliver a command or interaction from a person's thread; wait for the ack."""
+        """Deliver a command or interaction and block until it is acknowledged."""
         delivery = Delivery(kind=kind, payload=payload)
         self._wire.run(self._attempt(delivery))
         return delivery
 
     def notify(self, payload: Json) -> Delivery:
-        """Deliver an event, again and again until it is acknowledged.
+        """Deliver an event in the background, retrying until it is acknowledged.
 
-        Returns at once with the first attempt.
+        Returns the first attempt immediately.
         """
         delivery = Delivery(kind=EVENT, payload=payload)
         self._wire.spawn(self._insist(delivery))

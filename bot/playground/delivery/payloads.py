@@ -1,4 +1,4 @@
-"""What Slack sends: commands and interactions, field by field.
+"""Build the payloads that Slack sends for commands and interactions.
 
 https://docs.slack.dev/reference/interaction-payloads
 """
@@ -11,7 +11,7 @@ from bot.playground.site import Site
 
 
 def command(site: Site, user: User, channel: Channel, *, name: str, text: str) -> Json:
-    """Return the form of a slash command."""
+    """Return a slash command's form data."""
     grid = site.workspace.enterprise_id
     return ({"enterprise_id": grid} if grid else {}) | {
         "token": site.installation.verification_token,
@@ -38,7 +38,7 @@ def message_action(site: Site, user: User, message: Message, action: Json) -> Js
     payload = _interaction(site, user, "block_actions")
     payload |= _at_message(site, user, message, original=message.ts)
     payload |= {"container": container, "actions": [action]}
-    if not message.ephemeral:  # Slack keeps no copy of what only one person saw
+    if not message.ephemeral:  # Slack does not store ephemeral messages
         payload["message"] = message.to_json(full_metadata=True)
     return payload
 
@@ -75,12 +75,12 @@ def view_closed(site: Site, user: User, view: View, *, is_cleared: bool) -> Json
 def suggestion(
     site: Site, user: User, where: View | Message, *, ids: tuple[str, str], value: str
 ) -> Json:
-    """Return `block_suggestion`, the question for options."""
+    """Return `block_suggestion`, the request for a menu's options."""
     payload = _interaction(site, user, "block_suggestion")
     payload |= {"block_id": ids[0], "action_id": ids[1], "value": value}
     if isinstance(where, View):
-        about = {"type": "view", "view_id": where.id}
-        return payload | {"container": about, "view": _view(site, user, where)}
+        container = {"type": "view", "view_id": where.id}
+        return payload | {"container": container, "view": _view(site, user, where)}
     return payload | {"container": _container(where), "message": where.to_json()}
 
 
@@ -146,11 +146,11 @@ def _interaction(site: Site, user: User, kind: str) -> Json:
 
 
 def _view(site: Site, user: User, view: View) -> Json:
-    shown = site.workspace.view_json(view)
-    # A modal that somebody of another workspace sees belongs to that workspace;
-    # `app_installed_team_id` stays that of the app.
-    shown["team_id"] = user.team_id
-    return shown
+    body = site.workspace.view_json(view)
+    # A modal shown to a user of another workspace belongs to that workspace;
+    # `app_installed_team_id` remains the app's.
+    body["team_id"] = user.team_id
+    return body
 
 
 def _response_urls(site: Site, user: User, view: View) -> Iterator[Json]:

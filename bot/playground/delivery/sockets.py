@@ -16,13 +16,13 @@ from bot.playground.records import Json
 from bot.playground.wire import Wire
 from bot.playground.workspace import Workspace
 
-CONNECTIONS = 10  # at most, over all processes of an app
+CONNECTIONS = 10  # the maximum across all of an app's processes
 CONNECTION_SECONDS = 18_060
 NORMAL, GOING_AWAY = 1000, 1001
 
 
 class Sockets:
-    """All connections of the bot; each payload goes to one of them."""
+    """The bot's Socket Mode connections; each payload goes to one of them."""
 
     def __init__(self, wire: Wire, space: Workspace, faults: Faults) -> None:
         self.lines: list[WebSocket] = []
@@ -38,7 +38,7 @@ class Sockets:
     # Connecting
 
     def open_ticket(self) -> str:
-        """Return a WebSocket address that works once."""
+        """Return a single-use WebSocket URL."""
         ticket = secrets.token_hex(16)
         self._tickets.add(ticket)
         host = self._wire.url.replace("http", "ws", 1)
@@ -47,9 +47,9 @@ class Sockets:
     async def endpoint(self, websocket: WebSocket) -> None:
         """Serve one connection until either side ends it."""
         ticket = websocket.query_params.get("ticket", "")
-        known = ticket in self._tickets
+        is_valid = ticket in self._tickets
         self._tickets.discard(ticket)
-        if not known or self._faults.take("refuse_ticket"):
+        if not is_valid or self._faults.take("refuse_ticket"):
             await websocket.close()  # before accepting: HTTP 403
             return
         await websocket.accept()
@@ -64,7 +64,7 @@ class Sockets:
             await self._retiring.pop().close(GOING_AWAY)
         try:
             async for ack in websocket.iter_json():
-                # An ack counts on whichever connection it comes back.
+                # An ack is accepted on any connection.
                 if waiting := self._waiting.pop(ack.get("envelope_id", ""), None):
                     waiting.set_result(ack.get("payload") or {})
         finally:
@@ -95,14 +95,14 @@ class Sockets:
             delivery.fail(CONNECTION)
             return
         line = self.lines[next(self._turn) % len(self.lines)]
-        coming = self._waiting[delivery.id] = asyncio.Future()
+        response = self._waiting[delivery.id] = asyncio.Future()
         try:
             if line not in self._deaf:
                 await line.send_text(json.dumps(self._envelope(delivery)))
-        except (WebSocketDisconnect, RuntimeError):  # the line broke while sending
+        except (WebSocketDisconnect, RuntimeError):  # disconnected during the send
             self._forget(line)
             self._waiting.pop(delivery.id).set_result(CONNECTION)
-        await delivery.expect(coming, timeout)
+        await delivery.expect(response, timeout)
 
     def _envelope(self, delivery: Delivery) -> Json:
         envelope: Json = {
@@ -116,10 +116,10 @@ class Sockets:
             envelope["retry_reason"] = delivery.reason
         return envelope
 
-    # Breaking
+    # Fault injection
 
     def drop(self, *, reset: bool = False) -> None:
-        """Close every connection, or reset it without a word."""
+        """Close every connection, either cleanly or with a TCP reset."""
         self._wire.run(self._drop(reset=reset))
 
     def refresh(self) -> None:
@@ -127,13 +127,13 @@ class Sockets:
         self._wire.run(self._refresh())
 
     def deafen(self) -> None:
-        """Let nothing through in either direction; TCP stays up."""
+        """Drop all traffic in both directions while TCP stays connected."""
         for line in self.lines:
             self._deaf.append(line)
             self._wire.call(self._wire.deafen, line.client)
 
     def mend(self) -> None:
-        """Undo `deafen`; what was said in between is lost."""
+        """Undo `deafen`; traffic sent in the meantime is lost."""
         while self._deaf:
             if (line := self._deaf.pop()) in self.lines:
                 self._wire.call(self._wire.mend, line.client)
@@ -147,13 +147,15 @@ class Sockets:
                 await line.close(GOING_AWAY)
 
     async def _refresh(self) -> None:
-        # A connection that Slack gives up gets no more payloads; it is closed when
-        # its successor is there.
+        # A retiring connection gets no more payloads, and is closed once its
+        # replacement connects.
         self._retiring += self.lines
         for line in self._retiring:
             await self._say_disconnect(line, "refresh_requested")
             self._forget(line)
 
     async def _say_disconnect(self, line: WebSocket, reason: str) -> None:
-        said = {"type": "disconnect", "reason": reason}
-        await line.send_text(json.dumps(said | {"debug_info": {"host": "playground"}}))
+        message = {"type": "disconnect", "reason": reason}
+        await line.send_text(
+            json.dumps(message | {"debug_info": {"host": "playground"}})
+        )

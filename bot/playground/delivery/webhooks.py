@@ -1,4 +1,4 @@
-"""HTTP mode: signed requests to one address of the bot.
+"""HTTP mode: signed requests to the bot's request URL.
 
 https://docs.slack.dev/authentication/verifying-requests-from-slack
 """
@@ -24,7 +24,7 @@ from bot.playground.records import Json
 from bot.playground.site import Installation
 from bot.playground.wire import Wire
 
-# How long an answer is still listened for, to tell a late one from none.
+# How long to keep waiting, to distinguish a late response from none.
 _PATIENCE = 30.0
 
 
@@ -38,19 +38,19 @@ class Webhooks:
     now: Callable[[], float]
 
     async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
-        """Post a payload and wait for the answer."""
+        """Post a payload and wait for the response."""
         loop = asyncio.get_running_loop()
         posting = loop.run_in_executor(self.wire.pool, self._post, delivery)
         await delivery.expect(posting, timeout)
 
     def is_answering(self) -> bool:
-        """Ask the URL to echo a challenge, as Slack does before it trusts it."""
-        asked = {"type": "url_verification", "challenge": "playground-challenge"}
-        answer = self._post(Delivery(kind=EVENT, payload=asked))
-        return asked["challenge"] in str(answer)
+        """Send a `url_verification` challenge and check that the bot echoes it."""
+        payload = {"type": "url_verification", "challenge": "playground-challenge"}
+        answer = self._post(Delivery(kind=EVENT, payload=payload))
+        return payload["challenge"] in str(answer)
 
     def _post(self, delivery: Delivery) -> Json | str:
-        """Return what the bot answers, or Slack's word for why it does not."""
+        """Return the bot's response, or Slack's failure reason."""
         text, headers = _encoded(delivery)
         body, target = text.encode(), urlsplit(self.url)
         headers |= self._signed(body)
@@ -58,12 +58,12 @@ class Webhooks:
             with closing(HTTPConnection(target.netloc, timeout=_PATIENCE)) as bot:
                 bot.request("POST", target.path or "/", body, headers)
                 reply = bot.getresponse()
-                said = reply.read().decode(errors="replace")
+                response_body = reply.read().decode(errors="replace")
         except (OSError, HTTPException):
             return CONNECTION
         if delivery.state == "pending":
             delivery.retry_unwanted = reply.getheader("x-slack-no-retry") == "1"
-        return _answer(said) if reply.status == HTTPStatus.OK else HTTP_ERROR
+        return _answer(response_body) if reply.status == HTTPStatus.OK else HTTP_ERROR
 
     def _signed(self, body: bytes) -> dict[str, str]:
         timestamp = str(int(self.now()))
@@ -75,12 +75,12 @@ class Webhooks:
         }
 
 
-def _answer(said: str) -> Json:
-    """Return a body as a payload; plain text is a message's text."""
+def _answer(body: str) -> Json:
+    """Parse a response body; plain text becomes a message's text."""
     with suppress(ValueError):
-        if isinstance(parsed := json.loads(said), dict):
+        if isinstance(parsed := json.loads(body), dict):
             return parsed
-    return {"text": said} if said.strip() else {}
+    return {"text": body} if body.strip() else {}
 
 
 def _encoded(delivery: Delivery) -> tuple[str, dict[str, str]]:

@@ -1,11 +1,9 @@
-"""The demo's web page: be anybody of the local Slack, in a browser.
+"""The demo's web page, where you can act as any user of the Slack simulator.
 
-Its files and JSON endpoints are for this page alone on this machine.
-
-Any web page can send requests to a loopback address, and a name that it controls can
-be made to lead there (DNS rebinding). So the host must be a loopback name, changes
-come by POST with JSON from the page's own origin (RFC 6454), and the page itself loads
-nothing from elsewhere (https://www.w3.org/TR/CSP3/).
+Its files and JSON endpoints are only for this page on this machine. Any website can
+send requests to a loopback address, or point its own domain there (DNS rebinding). The
+host must therefore be a loopback name, changes must be same-origin JSON POSTs (RFC
+6454), and the page loads no external resources (https://www.w3.org/TR/CSP3/).
 """
 
 import hashlib
@@ -48,10 +46,10 @@ _HEADERS = {
     "Referrer-Policy": "no-referrer",
     "X-Content-Type-Options": "nosniff",
 }
-_LAST = 100  # messages, unless more are asked for
-WAIT_SECONDS = 25.0  # of one request that waits for news
-# A thread sits in each waiting request. News wake it at once; it naps shortly
-# because it stays for the rest of its nap when the browser has gone.
+_LAST = 100  # messages shown by default
+WAIT_SECONDS = 25.0  # long-poll timeout
+# Each long poll occupies a thread, which a change wakes immediately. Waits are short
+# because the thread stays occupied until its wait ends, even if the browser has left.
 _NAP_SECONDS = 0.5
 _WAITING_THREADS = 64
 _KINDS = {
@@ -64,7 +62,7 @@ _FOLDER = Path(__file__).with_name("static")
 
 
 def _guarded(answer: Endpoint) -> Endpoint:
-    """Return the endpoint behind the checks and with the headers."""
+    """Wrap an endpoint with the security checks and headers."""
 
     async def checked(request: Request) -> Response:
         try:
@@ -82,20 +80,22 @@ def _guarded(answer: Endpoint) -> Endpoint:
 def _check(request: Request) -> None:
     host = request.headers.get("host", "")
     if _name(host) not in _HERE:
-        reason = "This page answers on the local address only."
+        reason = "This page is only available at a local address."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
     if request.url.path != "/" and _is_foreign(request, host):
-        reason = "This request comes from another page."
+        reason = "Cross-origin requests aren't allowed."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
     if request.method in _SAFE:
         return
     kind = request.headers.get("content-type", "").partition(";")[0].strip()
     if kind != "application/json":
-        reason = "Only JSON is understood."
+        reason = "Only JSON is accepted."
         raise HTTPException(HTTPStatus.UNSUPPORTED_MEDIA_TYPE, reason)
     length = request.headers.get("content-length", "")
     if not length.isdecimal() or int(length) > LARGEST_BODY:
-        raise HTTPException(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "That is too large.")
+        raise HTTPException(
+            HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "The request is too large."
+        )
 
 
 def _name(host: str) -> str | None:
@@ -108,18 +108,18 @@ def _name(host: str) -> str | None:
 def _is_foreign(request: Request, host: str) -> bool:
     origin = request.headers.get("origin")
     if origin is None and request.method not in _SAFE:
-        return True  # browsers always say where a change comes from
+        return True  # browsers always send Origin with a POST
     fetched = request.headers.get("sec-fetch-site", "same-origin")
     is_own = origin in (None, f"http://{host}")
     return not is_own or fetched not in {"same-origin", "none"}
 
 
 def routes(slack: Playground, *, manifest: Json | None = None) -> list[Route]:
-    """Return the page at `/` and what it asks for below `/play/`.
+    """Return the routes for the page at `/` and its endpoints under `/play/`.
 
-    Give them to the Playground before it starts. From the app's manifest come the
-    hints of its commands, its shortcuts and whether it has a Home tab; without one
-    only the commands are known that are registered or were typed before.
+    Pass them to the Playground before it starts. The manifest supplies command hints,
+    shortcuts and whether there is a Home tab. Without one, the page knows only the
+    commands that are registered or have been used.
     """
     page = _Page(slack, None if manifest is None else manifest.get("features") or {})
     return [
@@ -132,17 +132,17 @@ def routes(slack: Playground, *, manifest: Json | None = None) -> list[Route]:
 
 
 class _Page:
-    """One page for everybody; each request says who it is for."""
+    """The page's endpoints, shared by all users; each request names its user."""
 
     def __init__(self, slack: Playground, features: Json | None) -> None:
         self._slack = slack
         self._features = features
         self._files = {p.name: p for p in _FOLDER.iterdir() if p.suffix in _KINDS}
-        # Waiting must never keep those from acting who share the usual threads.
+        # A separate limiter, so that long polls cannot starve actions of threads.
         self._waiting = anyio.CapacityLimiter(_WAITING_THREADS)
 
     async def static(self, request: Request) -> Response:
-        """Return one of the page's own files."""
+        """Serve a static file."""
         path = self._files.get(request.path_params.get("name", "index.html"))
         if path is None:
             raise _gone("page")
@@ -150,30 +150,30 @@ class _Page:
         return Response(data, media_type=_KINDS[path.suffix])
 
     async def state(self, request: Request) -> Response:
-        """Return a screen as soon as it differs from the one the page knows."""
-        known = request.query_params.get("since", "")
+        """Long-poll until the screen differs from the one that the page has."""
+        last_digest = request.query_params.get("since", "")
         end = time.monotonic() + WAIT_SECONDS
-        shown = await run_in_threadpool(self._look, request)
+        screen = await run_in_threadpool(self._look, request)
         async with anyio.create_task_group() as waiting:
             waiting.start_soon(_end_when_gone, request, waiting.cancel_scope)
-            while shown["digest"] == known and time.monotonic() < end:
-                shown = await self._nap(request, shown)
+            while screen["digest"] == last_digest and time.monotonic() < end:
+                screen = await self._nap(request, screen)
             waiting.cancel_scope.cancel()
-        return JSONResponse(shown)
+        return JSONResponse(screen)
 
     async def act(self, request: Request) -> Response:
-        """Do what a person does; return the outcome and the screen afterwards."""
+        """Perform a user action, and return its outcome and the new screen."""
         try:
             body = json.loads(await request.body())
             if not isinstance(body, dict):
                 raise MalformedError("the request must be an object")
             outcome = await run_in_threadpool(self._act, request, body)
-        except ValueError as error:  # MalformedError, and what is no JSON at all
+        except ValueError as error:  # MalformedError or invalid JSON
             return PlainTextResponse(str(error), HTTPStatus.BAD_REQUEST)
         return JSONResponse(outcome)
 
     async def download(self, request: Request) -> Response:
-        """Return a file that is shared with the person."""
+        """Serve a file that is shared with the user."""
         person = self._acting(request)
         file = self._slack.workspace.files.get(request.path_params["file"])
         if file is None:
@@ -182,7 +182,8 @@ class _Page:
             data = await run_in_threadpool(person.download, file)
         except CannotError as error:
             return PlainTextResponse(str(error), HTTPStatus.FORBIDDEN)
-        # Never shown inside this origin, whatever is in it; RFC 6266 for the name.
+        # Never rendered in this origin, whatever it contains; the name follows RFC
+        # 6266.
         name = quote(file.name, safe="")
         headers = {
             "Content-Disposition": f"attachment; filename*=UTF-8''{name}",
@@ -190,8 +191,8 @@ class _Page:
         }
         return Response(data, media_type=file.mimetype, headers=headers)
 
-    async def _nap(self, request: Request, shown: Json) -> Json:
-        version = shown["version"]
+    async def _nap(self, request: Request, screen: Json) -> Json:
+        version = screen["version"]
         now = await to_thread.run_sync(
             self._slack.workspace.wait_for_change,
             version,
@@ -200,24 +201,24 @@ class _Page:
             limiter=self._waiting,
         )
         if now == version:
-            return shown
+            return screen
         return await run_in_threadpool(self._look, request)
 
     def _look(self, request: Request) -> Json:
-        # Taken first: whatever changes meanwhile is a reason to look again.
+        # Read the version first, so that a concurrent change triggers another poll.
         version = self._slack.workspace.version
-        asked, shown = request.query_params, entrance(self._slack)
-        last = asked.get("last", "")[:5]
-        # An address may be that of an earlier demo: then one chooses who to be.
+        query, screen = request.query_params, entrance(self._slack)
+        last = query.get("last", "")[:5]
+        # The URL may be from an earlier demo; then the user picker is shown.
         with suppress(HTTPException):
-            person, place = self._acting(request), asked.get("place", "")
-            shown |= Screen(self._slack, self._features, person, place).shown(
-                thread=asked.get("thread", ""),
+            person, place = self._acting(request), query.get("place", "")
+            screen |= Screen(self._slack, self._features, person, place).shown(
+                thread=query.get("thread", ""),
                 last=int(last) if last.isdecimal() else _LAST,
             )
-        whole = json.dumps(shown, sort_keys=True).encode()
-        digest = hashlib.sha256(whole).hexdigest()[:16]
-        return shown | {"version": version, "digest": digest}
+        encoded = json.dumps(screen, sort_keys=True).encode()
+        digest = hashlib.sha256(encoded).hexdigest()[:16]
+        return screen | {"version": version, "digest": digest}
 
     def _act(self, request: Request, body: Json) -> Json:
         person, place = self._acting(request), request.query_params.get("place", "")
@@ -233,11 +234,11 @@ class _Page:
 
 
 async def _end_when_gone(request: Request, waiting: anyio.CancelScope) -> None:
-    """Stop waiting when the browser has gone, or the server ends."""
+    """Cancel the wait when the browser disconnects or the server stops."""
     while (await request.receive())["type"] != "http.disconnect":
         pass
     waiting.cancel()
 
 
 def _gone(what: str) -> HTTPException:
-    return HTTPException(HTTPStatus.NOT_FOUND, f"There is no such {what}.")
+    return HTTPException(HTTPStatus.NOT_FOUND, f"That {what} doesn't exist.")

@@ -1,4 +1,4 @@
-"""What somebody does on the page, done by the person it is done for."""
+"""Translate the demo page's requests into actions of the simulated user."""
 
 import base64
 from collections.abc import Callable
@@ -18,91 +18,91 @@ from bot.playground.schema import elements
 
 
 class MalformedError(ValueError):
-    """The page never sends that."""
+    """A request that the page would never send."""
 
 
 @dataclass(frozen=True)
 class Act(Screen):
-    """One request of the page: on whose screen, and what it says."""
+    """A request from the page: the user's screen and the request body."""
 
     body: Json
 
     def text(self, name: str, default: str | None = None) -> str:
-        """Return a string of the request.
+        """Return a required string from the body.
 
         Raises:
-            MalformedError: when it is not there, or no string.
+            MalformedError: It is missing or not a string.
         """
         value = self.body.get(name, default)
         if not isinstance(value, str):
-            raise MalformedError(f"{name} must be a text")
+            raise MalformedError(f"{name} must be a string")
         return value
 
     def optional(self, name: str) -> str | None:
-        """Return a string of the request, or None."""
+        """Return an optional string from the body."""
         return self.text(name) if self.body.get(name) is not None else None
 
     def items(self, name: str) -> list[Json]:
-        """Return a list of objects of the request."""
+        """Return a list of objects from the body."""
         value = self.body.get(name, [])
         if not isinstance(value, list) or not all(isinstance(i, dict) for i in value):
             raise MalformedError(f"{name} must be a list of objects")
         return value
 
     def field(self) -> tuple[str, str]:
-        """Return which field is meant, exactly."""
+        """Return the block id and action id of the target field."""
         return self.text("block_id"), self.text("action_id")
 
     def channel(self) -> str:
         """Return the id of the channel or direct message."""
         if self.place not in {DIRECT, HOME}:
             if self.place not in {channel.id for channel in self.person.channels()}:
-                raise CannotError("you are not in this channel")
+                raise CannotError("you aren't in this channel")
             return self.place
         if self.person.is_outsider:
-            raise CannotError("people of other workspaces cannot write to the app")
+            raise CannotError("people from other workspaces can't message the app")
         return self.slack.workspace.direct_channel(self.person.id).id
 
     def target(self) -> Target:
-        """Return the message, modal or Home tab that is acted on."""
+        """Return the message, modal or Home tab that the action applies to."""
         if view_id := self.optional("view"):
             return self.view(view_id)
         ts = self.text("ts")
         for message in self.person.messages(self.channel()):
             if message.ts == ts:
                 return message
-        raise CannotError("that message is not there any more")
+        raise CannotError("that message no longer exists")
 
     def view(self, view_id: str) -> Json:
-        """Return an open view: the modal on top, or the Home tab."""
+        """Return an open view: the top modal or the Home tab."""
         for view in (self.person.view, self.person.home):
             if view is not None and view["id"] == view_id:
                 return view
-        raise CannotError("that form is closed")
+        raise CannotError("that form has been closed")
 
     def entry(self, target: Target) -> Entry:
-        """Return the element that is meant, with what is in it."""
+        """Return the target element and its current value."""
         values = self.person.chosen(target)
         surface = Surface(prefix="", reader=self.reader, values=values)
         return Entry(*find_field(blocks_of(target), self.field()), surface)
 
     def entered(self) -> Target:
-        """Return the target, once what the page holds of its form is entered."""
+        """Apply the page's form values and return the target."""
         self.enter(target := self.target())
         return target
 
     def enter(self, target: Target) -> dict[str, str]:
-        """Enter what is in the form; return what does not fit, by block id."""
-        there = elements(blocks_of(target))
-        known = {(b["block_id"], e["action_id"]): e for b, e in there}
+        """Apply the page's form values, and return any errors by block id."""
+        pairs = elements(blocks_of(target))
+        by_ids = {(b["block_id"], e["action_id"]): e for b, e in pairs}
         errors = {}
         for item in self.items("values"):
             ids = (str(item.get("block_id")), str(item.get("action_id")))
-            if ids not in known:
-                continue  # the bot has just taken it away
+            if ids not in by_ids:
+                continue  # the bot has just removed it
             try:
-                value = given(known[ids], item.get("value"), zone=self.reader.zone)
-                if known[ids]["type"] == "rich_text_input":
+                value = given(by_ids[ids], item.get("value"), zone=self.reader.zone)
+                if by_ids[ids]["type"] == "rich_text_input":
                     value = self._written(target, ids, value)
                 self.person.enter(target, ids, value)
             except CannotError as error:
@@ -110,9 +110,10 @@ class Act(Screen):
         return errors
 
     def _written(self, target: Target, ids: tuple[str, str], text: str | None) -> Any:
-        """Return formatted text as it was typed, or as it is where nobody touched it.
+        """Parse typed rich text, or return the stored value if it is unchanged.
 
-        A text that holds signs of formatting as signs would change otherwise.
+        Re-parsing unchanged text would turn literal formatting characters into
+        formatting.
         """
         values = self.person.chosen(target)
         before = values.get(ids[0], {}).get(ids[1], {}).get("rich_text_value")
@@ -122,20 +123,22 @@ class Act(Screen):
 
 
 def do(act: Act, verb: str) -> Json:
-    """Do it, wait for the app, and return what came of it.
+    """Perform an action, wait for the app, and return the outcome.
 
     Raises:
-        MalformedError: when there is no such verb, or the request says too little.
+        MalformedError: The verb is unknown or the request is incomplete.
     """
     if verb not in _VERBS:
-        raise MalformedError(f"nobody can {verb}")
+        raise MalformedError(f"unknown action: {verb}")
     try:
-        done = _VERBS[verb](act)
+        result = _VERBS[verb](act)
     except CannotError as error:
-        done = Outcome(ok=False, error="cannot", text=_sentence(error))
-    said = done if isinstance(done, Outcome) else Outcome(ok=True)
-    told = {name: getattr(said, name) for name in ("ok", "error", "text", "errors")}
-    return told | {"tree": done} if isinstance(done, list) else told
+        result = Outcome(ok=False, error="cannot", text=_sentence(error))
+    outcome = result if isinstance(result, Outcome) else Outcome(ok=True)
+    response = {
+        name: getattr(outcome, name) for name in ("ok", "error", "text", "errors")
+    }
+    return response | {"tree": result} if isinstance(result, list) else response
 
 
 def _sentence(error: CannotError) -> str:
@@ -146,16 +149,16 @@ def _sentence(error: CannotError) -> str:
 def _send(act: Act) -> Outcome:
     text, thread = act.text("text").strip(), act.optional("thread_ts")
     if not text:
-        raise CannotError("there is nothing to send")
+        raise CannotError("there's nothing to send")
     if not text.startswith("/"):
         act.person.say(act.channel(), text, thread_ts=thread)
         return Outcome(ok=True)
     name, *rest = text.split(maxsplit=1)
     if thread:
-        raise CannotError(f"{name} does not work in threads")
+        raise CannotError(f"{name} doesn't work in threads")
     place = act.channel()
     outcome = act.person.command(name, "".join(rest), channel=place)
-    if not outcome.ok:  # Slackbot says so, to this person only
+    if not outcome.ok:  # Slackbot reports this ephemerally
         act.slack.workspace.post(
             act.slack.workspace.channels[place],
             user=SLACKBOT,
@@ -197,8 +200,8 @@ def _close(act: Act) -> Outcome:
 
 def _options(act: Act) -> list[Tree]:
     target = act.entered()
-    found = act.person.options(act.field(), act.text("query"), target=target)
-    return suggestions(act.entry(target), found)
+    options = act.person.options(act.field(), act.text("query"), target=target)
+    return suggestions(act.entry(target), options)
 
 
 def _attach(act: Act) -> Outcome:
@@ -215,7 +218,7 @@ def _upload(act: Act) -> None:
 
 def _pass_day(act: Act) -> None:
     if act.slack.next_day is None:
-        raise CannotError("the clock of this workspace cannot be put forward")
+        raise CannotError("this workspace's clock can't be moved forward")
     act.slack.next_day()
 
 
@@ -229,7 +232,7 @@ def _shortcut(act: Act) -> Outcome:
 def _open(act: Act) -> Outcome:
     if act.text("tab") == HOME:
         return act.person.open_home()
-    # Apps that do not ask for it would only be confused by this event.
+    # Send this event only to apps that subscribe to it.
     if "app_home_opened" in (act.slack.installation.events or ()):
         return act.person.open_messages_tab()
     return Outcome(ok=True)
@@ -238,17 +241,19 @@ def _open(act: Act) -> Outcome:
 def _join(act: Act) -> None:
     channel = act.text("channel")
     if channel not in {place.id for place in act.joinable()}:
-        raise CannotError("only members of the workspace can join, and only once")
+        raise CannotError(
+            "only workspace members who aren't in the channel yet can join"
+        )
     act.person.join(channel)
 
 
 def _kept(act: Act, item: Json) -> File:
-    """Return a new file, or one that this person had added before."""
+    """Return a new file, or one that this user attached earlier."""
     if "id" not in item:
         return act.person.new_file(_name(item), _bytes(item))
     file = act.slack.workspace.files.get(str(item["id"]))
     if file is None or file.user != act.person.id:
-        raise CannotError("that file is not yours")
+        raise CannotError("that file isn't yours")
     return file
 
 

@@ -1,4 +1,4 @@
-"""Block Kit as pieces of a page: views, and each type of block.
+"""Render Block Kit views and blocks as element trees for the page.
 
 https://docs.slack.dev/reference/block-kit/blocks
 """
@@ -15,19 +15,19 @@ from bot.playground.schema import SLOTS
 
 
 def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
-    """Return the blocks of a message, modal or Home tab."""
+    """Render the blocks of a message, modal or Home tab."""
     return [_block(block, surface) for block in blocks]
 
 
 def home(view: Json, reader: Reader) -> Json:
-    """Return a Home tab."""
+    """Render a Home tab."""
     surface = Surface(prefix=view["id"], reader=reader, values=view["state"]["values"])
     drawn = el("div", draw(view["blocks"], surface), data_target=_target(view))
     return {"id": view["id"], "tree": drawn}
 
 
 def modal(view: Json, reader: Reader, *, errors: dict[str, str], depth: int) -> Json:
-    """Return the modal on top of `depth - 1` others."""
+    """Render the top modal of a stack that is `depth` deep."""
     surface = Surface(
         prefix=view["id"], reader=reader, values=view["state"]["values"], errors=errors
     )
@@ -63,36 +63,36 @@ def _foot(view: Json) -> Tree:
 
 
 def menu(label: str, entries: Iterable[Tree], *, id_: str) -> Tree:
-    """Return a small menu behind a button with three dots."""
+    """Render an overflow menu."""
     dots = el("summary", icon("⋯"), id=id_, aria_label=label, title=label)
     return el("details", dots, el("div", entries, class_="entries"), class_="menu")
 
 
 def _block(block: Json, surface: Surface) -> Tree:
-    known = _BLOCKS.get(block["type"])
-    if known is None:
+    render = _BLOCKS.get(block["type"])
+    if render is None:
         return el("div", _unknown(block["type"]), class_="block")
-    return el("div", known(block, surface), class_=f"block {block['type']}")
+    return el("div", render(block, surface), class_=f"block {block['type']}")
 
 
 def _unknown(kind: str) -> Tree:
-    shown = f"This page cannot show “{kind}”; Slack can."
-    return el("p", shown, class_="unknown")
+    message = f"This demo can't display “{kind}”, but Slack can."
+    return el("p", message, class_="unknown")
 
 
-def _words(given: Json, surface: Surface) -> Tree:
-    return paragraph(text.text(given, surface.reader))
+def _words(text_object: Json, surface: Surface) -> Tree:
+    return paragraph(text.text(text_object, surface.reader))
 
 
 def _section(block: Json, surface: Surface) -> Child:
     columns = [_words(part, surface) for part in block.get("fields") or ()]
     fields_ = el("div", *columns, class_="columns") if columns else None
-    given = block.get("text")
-    own = _words(given, surface) if given else None
-    shown: list[Tree] = [el("div", own, fields_, class_="words")]
+    text_object = block.get("text")
+    own = _words(text_object, surface) if text_object else None
+    parts: list[Tree] = [el("div", own, fields_, class_="words")]
     if accessory := block.get("accessory"):
-        shown.append(el("div", _control(block, accessory, surface), class_="accessory"))
-    return shown
+        parts.append(el("div", _control(block, accessory, surface), class_="accessory"))
+    return parts
 
 
 def _context(block: Json, surface: Surface) -> Child:
@@ -108,9 +108,9 @@ def _image(block: Json, surface: Surface) -> Child:
 
 
 def _picture(image: Json) -> Tree:
-    # Pictures come from strangers' servers, so only their description is shown.
+    # Images are hosted by third parties, so only their alt text is shown.
     alt = image["alt_text"]
-    return el("span", f"Picture: {alt}", class_="picture", role="img", aria_label=alt)
+    return el("span", f"Image: {alt}", class_="picture", role="img", aria_label=alt)
 
 
 def _table(block: Json, surface: Surface) -> Child:
@@ -119,9 +119,9 @@ def _table(block: Json, surface: Surface) -> Child:
     def cell(row: int, column: int, value: Json) -> Tree:
         align = (settings[column] or {}).get("align") if column < len(settings) else ""
         rich = value["type"] == "rich_text"
-        shown = text.rich_text(value, surface.reader) if rich else str(value["text"])
+        content = text.rich_text(value, surface.reader) if rich else str(value["text"])
         scope = None if row else "col"
-        return el("td" if row else "th", shown, scope=scope, class_=align, dir="auto")
+        return el("td" if row else "th", content, scope=scope, class_=align, dir="auto")
 
     rows = (
         el("tr", (cell(row, column, value) for column, value in enumerate(values)))
@@ -134,7 +134,7 @@ def _table(block: Json, surface: Surface) -> Child:
 
 
 def _input(block: Json, surface: Surface) -> Child:
-    """Return label, control, hint and error, tied together."""
+    """Render an input with its label, hint and error linked for accessibility."""
     element = block["element"]
     if element["type"] not in SLOTS:
         return _unknown(element["type"])
@@ -158,7 +158,7 @@ def _input(block: Json, surface: Surface) -> Child:
 
 
 def _control(block: Json, element: Json, surface: Surface) -> Tree:
-    """Return an element of a section or of a row of actions."""
+    """Render an element of a section or actions block."""
     if element["type"] == "image":
         return _picture(element)
     entry = Entry(block, element, surface)
@@ -176,9 +176,9 @@ def _button(entry: Entry) -> Tree:
     element = entry.element
     url = element.get("url")
     words = plain(element["text"])
-    made = text.link(url, words) if url else el("button", words)
+    node = text.link(url, words) if url else el("button", words)
     more = el(
-        made.tag,
+        node.tag,
         type=None if url else "button",
         id=entry.id,
         class_=f"button {element.get('style', '')}".strip(),
@@ -186,7 +186,7 @@ def _button(entry: Entry) -> Tree:
         data_act=entry.act("press", value=element.get("value")),
         data_confirm=fields.confirmation(entry),
     )
-    return made._replace(attributes=made.attributes | more.attributes)
+    return node._replace(attributes=node.attributes | more.attributes)
 
 
 def _overflow(entry: Entry) -> Tree:

@@ -1,4 +1,4 @@
-"""Form elements as the browser's own controls, and what comes back from them."""
+"""Render form elements as native browser controls, and parse their values."""
 
 import itertools
 import json
@@ -12,11 +12,11 @@ from bot.playground.people import CannotError, typing
 from bot.playground.records import Json
 from bot.playground.schema import TYPED, choices
 
-_FEW = 8  # longer lists get a field to search in
-_FILES = 10  # that a file_input takes when it says nothing
-_QUERY = 3  # characters before an external menu asks, when it says nothing
+_FEW = 8  # longer lists get a search box
+_FILES = 10  # default max_files of a file_input
+_QUERY = 3  # default min_query_length of an external menu
 _BY_PLACE = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
-# The browser's own number field would swallow what is no number.
+# A native number input would silently discard invalid text.
 _INPUTS = {"email_text_input": "email", "url_text_input": "url"}
 _PICKERS = {
     "datepicker": "date",
@@ -26,7 +26,7 @@ _PICKERS = {
 
 
 class Option(NamedTuple):
-    """One thing to choose; `raw` is what the browser sends for it."""
+    """A selectable option; `raw` is the value that the browser sends."""
 
     raw: str
     label: str
@@ -35,26 +35,26 @@ class Option(NamedTuple):
     more: Child = None
 
 
-Groups = list[tuple[str, list[Option]]]  # options under a heading, or an empty one
+Groups = list[tuple[str, list[Option]]]  # options by heading, which may be empty
 
 
 def draw(entry: Entry) -> list[Tree]:
-    """Return the control of a form element, without its label."""
+    """Render a form element's control, without its label."""
     menu = _checklist if entry.kind.startswith("multi_") else _select
     return list(_DRAWN.get(entry.kind, menu)(entry))
 
 
 def is_group(kind: str) -> bool:
-    """Whether it consists of several controls."""
+    """Return whether an element type renders as several controls."""
     several = kind.startswith("multi_") and kind != "multi_external_select"
     return several or kind in {"radio_buttons", "checkboxes"}
 
 
 def given(element: Json, raw: Any, *, zone: tzinfo) -> Any:
-    """Return what the person enters when the browser sends `raw`.
+    """Convert the browser's `raw` value into the value that the user enters.
 
-    Options come as their places in the list, moments as the person's clock shows
-    them; whole options come from menus that the bot fills.
+    Static options arrive as list indices, and date-times in the user's time zone.
+    External menus send whole options.
     """
     kind = element["type"]
     if raw in (None, "", []):
@@ -64,13 +64,13 @@ def given(element: Json, raw: Any, *, zone: tzinfo) -> Any:
     if isinstance(raw, str) and kind in _BY_PLACE:
         options = choices(element)
         if not raw.isdecimal() or int(raw) >= len(options):
-            raise CannotError("there is no such option")
+            raise CannotError("that option doesn't exist")
         return options[int(raw)]
     if isinstance(raw, str) and kind == "datetimepicker":
         try:
             return int(datetime.fromisoformat(raw).replace(tzinfo=zone).timestamp())
         except ValueError:
-            raise CannotError("that is no date and time") from None
+            raise CannotError("that isn't a valid date and time") from None
     return raw
 
 
@@ -99,7 +99,7 @@ def _typed(entry: Entry) -> Iterable[Tree]:
     else:
         yield el("input", type=_INPUTS.get(entry.kind, "text"), value=value, **common)
     if longest:
-        length = len(value.encode("utf-16-le")) // 2  # as browsers count
+        length = len(value.encode("utf-16-le")) // 2  # UTF-16 units, as in browsers
         yield el("span", f"{length}/{longest}", id=counter, class_="counter")
 
 
@@ -122,8 +122,8 @@ def _rich_text(entry: Entry) -> Iterable[Tree]:
 def _select(entry: Entry) -> Iterable[Tree]:
     parts = [el("option", _placeholder(entry) or "Choose an option", value="")]
     for label, options in _offered(entry):
-        made = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
-        parts += [el("optgroup", made, label=label)] if label else made
+        nodes = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
+        parts += [el("optgroup", nodes, label=label)] if label else nodes
     yield el("select", parts, **entry.alone(), **_live(entry))
 
 
@@ -141,7 +141,7 @@ def _live(entry: Entry) -> Attributes:
     }
 
 
-# Several answers, and radio buttons
+# Multi-selects, checkboxes and radio buttons
 
 
 def _ticks(entry: Entry) -> Iterable[Tree]:
@@ -185,17 +185,17 @@ def _checklist(entry: Entry) -> Iterable[Tree]:
 
 
 def _offered(entry: Entry) -> Groups:
-    """Return people, channels, or an element's own options, numbered throughout."""
+    """Return the users, channels or consecutively indexed options on offer."""
     element, reader = entry.element, entry.surface.reader
     if entry.kind not in _BY_PLACE:
-        things = {"users": reader.people, "channels": reader.channels}
-        known = things.get(entry.kind.split("_")[-2], reader.places)
-        return [("", [Option(i, name, i in entry.chosen) for i, name in known.items()])]
-    places = itertools.count()
+        by_type = {"users": reader.people, "channels": reader.channels}
+        names = by_type.get(entry.kind.split("_")[-2], reader.places)
+        return [("", [Option(i, name, i in entry.chosen) for i, name in names.items()])]
+    indices = itertools.count()
 
     def option(given: Json) -> Option:
         return Option(
-            raw=str(next(places)),
+            raw=str(next(indices)),
             label=str(given["text"]["text"]),
             chosen=given in entry.chosen,
             shown=text(given["text"], reader),
@@ -209,7 +209,7 @@ def _offered(entry: Entry) -> Groups:
     ]
 
 
-# Menus that the bot fills, and files
+# External menus and files
 
 
 def _external(entry: Entry) -> Iterable[Tree]:
@@ -234,7 +234,7 @@ def _external(entry: Entry) -> Iterable[Tree]:
 
 
 def suggestions(entry: Entry, options: list[Json]) -> list[Tree]:
-    """Return what the bot suggests, as buttons that choose it."""
+    """Render the bot's suggestions as buttons."""
     key = "add" if entry.kind.startswith("multi_") else "value"
     ask = confirmation(entry)
     return [
@@ -244,9 +244,9 @@ def suggestions(entry: Entry, options: list[Json]) -> list[Tree]:
 
 
 def changed(entry: Entry, body: Json) -> Any:
-    """Return the value after a click, from what is chosen by now.
+    """Apply an add or remove click to the current selection.
 
-    Two quick clicks are then two changes; the page that was clicked may be older.
+    Sending only the change makes two quick clicks both count, even from a stale page.
     """
     option = body.get("add") or body.get("drop")
     if option is None:
@@ -283,21 +283,24 @@ def _chosen(things: Iterable[tuple[str, str]]) -> Tree:
     return el("ul", lines, class_="chosen")
 
 
-# Parts of all of them
+# Shared helpers
 
 
 def confirmation(entry: Entry) -> str | None:
-    """Return the question that is asked before it acts."""
-    asked = entry.element.get("confirm")
-    if not asked:
+    """Return an element's confirmation dialog as JSON, if it has one."""
+    confirm = entry.element.get("confirm")
+    if not confirm:
         return None
-    title = plain(asked.get("title")) or "Are you sure?"
-    style = asked.get("style", "primary")
-    yes, no = plain(asked.get("confirm")) or "Yes", plain(asked.get("deny")) or "Cancel"
+    title = plain(confirm.get("title")) or "Are you sure?"
+    style = confirm.get("style", "primary")
+    yes, no = (
+        plain(confirm.get("confirm")) or "Yes",
+        plain(confirm.get("deny")) or "Cancel",
+    )
     form = el(
         "form",
         el("header", el("h2", title, id="confirm-title", dir="auto")),
-        el("div", text(asked["text"], entry.surface.reader), class_="body text"),
+        el("div", text(confirm["text"], entry.surface.reader), class_="body text"),
         el(
             "footer",
             el("button", no, class_="button", value="no"),
@@ -312,7 +315,7 @@ def _placeholder(entry: Entry) -> str | None:
     return plain(entry.element.get("placeholder")) or None
 
 
-# All others are menus.
+# All other types are rendered as menus.
 _DRAWN: dict[str, Callable[[Entry], Iterable[Tree]]] = {
     **dict.fromkeys(TYPED, _typed),
     **dict.fromkeys(_PICKERS, _picker),

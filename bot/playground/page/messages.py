@@ -1,4 +1,4 @@
-"""Messages and threads as pieces of a page."""
+"""Render messages and threads as element trees for the page."""
 
 import itertools
 import json
@@ -15,7 +15,7 @@ from bot.playground.page.text import Tree, button, el, link, mrkdwn, paragraph
 from bot.playground.people import Person
 from bot.playground.records import File, Json, Message
 
-# Who tells people that a command failed; no account of the workspace.
+# The sender of command failure notices; not a workspace account.
 SLACKBOT = "USLACKBOT"
 _HUES = 6
 _KILO, _MEGA = 1_000, 1_000_000
@@ -23,7 +23,7 @@ _KILO, _MEGA = 1_000, 1_000_000
 
 @dataclass(frozen=True, slots=True)
 class Drawing:
-    """Whose messages, in which place, and what can be done with them."""
+    """Renders one user's messages in a conversation, with their shortcuts."""
 
     person: Person
     reader: Reader
@@ -31,22 +31,22 @@ class Drawing:
     shortcuts: list[Json]
 
     def items(self, messages: list[Message], *, last: int) -> list[Json]:
-        """Return a channel's last messages by day, without replies."""
-        # A reply whose thread nobody sees would otherwise be lost.
-        known = {message.ts for message in messages}
-        roots = [m for m in messages if m.thread_ts not in known]
+        """Render a channel's latest messages, grouped by day and without replies."""
+        # A reply whose parent is not visible is shown at the top level.
+        timestamps = {message.ts for message in messages}
+        roots = [m for m in messages if m.thread_ts not in timestamps]
         replies = Counter(message.thread_ts for message in messages)
         if not roots:
-            nothing = el("p", "Nothing has been written here yet.", class_="quiet")
+            nothing = el("p", "No messages yet.", class_="quiet")
             return [_item("empty", nothing)]
-        shown = [_item("earlier", _earlier())] if len(roots) > last else []
+        rendered = [_item("earlier", _earlier())] if len(roots) > last else []
         for day, group in itertools.groupby(roots[-last:], self._day):
-            shown.append(_item(day, el("p", el("span", day), class_="day")))
-            shown += [self._message(m, replies=replies[m.ts]) for m in group]
-        return shown
+            rendered.append(_item(day, el("p", el("span", day), class_="day")))
+            rendered += [self._message(m, replies=replies[m.ts]) for m in group]
+        return rendered
 
     def thread(self, messages: list[Message], ts: str) -> list[Json]:
-        """Return a message and its replies; nothing when it is not there."""
+        """Render a message and its replies; empty if the message is missing."""
         thread = [m for m in messages if ts in (m.ts, m.thread_ts)]
         if not thread or thread[0].ts != ts:
             return []
@@ -58,16 +58,16 @@ class Drawing:
     def _message(
         self, message: Message, *, replies: int = 0, in_thread: bool = False
     ) -> Json:
-        name = self.reader.names.get(message.user, "Somebody")
-        there = self.reader.moment(float(message.ts))
-        label = f"{name}, {there:%H:%M}"
+        name = self.reader.names.get(message.user, "Someone")
+        sent_at = self.reader.moment(float(message.ts))
+        label = f"{name}, {sent_at:%H:%M}"
         private = el("p", "Only visible to you", class_="quiet")
-        time = el("time", f"{there:%H:%M}", datetime=there.isoformat())
+        time = el("time", f"{sent_at:%H:%M}", datetime=sent_at.isoformat())
         menu = None if in_thread else self._menu(message, label)
         is_app = message.user in self.reader.apps
         app = el("span", "app", class_="badge") if is_app else None
-        letter = el("span", name[:1], class_=_avatar(message.user), aria_hidden="true")
-        said = el(
+        avatar = el("span", name[:1], class_=_avatar(message.user), aria_hidden="true")
+        body = el(
             "div",
             private if message.ephemeral else None,
             el("p", el("bdi", name, class_="name"), app, time, menu, class_="who"),
@@ -77,7 +77,7 @@ class Drawing:
         )
         article = el(
             "article",
-            (letter, said),
+            (avatar, body),
             class_="message only-me" if message.ephemeral else "message",
             aria_label=label,
             tabindex=-1,
@@ -131,7 +131,7 @@ class Drawing:
         for shortcut in self.shortcuts:
             act = {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
             entries.append(button(shortcut["name"], json.dumps(act)))
-        label = f"More actions for the message of {label}"
+        label = f"More actions for the message from {label}"
         return blocks.menu(label, entries, id_=f"more:{message.ts}")
 
 
@@ -150,7 +150,7 @@ def _avatar(user: str) -> str:
 
 
 def _kind(name: str) -> str:
-    """Return what comes before the size: a title alone does not tell a PDF."""
+    """Return the file type label, since a title does not reveal the format."""
     suffix = PurePath(name).suffix.removeprefix(".")
     return f"{suffix.upper()} · " if suffix else ""
 

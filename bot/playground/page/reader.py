@@ -1,4 +1,4 @@
-"""Who reads: the names of people and channels, and times, as one person sees them."""
+"""The rendering context of one user: names, channels and local time."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -15,7 +15,7 @@ _UNITS = ((86_400, "day"), (3_600, "hour"), (60, "minute"))
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reader:
-    """One person's eyes; `places` are the conversations a menu can offer."""
+    """A user's view of names and time; `places` are the conversations in menus."""
 
     names: Mapping[str, str] = field(default_factory=dict)
     channels: Mapping[str, str] = field(default_factory=dict)
@@ -26,10 +26,10 @@ class Reader:
     now: float = 0.0
 
     def moment(self, seconds: float) -> datetime:
-        """Return what the reader's clocks show then.
+        """Convert a timestamp to the user's local time.
 
         Raises:
-            ValueError: when no calendar reaches so far.
+            ValueError: The timestamp is out of range.
         """
         try:
             return datetime.fromtimestamp(seconds, self.zone)
@@ -37,24 +37,24 @@ class Reader:
             raise ValueError(str(error)) from None
 
     def date(self, seconds: float, form: str) -> str:
-        """Fill in Slack's date tokens; those that are unknown stay.
+        """Expand Slack's date tokens, leaving unknown ones as they are.
 
         https://docs.slack.dev/messaging/formatting-message-text#date-formatting
 
         Raises:
-            ValueError: when no calendar reaches so far.
+            ValueError: The timestamp is out of range.
         """
-        there = self.moment(seconds)
+        local = self.moment(seconds)
 
-        def filled(found: re.Match[str]) -> str:
-            show = _FORMATS.get(found[1])
-            return show(self, there) if show else found[0]
+        def filled(match: re.Match[str]) -> str:
+            show = _FORMATS.get(match[1])
+            return show(self, local) if show else match[0]
 
         return _TOKEN.sub(filled, form)
 
 
 def zone_named(name: str) -> tzinfo:
-    """Return a time zone; UTC for names nobody knows."""
+    """Return the named time zone, or UTC if it is unknown."""
     try:
         return ZoneInfo(name)
     except (ZoneInfoNotFoundError, ValueError):
@@ -62,31 +62,31 @@ def zone_named(name: str) -> tzinfo:
 
 
 def day(there: datetime) -> str:
-    """Return a date with its weekday."""
+    """Format a date with its weekday."""
     return f"{there:%A} {_long(there)}"
 
 
-def _long(there: datetime) -> str:
-    return f"{there.day} {there:%B} {there.year}"
+def _long(local: datetime) -> str:
+    return f"{local.day} {local:%B} {local.year}"
 
 
-def _short(there: datetime) -> str:
-    return f"{there.day} {there:%b} {there.year}"
+def _short(local: datetime) -> str:
+    return f"{local.day} {local:%b} {local.year}"
 
 
 def _near(show: Callable[[datetime], str]) -> Format:
-    def shown(reader: Reader, there: datetime) -> str:
+    def shown(reader: Reader, local: datetime) -> str:
         today = reader.moment(reader.now).date()
-        return _NEAR.get((there.date() - today).days) or show(there)
+        return _NEAR.get((local.date() - today).days) or show(local)
 
     return shown
 
 
-def _ago(reader: Reader, there: datetime) -> str:
-    passed = reader.now - there.timestamp()
+def _ago(reader: Reader, local: datetime) -> str:
+    passed = reader.now - local.timestamp()
     for seconds, unit in _UNITS:
-        if (many := round(abs(passed) / seconds)) >= 1:
-            amount = f"{many} {unit}{'s' if many > 1 else ''}"
+        if (count := round(abs(passed) / seconds)) >= 1:
+            amount = f"{count} {unit}{'s' if count > 1 else ''}"
             return f"{amount} ago" if passed > 0 else f"in {amount}"
     return "now"
 

@@ -1,4 +1,4 @@
-"""What one person's screen shows, as JSON."""
+"""The state of one user's screen, as JSON."""
 
 from dataclasses import dataclass
 from functools import cached_property
@@ -12,14 +12,14 @@ from bot.playground.records import Channel, Json, User
 from bot.playground.server import Playground
 from bot.playground.workspace import direct_id
 
-DIRECT, HOME = "direct", "home"  # places that are no channel
+DIRECT, HOME = "direct", "home"  # locations that are not channels
 
 
 @dataclass(frozen=True)
 class Screen:
-    """The workspace at one moment, as somebody sees it who is in one place of it.
+    """A snapshot of the workspace as one user sees it from one location.
 
-    ``features`` are those of the app's manifest, None when it is not known
+    ``features`` comes from the app's manifest, or is None if that is unknown
     (https://docs.slack.dev/reference/app-manifest).
     """
 
@@ -29,20 +29,22 @@ class Screen:
     place: str
 
     def shown(self, *, thread: str, last: int) -> Json:
-        """Return everything the page needs, with a thread and so many messages."""
+        """Return the page's state, with a thread and the `last` messages."""
         person, direct = self.person, _direct(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
         drawing = Drawing(person, self.reader, self.place, self._shortcuts("message"))
         tab = person.home if self.place == HOME else None
-        # A direct message is made by the first message.
+        # The first message creates the direct message channel.
         has_direct = direct or not person.is_outsider
         latest = _latest(self.slack, person.id, direct)
         today = day(self.reader.moment(self.reader.now))
         return {
             "me": _somebody(self.slack, person.user),
             "channels": [self._channel(channel) for channel in person.channels()],
-            "today": today if self.slack.next_day else None,  # where one can pass it
+            "today": today
+            if self.slack.next_day
+            else None,  # if the clock can be advanced
             "joinable": [{"id": c.id, "name": c.name} for c in self.joinable()],
             "direct": {"latest": latest} if has_direct else None,
             "home_tab": self._has_home(),
@@ -55,7 +57,7 @@ class Screen:
         }
 
     def joinable(self) -> list[Channel]:
-        """Return the public channels one may join; guests are invited instead."""
+        """Return the public channels that the user can join; guests must be invited."""
         if self.person.is_outsider or self.person.user.is_guest:
             return []
         with self.slack.workspace.look():
@@ -68,7 +70,7 @@ class Screen:
 
     @cached_property
     def reader(self) -> Reader:
-        """What the person knows of names, and their time zone."""
+        """The user's rendering context."""
         space, users = self.slack.workspace, _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
         places = {id_: f"#{name}" for id_, name in channels.items()}
@@ -81,13 +83,15 @@ class Screen:
             channels=channels,
             places=places,
             zone=zone_named(self.person.user.tz),
-            now=space.now() // 60 * 60,  # or each second would be news
+            now=space.now()
+            // 60
+            * 60,  # rounded, or the state would change every second
         )
 
     def _commands(self) -> list[Json]:
-        """Return the commands that can be typed, with hints where there are some."""
+        """Return the available commands, with their hints."""
         declared = (self.features or {}).get("slash_commands") or ()
-        hints = {given["command"]: given for given in declared}
+        hints = {command["command"]: command for command in declared}
         names = self.slack.installation.commands
         if names is None:
             sent = [d for d in list(self.slack.deliveries) if d.kind == COMMAND]
@@ -103,9 +107,9 @@ class Screen:
 
     def _shortcuts(self, kind: str) -> list[Json]:
         return [
-            {"name": given["name"], "callback_id": given["callback_id"]}
-            for given in (self.features or {}).get("shortcuts") or ()
-            if given.get("type") == kind and self.person.has_commands
+            {"name": shortcut["name"], "callback_id": shortcut["callback_id"]}
+            for shortcut in (self.features or {}).get("shortcuts") or ()
+            if shortcut.get("type") == kind and self.person.has_commands
         ]
 
     def _has_home(self) -> bool:
@@ -129,7 +133,7 @@ class Screen:
             "shared with other workspaces" if channel.is_ext_shared else "",
             channel.topic,
         ]
-        # A group message goes by the names of the others in it.
+        # A group message is named after its other members.
         others = (self.reader.names[m] for m in channel.members if m != self.person.id)
         return {
             "id": channel.id,
@@ -142,13 +146,13 @@ class Screen:
 
 
 def entrance(slack: Playground) -> Json:
-    """Return what the page shows to nobody in particular: the choice of people."""
+    """Return the state of the start page: the list of users to choose from."""
     people = [_somebody(slack, user) for user in _users(slack) if is_real(user)]
     return {"bot": slack.workspace.bot.real_name, "people": people, "me": None}
 
 
 def is_real(user: User) -> bool:
-    """Whether one can be this person: no bot, and no account that is gone."""
+    """Return whether a user can be selected: not a bot and not deactivated."""
     return not user.is_bot and not user.deleted
 
 
@@ -171,7 +175,7 @@ def _kind(slack: Playground, user: User) -> str:
     if user.team_id != slack.workspace.team_id:
         return "from another workspace"
     if user.is_guest:
-        return "guest in one channel" if user.is_ultra_restricted else "guest"
+        return "single-channel guest" if user.is_ultra_restricted else "guest"
     return "workspace admin" if user.is_admin or user.is_owner else "member"
 
 
@@ -183,6 +187,6 @@ def _latest(slack: Playground, user: str, channel: Channel | None) -> str:
     if channel is None:
         return ""
     with slack.workspace.look():
-        mine = slack.workspace.ephemerals.get(user, ())
-        stamps = (m.ts for m in mine if m.channel == channel.id)
+        ephemerals = slack.workspace.ephemerals.get(user, ())
+        stamps = (m.ts for m in ephemerals if m.channel == channel.id)
         return max([next(reversed(channel.messages), ""), *stamps])

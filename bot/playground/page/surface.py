@@ -1,4 +1,4 @@
-"""Where blocks stand, and one element in them with its value."""
+"""A surface that holds blocks, and an interactive element on it."""
 
 import json
 from collections.abc import Mapping
@@ -16,9 +16,9 @@ Attributes = dict[str, str | int | bool | None]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Surface:
-    """A message, modal or Home tab: what is chosen in it, and what is wrong."""
+    """A message, modal or Home tab, with its values and errors."""
 
-    prefix: str  # keeps the ids of a page apart
+    prefix: str  # keeps DOM ids unique
     reader: Reader
     values: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)
     errors: Mapping[str, str] = field(default_factory=dict)
@@ -39,49 +39,49 @@ class Entry:
 
     @property
     def id(self) -> str:
-        """An id that is safe in `for` and `aria-describedby`, whatever bots name."""
+        """A DOM id that is safe in `for` and `aria-describedby`."""
         parts = (self.surface.prefix, self.block["block_id"], self.element["action_id"])
         return ":".join(quote(part, safe="") for part in parts)
 
     @property
     def value(self) -> Any:
-        """What is in it now."""
+        """The current value."""
         slot = SLOTS[self.kind]
-        there = self.surface.values.get(self.block["block_id"], {})
-        state = there.get(self.element["action_id"])
+        block_values = self.surface.values.get(self.block["block_id"], {})
+        state = block_values.get(self.element["action_id"])
         if state is None:
             return self.element.get(slot.initial, slot.empty)
         return state[slot.key]
 
     @property
     def chosen(self) -> list[Any]:
-        """What is in it, always as a list."""
+        """The current value as a list."""
         value = self.value
         return value if isinstance(value, list) else [] if value is None else [value]
 
     @property
     def in_form(self) -> bool:
-        """Whether it stands in an input block, with a label."""
+        """Whether the element is in an input block."""
         return bool(self.block["type"] == "input")
 
     @property
     def live(self) -> bool:
-        """Whether the bot hears of each change, not only of the whole form."""
+        """Whether each change is sent to the bot, not only the submitted form."""
         return not self.in_form or bool(self.block.get("dispatch_action"))
 
     @property
     def error(self) -> str | None:
-        """What is wrong with it."""
+        """The element's validation error, if any."""
         return self.surface.errors.get(self.block["block_id"])
 
     @property
     def name(self) -> str:
-        """What screen readers call it."""
+        """The accessible name."""
         return (
             plain(self.block.get("label"))
             or plain(self.element.get("placeholder"))
             or words(text(self.block.get("text"), self.surface.reader))
-            or "Choose"
+            or "Select"
         )
 
     @property
@@ -91,17 +91,17 @@ class Entry:
         return " ".join(f"{self.id}:{part}" for part in parts if parts[part]) or None
 
     def act(self, verb: str, **more: Any) -> str:
-        """Return what the page sends when somebody uses it."""
+        """Return the JSON that the page sends when the element is used."""
         return json.dumps({"verb": verb} | self.ids | more)
 
     @property
     def ids(self) -> Json:
-        """Return its two ids."""
+        """The block id and action id."""
         action_id = self.element["action_id"]
         return {"block_id": self.block["block_id"], "action_id": action_id}
 
     def attributes(self) -> Attributes:
-        """Return what each control of it carries, single or one of a group."""
+        """Return the attributes for each of the element's controls."""
         return {
             "data_field": json.dumps(self.ids),
             "aria_describedby": self.described,
@@ -109,7 +109,7 @@ class Entry:
         }
 
     def alone(self) -> Attributes:
-        """Return what its control carries when there is only one."""
+        """Return the attributes for an element that has a single control."""
         needed = self.in_form and not self.block.get("optional")
         return self.attributes() | {
             "id": self.id,

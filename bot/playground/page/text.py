@@ -1,7 +1,6 @@
-"""Slack's mrkdwn, plain text and rich text as pieces of a page.
+"""Render Slack's mrkdwn, plain text and rich text as element trees.
 
-Nothing is ever written or read as HTML, so text that people typed cannot become
-markup, whatever is in it.
+Nothing is ever serialised or parsed as HTML, so user text cannot become markup.
 
 https://docs.slack.dev/messaging/formatting-message-text
 """
@@ -90,7 +89,7 @@ EMOJI = {
 
 
 class Element(NamedTuple):
-    """An element; in JSON an array of its three parts."""
+    """A DOM element, serialised as a three-item JSON array."""
 
     tag: str
     attributes: dict[str, str]
@@ -102,43 +101,43 @@ Child = Tree | Iterable[Tree] | None
 
 
 def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Element:
-    """Return an element; children and attributes that are None or False are left out.
+    """Build an element, omitting children and attributes that are None or False.
 
-    `_` in the name of an attribute stands for `-`; one at its end is dropped, as in
-    `class_` and `for_`.
+    `_` in an attribute name becomes `-`. A trailing one is dropped, as in `class_` and
+    `for_`.
     """
-    given = {
+    normalised = {
         name.rstrip("_").replace("_", "-"): "" if value is True else str(value)
         for name, value in attributes.items()
         if value is not None and value is not False
     }
     nested = ([c] if isinstance(c, str | Element) else c or () for c in children)
-    return Element(tag, given, list(itertools.chain.from_iterable(nested)))
+    return Element(tag, normalised, list(itertools.chain.from_iterable(nested)))
 
 
 def icon(symbol: str) -> Element:
-    """Return a sign for the eye alone; what it stands in has a label."""
+    """Return a decorative icon, hidden from screen readers."""
     return el("span", symbol, aria_hidden="true")
 
 
 def button(label: Child, act: str, **attributes: str | None) -> Element:
-    """Return a button at which the page sends `act`."""
+    """Return a button that makes the page send `act`."""
     return el("button", label, type="button", data_act=act, **attributes)
 
 
 def paragraph(shown: Child) -> Element:
-    """Return what somebody wrote, in the direction of its script."""
+    """Wrap user text so that it follows its own writing direction."""
     return el("div", shown, class_="text", dir="auto")
 
 
 def words(trees: Iterable[Tree]) -> str:
-    """Return the text that a reader of the pieces sees."""
+    """Return the text content of element trees."""
     return "".join(t if isinstance(t, str) else words(t.children) for t in trees)
 
 
 _PRE = re.compile(r"```\n?([\s\S]+?)```\n?")
 _QUOTE = re.compile(r"(?:&gt;|>) ?")
-# Styled words are bounded, so that a text of nothing but stars is read in no time.
+# Styled runs have a length limit, so that text full of asterisks parses quickly.
 _INLINE = re.compile(
     r"`(?P<code>[^`\n]+)`"
     r"|<(?P<reference>[^<>\n]+)>"
@@ -149,21 +148,21 @@ _INLINE = re.compile(
 _EMOJI_CODE = re.compile(r":([a-z0-9_+-]+):")
 _ENTITY = re.compile(r"&(?:amp|lt|gt);")
 _CHARACTERS = {"&amp;": "&", "&lt;": "<", "&gt;": ">"}
-_DEEPEST = 3  # there are three signs; more only serves to break readers
+_DEEPEST = 3  # there are only three styles; deeper nesting is abuse
 _STYLES = {"*": "strong", "_": "em", "~": "s"}
 _LINKED = ("http://", "https://", "mailto:", "tel:")
 _BROADCASTS = {"!here", "!channel", "!everyone"}
 
 
 def plain(text: Json | None) -> str:
-    """Return what a plain_text object shows: its text and emoji, nothing else."""
+    """Render a plain_text object, expanding only emoji."""
     if text is None:
         return ""
     return str(text["text"]) if text.get("emoji") is False else with_emoji(text["text"])
 
 
 def text(given: Json | None, reader: Reader) -> list[Tree]:
-    """Return what a text object of either kind shows."""
+    """Render a mrkdwn or plain_text object."""
     if given is None:
         return []
     if given["type"] == "mrkdwn":
@@ -172,27 +171,27 @@ def text(given: Json | None, reader: Reader) -> list[Tree]:
 
 
 def mrkdwn(source: str, reader: Reader) -> list[Tree]:
-    """Return what mrkdwn shows."""
-    shown: list[Tree] = []
+    """Render mrkdwn."""
+    nodes: list[Tree] = []
     for index, part in enumerate(_PRE.split(source)):
-        shown += [el("pre", _decoded(part))] if index % 2 else _lines(part, reader)
-    return [tree for tree in shown if tree != ""]
+        nodes += [el("pre", _decoded(part))] if index % 2 else _lines(part, reader)
+    return [tree for tree in nodes if tree != ""]
 
 
 def with_emoji(source: str) -> str:
-    """Replace the codes of emoji that are known here."""
+    """Replace known emoji codes with their characters."""
     return _EMOJI_CODE.sub(lambda found: EMOJI.get(found[1], found[0]), source)
 
 
 def link(url: str, *shown: Tree) -> Element:
-    """Return a link that opens elsewhere, or only its words for strange addresses."""
+    """Return a link that opens in a new tab, or plain text for an unsafe URL."""
     if not url.lower().startswith(_LINKED):
         return el("span", *shown)
     return el("a", *shown, href=url, target="_blank", rel="noopener noreferrer")
 
 
 def rich_text(block: Json, reader: Reader) -> list[Tree]:
-    """Return what a rich_text block shows.
+    """Render a rich_text block.
 
     https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
     """
@@ -200,7 +199,7 @@ def rich_text(block: Json, reader: Reader) -> list[Tree]:
 
 
 def _decoded(source: str) -> str:
-    # Once only: what is escaped twice was meant to be seen escaped.
+    # Decode only once: doubly escaped text is meant to appear escaped.
     return _ENTITY.sub(lambda entity: _CHARACTERS[entity[0]], source)
 
 
@@ -215,26 +214,26 @@ def _lines(source: str, reader: Reader) -> Iterable[Tree]:
 
 
 def _inline(source: str, reader: Reader, depth: int = 0) -> list[Tree]:
-    shown: list[Tree] = []
+    nodes: list[Tree] = []
     end = 0
-    for found in _INLINE.finditer(source):
-        shown += [_decoded(source[end : found.start()]), _piece(found, reader, depth)]
-        end = found.end()
-    return [tree for tree in [*shown, _decoded(source[end:])] if tree != ""]
+    for match in _INLINE.finditer(source):
+        nodes += [_decoded(source[end : match.start()]), _piece(match, reader, depth)]
+        end = match.end()
+    return [tree for tree in [*nodes, _decoded(source[end:])] if tree != ""]
 
 
-def _piece(found: re.Match[str], reader: Reader, depth: int) -> Tree:
-    if found["code"]:
-        return el("code", _decoded(found["code"]))
-    if found["reference"]:
-        return _referred(found["reference"], reader)
-    if found["sign"] and depth < _DEEPEST:
-        styled = _inline(found["styled"], reader, depth + 1)
-        return el(_STYLES[found["sign"]], styled)
-    if found["url"]:
-        url = _decoded(found["url"])
+def _piece(match: re.Match[str], reader: Reader, depth: int) -> Tree:
+    if match["code"]:
+        return el("code", _decoded(match["code"]))
+    if match["reference"]:
+        return _referred(match["reference"], reader)
+    if match["sign"] and depth < _DEEPEST:
+        styled = _inline(match["styled"], reader, depth + 1)
+        return el(_STYLES[match["sign"]], styled)
+    if match["url"]:
+        url = _decoded(match["url"])
         return link(url, url)
-    return EMOJI.get(found["emoji"] or "", _decoded(found[0]))
+    return EMOJI.get(match["emoji"] or "", _decoded(match[0]))
 
 
 def _referred(body: str, reader: Reader) -> Tree:
@@ -266,11 +265,11 @@ def _mention(sign: str, name: str) -> Tree:
 
 def _date(stamp: str, form: str, *, url: str, fallback: str, reader: Reader) -> Tree:
     try:
-        shown = reader.date(float(stamp), form)
+        formatted = reader.date(float(stamp), form)
         exact = reader.moment(float(stamp)).isoformat()
     except ValueError:
         return fallback or form
-    time = el("time", shown, datetime=exact)
+    time = el("time", formatted, datetime=exact)
     return link(url, time) if url else time
 
 
@@ -316,8 +315,8 @@ def _rich_part(part: Json, reader: Reader) -> Tree:
 def _rich(pieces: list[Json], reader: Reader) -> Iterable[Tree]:
     for piece in pieces:
         draw = _PIECES.get(piece["type"])
-        shown = draw(piece, reader) if draw else str(piece.get("text", ""))
+        node = draw(piece, reader) if draw else str(piece.get("text", ""))
         for style, on in (piece.get("style") or {}).items():
             if on and style in _TAGS:
-                shown = el(_TAGS[style], shown)
-        yield shown
+                node = el(_TAGS[style], node)
+        yield node

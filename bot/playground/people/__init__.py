@@ -1,4 +1,4 @@
-"""People of the workspace: what they see, type, press and fill in."""
+"""Simulated users who read, type, click and fill in forms."""
 
 import uuid
 
@@ -19,7 +19,7 @@ _ANSWER = {"text", "blocks", "attachments", "delete_original"}
 
 
 class Person(Hands):
-    """Somebody with a Slack client."""
+    """A simulated user with a Slack client."""
 
     def command(
         self,
@@ -29,36 +29,38 @@ class Person(Hands):
         channel: str | None = None,
         pasted: bool = False,
     ) -> Outcome:
-        """Type a slash command; `@name` and `#channel` in it become references.
+        """Run a slash command; `@name` and `#channel` become references.
 
-        In text that is `pasted`, Slack's editor makes the spaces no-break spaces.
+        With `pasted`, spaces become no-break spaces, as in Slack's editor.
         """
         text = text.replace(" ", "\u00a0") if pasted else text
         if not self._is_offered(name, self._site.installation.commands):
             reason = f"{name} is not a valid command."
             return Outcome(ok=False, error="unknown_command", text=reason)
-        place = self._place(channel)
+        conversation = self._place(channel)
         if self._site.installation.escapes_commands:
             text = encoded(self._space, text, labels=True)
-        payload = payloads.command(self._site, self.user, place, name=name, text=text)
+        payload = payloads.command(
+            self._site, self.user, conversation, name=name, text=text
+        )
         delivery = self._courier.interact(COMMAND, payload)
         if not delivery.acked:
             result = outcome(delivery)
-            said = f"{name} failed with the error “{result.error}”"
-            return Outcome(ok=False, error=result.error, text=said)
-        return self._show(delivery, place)
+            message = f"{name} failed with the error “{result.error}”"
+            return Outcome(ok=False, error=result.error, text=message)
+        return self._show(delivery, conversation)
 
     def shortcut(self, callback_id: str) -> Outcome:
-        """Choose a global shortcut."""
+        """Run a global shortcut."""
         self._refuse_shortcut(callback_id)
         return self._interact(payloads.shortcut(self._site, self.user, callback_id))
 
     def message_shortcut(self, callback_id: str, channel: str, ts: str) -> Outcome:
-        """Choose a shortcut in the menu of a message."""
+        """Run a message shortcut."""
         self._refuse_shortcut(callback_id)
         message = self._message(self._place(channel).id, ts)
         if message.ephemeral:
-            raise CannotError("a message that only you see has no shortcuts")
+            raise CannotError("ephemeral messages have no shortcuts")
         return self._interact(
             payloads.message_shortcut(self._site, self.user, message, callback_id)
         )
@@ -72,14 +74,14 @@ class Person(Hands):
         return self._open_app("messages")
 
     def say(self, channel: str, text: str, *, thread_ts: str | None = None) -> Message:
-        """Write a message; `@name`, `#channel` and links work as in Slack.
+        """Send a message; `@name`, `#channel` and links work as in Slack.
 
-        Lines with tabs are cells pasted from a spreadsheet, and become a table.
+        Lines with tabs are treated as pasted spreadsheet cells and become a table.
         """
-        place = self._writable(channel)
+        conversation = self._writable(channel)
         text, attachments = with_tables(self._space, text)
         message = self._space.post(
-            place,
+            conversation,
             user=self.id,
             text=encoded(self._space, text),
             blocks=[rich_text(self._space, text)],
@@ -87,7 +89,7 @@ class Person(Hands):
             thread_ts=thread_ts,
             client_msg_id=str(uuid.uuid4()),
         )
-        self._tell(message, place)
+        self._tell(message, conversation)
         return message.snapshot()
 
     def upload(
@@ -99,16 +101,21 @@ class Person(Hands):
         comment: str = "",
         thread_ts: str | None = None,
     ) -> File:
-        """Share a file in a channel or one of its threads, or with the app alone."""
-        place = self._writable(channel)
+        """Share a file in a channel, a thread or a direct message with the app."""
+        conversation = self._writable(channel)
         file = self.new_file(filename, data)
         share(
-            self._site, [file], place, user=self.id, text=comment, thread_ts=thread_ts
+            self._site,
+            [file],
+            conversation,
+            user=self.id,
+            text=comment,
+            thread_ts=thread_ts,
         )
         return file
 
     def new_file(self, filename: str, data: bytes) -> File:
-        """Return an uploaded file for a form's file field."""
+        """Upload a file for use in a form's file input."""
         file = self._space.new_file(filename, self.id)
         file.data, file.created = data, int(self._space.now())
         with self._space.change():
@@ -117,43 +124,44 @@ class Person(Hands):
 
     def join(self, channel: str) -> None:
         """Join a channel, or be invited to a private one."""
-        place = self._space.channels[channel]
-        self._await(self._site.move(self.id, place, is_joining=True))
+        conversation = self._space.channels[channel]
+        self._await(self._site.move(self.id, conversation, is_joining=True))
 
     def leave(self, channel: str) -> None:
-        """Leave a channel."""
         self._await(self._site.move(self.id, self._place(channel), is_joining=False))
 
-    def _show(self, delivery: Delivery, place: Channel) -> Outcome:
+    def _show(self, delivery: Delivery, conversation: Channel) -> Outcome:
         answer = delivery.answer or {}
         if not answer.keys() & _ANSWER:
             return outcome(delivery)
         try:
-            shown = show_answer(self._site, answer, channel=place.id, user=self.id)
+            message = show_answer(
+                self._site, answer, channel=conversation.id, user=self.id
+            )
         except SlackError as error:
-            self._site.complaints.append(f"answer to a command: {error}")
+            self._site.complaints.append(f"response to a command: {error}")
             return Outcome(ok=False, error=error.error, answer=answer)
-        return outcome(delivery, text=shown.text if shown else None)
+        return outcome(delivery, text=message.text if message else None)
 
     def _is_offered(self, name: str, registered: set[str] | None) -> bool:
         return self.has_commands and (registered is None or name in registered)
 
     def _refuse_shortcut(self, callback_id: str) -> None:
         if not self.has_commands:
-            raise CannotError("shortcuts are for members of the workspace")
+            raise CannotError("only workspace members can use shortcuts")
         if not self._is_offered(callback_id, self._site.installation.shortcuts):
             raise CannotError(f"the app has no shortcut {callback_id}")
 
     def _writable(self, channel: str) -> Channel:
-        """Return a place to write in; the app may not take messages in its own."""
-        place = self._place(channel)
-        if place.is_im and not self._site.installation.takes_messages:
+        """Return a conversation to post in, unless the app has turned messages off."""
+        conversation = self._place(channel)
+        if conversation.is_im and not self._site.installation.takes_messages:
             raise CannotError("Sending messages to this app has been turned off.")
-        return place
+        return conversation
 
     def _open_app(self, tab: str) -> Outcome:
         if self.is_outsider:
-            raise CannotError("people of other workspaces have no App Home")
+            raise CannotError("people from other workspaces have no App Home")
         event: Json = {
             "type": "app_home_opened",
             "user": self.id,
@@ -164,17 +172,17 @@ class Person(Hands):
             event["view"] = home
         return self._await(self._site.emit(event))
 
-    def _tell(self, message: Message, place: Channel) -> None:
+    def _tell(self, message: Message, conversation: Channel) -> None:
         body = message.to_json() | {
-            "channel": place.id,
+            "channel": conversation.id,
             "event_ts": message.ts,
             "team": self.user.team_id,
         }
-        if self._space.bot.id not in place.members:
+        if self._space.bot.id not in conversation.members:
             return
-        kind = CHANNEL_TYPES[place.kind]
+        kind = CHANNEL_TYPES[conversation.kind]
         self._await(self._site.emit(body | {"channel_type": kind}))
-        if f"<@{self._space.bot.id}>" in message.text and not place.is_im:
+        if f"<@{self._space.bot.id}>" in message.text and not conversation.is_im:
             self._await(self._site.emit(body | {"type": "app_mention"}))
 
     def _await(self, delivery: Delivery | None) -> Outcome:

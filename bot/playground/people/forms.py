@@ -1,4 +1,4 @@
-"""What a person can enter into the elements of a form, and what must be there."""
+"""Enter values into form elements, with the Slack client's validation."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -11,46 +11,46 @@ from bot.playground.records import File, Json, View
 from bot.playground.schema import SLOTS, TYPED, choices, elements
 from bot.playground.workspace import Workspace
 
-Name = str | tuple[str, str]  # a label or an id; or block id and action id, exactly
-Suggest = Callable[[Any], list[Json]]  # the bot's options for what somebody wants
+Name = str | tuple[str, str]  # a label or id, or an exact (block id, action id)
+Suggest = Callable[[Any], list[Json]]  # fetches the bot's options for a query
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.[^@\s]+")
 _REQUIRED = "Please complete this required field."
 
 
 def find_field(blocks: list[Json], name: Name) -> tuple[Json, Json]:
-    """Return the block and element that a label, block id or action id names.
+    """Find a block and element by label, block id or action id.
 
-    Both ids together name one for certain: action ids repeat from block to block.
+    Action ids repeat across blocks, so only the pair of ids is always unique.
 
     Raises:
-        CannotError: when there is none, or more than one.
+        CannotError: There is no match, or more than one.
     """
     fields = [(b, e) for b, e in elements(blocks) if e["type"] in SLOTS]
-    found = [(b, e) for b, e in fields if name in (b["block_id"], _label(b))]
-    found = found or [
+    matches = [(b, e) for b, e in fields if name in (b["block_id"], _label(b))]
+    matches = matches or [
         (b, e)
         for b, e in fields
         if name in (e["action_id"], (b["block_id"], e["action_id"]))
     ]
-    if len(found) != 1:
-        known = [_label(b) or b["block_id"] for b, _element in fields]
-        problem = "no field" if not found else "more than one field"
-        raise CannotError(f"{problem} is called {name!r}; there are {known}")
-    return found[0]
+    if len(matches) != 1:
+        labels = [_label(b) or b["block_id"] for b, _element in fields]
+        problem = "no field" if not matches else "more than one field"
+        raise CannotError(f"{problem} is called {name!r}; there are {labels}")
+    return matches[0]
 
 
 def _label(block: Json) -> str:
-    """Return what a person calls a block: its label, or a section's text."""
+    """Return a block's label, or a section's text."""
     text = block.get("label") or block.get("text") or {}
     return str(text.get("text", ""))
 
 
 def entered(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Json:
-    """Return the state of an element after a person entered something.
+    """Return an element's state after the user enters a value.
 
     Raises:
-        CannotError: when the element does not take that.
+        CannotError: The element does not accept the value.
     """
     kind, slot = element["type"], SLOTS[element["type"]]
     if given is None:
@@ -72,7 +72,7 @@ def entered(space: Workspace, element: Json, given: Any, *, suggest: Suggest) ->
 
 
 def unfinished(view: View) -> dict[str, str]:
-    """Return what Slack's client complains about before it submits a modal."""
+    """Return the errors that Slack's client shows before submitting a modal."""
     complaints = {}
     for block in view.body["blocks"]:
         if block["type"] != "input":
@@ -103,9 +103,9 @@ def _complaint(block: Json, element: Json, value: Any) -> str | None:
 def _typed(element: Json, text: str) -> str | None:
     longest = element.get("max_length", 3000)
     if len(text) > longest:
-        raise CannotError(f"only {longest} characters fit, not {len(text)}")
+        raise CannotError(f"the limit is {longest} characters, not {len(text)}")
     if "\n" in text and not element.get("multiline"):
-        raise CannotError("this field takes one line only")
+        raise CannotError("this field only takes one line")
     return text or None
 
 
@@ -121,7 +121,7 @@ def _is_number(element: Json, text: str) -> bool:
 
 
 def _picked(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Any:
-    """Return one thing of a menu: the id of a person or a channel, or an option."""
+    """Resolve a menu selection to a user id, a channel id or an option."""
     kind = element["type"]
     if kind.endswith("users_select"):
         return _user_id(space, given)
@@ -131,30 +131,30 @@ def _picked(space: Workspace, element: Json, given: Any, *, suggest: Suggest) ->
     for option in options:
         if given in (option.get("value"), option["text"]["text"], option):
             return option
-    known = [option["text"]["text"] for option in options]
-    raise CannotError(f"there is no option {given!r}, only {known}")
+    labels = [option["text"]["text"] for option in options]
+    raise CannotError(f"there is no option {given!r}, only {labels}")
 
 
 def _several(element: Json, given: Any) -> list[Any]:
     wanted = [given] if isinstance(given, str | dict) else list(given)
     most = element.get("max_selected_items") or len(wanted)
     if len(wanted) > most:
-        raise CannotError(f"only {most} can be chosen, not {len(wanted)}")
+        raise CannotError(f"only {most} can be selected, not {len(wanted)}")
     return wanted
 
 
 def _user_id(space: Workspace, given: str) -> str:
     user = space.users.get(given) or space.user_named(given.removeprefix("@"))
     if user is None or user.deleted:
-        raise CannotError(f"nobody is called {given}")
+        raise CannotError(f"there is no user called {given}")
     return user.id
 
 
 def _channel_id(space: Workspace, given: str) -> str:
-    found = space.channels.get(given) or space.channel_named(given.removeprefix("#"))
-    if found is None:
-        raise CannotError(f"no channel is called {given}")
-    return found.id
+    channel = space.channels.get(given) or space.channel_named(given.removeprefix("#"))
+    if channel is None:
+        raise CannotError(f"there is no channel called {given}")
+    return channel.id
 
 
 def _attached(element: Json, given: Iterable[File]) -> list[Json]:
@@ -164,18 +164,18 @@ def _attached(element: Json, given: Iterable[File]) -> list[Json]:
         raise CannotError(f"only {most} files can be added, not {len(files)}")
     for file in files:
         if kinds and file.name.rpartition(".")[2].lower() not in kinds:
-            raise CannotError(f"{file.name} is none of {kinds}")
+            raise CannotError(f"{file.name} is not one of these types: {kinds}")
     return [file.to_json() for file in files]
 
 
 def _moment(kind: str, given: Any) -> Any:
     try:
         if kind == "datepicker":
-            whole = given if isinstance(given, date) else date.fromisoformat(given)
-            return whole.strftime("%Y-%m-%d")
+            day = given if isinstance(given, date) else date.fromisoformat(given)
+            return day.strftime("%Y-%m-%d")
         if kind == "timepicker":
             hour = given if isinstance(given, time) else time.fromisoformat(given)
             return hour.strftime("%H:%M")
         return int(given.timestamp() if isinstance(given, datetime) else given)
     except (TypeError, ValueError, AttributeError):
-        raise CannotError(f"{given!r} does not fit a {kind}") from None
+        raise CannotError(f"{given!r} is not valid for a {kind}") from None

@@ -1,4 +1,4 @@
-"""What somebody does with buttons, menus, forms and modals."""
+"""A simulated user's interactions with buttons, menus, forms and modals."""
 
 import copy
 from collections.abc import Iterator, Mapping
@@ -18,7 +18,7 @@ from bot.playground.site import Site
 
 
 class Viewer:
-    """One person's screen."""
+    """Read access to what one user can see."""
 
     def __init__(self, user_id: str, site: Site) -> None:
         self.id = user_id
@@ -28,21 +28,21 @@ class Viewer:
 
     @property
     def user(self) -> User:
-        """Return who this is."""
+        """The user's account."""
         return self._space.users[self.id]
 
     @property
     def is_outsider(self) -> bool:
-        """Whether they belong to another workspace than the app."""
+        """Whether the user belongs to a different workspace from the app."""
         return not self.user.belongs_to(self._space.team_id)
 
     @property
     def has_commands(self) -> bool:
-        """Whether they have commands and shortcuts; a guest in one channel has none."""
+        """False for outsiders and single-channel guests, who have no commands."""
         return not self.is_outsider and not self.user.is_ultra_restricted
 
     def messages(self, channel: str) -> list[Message]:
-        """Return what this person sees in a channel, in time order."""
+        """Return the messages that the user sees in a channel, oldest first."""
         return self._space.visible_to(self.id, channel)
 
     def direct_messages(self) -> list[Message]:
@@ -51,43 +51,43 @@ class Viewer:
 
     @property
     def view(self) -> Json | None:
-        """Return the modal on top, with what is filled in, or None."""
+        """The top modal with its current values, or None."""
         with self._space.look():
             stack = self._space.stack(self.id)
             return self._space.view_json(stack[-1]) if stack else None
 
     @property
     def view_errors(self) -> dict[str, str]:
-        """Return the errors shown in the modal on top, by block id."""
+        """The errors shown in the top modal, by block id."""
         with self._space.look():
             stack = self._space.stack(self.id)
             return dict(stack[-1].errors) if stack else {}
 
     @property
     def home(self) -> Json | None:
-        """Return the Home tab, or None before the bot published one."""
+        """The Home tab, or None if the bot has not published one."""
         with self._space.look():
             home = self._space.homes.get(self.id)
             return self._space.view_json(home) if home else None
 
     def channels(self) -> list[Channel]:
-        """Return the channels this person is in, without direct messages."""
+        """Return the user's channels, excluding direct messages."""
         with self._space.look():
-            known = self._space.channels.values()
-            return [c for c in known if self.id in c.members and not c.is_im]
+            channels = self._space.channels.values()
+            return [c for c in channels if self.id in c.members and not c.is_im]
 
     def canvases(self) -> list[Json]:
-        """Return the canvases this person has access to."""
+        """Return the canvases that the user can access."""
         with self._space.look():
-            mine = {c.id for c in self.channels()} | {self.id}
+            own_ids = {c.id for c in self.channels()} | {self.id}
             every = self._space.canvases.values()
-            return [dict(c) for c in every if c["access"].keys() & mine]
+            return [dict(c) for c in every if c["access"].keys() & own_ids]
 
     def download(self, file: File) -> bytes:
-        """Return the bytes of a file shared with this person.
+        """Return the content of a file that is shared with the user.
 
         Raises:
-            CannotError: when it is not.
+            CannotError: The file is not shared with them.
         """
         with self._space.look():
             places = [self._space.channels[c] for c in file.channels]
@@ -106,28 +106,28 @@ class Viewer:
         return place
 
     def _message(self, channel: str, ts: str) -> Message:
-        found = self._space.find_message(channel, ts, reader=self.id)
-        if found is None:
-            raise CannotError(f"there is no message {ts} in {channel} any more")
-        return found
+        message = self._space.find_message(channel, ts, reader=self.id)
+        if message is None:
+            raise CannotError(f"message {ts} no longer exists in {channel}")
+        return message
 
 
-Target = Message | Json  # a message, or a modal or Home tab as its JSON
-Pressable = tuple[Json, Json, Json | None]  # block, element, entry of a menu
+Target = Message | Json  # a message, or a modal or Home tab as JSON
+Pressable = tuple[Json, Json, Json | None]  # block, element, overflow option
 
 
 class Hands(Viewer):
-    """One person's mouse and keyboard, on what the bot has shown.
+    """A user's interactions with what the bot has displayed.
 
-    Everything waits until the bot has acknowledged, at most the time Slack allows.
-    What Slack's client would not let a person do raises `CannotError`.
+    Each action blocks until the bot acknowledges it or Slack's timeout expires.
+    Anything that Slack's client would not allow raises `CannotError`.
     """
 
     def __init__(self, user_id: str, site: Site) -> None:
         super().__init__(user_id, site)
-        # What is chosen in messages; modals and Home tabs keep theirs themselves.
+        # Selections in messages; modals and Home tabs store their own.
         self._chosen: dict[str, dict[str, dict[str, Json]]] = {}
-        # What the bot suggested for a menu, by block id and action id.
+        # The bot's suggestions for each menu, by block id and action id.
         self._suggested: dict[tuple[str, str], list[Json]] = {}
 
     def press(
@@ -139,23 +139,27 @@ class Hands(Viewer):
         block_id: str | None = None,
         confirm: bool = True,
     ) -> Outcome:
-        """Press a button, or an entry of an overflow menu, by text or action id.
+        """Click a button or overflow option, identified by text or action id.
 
-        `value` and `block_id` tell buttons of the same name apart; `confirm` is
-        the answer to the question that some buttons ask first.
+        `value` and `block_id` distinguish buttons with the same name. `confirm` answers
+        the confirmation dialog, if there is one.
         """
-        there = list(_pressable(target))
-        found = [
+        buttons = list(_pressable(target))
+        matches = [
             (block, element, option)
-            for block, element, option in there
+            for block, element, option in buttons
             if what in (element["action_id"], _caption(element, option))
             and value in (None, (option or element).get("value"))
             and block_id in (None, block["block_id"])
         ]
-        if len(found) != 1:
-            known = [_caption(element, option) for _block, element, option in there]
-            raise CannotError(f"{len(found)} things called {what!r} among {known}")
-        block, element, option = found[0]
+        if len(matches) != 1:
+            captions = [
+                _caption(element, option) for _block, element, option in buttons
+            ]
+            raise CannotError(
+                f"{len(matches)} buttons called {what!r} among {captions}"
+            )
+        block, element, option = matches[0]
         if element.get("confirm") and not confirm:
             return Outcome(ok=True)
         keys = ("type", "action_id", "text", "value", "style")
@@ -173,40 +177,41 @@ class Hands(Viewer):
         return self._act(target, block, {"action_id": element["action_id"], **state})
 
     def chosen(self, target: Target) -> dict[str, dict[str, Json]]:
-        """Return what this person has chosen or typed, by block and action id."""
+        """Return the user's current values, by block id and action id."""
         if isinstance(target, Message):
             return copy.deepcopy(self._state(target))
         return dict(target["state"]["values"])
 
     def enter(self, target: Target, what: forms.Name, value: Any) -> None:
-        """Enter a value of which the bot hears only with the next press or submit.
+        """Enter a value that the bot receives only with the next click or submission.
 
-        So does Slack with what is typed while the cursor is still in its field. An
-        option that the bot suggested before can be given whole.
+        Slack does the same while the cursor is still in a field. An option that the bot
+        suggested earlier can be passed as an object.
         """
         block, element = forms.find_field(blocks_of(target), what)
         self._keep(target, block, element, value)
 
     def fill(self, values: Mapping[str, Any], *, target: Target | None = None) -> None:
-        """Enter values by label, block id or action id; in the modal by default.
+        """Enter values by label, block id or action id, in the top modal by default.
 
         Raises:
-            CannotError: for a field or option that is not there, or too long text.
+            CannotError: A field or option does not exist, or a text is too long.
         """
         for name, value in values.items():
-            # Looked up anew each time: the bot may change the modal after a choice.
+            # Looked up each time, because the bot may update the modal after a
+            # selection.
             self.choose(self._modal() if target is None else target, name, value)
 
     def options(
         self, block_id: forms.Name, query: str, *, target: Target | None = None
     ) -> list[Json]:
-        """Return what the bot suggests while this person types into a menu."""
+        """Return the bot's suggestions for a query typed into a menu."""
         where = self._modal() if target is None else target
         block, element = forms.find_field(blocks_of(where), block_id)
         return self._suggest(where, block, element, query)
 
     def submit(self) -> Outcome:
-        """Press the submit button of the modal on top."""
+        """Submit the top modal."""
         view = self._top()
         if view.body.get("submit") is None:
             raise CannotError("this modal has no submit button")
@@ -227,7 +232,7 @@ class Hands(Viewer):
         return outcome(delivery, errors=errors)
 
     def close_view(self, *, everything: bool = False) -> Outcome:
-        """Press Cancel, or the cross that closes all modals at once."""
+        """Click Cancel, or the cross that closes all modals."""
         top = self._top()
         everything = everything or bool(top.body.get("clear_on_close"))
         closing = self._space.stack(self.id)[::-1] if everything else [top]
@@ -254,16 +259,17 @@ class Hands(Viewer):
             payload = payloads.view_action(self._site, self.user, view, action)
         return self._interact(payload)
 
-    def _keep(self, target: Target, block: Json, element: Json, given: Any) -> Json:
+    def _keep(self, target: Target, block: Json, element: Json, value: Any) -> Json:
         block_id, action_id = block["block_id"], element["action_id"]
         suggest = partial(self._on_offer, target, block, element)
-        state = forms.entered(self._space, element, given, suggest=suggest)
+        state = forms.entered(self._space, element, value, suggest=suggest)
         with self._space.change():
             if isinstance(target, Message):
                 self._state(target)[block_id][action_id] = state
             else:
                 view = self._live(target)
-                # The page sends the whole form each time: only a change is an answer.
+                # The page resends the whole form, so only a changed value clears its
+                # error.
                 if view.values[block_id][action_id] != state:
                     view.values[block_id][action_id] = state
                     view.errors.pop(block_id, None)
@@ -278,7 +284,7 @@ class Hands(Viewer):
         self, target: Target, block: Json, element: Json, query: str
     ) -> list[Json]:
         if len(query) < element.get("min_query_length", 3):
-            raise CannotError("Slack asks the app only after more characters")
+            raise CannotError("the query is too short for Slack to ask the app")
         where = (
             self._message(target.channel, target.ts)
             if isinstance(target, Message)
@@ -302,10 +308,10 @@ class Hands(Viewer):
     ) -> list[Json]:
         if not isinstance(wanted, dict):
             return self._suggest(target, block, element, str(wanted))
-        # A whole option was shown before: by the bot's answer, or from the start.
-        shown = self._suggested.get((block["block_id"], element["action_id"]), [])
+        # An option object must come from an earlier suggestion or the initial value.
+        suggested = self._suggested.get((block["block_id"], element["action_id"]), [])
         start = [element.get("initial_option"), *element.get("initial_options", ())]
-        return [*shown, *filter(None, start)]
+        return [*suggested, *filter(None, start)]
 
     def _top(self) -> View:
         stack = self._space.stack(self.id)
@@ -317,8 +323,8 @@ class Hands(Viewer):
         view = self._top()
         return view.body | {"id": view.id}
 
-    def _live(self, shown: Json) -> View:
-        view = self._space.find_view(view_id=shown["id"])
+    def _live(self, view_json: Json) -> View:
+        view = self._space.find_view(view_id=view_json["id"])
         if view is None or view.user != self.id:
             raise CannotError("that view is closed")
         return view

@@ -1,21 +1,21 @@
-"""How something a person did turned out."""
+"""The result of a simulated user's action."""
 
 from dataclasses import dataclass, field
 
 from bot.playground.delivery.courier import Delivery
 from bot.playground.records import Json
 
-# What Slack writes when a modal's submission gets no proper answer.
+# Slack's message when a modal submission gets no valid response.
 TROUBLE = "We had some trouble connecting. Try again?"
 
 
 class CannotError(Exception):
-    """Slack's own client would not let a person do that."""
+    """Slack's client would not allow the action."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """What the person sees: done, an error, or errors at the form's fields."""
+    """What the user sees: success, an error, or field errors."""
 
     ok: bool
     error: str | None = None
@@ -31,7 +31,7 @@ def outcome(
     text: str | None = None,
     errors: dict[str, str] | None = None,
 ) -> Outcome:
-    """Return what a person sees of a delivery."""
+    """Convert a delivery into what the user sees."""
     if delivery.acked:
         return Outcome(
             ok=not errors,

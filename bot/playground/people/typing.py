@@ -1,11 +1,11 @@
-"""What becomes of text that a person types.
+"""Convert typed text into the formats that Slack sends.
 
 https://docs.slack.dev/messaging/formatting-message-text#retrieving-messages
 
-A line that begins with ``-``, ``•`` or ``1.`` is an item of a list, two spaces in front
-nest it; ``>`` quotes, three backticks fence code, ``*`` ``_`` ``~`` and a backtick
-around words style them: the signs that Slack's editor takes too
-(https://slack.com/help/articles/202288908-Format-your-messages).
+The markup is that of Slack's editor
+(https://slack.com/help/articles/202288908-Format-your-messages). A line starting with
+``-``, ``•`` or ``1.`` is a list item, nested by two leading spaces. ``>`` quotes, three
+backticks fence code, and ``*``, ``_``, ``~`` or a backtick around words styles them.
 """
 
 import csv
@@ -18,7 +18,7 @@ from itertools import takewhile
 from bot.playground.records import Json
 from bot.playground.workspace import Workspace
 
-# Slack also links e-mail addresses, bare domains and international phone numbers.
+# Slack also links email addresses, bare domains and international phone numbers.
 _REFERENCE = (
     r"(?P<url>https?://[^\s<>|]+)"
     r"|(?<![\w@./+-])(?:(?P<email>[\w.+-]+@[\w-]+(?:\.[\w-]+)+)"
@@ -31,29 +31,29 @@ _BROADCASTS = {"here", "channel", "everyone"}
 
 
 def escaped(text: str) -> str:
-    """Return text with the three characters that Slack escapes."""
+    """Escape the three characters that Slack escapes."""
     return html.escape(text, quote=False)
 
 
 def encoded(space: Workspace, text: str, *, labels: bool = False) -> str:
-    """Return typed text as Slack stores it: mentions and links in brackets.
+    """Encode typed text as Slack stores it, with mentions and links in brackets.
 
-    Slash commands carry the names too (`labels`), messages only the ids.
+    Slash commands include names (`labels`), whereas messages have only ids.
     """
     return "".join(_code(space, e, labels=labels) for e in _pieces(space, text))
 
 
 def rich_text(space: Workspace, text: str) -> Json:
-    """Return typed text as the `rich_text` block that Slack makes of it."""
+    """Convert typed text into a `rich_text` block."""
     inline = _pieces(space, text)
     return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
 def with_tables(space: Workspace, text: str) -> tuple[str, list[Json]]:
-    """Return a text without the cells pasted into it, and those as attachments."""
+    """Split pasted cells out of a text into table attachments."""
     attachments = []
-    for number, found in enumerate(_CELLS.finditer(text), start=1):
-        lines = csv.reader(io.StringIO(found[0]), delimiter="\t")
+    for number, match in enumerate(_CELLS.finditer(text), start=1):
+        lines = csv.reader(io.StringIO(match[0]), delimiter="\t")
         rows = [[_cell(space, each) for each in line] for line in lines]
         blocks = [{"type": "table", "rows": rows}]
         fallback = "[no preview available]"
@@ -67,14 +67,16 @@ def _cell(space: Workspace, text: str) -> Json:
 
 
 def _pieces(space: Workspace, text: str) -> list[Json]:
-    """Take a text apart; people are mentioned by the names that others see, too."""
+    """Tokenise text; users can also be mentioned by display name."""
     pieces = []
     end = 0
-    seen = sorted((each.real_name for each in space.users.values()), key=len)
-    names = "".join(rf"{re.escape(name)}\b|" for name in reversed(seen) if name)
-    for found in re.finditer(_REFERENCE.format(names=names), text):
-        pieces += [*_words(text[end : found.start()]), _referred(space, found)]
-        end = found.end()
+    display_names = sorted((each.real_name for each in space.users.values()), key=len)
+    names = "".join(
+        rf"{re.escape(name)}\b|" for name in reversed(display_names) if name
+    )
+    for match in re.finditer(_REFERENCE.format(names=names), text):
+        pieces += [*_words(text[end : match.start()]), _referred(space, match)]
+        end = match.end()
     return pieces + _words(text[end:])
 
 
@@ -82,24 +84,24 @@ def _words(text: str) -> list[Json]:
     return [{"type": "text", "text": text}] if text else []
 
 
-def _referred(space: Workspace, found: re.Match[str]) -> Json:
-    if found["url"]:
-        return {"type": "link", "url": found["url"]}
+def _referred(space: Workspace, match: re.Match[str]) -> Json:
+    if match["url"]:
+        return {"type": "link", "url": match["url"]}
     for kind, scheme in (
         ("email", "mailto:"),
         ("domain", "http://"),
         ("phone", "tel:"),
     ):
-        if found[kind]:
-            url = scheme + found[kind].replace(" ", "")
-            return {"type": "link", "url": url, "text": found[kind]}
-    if found["user"] in _BROADCASTS:
-        return {"type": "broadcast", "range": found["user"]}
-    if found["user"] and (user := space.user_named(found["user"])):
+        if match[kind]:
+            url = scheme + match[kind].replace(" ", "")
+            return {"type": "link", "url": url, "text": match[kind]}
+    if match["user"] in _BROADCASTS:
+        return {"type": "broadcast", "range": match["user"]}
+    if match["user"] and (user := space.user_named(match["user"])):
         return {"type": "user", "user_id": user.id}
-    if found["channel"] and (channel := space.channel_named(found["channel"])):
+    if match["channel"] and (channel := space.channel_named(match["channel"])):
         return {"type": "channel", "channel_id": channel.id}
-    return {"type": "text", "text": found[0]}
+    return {"type": "text", "text": match[0]}
 
 
 def _code(space: Workspace, piece: Json, *, labels: bool) -> str:
@@ -127,13 +129,13 @@ _FENCE = "```"
 
 
 def shown(value: Json | None) -> str:
-    """Return formatted text with the signs that one would type for it."""
+    """Convert a rich_text value back to the markup that a user would type."""
     parts = (value or {}).get("elements") or []
     return "\n".join(line for part in parts for line in _lines(part))
 
 
 def written(space: Workspace, text: str) -> Json:
-    """Return what a person typed, with signs for its formatting, as a rich_text."""
+    """Parse typed markup into a rich_text value."""
     parts: list[Json] = []
     lines = iter(text.split("\n"))
     for line in lines:
@@ -182,7 +184,7 @@ def _part(kind: str, pieces: list[Json]) -> Json:
 
 
 def _go_on(parts: list[Json], kind: str, pieces: list[Json]) -> None:
-    """Add a line to the paragraph or quotation above, or begin one."""
+    """Append a line to the previous paragraph or quotation, or start a new one."""
     if parts and parts[-1]["type"] == kind:
         parts[-1]["elements"] += [{"type": "text", "text": "\n"}, *pieces]
     else:
@@ -209,9 +211,9 @@ def _fenced(lines: Iterator[str]) -> list[Json]:
 def _styled(space: Workspace, line: str) -> list[Json]:
     pieces: list[Json] = []
     end = 0
-    for found in _STYLED.finditer(line):
-        pieces += _pieces(space, line[end : found.start()])
-        style = {"style": {_STYLES[found[1]]: True}}
-        pieces += [piece | style for piece in _pieces(space, found[2])]
-        end = found.end()
+    for match in _STYLED.finditer(line):
+        pieces += _pieces(space, line[end : match.start()])
+        style = {"style": {_STYLES[match[1]]: True}}
+        pieces += [piece | style for piece in _pieces(space, match[2])]
+        end = match.end()
     return pieces + _pieces(space, line[end:])

@@ -1,10 +1,10 @@
-// The field at the bottom: messages, commands with suggestions, files.
+// The message composer: text, commands with suggestions, and files.
 
 import { encoded, once, perform } from "./form.js";
 import { byId, grow } from "./dom.js";
 import { here } from "./wire.js";
 
-const unsent = new Map(); // what was typed in other places and not sent
+const unsent = new Map(); // unsent drafts, by conversation
 
 const tree = (id) => ["form", { class: "composer" }, [
   ["ul", { id: `${id}-commands`, role: "listbox", "aria-label": "Commands", hidden: "" }],
@@ -18,20 +18,20 @@ const tree = (id) => ["form", { class: "composer" }, [
   ]],
 ]];
 
-/** Return a composer; `inThread` ones write replies. Call `moved` when one is elsewhere. */
+/** Create a composer (`inThread` for replies). Call `moved` when the conversation changes. */
 export function composer(id, { inThread = false, commands = () => [] } = {}) {
   const form = grow(tree(id));
   const part = (name) => form.querySelector(`#${id}-${name}`);
   const [list, field, send, files] = ["commands", "text", "send", "files"].map(part);
   let at = "";
-  let queue = Promise.resolve(); // one after the other, in the order of writing
-  let marked = -1; // the suggestion that Enter takes
+  let queue = Promise.resolve(); // send in order, one at a time
+  let marked = -1; // the suggestion that Enter selects
 
   const matching = () => commands().filter(({ name }) => field.value && name.startsWith(field.value));
 
   function suggest() {
     const found = matching();
-    // A command that is typed out is sent by Enter, not completed.
+    // Enter sends a fully typed command instead of completing it.
     marked = found.some(({ name }) => name === field.value) ? -1 : 0;
     list.replaceChildren(...found.map(({ name, hint, description }, index) => grow(
       ["li", { role: "option", id: `${list.id}-${index}` }, [
@@ -85,7 +85,7 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
     if (added.length) await perform("upload", { files: added, thread_ts: inThread ? here.thread : null });
   }, "Sending…"));
   list.addEventListener("pointerdown", (event) => {
-    event.preventDefault(); // the focus stays in the field
+    event.preventDefault(); // keep the focus in the field
     take(matching()[[...list.children].indexOf(event.target.closest("li"))]);
   });
   field.addEventListener("input", suggest);

@@ -1,8 +1,8 @@
-// Putting what the server draws into the page: elements and text nodes, never HTML.
+// Render the server's element trees as DOM nodes, never as HTML.
 
 export const byId = (id) => document.getElementById(id);
 
-/** Make a node of a text, or of [tag, attributes, children]. */
+/** Create a node from a string or from [tag, attributes, children]. */
 export function grow(tree) {
   if (typeof tree === "string") return document.createTextNode(tree);
   const [tag, attributes, children = []] = tree;
@@ -13,7 +13,7 @@ export function grow(tree) {
   return node;
 }
 
-/** Draw trees into a box, unless they are there already. */
+/** Render trees into a container, unless they are unchanged. */
 export function redraw(box, trees) {
   const json = JSON.stringify(trees);
   if (box.drawn === json) return;
@@ -21,7 +21,7 @@ export function redraw(box, trees) {
   keeping(box, () => box.replaceChildren(...trees.map(grow)));
 }
 
-/** Make a list show [{key, tree}] items; what is the same stays untouched. */
+/** Sync a list with [{key, tree}] items, leaving unchanged items alone. */
 export function sync(list, items) {
   const old = list.known ?? new Map();
   list.known = new Map();
@@ -48,7 +48,7 @@ export function sync(list, items) {
   });
 }
 
-/** Redraw, but keep what was typed and not sent, the focus, and what is unfolded. */
+/** Re-render, preserving unsent input, focus and expanded sections. */
 function keeping(box, work) {
   const touched = [...box.querySelectorAll("[data-field][id]")].filter(isTouched);
   const unfolded = [...box.querySelectorAll(".checklist[open] > summary")];
@@ -64,19 +64,19 @@ function keeping(box, work) {
   if (focused && !focused.isConnected) refocus(focused, byId(focused.id) ?? box);
 }
 
-/** Put a file control back: the browser's own window may be open on it. */
+/** Reuse a file input, since its file dialog may be open. */
 function transplant(before, after) {
   if (after?.type !== before.type) return;
   for (const name of before.getAttributeNames()) if (!after.hasAttribute(name)) before.removeAttribute(name);
   for (const { name, value } of after.attributes) {
-    if (before.getAttribute(name) !== value) before.setAttribute(name, value); // a new type would close it
+    if (before.getAttribute(name) !== value) before.setAttribute(name, value); // resetting the type would close the dialog
   }
   after.replaceWith(before);
 }
 
 function refocus(before, after) {
   after.focus({ preventScroll: true });
-  // Dates and the like have no selection.
+  // Date inputs and the like have no text selection.
   if (before.selectionStart != null) after.setSelectionRange?.(before.selectionStart, before.selectionEnd);
 }
 
@@ -103,13 +103,13 @@ function retype(before, after) {
   count(after);
 }
 
-/** Say how many characters of a field are used. */
+/** Update a field's character counter. */
 export function count(control) {
   const counter = byId(control.dataset.counter);
   if (counter) counter.textContent = `${control.value.length}/${control.maxLength}`;
 }
 
-/** Say what is ticked in a list, and let nobody tick more than allowed. */
+/** Summarise a checklist's selection and enforce its limit. */
 export function limit(list) {
   const boxes = [...list.querySelectorAll("input[type=checkbox]")];
   const ticked = boxes.filter((box) => box.checked);

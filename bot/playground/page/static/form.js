@@ -1,14 +1,14 @@
-// What people do with buttons, menus and fields, wherever these stand in the page.
+// Event handling for buttons, menus and fields on any surface.
 
 import { byId, count, grow, isTouched, limit, reset } from "./dom.js";
 import { act, here } from "./wire.js";
 
-const PAUSE = 300; // milliseconds after the last key before the app is asked
+const PAUSE = 300; // debounce delay in milliseconds
 const REASONS = {
-  operation_timeout: "The app did not answer within 3 seconds (operation_timeout).",
-  dispatch_failed: "The app could not be reached, or answered with an error (dispatch_failed).",
+  operation_timeout: "The app didn't respond within 3 seconds (operation_timeout).",
+  dispatch_failed: "The app couldn't be reached or returned an error (dispatch_failed).",
 };
-const walking = new WeakSet(); // menus and dates that somebody walks through by keyboard
+const walking = new WeakSet(); // menus and dates being navigated by keyboard
 let timer = 0;
 
 const on = (kind, selector, work) => document.addEventListener(kind, (event) => {
@@ -18,13 +18,13 @@ const on = (kind, selector, work) => document.addEventListener(kind, (event) => 
 
 const later = (work) => { clearTimeout(timer); timer = setTimeout(work, PAUSE); };
 
-/** Do something; say what went wrong unless a field or Slackbot says it. */
+/** Perform an action and show its error, unless a field or Slackbot does. */
 export async function perform(verb, body = {}, where = { ...here }) {
   complain("");
   const outcome = await act(verb, body, where);
   const isTold = verb === "send" && outcome.error && outcome.error !== "cannot";
   if (!outcome.ok && !isTold && !Object.keys(outcome.errors).length) {
-    complain(outcome.text ?? REASONS[outcome.error] ?? `That did not work (${outcome.error}).`);
+    complain(outcome.text ?? REASONS[outcome.error] ?? `That didn't work (${outcome.error}).`);
   }
   return outcome;
 }
@@ -33,11 +33,11 @@ function complain(words) {
   ((byId("modal").open && byId("modal-trouble")) || byId("notice")).textContent = words;
 }
 
-/** Work once at a time; meanwhile the button is off and may say so. */
+/** Run one task at a time, disabling the button meanwhile. */
 export async function once(button, work, waiting) {
   if (button.ariaDisabled === "true") return;
   const words = button.textContent;
-  button.ariaDisabled = "true"; // `disabled` would throw the focus away
+  button.ariaDisabled = "true"; // `disabled` would lose the focus
   if (waiting) button.textContent = waiting;
   try {
     await work();
@@ -47,12 +47,12 @@ export async function once(button, work, waiting) {
   }
 }
 
-/** What stands in the fields of a message, modal or Home tab. */
+/** Return the field values of a message, modal or Home tab. */
 function collect(surface) {
   const fields = new Map();
   for (const control of surface.querySelectorAll("[data-field]")) {
     const { type, checked, value, dataset: { field, query } } = control;
-    if (type === "file" || query) continue; // the server has these already
+    if (type === "file" || query) continue; // the server already has these
     if (!fields.has(field)) fields.set(field, type === "checkbox" ? [] : null);
     if (type === "checkbox") fields.get(field).push(...(checked ? [value] : []));
     else if (type !== "radio" || checked) fields.set(field, value || null);
@@ -60,14 +60,14 @@ function collect(surface) {
   return [...fields].map(([field, value]) => ({ ...JSON.parse(field), value }));
 }
 
-/** Use an element of a surface, together with what is filled in around it. */
+/** Send an element's action with the surface's current values. */
 function use(node, verb, body) {
   const surface = surfaceOf(node);
   if (!surface) return perform(verb, body);
   return perform(verb, { ...JSON.parse(surface.dataset.target), ...body, values: collect(surface) });
 }
 
-/** Where a node stands; if it was redrawn meanwhile, what stands there now. */
+/** Return a node's surface, or its replacement if it was re-rendered. */
 function surfaceOf(node) {
   const own = node.closest("[data-target]");
   if (!own || own.isConnected) return own;
@@ -75,7 +75,7 @@ function surfaceOf(node) {
   return all.find(({ dataset: { target } }) => target === own.dataset.target) ?? own;
 }
 
-/** Ask the question some elements ask first. */
+/** Show an element's confirmation dialog, if it has one. */
 function confirmed({ dataset: { confirm } }) {
   if (!confirm) return true;
   const dialog = byId("confirm");
@@ -97,7 +97,7 @@ on("click", "[data-act]", async (button) => {
   if (search) byId(search.id)?.focus();
 });
 
-// One submission at a time, whichever button stands there: the app may redraw the form.
+// One submission at a time, tracked outside the button because the app may re-render the form.
 let isSending = false;
 
 on("submit", "form[data-target]", async (form, event) => {
@@ -119,8 +119,8 @@ export function markSending() {
   button.textContent = isSending ? "Sending…" : button.dataset.words;
 }
 
-// Fields the app hears of at once. By keyboard one walks through the values of menus
-// and dates: there it counts when one presses Enter or goes on.
+// Fields that report every change. Keyboard navigation steps through the values of menus
+// and dates, so those are sent only on Enter or blur.
 
 async function choose(control) {
   if (!(await confirmed(control))) return reset(control);
@@ -151,7 +151,7 @@ on("keydown", "input[data-live=enter], input[data-live=character]", (control, ev
 on("input", "[data-live=character]", (control) => later(() => choose(control)));
 on("input", "[data-counter]", count);
 
-// Lists to tick, menus the app fills, files
+// Checklists, external menus and files
 
 on("change", ".checklist input", (box) => limit(box.closest(".checklist")));
 on("input", ".checklist [type=search]", (search) => {
@@ -161,25 +161,25 @@ on("input", ".checklist [type=search]", (search) => {
   }
 });
 on("keydown", "[type=search]", (search, event) => {
-  if (event.key === "Enter") event.preventDefault(); // it would send the form
+  if (event.key === "Enter") event.preventDefault(); // it would submit the form
 });
 
 const suggest = (search) => later(async () => {
   if (search.value.length < Number(search.dataset.query)) return;
-  const part = (name) => byId(`${search.id}:${name}`); // redrawn while the app thinks
+  const part = (name) => byId(`${search.id}:${name}`); // may be re-rendered during the request
   part("status").textContent = "Searching…";
   const query = search.value;
   const { tree = [] } = await use(search, "options", { ...JSON.parse(search.dataset.field), query });
-  if (byId(search.id)?.value !== query) return; // meanwhile one typed on
+  if (byId(search.id)?.value !== query) return; // the query has changed since
   part("results").replaceChildren(...tree.map(grow));
-  part("status").textContent = tree.length ? `${tree.length} found` : "Nothing found";
+  part("status").textContent = tree.length ? `${tree.length} found` : "No results";
 });
 on("input", "[data-query]", suggest);
 on("focusin", "[data-query='0']", suggest);
 
 on("change", "[data-attach]", async (control) => {
   const added = await encoded(control.files);
-  control.value = ""; // the same file may be chosen again
+  control.value = ""; // allow the same file to be selected again
   if (!added.length) return;
   const files = [...JSON.parse(control.dataset.attach), ...added];
   await use(control, "attach", { ...JSON.parse(control.dataset.field), files });
@@ -192,11 +192,11 @@ export const encoded = (files) => Promise.all([...files].map((file) => new Promi
   reader.readAsDataURL(file);
 })));
 
-// Small menus: Escape, choosing and leaving close them
+// Overflow menus close on Escape, selection or blur
 
 on("keydown", ".menu[open]", (menu, event) => {
   if (event.key !== "Escape") return;
-  event.preventDefault(); // it would close the form around the menu
+  event.preventDefault(); // it would close the enclosing modal
   menu.open = false;
   menu.firstElementChild.focus();
 });

@@ -1,4 +1,4 @@
-// The page: who one is, where one is, and what there is to read.
+// The page: current user, navigation and messages.
 
 import { markSending, perform } from "./form.js";
 import { address, askAnew, here, listen, read } from "./wire.js";
@@ -7,7 +7,7 @@ import { composer } from "./composer.js";
 
 let state = null;
 let atStart = ""; // the newest message when the page was opened
-const seen = new Map(); // the newest message read, by person and place
+const seen = new Map(); // the newest message read, by user and conversation
 const writing = composer("composer", { commands: () => state?.commands ?? [] });
 const replying = composer("reply", { inThread: true });
 
@@ -22,7 +22,7 @@ function show(news) {
   atStart ||= stamps.sort().at(-1) || "0";
   byId("start").hidden = Boolean(state.me);
   byId("app").hidden = !state.me;
-  if (!state.me && here.me) location.replace(address()); // somebody of an earlier demo
+  if (!state.me && here.me) location.replace(address()); // a user from an earlier demo
   else if (!state.me) drawStart();
   else if (places().includes(here.place)) drawApp();
   else location.replace(address(here.me, places()[0]));
@@ -49,14 +49,14 @@ function drawApp() {
   const isHome = here.place === "home";
   for (const id of ["messages", "composer", "home"]) byId(id).hidden = isHome === (id !== "home");
   byId("messages").setAttribute("aria-label", `Messages in ${title}`);
-  if (isHome) redraw(byId("home"), [state.home?.tree ?? quiet("The app has not put anything here yet.")]);
+  if (isHome) redraw(byId("home"), [state.home?.tree ?? quiet("Nothing here yet.")]);
   else fill(byId("messages"), state.items);
   drawThread();
   writing.moved(spot(here.me, here.place), `Message ${title}`);
   drawModal();
 }
 
-// Who and where
+// Sidebar
 
 const quiet = (words) => ["span", { class: "quiet" }, [words]];
 const current = (isHere) => (isHere ? { "aria-current": "page" } : {});
@@ -76,7 +76,7 @@ function drawSide() {
     direct: direct ? [line("direct", direct.latest, [["bdi", {}, [bot]], ["span", { class: "badge" }, ["app"]]], ["direct", "home"].includes(here.place))] : [],
     join: joinable.map(({ id, name }) => button(`join:${id}`, `Join #${name}`, { verb: "join", channel: id })),
     shortcuts: shortcuts.map(({ callback_id, name }) => button(`shortcut:${callback_id}`, name, { verb: "shortcut", callback_id })),
-    time: today ? [button("next-day", "Let a day pass", { verb: "pass_day" })] : [],
+    time: today ? [button("next-day", "Skip to next day", { verb: "pass_day" })] : [],
   };
   redraw(byId("me"), people.map(option));
   byId("kind").textContent = me.kind;
@@ -94,9 +94,9 @@ function drawTabs() {
   redraw(byId("tabs"), [tab("home", "Home"), tab("direct", "Messages")]);
 }
 
-// What there is to read
+// Messages
 
-/** Fill a log; who reads its end stays there, and only what is added is announced. */
+/** Fill a log, staying scrolled to the end and announcing only new messages. */
 function fill(log, items) {
   const isOther = log.at !== location.hash;
   const isAtEnd = isOther || log.scrollHeight - log.scrollTop - log.clientHeight < 80;
@@ -137,7 +137,7 @@ function drawModal() {
   (byId(modal.focus) ?? first ?? byId("modal-title")).focus();
 }
 
-// Moving
+// Navigation
 
 function go() {
   const wasThread = !byId("thread").hidden;
@@ -149,7 +149,7 @@ function go() {
   if (hasMoved || (wasThread && !here.thread)) arrive();
 }
 
-/** Be ready to write; on a phone that would open the keyboard over what one reads. */
+/** Focus the composer, except on phones, where the keyboard would cover the messages. */
 function arrive() {
   if (matchMedia("(pointer: coarse)").matches) byId("title").focus();
   else writing.focus();
@@ -173,7 +173,7 @@ byId("messages").addEventListener("click", (event) => {
 });
 byId("modal").addEventListener("cancel", (event) => {
   if (event.target !== event.currentTarget) return;
-  event.preventDefault(); // the app says what comes next, for example the form below
+  event.preventDefault(); // the app decides what shows next, such as the modal underneath
   byId("back").click();
 });
 addEventListener("hashchange", go);

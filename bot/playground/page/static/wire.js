@@ -1,15 +1,15 @@
-// Talking to the local Slack: what there is to see, and what somebody does.
+// The client for the simulator: polls the state and sends actions.
 
-const LOST = "The demo does not answer. Is it still running?";
+const LOST = "The demo isn't responding. Is it still running?";
 
 export const here = { me: "", place: "", thread: "", last: 100 };
-let [version, digest] = [-1, ""]; // of what is shown
+let [version, digest] = [-1, ""]; // of the displayed state
 let listening = new AbortController();
 let show = () => {};
 
 export const address = (...parts) => `#/${parts.filter(Boolean).join("/")}`;
 
-/** Read what the address bar says, `#/person/place/thread`; return whether one moved. */
+/** Parse the URL, `#/person/place/thread`, and return whether it changed. */
 export function read() {
   const [, me = "", place = "", thread = ""] = location.hash.split("/");
   const moved = me !== here.me || place !== here.place;
@@ -24,7 +24,7 @@ export function askAnew() {
   listening = new AbortController();
 }
 
-/** Ask for news for ever; each request waits until there are some. */
+/** Long-poll for changes indefinitely. */
 export async function listen(shows, offline) {
   show = shows;
   let isLost = false;
@@ -41,13 +41,13 @@ export async function listen(shows, offline) {
       if (signal.aborted) continue;
       if (!isLost) offline(`${LOST} Trying again…`);
       isLost = true;
-      [version, digest] = [-1, ""]; // a demo that starts anew counts from the beginning
+      [version, digest] = [-1, ""]; // a restarted demo counts from zero
       await new Promise((done) => { setTimeout(done, 1000); });
     }
   }
 }
 
-/** Do something; return its outcome when the page shows it already. */
+/** Perform an action and return its outcome once the page has updated. */
 export async function act(verb, body, where) {
   const request = {
     method: "POST",
@@ -68,7 +68,7 @@ async function fine(response) {
   throw Object.assign(new Error("refused"), { told: await response.text() });
 }
 
-/** Show a state, unless it is older than what is shown or about somewhere else. */
+/** Display a state, unless it is stale or for another location. */
 function take(state, where) {
   const isHere = Object.keys(here).every((key) => here[key] === where[key]);
   if (!isHere || state.version < version) return;
@@ -77,7 +77,7 @@ function take(state, where) {
   if (isNews) show(state);
 }
 
-/** Browsers allow few connections to one server, so hidden tabs hold none. */
+/** Browsers limit connections per server, so hidden tabs stop polling. */
 function visible() {
   if (!document.hidden) return Promise.resolve();
   return new Promise((done) => {
