@@ -41,9 +41,10 @@ _FIRST_STEP = (
     f"The workspace is empty. Choose {first_day.PEOPLE[0].name} and type /sig setup."
 )
 _WELCOME = (
-    "Welcome! Type /practice to share what works in your region, or /practice list to "
-    "see what others are doing. Convenor's Home tab shows what needs your attention. "
-    "As chair, I use /whitepaper draft to turn it all into our paper."
+    "Welcome! This group and its clusters are fictional, so try anything you like. "
+    "Type /practice to share what works in your region, or /practice list to see what "
+    "others are doing. Convenor's Home tab shows what needs your attention. As chair, "
+    "I use /whitepaper draft to turn it all into our paper."
 )
 _PAPER = (
     "Here's our paper so far. Feel free to edit it, track changes or add comments, "
@@ -95,10 +96,7 @@ def _tell_first_day(folder: Path, port: int) -> None:
 
 
 def _show_sample(folder: Path, port: int, *, once: bool) -> None:
-    typer.echo(
-        "\n" * once
-        + "Creating a fictional sample group and its paper. This takes a few seconds…"
-    )
+    typer.echo("\n" * once + "Creating the sample group (fictional) and its paper…")
     sys.stdout.flush()
     with running(folder, port=port, watch=Watch(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")

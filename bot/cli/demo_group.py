@@ -201,7 +201,7 @@ def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
     weeks = weeks_until(today)
     sample: dict[str, Any] = moved(json.loads(SAMPLE.read_text("utf-8")), weeks)
     sample["sig"] = {
-        "name": "Digitalisation SIG (fictional)",
+        "name": "Digitalisation SIG",
         "slack_team_id": team_id,
         "slack_channel_id": CHANNEL,
     }

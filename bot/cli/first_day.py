@@ -110,8 +110,8 @@ def play(stage: Stage) -> None:
     chair.press(inbox, "Accept all practices")
     accepted = stage.answer(chair, "5 practices accepted")
     stage.says(chair, "presses [Accept all practices] and sees:", accepted.text)
-    stage.says(chair, "presses [Draft the paper].")
-    chair.press(accepted, "Draft the paper")
+    stage.says(chair, "presses [Create draft].")
+    chair.press(accepted, "Create draft")
     paths = save_draft(stage, chair, "first-day", *_TITLES)
     typer.echo("\nThe first draft has all five practices:")
     for path in paths:

@@ -1,6 +1,6 @@
-"""What a cluster looks for or offers, and the introductions that follow.
+"""Clusters' offers and requests, and the introductions between them.
 
-States, for each side::
+The states of an introduction, for each side::
 
     asked -> waiting (said yes) -> introduced, when the other agrees too
     asked -> declined (said no) -> over

@@ -1,4 +1,4 @@
-"""A practice with its consent, and its life: what may happen, when, and by whom.
+"""The practice model, its publication consent and its state machine.
 
 ::
 

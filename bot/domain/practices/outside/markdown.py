@@ -1,12 +1,11 @@
-r"""A form as Markdown: a heading for each question, the answer below it.
+r"""Parses the form as Markdown: a heading for each question, the answer below it.
 
-``# Practice`` begins a practice, ``## Title`` a question, lines with ``> Help:`` are
-ours. Everything else is the answer, whatever signs it begins with; ``\`` in front of a
-line makes one of these an answer too.
+``# Practice`` starts a practice, ``## Title`` a question, and ``> Help:`` a help line.
+Every other line is part of an answer; a leading ``\`` escapes these three forms.
 
-Editors break long lines, Pandoc joins the lines of a quotation and puts ``\`` in front
-of signs, Word bends quotation marks. What that did to our words, it did to the answers
-too, so it is undone there.
+Editors wrap long lines, Pandoc joins block quotes and escapes punctuation, and Word
+substitutes smart quotes. Such changes are detected in the help lines, whose original
+text is known, and then undone in the answers.
 """
 
 import re
