@@ -1,4 +1,4 @@
-"""Reads a file for the paper: an edited draft, or a paper written elsewhere."""
+"""Parses a file for import: an edited draft, or a paper written outside Convenor."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -27,7 +27,7 @@ from templates.documents.own_templates import NONE, Custom
 from templates.documents.pages import read_facts
 from templates.documents.word import is_packed, snapshot_of
 
-# The text to import, and what the file says beside it: suggestions and losses.
+# The text to import, and the file's suggestions and losses.
 Received = tuple[bytes, Sequence[GeneratedEdit]]
 
 
@@ -40,13 +40,13 @@ def received(
     name: str = "",
     beside: Mapping[str, bytes] | None = None,
 ) -> Received:
-    """Return a file as the import takes it, and store its pictures.
+    """Convert a file to the form that the import expects, and store its images.
 
-    ``beside`` are the picture files that a Markdown text names, by their address.
+    ``beside`` holds the image files that a Markdown text references, by path.
 
     Raises:
-        ImportRejectedError: it is a draft of another group, or cannot be read.
-        LimitExceededError: reading it takes too much time or memory.
+        ImportRejectedError: It is another group's draft, or cannot be read.
+        LimitExceededError: Parsing takes too much time or memory.
     """
     from templates.documents import manuscript  # noqa: PLC0415 - not at the start
 
@@ -65,18 +65,18 @@ def received(
         return _returned(db, sig_id, data, draft)
     if draft:
         return sandbox.run(unmarked.with_markers, decoded(data), draft).encode(), ()
-    found, losses = sandbox.run(manuscript.chapters_of, source, PurePath(name).stem)
-    return found.stored(), _kept(db, sig_id, source.pictures, source.notes, losses)
+    parsed, losses = sandbox.run(manuscript.chapters_of, source, PurePath(name).stem)
+    return parsed.stored(), _kept(db, sig_id, source.pictures, source.notes, losses)
 
 
 def _returned(db: Database, sig_id: int, data: bytes, draft: str) -> Received:
     from templates.documents import word_return  # noqa: PLC0415 - not at the start
 
-    # In two steps, so that each half of a very long paper has its own time limit.
+    # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_return.went_out, draft)
-    found = sandbox.run(word_return.returned, data, draft, base)
-    notes = _kept(db, sig_id, found.pictures, found.notes, found.losses)
-    return found.markdown.encode(), notes
+    result = sandbox.run(word_return.returned, data, draft, base)
+    notes = _kept(db, sig_id, result.pictures, result.notes, result.losses)
+    return result.markdown.encode(), notes
 
 
 def _kept(
@@ -91,34 +91,34 @@ def _kept(
 
 
 def remember(db: Database, sig_id: int, markdown: str) -> None:
-    """Keep a draft that goes out as a file and is no edition of the group.
+    """Store an exported draft that is not one of the group's editions.
 
-    Where nothing can be saved the file is as good: it is drafted again when it is back.
+    A failure to save is harmless: the draft is rebuilt on re-import.
     """
     with suppress(NotSavedError):
         bases.keep(db, sig_id, markdown, of=read(markdown.encode()))
 
 
 def recall(db: Database, sig_id: int, data: bytes, custom: Custom = NONE) -> None:
-    """Draft once more what an edited draft was made from, where it is not kept.
+    """Rebuild the base of an edited draft if it is not stored.
 
-    From the texts of that time and the records of today: what came out then comes out
-    again, or as near to it as the group's records still are.
+    It uses the section texts as of the export and today's records, so it is exact
+    unless the records have changed.
 
     Raises:
-        ImportRejectedError: the file is no draft, or its markers are broken.
+        ImportRejectedError: The file is not a draft, or its markers are broken.
     """
     incoming = sandbox.run(read, data)
-    lacking, text = bases.lacking(db, sig_id, incoming), decoded(data)
+    rebuild_data, text = bases.lacking(db, sig_id, incoming), decoded(data)
     facts, _ = read_facts(text)
-    if lacking is None or facts.as_of is None:
+    if rebuild_data is None or facts.as_of is None:
         return
-    material, bodies = lacking
-    edition = documents.draft(material, as_of=facts.as_of, custom=custom).edition
+    snapshot, bodies = rebuild_data
+    edition = documents.draft(snapshot, as_of=facts.as_of, custom=custom).edition
     base, is_exact = edition.markdown, edition.fingerprint.startswith(incoming.snapshot)
     keys = [each.key for each in split(base) if isinstance(each, Region)]
     if not is_exact and (
         keys != [*bodies] or facts.layout != read_facts(base)[0].layout
     ):
-        base = with_bodies(text, bodies)  # it had another outline, or other templates
+        base = with_bodies(text, bodies)  # it had a different outline or templates
     bases.keep(db, sig_id, base, of=incoming, is_exact=is_exact)

@@ -1,4 +1,4 @@
-"""`/whitepaper recommend`: propose, ask the clusters, decide."""
+"""`/whitepaper recommend`: propose recommendations, consult clusters and decide."""
 
 from slack_sdk.models.views import View
 
@@ -25,7 +25,7 @@ from templates.messages import Post
 from templates.recommendations import forms
 
 COMMAND = "/whitepaper"
-# The form that each of these buttons opens.
+# The modal that each button opens.
 _FORMS = {
     cards.ASK: forms.ROUND,
     cards.SAY[Stance.OBJECT]: forms.OBJECTION,
@@ -38,7 +38,7 @@ _STANCES = {cards.SAY[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register the recommendation listeners."""
     on.word(COMMAND, "recommend", then=_by_text)
     on.word(COMMAND, "amend", then=_amend)
     on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
@@ -60,9 +60,9 @@ def _by_text(ask: Ask, text: str) -> None:
     if is_reference(text, Kind.RECOMMENDATION):
         _show(ask, text)
         return
-    offered, _ = ask.read(recommendations.form)
+    options, _ = ask.read(recommendations.form)
     start, sig_id = from_sentence(decode_slack(text)), ask.who.sig.id
-    ask.open(forms.words_form(ask.new(), offered, None, sig_id=sig_id, start=start))
+    ask.open(forms.words_form(ask.new(), options, None, sig_id=sig_id, start=start))
 
 
 def _list(ask: Ask) -> None:
@@ -83,24 +83,26 @@ def _amend(ask: Ask, text: str) -> None:
 
 
 def _open_words(ask: Ask, number: int) -> None:
-    offered, found = ask.read(recommendations.form, number=number)
-    if found is not None:
-        about, sig_id = _about(ask, found), ask.who.sig.id
-        ask.open(forms.words_form(about, offered, found, sig_id=sig_id))
+    options, proposal = ask.read(recommendations.form, number=number)
+    if proposal is not None:
+        about, sig_id = _about(ask, proposal), ask.who.sig.id
+        ask.open(forms.words_form(about, options, proposal, sig_id=sig_id))
 
 
 def _whole_words(ask: Ask) -> View:
-    offered, found = ask.read(recommendations.form, number=ask.about.record_id or None)
-    view = forms.words_form(ask.about, offered, found, sig_id=ask.who.sig.id)
+    options, proposal = ask.read(
+        recommendations.form, number=ask.about.record_id or None
+    )
+    view = forms.words_form(ask.about, options, proposal, sig_id=ask.who.sig.id)
     return growing.remembering(view, ask.view)
 
 
 def _take_words(ask: Ask) -> Post | AnyView:
     about, typed = ask.about, ask.typed
     if not about.record_id:
-        made = ask.save(recommendations.propose, nonce=about.nonce, typed=typed)
-        return cards.proposed(made)
-    found = ask.save(
+        created = ask.save(recommendations.propose, nonce=about.nonce, typed=typed)
+        return cards.proposed(created)
+    outcome = ask.save(
         recommendations.edit,
         number=about.record_id,
         version=about.version,
@@ -108,39 +110,39 @@ def _take_words(ask: Ask) -> Post | AnyView:
         amends=forms.read_amends(ask.view),
         seen=forms.read_seen(ask.view),
     )
-    if found.is_done:
-        return cards.proposed(found.standing)
-    return forms.words_again(ask.view, found)
+    if outcome.is_done:
+        return cards.proposed(outcome.standing)
+    return forms.words_again(ask.view, outcome)
 
 
 def _open_step(ask: Ask) -> None:
-    now = _pressed(ask)[1].proposed
-    ask.open(forms.step_form(_FORMS[ask.pressed], _about(ask, now), now))
+    proposal = _pressed(ask)[1].proposed
+    ask.open(forms.step_form(_FORMS[ask.pressed], _about(ask, proposal), proposal))
 
 
-def _again(ask: Ask, found: Outcome) -> View:
-    """Return the form that was sent, about the recommendation as it reads by now."""
-    now = found.standing.proposed
-    about = _about(ask, now)
-    return forms.step_form(ask.form, about, now, typed=ask.typed, outdated=found)
+def _again(ask: Ask, outcome: Outcome) -> View:
+    """Return the submitted modal, refreshed with the current recommendation."""
+    proposal = outcome.standing.proposed
+    about = _about(ask, proposal)
+    return forms.step_form(ask.form, about, proposal, typed=ask.typed, outdated=outcome)
 
 
 def _take_round(ask: Ask) -> Post | View:
-    found = ask.save(
+    outcome = ask.save(
         rounds.open_round,
         number=ask.about.record_id,
         version=ask.about.version,
         typed=ask.typed,
         seen=forms.read_seen(ask.view),
     )
-    return cards.card(found.standing) if found.is_done else _again(ask, found)
+    return cards.card(outcome.standing) if outcome.is_done else _again(ask, outcome)
 
 
 def _say(ask: Ask) -> None:
     number, sig_id, seen = cards.read_button(ask.value)
     answer = Answer(stance=_STANCES[ask.pressed], seen=seen)
-    said = ask.of(sig_id).read(rounds.say, number=number, answer=answer)
-    ask.tell(cards.answered(said))
+    outcome = ask.of(sig_id).read(rounds.say, number=number, answer=answer)
+    ask.tell(cards.answered(outcome))
 
 
 def _take_objection(ask: Ask) -> Post | View:
@@ -150,8 +152,8 @@ def _take_objection(ask: Ask) -> Post | View:
         is_printed=bool(ask.typed.get(forms.PRINT)),
         seen=forms.read_seen(ask.view),
     )
-    found = ask.read(rounds.say, number=ask.about.record_id, answer=answer)
-    return cards.answered(found) if found.is_done else _again(ask, found)
+    outcome = ask.read(rounds.say, number=ask.about.record_id, answer=answer)
+    return cards.answered(outcome) if outcome.is_done else _again(ask, outcome)
 
 
 def _end(ask: Ask) -> None:
@@ -162,32 +164,32 @@ def _end(ask: Ask) -> None:
 
 def _take_ruling(ask: Ask) -> Post | View:
     other = ask.text("other").strip()
-    wanted = Ruling(
+    ruling = Ruling(
         status=forms.RULED[ask.form],
         version=ask.about.version,
         reason=ask.text("reason"),
         other=parse(other, Kind.RECOMMENDATION) if other else None,
         seen=forms.read_seen(ask.view),
     )
-    found = ask.save(rounds.rule, number=ask.about.record_id, ruling=wanted)
-    return cards.card(found.standing) if found.is_done else _again(ask, found)
+    outcome = ask.save(rounds.rule, number=ask.about.record_id, ruling=ruling)
+    return cards.card(outcome.standing) if outcome.is_done else _again(ask, outcome)
 
 
 def _reopen(ask: Ask) -> None:
-    of_group, found = _pressed(ask)
-    now = found.proposed
-    wanted = Ruling(status=RecommendationStatus.PROPOSED, version=now.version)
-    number = now.recommendation.number
-    opened = of_group.save(rounds.rule, number=number, ruling=wanted)
+    group_request, recommendation = _pressed(ask)
+    proposal = recommendation.proposed
+    ruling = Ruling(status=RecommendationStatus.PROPOSED, version=proposal.version)
+    number = proposal.recommendation.number
+    opened = group_request.save(rounds.rule, number=number, ruling=ruling)
     ask.tell(cards.card(opened.standing), instead=ask.is_private)
 
 
 def _pressed(ask: Ask) -> tuple[Ask, Standing]:
-    """Return the recommendation of a button, and the request about its group."""
+    """Return the request scoped to a button's group, and the button's recommendation."""
     number, sig_id, _ = cards.read_button(ask.value)
-    of_group = ask.of(sig_id)
-    return of_group, of_group.read(recommendations.shown, text=number)
+    group_request = ask.of(sig_id)
+    return group_request, group_request.read(recommendations.shown, text=number)
 
 
-def _about(ask: Ask, found: Proposed) -> About:
-    return ask.new(found.recommendation.number, found.version)
+def _about(ask: Ask, proposal: Proposed) -> About:
+    return ask.new(proposal.recommendation.number, proposal.version)

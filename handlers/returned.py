@@ -1,4 +1,4 @@
-"""Tables of practices and action items that come back, changed in a spreadsheet."""
+"""Re-import of practices and action items that were edited in a spreadsheet."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -24,7 +24,7 @@ from templates.practices import files as practice_files
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register the spreadsheet re-import listeners."""
     on.content(ContentKind.EXPORT, then=_shared)
     on.action(views.TAKE, then=_take)
 
@@ -37,50 +37,52 @@ def _shared(ask: Ask, file: SharedFile, _: str) -> None:
 
 
 def _look(ask: Ask, file: SharedFile, file_id: str) -> Post:
-    """Show what a table would change, and what of it may not be saved."""
-    found = _read(ask, file)
-    doubts = [
+    """Return a preview of a spreadsheet's changes, with its errors and warnings."""
+    reimport = _read(ask, file)
+    issues = [
         each
-        for change in found.changes
-        if not found.problems
+        for change in reimport.changes
+        if not reimport.problems
         for each in _doubts(ask, change)
     ]
-    found = replace(
-        found,
-        problems=[*found.problems, *(e for e in doubts if isinstance(e, Problem))],
-        notes=[*found.notes, *(each for each in doubts if isinstance(each, str))],
+    reimport = replace(
+        reimport,
+        problems=[*reimport.problems, *(e for e in issues if isinstance(e, Problem))],
+        notes=[*reimport.notes, *(each for each in issues if isinstance(each, str))],
     )
-    return views.preview(file.name, found, file_id=file_id, sig_id=ask.who.sig.id)
+    return views.preview(file.name, reimport, file_id=file_id, sig_id=ask.who.sig.id)
 
 
 def _take(ask: Ask) -> None:
-    """Save what the table says now; each record by itself, as if it was typed."""
-    about = read_value(ask.value)
-    who = ask.of(int(about["g"])).who  # no file is fetched for anybody else
-    ask = replace(ask, found=who)
-    file = slack_files.fetch(ask.args.client, str(about["f"]), require=require_size)
-    found = _read(ask, file)
-    if found.problems or not found.changes:
-        ask.tell(_look(ask, file, str(about["f"])), instead=True)
+    """Save the spreadsheet's changes, each record separately as if edited in Slack."""
+    payload = read_value(ask.value)
+    caller = ask.of(int(payload["g"])).who  # authorise before downloading
+    ask = replace(ask, found=caller)
+    file = slack_files.fetch(ask.args.client, str(payload["f"]), require=require_size)
+    reimport = _read(ask, file)
+    if reimport.problems or not reimport.changes:
+        ask.tell(_look(ask, file, str(payload["f"])), instead=True)
         return
     results = []
-    for change in found.changes:
+    for change in reimport.changes:
         try:
             results.append(_save(ask, change))
         except ConvenorError as error:
-            results.append(f"{change.title} stays as it is: {error}")
+            results.append(f"{change.title} wasn't updated: {error}")
     ask.tell(views.saved(results), instead=True)
 
 
 def _read(ask: Ask, file: SharedFile) -> Returned:
     if file.user != ask.who.person.user_id:
-        raise NotAllowedError("Somebody else shared this table. Please share it again.")
+        raise NotAllowedError(
+            "Someone else shared this spreadsheet. Upload it yourself to import it."
+        )
     if action_tables.is_known(file.data):
-        known = ask.read(showing.export)
+        export = ask.read(showing.export)
         names = ask.read(returning.parties)
         owners = ask.read(returning.owner_keys, names=slack_names(ask))
-        read = partial(action_tables.read, today=known.today, owners=owners)
-        return run(read, file.data, known.found, names)
+        read = partial(action_tables.read, today=export.today, owners=owners)
+        return run(read, file.data, export.found, names)
     themes = ask.read(practices.choices).themes
     numbered = ask.read(practices.listed)
     if practice_files.is_exchange(file.data):
@@ -90,18 +92,21 @@ def _read(ask: Ask, file: SharedFile) -> Returned:
 
 
 def _doubts(ask: Ask, change: Change) -> Iterator[Problem | str]:
-    """Yield why a change cannot be saved, asked of the rules that save it."""
+    """Dry-run a change and yield its errors and warnings."""
     try:
         if "content" not in change.values:
             ask.read(returning.check, change=change)
         elif change.record:
-            found = ask.read(
+            checked = ask.read(
                 practices.doubts_of_edit,
                 practice_id=change.record.id,
                 change=lambda _: change.values["content"],
             )
-            for seen in found.warned.values():
-                yield f"{change.title}: is “{', '.join(seen)}” the contact of a person?"
+            for matches in checked.warned.values():
+                yield (
+                    f"{change.title}: check that “{', '.join(matches)}” isn't "
+                    "someone's personal contact details."
+                )
     except ConvenorError as error:
         yield Problem(Place(), change.title, str(error))
 
@@ -110,19 +115,23 @@ def _save(ask: Ask, change: Change) -> str:
     content: PracticeContent | None = change.values.get("content")
     if content is None:
         ref = ask.save(returning.take, change=change)
-        return f"{ref} is saved."
+        return f"{ref} has been saved."
     if change.record is None:
         new = Reading(digest=change.digest, practices=[Outside(content=content)])
         ask.save(practices.take_in, reading=new)
-        return f"{change.title} is a draft that only you see: /practice mine."
+        return (
+            f"{change.title} has been saved as a draft that only you can see "
+            "(/practice mine)."
+        )
     before = change.record
 
     def text(unsent: PracticeContent) -> PracticeContent:
         if unsent != before.content:
-            said = (
-                f"you have a text of it that is not sent: /practice edit {before.ref}."
+            message = (
+                "you have unsaved changes to it. Open them with /practice edit "
+                f"{before.ref}."
             )
-            raise NotAllowedError(said)
+            raise NotAllowedError(message)
         return content
 
     edited = ask.save(
@@ -133,5 +142,8 @@ def _save(ask: Ask, change: Change) -> str:
         needed=ask.deps.reviews,
     )
     if edited.is_saved:
-        return f"{before.ref} is saved."
-    return f"{before.ref} was changed meanwhile: /practice edit {before.ref} has both."
+        return f"{before.ref} has been saved."
+    return (
+        f"Someone else has edited {before.ref}. Compare both versions with /practice "
+        f"edit {before.ref}."
+    )

@@ -1,4 +1,4 @@
-"""Recommendations with their evidence and themes, and the rounds about them."""
+"""Storage for recommendations, their evidence and themes, and their rounds."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -44,12 +44,12 @@ _THEMES = linked(RecommendationThemeRow.theme_id, ThemeRow.slug)
 
 def all_recommendations(session: Session, sig_id: int) -> tuple[Recommendation, ...]:
     """Return the group's recommendations, by number."""
-    found = with_rows(session, sig_id=sig_id)
-    return tuple(recommendation for _, recommendation in found)
+    pairs = with_rows(session, sig_id=sig_id)
+    return tuple(recommendation for _, recommendation in pairs)
 
 
 def with_rows(session: Session, **where: Any) -> list[tuple[Row, Recommendation]]:
-    """Return those of which the conditions are true, by number, each with its row."""
+    """Return the matching recommendations by number, each with its row."""
     rows = _ROWS.rows(session, **where)
     ids = [row.id for row in rows]
     evidence = _EVIDENCE.by(session, "recommendation_id", recommendation_id=ids)
@@ -61,18 +61,18 @@ def with_rows(session: Session, **where: Any) -> list[tuple[Row, Recommendation]
 
 
 def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> None:
-    """Store recommendations, new or in place of those with their numbers.
+    """Insert or update recommendations by number.
 
     Raises:
-        InvalidInputError: a practice, theme or decision is not known in the group.
+        InvalidInputError: A practice, theme or decision does not exist in the group.
     """
-    changed, decisions, said = list(changed), decision_ids(session, sig_id), []
+    changed, decisions, values = list(changed), decision_ids(session, sig_id), []
     for each in changed:
         if (number := each.decision) is not None and number not in decisions:
-            raise InvalidInputError({"decision": f"There is no decision D-{number}."})
+            raise InvalidInputError({"decision": f"There's no decision D-{number}."})
         link = {"decision_id": decisions.get(number or 0)}
-        said.append(values_of(each, RecommendationRow) | link)
-    rows = write_numbered(session, RecommendationRow, sig_id, said)
+        values.append(values_of(each, RecommendationRow) | link)
+    rows = write_numbered(session, RecommendationRow, sig_id, values)
     practices, themes = practice_ids(session, sig_id), ids_by_slug(session, sig_id)
     for recommendation in changed:
         owner = {"recommendation_id": rows[recommendation.number].id}
@@ -101,30 +101,34 @@ _POSITIONS = Query(
 
 def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ...]:
     """Return recommendations by number, each with its last round."""
-    found = with_rows(session, sig_id=sig_id, **where)
-    ids = [row.id for row, _ in found]
+    pairs = with_rows(session, sig_id=sig_id, **where)
+    ids = [row.id for row, _ in pairs]
     rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
-    said = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
-    last = {each: known[-1] for each, known in rounds.items()}
+    positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
+    last = {each: history[-1] for each, history in rounds.items()}
     return tuple(
         record_of(
             Proposed,
             row,
             recommendation=recommendation,
-            round=(now := last.get(row.id)),
-            positions=tuple(e for at, e in said[row.id] if now and at == now.number),
+            round=(latest := last.get(row.id)),
+            positions=tuple(
+                e for at, e in positions[row.id] if latest and at == latest.number
+            ),
         )
-        for row, recommendation in found
+        for row, recommendation in pairs
     )
 
 
-_NONE = "There is no recommendation R-{}. All of them: /whitepaper recommendations"
+_NONE = (
+    "There's no recommendation R-{}. See /whitepaper recommendations for the full list."
+)
 _KEPT = Records(RecommendationRow, _proposed, _NONE, key="number")
 listed, first, find, lock = _KEPT.all, _KEPT.first, _KEPT.get, _KEPT.lock
 
 
 def by_source(session: Session, sig_id: int, source: str) -> Proposed | None:
-    """Return what was made of a form."""
+    """Return the recommendation created by the modal with this nonce."""
     return first(session, sig_id, source=f"{sig_id}:{source}")
 
 
@@ -147,23 +151,23 @@ def add(
 
 
 def store(session: Session, changed: Proposed) -> Proposed:
-    """Store words, status and round of what nobody changed since it was read.
+    """Update a recommendation and its round, with optimistic locking.
 
     Raises:
-        StaleVersionError: somebody did.
+        StaleVersionError: It has changed since it was read.
     """
     other_id, number = None, changed.other
     if number is not None:
         ids = column(
             session, RecommendationRow.id, sig_id=changed.sig_id, number=number
         )
-        other_id = only(ids, f"There is no recommendation R-{number}.")
+        other_id = only(ids, f"There's no recommendation R-{number}.")
     values = {"other_id": other_id, "reason": changed.reason}
     same = {"id": changed.id, "version": changed.version}
     if not update_rows(session, RecommendationRow, values, **same):
         raise StaleVersionError(
-            f"Somebody else just changed {changed.ref}. Look at it again: "
-            f"/whitepaper recommend {changed.ref}"
+            f"Someone else has just edited {changed.ref}. Check the latest version "
+            f"with /whitepaper recommend {changed.ref}"
         )
     save(session, changed.sig_id, [changed.recommendation])
     if changed.round is not None:
@@ -181,7 +185,7 @@ def say(
     cluster_id: int,
     person_id: int,
 ) -> None:
-    """Store what a cluster says in the open round, in place of its last word."""
+    """Save a cluster's reply in the open round, replacing any earlier one."""
     table = RecommendationPositionRow
     values = values_of(position, table) | {"person_id": person_id}
     key = {
@@ -193,12 +197,12 @@ def say(
 
 
 def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
-    """Return group and number of those whose round is over and was not counted."""
-    asked = _ROUNDS.rows(session, ended_at=None)
-    return sorted((row.sig_id, row.about) for row in asked if row.closes_at <= now)
+    """Return the group id and number of recommendations whose round is overdue."""
+    rounds = _ROUNDS.rows(session, ended_at=None)
+    return sorted((row.sig_id, row.about) for row in rounds if row.closes_at <= now)
 
 
 def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:
-    """Return what the clusters are being asked about, or were and nobody counted."""
-    asked = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
-    return _proposed(session, sig_id, id=[row.recommendation_id for row in asked])
+    """Return the recommendations whose round has not been tallied yet."""
+    rounds = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
+    return _proposed(session, sig_id, id=[row.recommendation_id for row in rounds])

@@ -1,4 +1,4 @@
-"""Pictures of figures, drawn by the typesetter of the paper where it is installed."""
+"""Charts, rendered with Typst if it is installed."""
 
 import json
 from collections.abc import Sequence
@@ -11,8 +11,8 @@ from bot.domain.errors import NotInstalledError
 from templates.documents.typesetter import Printer
 from templates.text import cut
 
-# Okabe and Ito's colours: told apart with every kind of colour blindness, and as
-# different greys on paper (https://jfly.uni-koeln.de/color/).
+# The Okabe-Ito palette: distinguishable with any kind of colour blindness and in
+# greyscale (https://jfly.uni-koeln.de/color/).
 BLUE, SKY, ORANGE = "#0072B2", "#56B4E9", "#E69F00"
 _PROGRAM = Path(__file__).with_suffix(".typ")
 _COLUMNS = 2
@@ -23,14 +23,14 @@ _NAME_WIDTH, _NAME_LINES, _TITLE = 29, 2, 70
 
 Colour = tuple[float, float, float]
 _WHITE, _BLACK = (1.0, 1.0, 1.0), (0.0, 0.0, 0.0)
-# One hue from light to dark: its order shows with every kind of colour blindness and
-# on grey paper. The numbers in the cells say the same, so nobody depends on it
+# A single hue from light to dark, so that the order survives colour blindness and
+# greyscale printing. Cells also show their numbers, so nothing depends on colour alone
 # (WCAG 2.2, 1.4.1).
 _LIGHTEST, _DARKEST = (0.84, 0.91, 0.95), (0.0, 0.25, 0.39)
-# From here on white letters are the better ones; on both sides the contrast is 4.5
-# to 1 and more (WCAG 2.2, 1.4.3).
+# Above this shade the text turns white. The contrast is at least 4.5:1 on both sides
+# (WCAG 2.2, 1.4.3).
 _DARK = 0.645
-# So few are not dark yet, however few the others are.
+# The lowest count that can get the darkest shade.
 _DARKEST_AT = 6
 _NARROW, _SIDE, _CELL = 7.5, 3.4, 0.34
 _MAP_DOTS = 200
@@ -38,7 +38,7 @@ _MAP_DOTS = 200
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Series:
-    """One kind of thing; ``values`` has a number for each name of the chart."""
+    """A data series, with one value for each name in the chart."""
 
     label: str
     values: Sequence[int]
@@ -47,10 +47,10 @@ class Series:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Panel:
-    """Bars beside the names, one for each series.
+    """A bar chart with one bar per name and series.
 
-    ``of`` is the whole that every bar is a part of, shown pale behind it; ``unit``
-    stands after each number.
+    ``of`` is the total, drawn as a pale bar behind each value. ``unit`` follows each
+    number.
     """
 
     title: str
@@ -68,10 +68,10 @@ def bars(
     columns: int = _COLUMNS,
     dots: float = _DOTS,
 ) -> bytes:
-    """Draw panels of bars that share their names, some beside each other, as a PNG.
+    """Return a PNG with a grid of bar charts that share their names.
 
     Raises:
-        NotInstalledError: the typesetter is not installed.
+        NotInstalledError: Typst is not installed.
     """
     data = {
         "kind": "bars",
@@ -85,31 +85,31 @@ def bars(
 def draw(
     title: str, note: str, data: dict[str, Any], *, width: float, dots: float
 ) -> bytes:
-    """Return what ``charts.typ`` makes of the data: a PNG, so many inches wide.
+    """Render the data with ``charts.typ`` as a PNG that is ``width`` inches wide.
 
     Raises:
-        NotInstalledError: the typesetter is not installed.
+        NotInstalledError: Typst is not installed.
     """
     try:
         import typst  # noqa: PLC0415 - an optional package
     except ImportError:
         raise NotInstalledError("Charts are", extra="charts") from None
-    written = {"title": Printer()(cut(title, _TITLE)), "note": note, "width": width}
+    header = {"title": Printer()(cut(title, _TITLE)), "note": note, "width": width}
     files = {
         "main.typ": _PROGRAM.read_bytes(),
-        "chart.json": json.dumps(data | written).encode(),
+        "chart.json": json.dumps(data | header).encode(),
     }
-    # Several files in memory are possible, says the manual, not the stub.
-    made: bytes = typst.compile(  # type: ignore[call-overload]
+    # The manual allows several in-memory files, but the type stub does not.
+    png: bytes = typst.compile(  # type: ignore[call-overload]
         files, format="png", ppi=dots, ignore_system_fonts=True
     )
-    return made
+    return png
 
 
 def short_name(name: str) -> str:
-    """Return a name for the side of a figure, on two lines at most."""
-    written = Printer()(name)
-    lines = wrap(written, _NAME_WIDTH, max_lines=_NAME_LINES, placeholder=" …")
+    """Return an axis label of at most two lines."""
+    printable = Printer()(name)
+    lines = wrap(printable, _NAME_WIDTH, max_lines=_NAME_LINES, placeholder=" …")
     return "\n".join(lines)
 
 
@@ -120,10 +120,10 @@ def heat_map(
     rows: Sequence[tuple[str, Sequence[int], str]],
     columns: Sequence[str],
 ) -> bytes:
-    """Draw rows of a name, a number for each column, and a word at the end; a PNG.
+    """Return a heat map as a PNG; each row is a name, its values and a closing label.
 
     Raises:
-        UnavailableError: the typesetter is not installed.
+        UnavailableError: Typst is not installed.
     """
     highest = max(_DARKEST_AT, *(max(row, default=0) for _, row, _ in rows))
     data = {
@@ -152,7 +152,7 @@ def _hexadecimal(colour: Colour) -> str:
 
 
 def shade(number: int, highest: int) -> tuple[Colour, Colour]:
-    """Return the colour of a cell and that of the number in it; none is white."""
+    """Return a cell's background and text colours; zero is white."""
     if not number:
         return _WHITE, _BLACK
     share = (number - 1) / max(highest - 1, 1)

@@ -1,4 +1,4 @@
-"""A table that comes back: what it changes, before and after somebody says yes."""
+"""Preview and result messages for a re-imported spreadsheet."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -9,11 +9,11 @@ from templates.text import cut, mrkdwn
 
 TAKE = "table_take"
 _MOST, _CELL, _SHOWN = 15, 80, 2900
-NOTHING = "This table says what I know already: there is nothing to change."
+NOTHING = "This spreadsheet has no changes to import."
 
 
 def preview(name: str, found: Returned, *, file_id: str, sig_id: int) -> Post:
-    """Show what a table changes, and let it be saved if nothing is wrong."""
+    """Show a spreadsheet's changes, with a Save button if there are no errors."""
     lines = [mrkdwn(line) for line in _lines(found)]
     text = cut("\n".join([f"*{mrkdwn(name)}*", *lines]), _SHOWN)
     if found.problems or not found.changes:
@@ -29,30 +29,33 @@ def plain_text(name: str, found: Returned) -> str:
 
 
 def saved(results: Sequence[str]) -> Post:
-    """Say what became of each change."""
+    """Report the result of each change."""
     return paragraph(cut("\n".join(map(mrkdwn, results)), _SHOWN))
 
 
-def _lines(found: Returned) -> Iterator[str]:
-    if found.problems:
-        yield "Nothing was saved. Please mend this, and share the table again:"
-        yield from (f"• {each}" for each in found.problems[:_MOST])
-    elif not found.changes:
+def _lines(reimport: Returned) -> Iterator[str]:
+    if reimport.problems:
+        yield (
+            "Nothing has been saved. Please fix the following and upload the "
+            "spreadsheet again:"
+        )
+        yield from (f"• {each}" for each in reimport.problems[:_MOST])
+    elif not reimport.changes:
         yield NOTHING
     else:
-        lines = [f"• {_said(each)}" for each in found.changes]
+        lines = [f"• {_said(each)}" for each in reimport.changes]
         yield from some(lines, _MOST, "… and {} more.")
-    yield from found.notes[:_MOST]
+    yield from reimport.notes[:_MOST]
 
 
 def _said(change: Change) -> str:
     if change.record is None:
         return f"New: {change.title}"
-    ways = (
+    changes = (
         f"{column}: {' → '.join(_short(each) for each in cells)}"
         for column, cells in change.cells.items()
     )
-    return f"{change.title} ({'; '.join(ways)})"
+    return f"{change.title} ({'; '.join(changes)})"
 
 
 def _short(text: str) -> str:

@@ -1,7 +1,7 @@
-"""A table that the bot wrote for people, as it comes back from a spreadsheet.
+"""Detects the edits in an exported table that has been through a spreadsheet.
 
-Only what somebody typed counts: a cell that says what it said, though a program wrote
-its date or its letters in another way, is no news. So nothing is lost on the way.
+Only real edits count: a cell whose date format or encoding was changed by the
+spreadsheet is treated as unchanged, so a round trip loses nothing.
 """
 
 import re
@@ -17,18 +17,18 @@ from bot.domain.practices.outside.answers import Given, Place, Problem
 from bot.domain.tables import cell, unguarded
 from bot.domain.text import digest, normalise
 
-# Which text of a record a row was written from.
+# The column that identifies which version of a record a row was exported from.
 VERSION = "Version"
-# The cells of a record as they are written now, by the name of their column.
+# A record's cells as they would be exported now, by column name.
 Cells = Mapping[str, str]
-_SAVE_AS = "Please save the table as CSV UTF-8 (.csv)."
+_SAVE_AS = "Please save the spreadsheet as CSV UTF-8 (.csv)."
 _BEGINNING = 4000
 _CELLS = re.compile(r"[\",;\t|]+")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row:
-    """What a row says that is new, by column; a new record has no ``name`` yet."""
+    """A row's edited cells by column; a new record has no ``name`` yet."""
 
     name: str
     place: Place
@@ -37,7 +37,7 @@ class Row:
     is_old: bool = False
 
     def cells(self, columns: Collection[str]) -> Mapping[str, tuple[str, str]]:
-        """Return the changed cells of some columns, before and now."""
+        """Return the old and new values of the edited cells in these columns."""
         return {
             head: (self.was.get(head, ""), given.text)
             for head, given in self.said.items()
@@ -47,10 +47,10 @@ class Row:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """What becomes of a record: its new ``values`` by attribute.
+    """A change to one record: its new ``values`` by attribute.
 
-    ``record`` is the one that there is, None for a new one; ``cells`` are the changed
-    ones by column, before and now.
+    ``record`` is the existing record, or None for a new one. ``cells`` holds the old
+    and new value of each edited column.
     """
 
     title: str
@@ -60,13 +60,13 @@ class Change:
 
     @property
     def digest(self) -> str:
-        """What stands for a new record, so that the same row is the same one."""
+        """The idempotency key of a new record, so that the same row is added once."""
         return digest(repr(self.values))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Returned:
-    """What a table says; with a problem nothing of it may be stored."""
+    """A parsed table; nothing may be saved if it has any problem."""
 
     changes: Sequence[Change] = ()
     problems: Sequence[Problem] = ()
@@ -74,7 +74,7 @@ class Returned:
 
 
 def is_table(data: bytes, columns: Sequence[str]) -> bool:
-    """Whether a file begins as a table with such columns, however it is encoded."""
+    """Whether a file starts with a header row of these columns, in any encoding."""
     head = data[:_BEGINNING].replace(b"\0", b"").decode("ascii", "ignore")
     lines = ({*_CELLS.split(line)} for line in head.splitlines())
     return any(columns[0] in cells and cells & {*columns[1:]} for cells in lines)
@@ -83,21 +83,21 @@ def is_table(data: bytes, columns: Sequence[str]) -> bool:
 def read(
     data: bytes, columns: Sequence[str], written: Mapping[str, Cells]
 ) -> Sequence[Row]:
-    """Return the rows with news; ``written`` are the records by what they are called.
+    """Return the rows with their edits; ``written`` holds the records by reference.
 
-    The first column names the record. What the bot itself wrote tells in which code
-    page a file is: the one in which the least is new.
+    The first column identifies the record. If the encoding is unclear, the code page
+    that yields the fewest edits is used.
 
     Raises:
-        InvalidInputError: it is no such table.
+        InvalidInputError: The file is not such a table.
     """
-    found = decode(data, _SAVE_AS)
-    ways = [_rows(found.text, columns, written)]
-    for page in PAGES if found.way else ():
+    decoded = decode(data, _SAVE_AS)
+    candidates = [_rows(decoded.text, columns, written)]
+    for page in PAGES if decoded.way else ():
         with suppress(InvalidInputError):
             text = decode(data, _SAVE_AS, page=page).text
-            ways.append(_rows(text, columns, written))
-    return min(ways, key=lambda rows: sum(len(row.said) for row in rows))
+            candidates.append(_rows(text, columns, written))
+    return min(candidates, key=lambda rows: sum(len(row.said) for row in rows))
 
 
 def _rows(
@@ -105,13 +105,18 @@ def _rows(
 ) -> Sequence[Row]:
     table = tables.read(text, lambda name: name.strip() in columns)
     if table.broken is not None:
-        said = f"From row {table.broken + 1} on a quotation mark is missing. {_SAVE_AS}"
-        raise InvalidInputError({"file": said})
+        message = (
+            f"A quotation mark is missing in or after row {table.broken + 1}. "
+            f"{_SAVE_AS}"
+        )
+        raise InvalidInputError({"file": message})
     heads = [line[table.names].strip() if line else "" for line in table.rows]
     if columns[0] not in heads:
-        said = f"The column “{columns[0]}” is missing: it says what each row is about."
-        raise InvalidInputError({"file": said})
-    found: dict[str, Row] = {}
+        message = (
+            f"The “{columns[0]}” column is missing. I need it to identify each row."
+        )
+        raise InvalidInputError({"file": message})
+    rows: dict[str, Row] = {}
     for at in range(table.names + 1, max(map(len, table.rows))):
         cells = {
             head: Given(Place(at + 1, table.cell(place, at)), unguarded(line[at]))
@@ -120,18 +125,20 @@ def _rows(
         }
         if any(each.text.strip() for each in cells.values()):
             row = _row(cells, columns[0], written)
-            if row.name in found:
-                raise InvalidInputError({"file": f"{row.name} is there twice."})
-            found[row.name or str(row.place)] = row
-    return [*found.values()]
+            if row.name in rows:
+                raise InvalidInputError({"file": f"{row.name} appears twice."})
+            rows[row.name or str(row.place)] = row
+    return [*rows.values()]
 
 
 def _row(cells: Mapping[str, Given], first: str, written: Mapping[str, Cells]) -> Row:
     place, name = cells[first]
     name = name.strip().upper()
     if name and name not in written:
-        said = f"{place}: I know no “{name}” that you may read. Leave it empty for a "
-        raise InvalidInputError({"file": f"{said}new one."})
+        message = f"{place}: I can't find “{name}”, or you don't have access to it. "
+        raise InvalidInputError(
+            {"file": f"{message}To add a new entry, leave this cell empty."}
+        )
     before = written.get(name, {})
     version = cells.get(VERSION, Given(place, "")).text.strip()
     return Row(
@@ -149,29 +156,32 @@ def _row(cells: Mapping[str, Given], first: str, written: Mapping[str, Cells]) -
 
 
 def _is_same(text: str, written: str) -> bool:
-    """Whether a cell says what it said; spreadsheets write dates in their own way."""
+    """Whether a cell is unchanged, allowing for spreadsheets reformatting dates."""
     if normalise(text) == normalise(written):
         return True
     if not text.strip() or dates.first_day(written) is None:
         return False
     try:
         return dates.partial(text) == written
-    except ValueError as error:  # 03/04/2021 can be read in two ways: this is one
+    except ValueError as error:  # 03/04/2021 is ambiguous: accept either reading
         return written in str(error)
 
 
 def left_alone(
     rows: Iterable[Row], taken: Collection[str], elsewhere: str
 ) -> Sequence[str]:
-    """Say which news are not taken, and why; ``elsewhere`` is where they belong."""
+    """Explain which edits are ignored; ``elsewhere`` says where to make them."""
     notes = []
     for row in rows:
         others = [head for head in row.said if head not in taken]
         if row.is_old and len(others) < len(row.said):
             notes.append(
-                f"{row.name} was changed after this table was written, so I leave it "
-                "as it is. Take a new table to change it."
+                f"{row.name} has changed since this spreadsheet was exported, so I've "
+                "skipped it. Export a new spreadsheet to edit it."
             )
         elif row.name and others and not row.is_old:
-            notes.append(f"{row.name}: {', '.join(others)} stays; {elsewhere}")
+            notes.append(
+                f"{row.name}: changes to {', '.join(others)} weren't imported; "
+                f"{elsewhere}"
+            )
     return notes

@@ -1,4 +1,4 @@
-"""Messages about the white paper and its recommendations."""
+"""Renderers of the outbox messages about the white paper and recommendations."""
 
 from collections.abc import Mapping
 

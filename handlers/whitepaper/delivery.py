@@ -1,4 +1,4 @@
-"""Posting a publication: one message with its main files, the rest in its thread."""
+"""Posts a publication: its main files in one message, the rest in the thread."""
 
 from collections.abc import Mapping
 
@@ -8,7 +8,7 @@ from templates.files import File, Upload
 
 
 def deliver(parcel: Parcel, files: Mapping[str, bytes], *, comment: str) -> Upload:
-    """Upload the files; the parcel goes on in the message that carries them."""
+    """Upload the files, and move the progress message to the one that holds them."""
     main, others = bundled(files)
     upload = parcel.upload(_named(main), comment=comment)
     if upload is not Upload.DONE:

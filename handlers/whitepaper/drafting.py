@@ -1,4 +1,4 @@
-"""Editions: drafted, published, compared and exported; how far the paper is."""
+"""Commands that draft, publish, compare and export editions, and show progress."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -34,7 +34,7 @@ COMMAND = "/whitepaper"
 
 
 def register(on: Asking) -> None:
-    """Bind what assembles the paper, gives it out, and shows how far it is."""
+    """Register the listeners for editions, status and coverage."""
     on.word(COMMAND, "draft", then=_draft)
     on.word(COMMAND, "check", then=lambda ask, _: _check(ask))
     on.word(COMMAND, "title", then=_open_title)
@@ -54,7 +54,7 @@ def register(on: Asking) -> None:
 
 
 def _draft(ask: Ask, text: str) -> None:
-    # Asked before anything is posted: who may not draft hears it alone.
+    # Check permission before posting anything, so that a refusal stays private.
     snapshot, as_of = ask.read(whitepaper.material)
     kind, numbers = asked_for(text)
 
@@ -62,10 +62,10 @@ def _draft(ask: Ask, text: str) -> None:
         from templates.documents import publications  # noqa: PLC0415 - not at the start
 
         printed = (box.number for box in draft.document.register)
-        shown = brought.printed(ask.deps.db, ask.who.sig.id, printed)
+        images = brought.printed(ask.deps.db, ask.who.sig.id, printed)
         forms = publications.formats()
-        files = publications.files(draft, kind, shown, forms=forms, numbers=numbers)
-        # It names the edition that it is made from, so there is one.
+        files = publications.files(draft, kind, images, forms=forms, numbers=numbers)
+        # The excerpt cites its source edition, so that edition must be saved.
         ask.save(whitepaper.keep, edition=draft.edition, pictures=draft.pictures)
         upload = deliver(parcel, files, comment=kind.word)
         parcel.show(views.excerpt(kind, draft, upload))
@@ -74,14 +74,14 @@ def _draft(ask: Ask, text: str) -> None:
         edition = ask.save(
             whitepaper.keep, edition=draft.edition, pictures=draft.pictures
         )
-        files, trouble = to_read_and_edit(edition, draft.pictures)
+        files, error = to_read_and_edit(edition, draft.pictures)
         comment = views.file_comment(edition)
         upload = deliver(parcel, files | draft.files(), comment=comment)
         is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
         changes = "" if is_first else edition.summary
-        parcel.show(views.drafted(draft, upload, changes, trouble))
-        if waiting := inbox_views.waiting_for_draft(ask.read(inbox.read)):
-            ask.tell(waiting)
+        parcel.show(views.drafted(draft, upload, changes, error))
+        if pending := inbox_views.waiting_for_draft(ask.read(inbox.read)):
+            ask.tell(pending)
         _check(ask, most=checks.PREVIEW)
 
     then = keep if kind is Publication.REPORT else excerpt
@@ -102,10 +102,10 @@ def _take_title(ask: Ask) -> Post:
 
 
 def _ask(ask: Ask, _: str) -> None:
-    found = ask.read(publishing.to_publish)[2]
-    # New clusters change nothing in the paper.
-    waiting = inbox_views.blocks(replace(ask.read(inbox.read), clusters=()))
-    ask.tell(editions.to_publish(found, ask.who.sig.id, waiting))
+    readiness = ask.read(publishing.to_publish)[2]
+    # Pending clusters do not affect the paper.
+    pending = inbox_views.blocks(replace(ask.read(inbox.read), clusters=()))
+    ask.tell(editions.to_publish(readiness, ask.who.sig.id, pending))
 
 
 def _publish(ask: Ask) -> None:
@@ -118,33 +118,35 @@ def _publish(ask: Ask) -> None:
             edition=draft.edition, practices=printed, pictures=draft.pictures
         )
         edition = ask.save(publishing.publish, publication=publication)
-        files, trouble = to_read_and_edit(edition, draft.pictures)
+        files, error = to_read_and_edit(edition, draft.pictures)
         files |= draft.files() | citation(edition, draft.document)
         upload = deliver(parcel, files, comment=views.file_comment(edition))
-        parcel.show(views.published(draft, upload, trouble))
+        parcel.show(views.published(draft, upload, error))
 
-    begun = editions.assembling(snapshot.paper.version)
-    _assemble(ask, snapshot, as_of, begun, then=keep)
+    progress = editions.assembling(snapshot.paper.version)
+    _assemble(ask, snapshot, as_of, progress, then=keep)
 
 
 def _assemble(
     ask: Ask,
     snapshot: Snapshot,
     as_of: date,
-    begun: Post,
+    progress: Post,
     *,
     then: Callable[[Draft, Parcel], None],
 ) -> None:
-    """Assemble the paper in the small pool; one message shows how far it is."""
+    """Build the paper in a background job that reports progress in one message."""
 
     def draft(parcel: Parcel) -> None:
         custom = ask.deps.custom
-        made = documents.draft(snapshot, as_of=as_of, custom=custom, draw=pictures.draw)
-        then(made, parcel)
+        result = documents.draft(
+            snapshot, as_of=as_of, custom=custom, draw=pictures.draw
+        )
+        then(result, parcel)
 
     def run(job: Job) -> None:
         parcel = job.parcel(str(ask.who.sig.channel_id))
-        _start(ask, parcel, begun)
+        _start(ask, parcel, progress)
         ask.attempt(
             lambda: draft(parcel), lambda why: parcel.show(views.not_drafted(why))
         )
@@ -153,12 +155,12 @@ def _assemble(
 
 
 def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
-    """Post in the group's channel, whatever channel the command was typed in.
+    """Post in the group's channel, wherever the command was typed.
 
-    The paper is for the group; elsewhere others would read it.
+    In another channel, people outside the group could read the paper.
 
     Raises:
-        UnavailableError: the bot cannot write there.
+        UnavailableError: The bot cannot post there.
     """
     try:
         parcel.start(post)
@@ -172,8 +174,8 @@ def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
 
 
 def _open_withdrawal(ask: Ask, text: str) -> None:
-    found = ask.read(publishing.to_withdraw, version=text.strip())
-    ask.open(editions.withdraw_form(found, channel=ask.channel))
+    edition = ask.read(publishing.to_withdraw, version=text.strip())
+    ask.open(editions.withdraw_form(edition, channel=ask.channel))
 
 
 def _withdraw(ask: Ask) -> Post:
@@ -191,84 +193,86 @@ def _status(ask: Ask, _: str) -> None:
 
 
 def _compare(ask: Ask, text: str) -> None:
-    """Compare two editions: in words here, and whole as a page for one person."""
+    """Show the changes between two editions, and send the full comparison by DM."""
     changes, newer = ask.read(whitepaper.compare, text=text)
 
     def run(job: Job) -> None:
         ask.tell(editions.comparison(changes, has_file=bool(changes.changes)))
         parcel = job.parcel(str(ask.who.person.user_id))
-        said = editions.sending(changes)
-        if changes.changes and parcel.open(paragraph(said.making)):
+        progress = editions.sending(changes)
+        if changes.changes and parcel.open(paragraph(progress.making)):
             file = editions.comparison_file(changes, f"Edition {newer.version}")
-            parcel.show(said.delivered(parcel.upload([file])))
+            parcel.show(progress.delivered(parcel.upload([file])))
 
     ask.run_job(run)
 
 
 def _cover(ask: Ask, _: str) -> None:
-    """Say what the paper covers, in words here and as pictures for one person."""
-    found = ask.read(whitepaper.covered)
-    ask.tell(coverage.coverage(found))
-    if pictures.descriptions(found):
-        ask.send_files(lambda: coverage.files(pictures.drawn(found)), coverage.SENDING)
+    """Summarise the paper's coverage, and send the charts by DM."""
+    document = ask.read(whitepaper.covered)
+    ask.tell(coverage.coverage(document))
+    if pictures.descriptions(document):
+        ask.send_files(
+            lambda: coverage.files(pictures.drawn(document)), coverage.SENDING
+        )
 
 
 def _export(ask: Ask, text: str) -> None:
-    """Send a stored edition as a file or canvas to one person."""
-    wanted, version = read_request(text)
-    edition, drawn = ask.read(whitepaper.edition, version=version)
+    """Send a stored edition to the user as a file or canvas."""
+    requested, version = read_request(text)
+    edition, images = ask.read(whitepaper.edition, version=version)
 
     def send(parcel: Parcel, form: Format) -> None:
-        written = export(edition, form, pictures=drawn)
+        written = export(edition, form, pictures=images)
         parcel.show(views.sending(edition, form))
         upload = parcel.upload([views.file_of(edition, form, written)])
         parcel.show(views.delivered(edition, form, upload=upload, written=written))
 
     def make(parcel: Parcel) -> None:
-        if wanted is not Format.CANVAS:
-            send(parcel, wanted)
+        if requested is not Format.CANVAS:
+            send(parcel, requested)
             return
-        made = slack_canvases.make(
+        outcome = slack_canvases.make(
             ask.args.client,
             user=parcel.to,
             title=f"White paper, edition {edition.version}",
-            markdown=canvas_text(edition.markdown, pictures=drawn),
+            markdown=canvas_text(edition.markdown, pictures=images),
             channel=ask.read(outlook.free_channel),
         )
-        if made is Made.NOWHERE:
+        if outcome is Made.NOWHERE:
             parcel.show(views.no_canvas(edition))
             send(parcel, Format.HTML)
         else:
-            is_shared = made is Made.IN_CHANNEL
+            is_shared = outcome is Made.IN_CHANNEL
             parcel.show(views.canvas_made(edition, is_shared=is_shared))
 
     def run(job: Job) -> None:
         parcel = job.parcel(str(ask.who.person.user_id))
-        if not parcel.open(views.making(edition, wanted)):
+        if not parcel.open(views.making(edition, requested)):
             ask.tell(views.no_direct_message())
             return
         if not (ask.channel or "").startswith("D"):
-            ask.tell(views.comes_directly(edition, wanted))
+            ask.tell(views.comes_directly(edition, requested))
         ask.attempt(
             lambda: make(parcel),
-            lambda why: parcel.show(views.not_made(edition, wanted, why)),
+            lambda why: parcel.show(views.not_made(edition, requested, why)),
         )
 
     ask.run_job(run)
 
 
 def _credit(ask: Ask, text: str) -> None:
-    found = ask.read(crediting.to_correct, text=text)
-    ask.open(coverage.roles(ask.new(found.person_id), found))
+    contributor = ask.read(crediting.to_correct, text=text)
+    ask.open(coverage.roles(ask.new(contributor.person_id), contributor))
 
 
 def _take_credit(ask: Ask) -> Post | View:
-    found = ask.save(
+    contributor = ask.save(
         crediting.correct,
         person_id=ask.about.record_id,
-        version=ask.about.version - 1,  # that of a form begins with 1
+        version=ask.about.version - 1,  # modal versions start at 1
         chosen=ask.typed.get(coverage.ROLES) or (),
     )
-    if found.refused is None:
-        return coverage.credited(found)
-    return coverage.roles(ask.about, found)
+    if contributor.refused is None:
+        return coverage.credited(contributor)
+    return coverage.roles(ask.about, contributor)

@@ -1,4 +1,4 @@
-"""`/whitepaper import`: an edited draft or the group's own paper; choosing a text."""
+"""`/whitepaper import`: import a draft or an existing paper, and resolve conflicts."""
 
 from slack_sdk.models.views import View
 
@@ -21,7 +21,7 @@ COMMAND = "/whitepaper"
 
 
 def register(on: Asking) -> None:
-    """Bind edited drafts, and the choice between two texts."""
+    """Register the import and conflict listeners."""
     on.word(COMMAND, "import", then=_open)
     on.form(views.IMPORT, take=_take_file)
     on.content(ContentKind.PAPER, then=lambda ask, file, _: _look(ask, file))
@@ -40,57 +40,57 @@ def _open(ask: Ask, _: str) -> None:
 
 def _take_file(ask: Ask) -> None:
     ask.require(Permission.IMPORT_WHITEPAPER)
-    added = uploads.read(ask.view, views.FILE)
-    if added is None:
-        raise InvalidInputError({views.FILE: "Please add a file."})
+    upload = uploads.read(ask.view, views.FILE)
+    if upload is None:
+        raise InvalidInputError({views.FILE: "Please upload a file."})
 
     def fetch(_: Job) -> None:
-        _look(ask, slack_files.fetch(ask.args.client, added.id, require=require_size))
+        _look(ask, slack_files.fetch(ask.args.client, upload.id, require=require_size))
 
-    # A large draft takes a second to compare, which nobody else should wait for.
+    # Comparing a large draft takes a second, so keep it off the listener threads.
     ask.run_job(fetch)
 
 
 def _look(ask: Ask, file: SharedFile) -> None:
-    """Show what an edited draft, or the group's own paper, would change."""
+    """Preview what an edited draft or an existing paper would change."""
     ask.require(Permission.IMPORT_WHITEPAPER)
     name = file.name or "Pasted text"
     data, notes = redrafting.received(
         ask.deps.db, ask.who.sig.id, file.data, ask.deps.custom, name=name
     )
-    looked = ask.read(importing.look, file_name=name, data=data, notes=notes)
-    plan = looked.plan
-    is_as_it_was = plan.changes_nothing and not plan.generated and not plan.losses
-    if is_as_it_was and "file_id" in ask.args.body and ask.channel:
-        return  # somebody only shows it to the others
-    ask.tell(_preview(ask, looked))
+    preview = ask.read(importing.look, file_name=name, data=data, notes=notes)
+    plan = preview.plan
+    is_unchanged = plan.changes_nothing and not plan.generated and not plan.losses
+    if is_unchanged and "file_id" in ask.args.body and ask.channel:
+        return  # an unedited draft was shared in the channel
+    ask.tell(_preview(ask, preview))
 
 
-def _preview(ask: Ask, looked: Looked, *, is_again: bool = False) -> Post:
-    asked = Asked(looked.import_id, ask.who.sig.id)
-    return views.preview(looked.name, looked.plan, asked, is_again=is_again)
+def _preview(ask: Ask, preview: Looked, *, is_again: bool = False) -> Post:
+    target = Asked(preview.import_id, ask.who.sig.id)
+    return views.preview(preview.name, preview.plan, target, is_again=is_again)
 
 
 def _take(ask: Ask) -> None:
-    ask, asked = _pressed(ask)
-    looked = ask.save(importing.take, import_id=asked.id)
-    if looked.is_taken:
-        left = ask.read(importing.waiting)
-        ask.tell(views.taken(looked.plan, left, asked), instead=True)
+    ask, target = _pressed(ask)
+    result = ask.save(importing.take, import_id=target.id)
+    if result.is_taken:
+        conflicts = ask.read(importing.waiting)
+        ask.tell(views.taken(result.plan, conflicts, target), instead=True)
     else:
-        ask.tell(_preview(ask, looked, is_again=True), instead=True)
+        ask.tell(_preview(ask, result, is_again=True), instead=True)
 
 
 def _discard(ask: Ask) -> None:
-    ask, asked = _pressed(ask)
-    name = ask.save(importing.discard, import_id=asked.id)
+    ask, target = _pressed(ask)
+    name = ask.save(importing.discard, import_id=target.id)
     ask.tell(views.discarded(name), instead=True)
 
 
 def _keep_as_comments(ask: Ask) -> None:
-    ask, asked = _pressed(ask)
-    kept = ask.save(importing.keep_as_comments, import_id=asked.id)
-    ask.tell(views.remarked(kept.titles, kept.left))
+    ask, target = _pressed(ask)
+    result = ask.save(importing.keep_as_comments, import_id=target.id)
+    ask.tell(views.remarked(result.titles, result.left))
 
 
 def _list_conflicts(ask: Ask, _: str) -> None:
@@ -98,8 +98,8 @@ def _list_conflicts(ask: Ask, _: str) -> None:
 
 
 def _open_settling(ask: Ask) -> None:
-    ask, asked = _pressed(ask)
-    choice = ask.read(importing.to_settle, conflict_id=asked.id)
+    ask, target = _pressed(ask)
+    choice = ask.read(importing.to_settle, conflict_id=target.id)
     ask.open(views.settle_form(choice, channel=ask.channel, sig_id=ask.who.sig.id))
 
 
@@ -114,6 +114,6 @@ def _settle(ask: Ask) -> Post | View:
 
 
 def _pressed(ask: Ask) -> tuple[Ask, Asked]:
-    """Return the request of the group that the button names, and what it is about."""
-    asked = views.read_asked(ask.value)
-    return ask.of(asked.sig_id), asked
+    """Return the request scoped to a button's group, and the button's target."""
+    target = views.read_asked(ask.value)
+    return ask.of(target.sig_id), target

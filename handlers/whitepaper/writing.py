@@ -1,4 +1,4 @@
-"""Writing the paper: its outline, the text of a section, what the group says of it."""
+"""Listeners for the outline, the text of its sections, and comments on them."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -29,9 +29,9 @@ _USUAL = timedelta(days=14)
 
 
 def register(on: Asking) -> None:
-    """Bind the outline, the texts of its sections, and comments on them."""
+    """Register the outline, section and comment listeners."""
     _bind_outline(on)
-    # A section is named in a command, or by its id on a button.
+    # A command identifies a section by name, a button by id.
     for words, action_id, then in (
         (["edit", "write"], outline.WRITE, _edit),
         (["section"], outline.HISTORY, _show_text),
@@ -89,11 +89,13 @@ def _list(ask: Ask) -> None:
 
 
 def _card(ask: Ask, section_id: int, *, said: str = "") -> Post:
-    found = ask.read(outlining.card, section_id=section_id)
-    whole = ask.read(outlining.outline)
-    waiting = ask.read(commenting.waiting, section_id=section_id)
-    around = ask.read(showing.around_section, key=found.kept.section.key)
-    return with_actions(outline.card(found, whole, said=said, waiting=waiting), around)
+    card = ask.read(outlining.card, section_id=section_id)
+    full_outline = ask.read(outlining.outline)
+    open_comments = ask.read(commenting.waiting, section_id=section_id)
+    actions = ask.read(showing.around_section, key=card.kept.section.key)
+    return with_actions(
+        outline.card(card, full_outline, said=said, waiting=open_comments), actions
+    )
 
 
 def _show_removed(ask: Ask) -> None:
@@ -101,23 +103,23 @@ def _show_removed(ask: Ask) -> None:
 
 
 def _start(template: Template, ask: Ask) -> None:
-    found = ask.save(outlining.start, template=template)
-    ask.tell(outline.listing(found), instead=True)
+    updated = ask.save(outlining.start, template=template)
+    ask.tell(outline.listing(updated), instead=True)
 
 
 def _open_new(ask: Ask) -> None:
-    found = ask.read(outlining.additions)
-    ask.open(outline.new(ask.new(), found, ask.deps.custom.names))
+    additions = ask.read(outlining.additions)
+    ask.open(outline.new(ask.new(), additions, ask.deps.custom.names))
 
 
 def _take_new(ask: Ask) -> Post:
-    kept = ask.save(outlining.add, nonce=ask.about.nonce, typed=ask.typed)
-    return _card(ask, kept.id, said="Saved.")
+    stored = ask.save(outlining.add, nonce=ask.about.nonce, typed=ask.typed)
+    return _card(ask, stored.id, said="Saved.")
 
 
 def _open_settings(ask: Ask) -> None:
-    found = ask.read(outlining.settings, section_id=int(ask.value))
-    ask.open(outline.settings(ask.new().of(found.kept), found))
+    settings = ask.read(outlining.settings, section_id=int(ask.value))
+    ask.open(outline.settings(ask.new().of(settings.kept), settings))
 
 
 def _take_settings(ask: Ask) -> Post:
@@ -134,18 +136,21 @@ def _move(ask: Ask) -> None:
 
 def _lock(ask: Ask) -> None:
     locked = ask.pressed == outline.LOCK
-    kept = ask.save(outlining.lock, section_id=int(ask.value), locked=locked)
-    ask.tell(_card(ask, kept.id), instead=True)
+    stored = ask.save(outlining.lock, section_id=int(ask.value), locked=locked)
+    ask.tell(_card(ask, stored.id), instead=True)
 
 
 def _remove(ask: Ask) -> None:
-    kept = ask.save(outlining.remove, section_id=int(ask.value))
-    ask.tell(outline.out(kept), instead=True)
+    stored = ask.save(outlining.remove, section_id=int(ask.value))
+    ask.tell(outline.out(stored), instead=True)
 
 
 def _put_back(ask: Ask) -> None:
-    kept = ask.save(outlining.put_back, section_id=int(ask.value))
-    ask.tell(_card(ask, kept.id, said="It is back, with its texts."), instead=True)
+    stored = ask.save(outlining.put_back, section_id=int(ask.value))
+    ask.tell(
+        _card(ask, stored.id, said="The section and its text have been restored."),
+        instead=True,
+    )
 
 
 def _step(state: SectionState, ask: Ask) -> None:
@@ -158,21 +163,23 @@ def _step(state: SectionState, ask: Ask) -> None:
 
 
 def _edit(ask: Ask, name: str | int) -> None:
-    found = ask.read(writing.to_edit, name=name)
-    kept, unsaved = found.kept, found.unsaved
-    if texts.fits(found):
-        about = ask.new(kept.id, kept.section.revision)
-        composed = _composed(ask, kept.section)
+    editing = ask.read(writing.to_edit, name=name)
+    stored, unsaved = editing.kept, editing.unsaved
+    if texts.fits(editing):
+        about = ask.new(stored.id, stored.section.revision)
+        composed = _composed(ask, stored.section)
         ask.open(
-            texts.form(about, kept, unsaved=unsaved, is_stale=False, composed=composed)
+            texts.form(
+                about, stored, unsaved=unsaved, is_stale=False, composed=composed
+            )
         )
     else:
-        ask.tell(texts.too_long(kept))
-        _send(ask, kept)
+        ask.tell(texts.too_long(stored))
+        _send(ask, stored)
 
 
 def _composed(ask: Ask, section: Section) -> str:
-    """Return the text that the paper prints until somebody writes this section."""
+    """Return the automatic text that is printed until someone writes this section."""
     if section.has_words or not (section.is_opening or section.key == SUMMARY):
         return ""
     return composing.texts(ask.read(whitepaper.covered)).get(section.key, "")
@@ -199,19 +206,21 @@ def _show_text(ask: Ask, name: str | int) -> None:
 
 def _turn_revisions(ask: Ask) -> None:
     section_id, offset = pages.read_page(ask.value)
-    found = ask.read(writing.history, name=section_id)
-    ask.tell(texts.history(found, offset=offset), instead=True)
+    history = ask.read(writing.history, name=section_id)
+    ask.tell(texts.history(history, offset=offset), instead=True)
 
 
 def _show_difference(ask: Ask) -> None:
     section_id, number = ask.numbers
-    found = ask.read(writing.difference, section_id=section_id, number=number)
-    ask.tell(texts.difference(found))
+    diff = ask.read(writing.difference, section_id=section_id, number=number)
+    ask.tell(texts.difference(diff))
 
 
 def _restore(ask: Ask) -> None:
-    of, number, base = ask.numbers
-    saved = ask.save(writing.restore, section_id=of, number=number, base_revision=base)
+    section_id, number, base = ask.numbers
+    saved = ask.save(
+        writing.restore, section_id=section_id, number=number, base_revision=base
+    )
     ask.tell(texts.restored(saved, number))
 
 
@@ -223,8 +232,8 @@ def _send_file(ask: Ask) -> None:
     _send(ask, ask.read(writing.text, section_id=int(ask.value)))
 
 
-def _send(ask: Ask, kept: Kept) -> None:
-    ask.send_files(lambda: [texts.file_of(kept)], texts.sending(kept))
+def _send(ask: Ask, stored: Kept) -> None:
+    ask.send_files(lambda: [texts.file_of(stored)], texts.sending(stored))
 
 
 # --- Comments ---
@@ -239,45 +248,56 @@ def _show_comments(ask: Ask, name: str | int) -> None:
 
 def _turn_comments(ask: Ask) -> None:
     section_id, offset = pages.read_page(ask.value)
-    found = ask.read(commenting.board, name=section_id)
-    ask.tell(comments.board(found, offset=offset), instead=True)
+    board = ask.read(commenting.board, name=section_id)
+    ask.tell(comments.board(board, offset=offset), instead=True)
 
 
 def _open_comment(ask: Ask, name: str | int) -> None:
-    found = ask.read(commenting.to_comment, name=name)
-    ask.open(comments.form(ask.new(found.kept.id), found.kept, is_late=found.is_late))
+    board = ask.read(commenting.to_comment, name=name)
+    ask.open(comments.form(ask.new(board.kept.id), board.kept, is_late=board.is_late))
 
 
 def _take_comment(ask: Ask) -> Post:
-    of, nonce = ask.about.record_id, ask.about.nonce
-    said = ask.save(commenting.comment, section_id=of, nonce=nonce, typed=ask.typed)
-    return comments.said(said, ask.read(writing.text, section_id=said.section_id))
+    section_id, nonce = ask.about.record_id, ask.about.nonce
+    comment = ask.save(
+        commenting.comment, section_id=section_id, nonce=nonce, typed=ask.typed
+    )
+    return comments.said(comment, ask.read(writing.text, section_id=comment.section_id))
 
 
 def _open_position(ask: Ask, name: str | int) -> None:
-    found = ask.read(commenting.position, name=name)
-    ask.open(comments.position(ask.new(found.kept.id, found.comment.version), found))
+    position = ask.read(commenting.position, name=name)
+    ask.open(
+        comments.position(ask.new(position.kept.id, position.comment.version), position)
+    )
 
 
 def _take_position(ask: Ask) -> Post | View:
-    of, version = ask.about.record_id, ask.about.version
-    found = ask.save(
-        commenting.save_position, section_id=of, version=version, typed=ask.typed
+    section_id, version = ask.about.record_id, ask.about.version
+    position = ask.save(
+        commenting.save_position,
+        section_id=section_id,
+        version=version,
+        typed=ask.typed,
     )
-    if found.refused is None:
-        return comments.stated(found)
-    return comments.position(replace(ask.about, version=found.comment.version), found)
+    if position.refused is None:
+        return comments.stated(position)
+    return comments.position(
+        replace(ask.about, version=position.comment.version), position
+    )
 
 
 def _open_answer(ask: Ask) -> None:
-    kept, said = ask.read(commenting.to_answer, comment_id=int(ask.value))
-    ask.open(comments.answer(ask.new().of(said.comment), kept, said))
+    stored, entry = ask.read(commenting.to_answer, comment_id=int(ask.value))
+    ask.open(comments.answer(ask.new().of(entry.comment), stored, entry))
 
 
 def _take_answer(ask: Ask) -> Post:
-    of, version = ask.about.record_id, ask.about.version
-    said = ask.save(commenting.answer, comment_id=of, version=version, typed=ask.typed)
-    return comments.replied(said)
+    comment_id, version = ask.about.record_id, ask.about.version
+    comment = ask.save(
+        commenting.answer, comment_id=comment_id, version=version, typed=ask.typed
+    )
+    return comments.replied(comment)
 
 
 def _open_window(ask: Ask) -> None:

@@ -1,4 +1,4 @@
-"""The white paper: its record with its sections, and the snapshot."""
+"""Storage for the white paper's record and sections, and its snapshot query."""
 
 from dataclasses import replace
 
@@ -30,10 +30,10 @@ from storage.whitepaper import credit, editions, sections
 
 
 def snapshot(session: Session, sig_id: int) -> Snapshot:
-    """Return everything the paper is made of; call it in a read transaction.
+    """Load all the data for the paper; call this in a read transaction.
 
     Raises:
-        NotFoundError: there is no such group.
+        NotFoundError: There is no such group.
     """
     sig = sigs.get(session, sig_id)
     who = directory(session, sig_id)
@@ -63,7 +63,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         successions=successions.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
-    # With the clusters that said yes to them aloud, by who follows whom.
+    # Add the endorsing clusters, taking mergers into account.
     recommendations = tuple(
         replace(
             e.recommendation, endorsed_by=count(e, (), snapshot.lineage).endorsed_by
@@ -71,8 +71,8 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         for e in rounds.listed(session, sig_id)
     )
     named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
-    shown = pictures.named(session, sig_id, named)
-    return replace(snapshot, recommendations=recommendations, pictures=shown)
+    images = pictures.named(session, sig_id, named)
+    return replace(snapshot, recommendations=recommendations, pictures=images)
 
 
 def paper(
@@ -87,16 +87,16 @@ def paper(
     if row is None:
         return None
     who = who or directory(session, sig_id)
-    found = sections.of_paper(session, row.id, who=who)
+    paper_sections = sections.of_paper(session, row.id, who=who)
     if not with_removed:
-        found = tuple(each for each in found if not each.is_removed)
-    return record_of(Paper, row, sections=found)
+        paper_sections = tuple(each for each in paper_sections if not each.is_removed)
+    return record_of(Paper, row, sections=paper_sections)
 
 
 def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
-    """Store the group's paper and return it with ids.
+    """Insert the group's paper and return it with ids.
 
-    A section whose owner is not in the group waits for an owner.
+    A section whose owner is not in the group is left unassigned.
     """
     row = WhitePaperRow(sig_id=sig_id, **values_of(new, WhitePaperRow))
     session.add(row)
@@ -108,9 +108,9 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
 
 
 def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
-    """Store the paper's facts and the given sections; a new text is a new revision.
+    """Update the paper and the given sections; new text becomes a new revision.
 
-    Sections that are not given stay as they are.
+    Other sections are left unchanged.
     """
     row = _paper_row(session, sig_id)
     if row is None:
@@ -122,9 +122,9 @@ def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
     session.flush()
     who = directory(session, sig_id)
     query = select(SectionRow).where(SectionRow.paper_id == row.id)
-    known = {found.key: found for found in session.exec(query)}
+    rows_by_key = {section_row.key: section_row for section_row in session.exec(query)}
     for section in changed.sections:
-        sections.save(session, row.id, section, who, known.get(section.key))
+        sections.save(session, row.id, section, who, rows_by_key.get(section.key))
 
 
 def _paper_row(session: Session, sig_id: int) -> WhitePaperRow | None:

@@ -1,4 +1,4 @@
-"""Comments on sections, positions of clusters, and the windows they are made in."""
+"""Storage for section comments, cluster positions and comment periods."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -13,11 +13,11 @@ from storage.queries import Query, Records, column
 from storage.statements import advance, insert_new, revise_rows
 from storage.tables import CommentWindowRow, SectionCommentRow
 
-_NO_WINDOW = "There is no such time for comments in this group."
-_NONE = "There is no such comment in this group. /whitepaper comments shows all."
+_NO_WINDOW = "I can't find that comment period in this group."
+_NONE = "I can't find that comment in this group. See /whitepaper comments."
 _CHANGED = (
-    "Somebody else changed this meanwhile, so nothing was changed now. Look at it "
-    "again: /whitepaper comments"
+    "Someone else has just changed this, so your change wasn't saved. Check the "
+    "latest version with /whitepaper comments."
 )
 _WINDOWS = Records(
     CommentWindowRow, Query(Window, CommentWindowRow, "-closes_at").all, _NO_WINDOW
@@ -31,23 +31,23 @@ listed, first, find = _KEPT.all, _KEPT.first, _KEPT.get
 def add_window(
     session: Session, sig_id: int, window: Window, *, by: int | None
 ) -> Window:
-    """Store a window and return it with its id; the same nonce is the same window."""
+    """Insert a comment period and return it with its id; idempotent by nonce."""
     values = values_of(window, CommentWindowRow) | {"sig_id": sig_id}
     insert_new(session, CommentWindowRow, opened_by=by, **values)
     return windows(session, sig_id, nonce=window.nonce)[0]
 
 
 def close_window(session: Session, found: Window, *, at: datetime) -> None:
-    """Let a window end now.
+    """End a comment period.
 
     Raises:
-        StaleVersionError: somebody else changed it meanwhile.
+        StaleVersionError: It has changed since it was read.
     """
     advance(session, CommentWindowRow, found, stale=_CHANGED, closes_at=at)
 
 
 def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
-    """Store a comment; the same nonce is the same comment, as it was said first."""
+    """Insert a comment; a repeated nonce returns the original."""
     values = values_of(new, SectionCommentRow)
     names = {"sig_id": sig_id, "nonce": nonce, "version": new.version}
     insert_new(session, SectionCommentRow, **values, **names)
@@ -55,10 +55,10 @@ def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
 
 
 def save(session: Session, changed: Comment) -> Comment:
-    """Store a comment that nobody changed since it was read, and return it.
+    """Update a comment with optimistic locking, and return it.
 
     Raises:
-        StaleVersionError: somebody did.
+        StaleVersionError: It has changed since it was read.
     """
     values = values_of(changed, SectionCommentRow)
     advance(session, SectionCommentRow, changed, stale=_CHANGED, **values)
@@ -66,13 +66,13 @@ def save(session: Session, changed: Comment) -> Comment:
 
 
 def take_up_late(session: Session, sig_id: int, section_ids: Collection[int]) -> None:
-    """Let comments that came too late, and that nobody answered, be open now."""
+    """Reopen late comments that have not been answered."""
     late = {"state": CommentState.KEPT, "is_late": True, "answered_by": None}
     where = {"sig_id": sig_id, "section_id": section_ids, **late}
     revise_rows(session, SectionCommentRow, {"state": CommentState.OPEN}, **where)
 
 
 def open_counts(session: Session, sig_id: int) -> dict[int, int]:
-    """Return how many comments wait for an answer, by section."""
+    """Count the unanswered comments by section."""
     where = {"sig_id": sig_id, "state": CommentState.OPEN}
     return Counter(column(session, SectionCommentRow.section_id, **where))

@@ -1,4 +1,4 @@
-"""Who did what for the paper: read from what people did, and corrected by them."""
+"""Storage for contributor roles: activity queries and manual overrides."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -30,25 +30,25 @@ from storage.tables import (
 _NUMBERS = Query(lambda row: row.number, PracticeRow)
 _CREDIT = ContributorCreditRow
 _CHANGED = (
-    "Somebody else just changed these roles. Look at them again: /whitepaper credit"
+    "Someone else has just changed these roles. Check them with /whitepaper credit."
 )
 
 
 def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
-    """Return everybody of the group with what they did, those of no cluster too."""
+    """Return all members with their activity, including those without a cluster."""
     clusters = directory(session, sig_id).clusters
     practices = _NUMBERS.by(session, "author_id", sig_id=sig_id, number=Not(None))
     drafted, edited = _writers(session, sig_id)
     commented = column(session, SectionCommentRow.person_id, sig_id=sig_id)
-    given = {"sig_id": sig_id, "state": ReviewState.GIVEN}
-    reviewed = column(session, ReviewRow.reviewer_id, **given)
+    completed = {"sig_id": sig_id, "state": ReviewState.GIVEN}
+    reviewed = column(session, ReviewRow.reviewer_id, **completed)
     meetings = column(session, MeetingRow.id, sig_id=sig_id)
-    kept = column(session, MinutesRow.author_id, meeting_id=meetings)
-    chosen = columns(
+    minute_takers = column(session, MinutesRow.author_id, meeting_id=meetings)
+    overrides = columns(
         session, _CREDIT.person_id, _CREDIT.roles, _CREDIT.version, sig_id=sig_id
     )
-    corrected = {person: frozenset(in_order(roles)) for person, roles, _ in chosen}
-    versions = {person: version for person, _, version in chosen}
+    corrected = {person: frozenset(in_order(roles)) for person, roles, _ in overrides}
+    versions = {person: version for person, _, version in overrides}
     return tuple(
         Contributor(
             person_id=row.person_id,
@@ -58,7 +58,7 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
             has_drafted=row.person_id in drafted,
             has_edited=row.person_id in edited or row.person_id in commented,
             has_reviewed=row.person_id in reviewed,
-            has_kept_minutes=row.person_id in kept,
+            has_kept_minutes=row.person_id in minute_takers,
             corrected=corrected.get(row.person_id),
             version=versions.get(row.person_id, 0),
         )
@@ -76,30 +76,30 @@ def correct(
     by: int,
     now: datetime,
 ) -> None:
-    """Keep the roles that somebody chose; None: those that are counted again.
+    """Save a role override, or clear it if ``roles`` is None.
 
-    ``version`` is the number of the correction that they saw, 0 for none.
+    ``version`` is that of the override the user saw, or 0 for none.
 
     Raises:
-        StaleVersionError: somebody else corrected them since.
+        StaleVersionError: Someone else has changed it since.
     """
-    theirs = {"sig_id": sig_id, "person_id": person_id}
+    key = {"sig_id": sig_id, "person_id": person_id}
     values = {"changed_by": by, "version": version + 1, "roles": [*(roles or ())]}
     if roles is None and version == 0:
-        is_kept = not column(session, _CREDIT.person_id, **theirs)
+        is_saved = not column(session, _CREDIT.person_id, **key)
     elif roles is None:
-        is_kept = delete_rows(session, _CREDIT, version=version, **theirs) > 0
+        is_saved = delete_rows(session, _CREDIT, version=version, **key) > 0
     elif version == 0:
-        is_kept = insert_new(session, _CREDIT, **values, **theirs)
+        is_saved = insert_new(session, _CREDIT, **values, **key)
     else:
         values["updated_at"] = now
-        is_kept = update_rows(session, _CREDIT, values, version=version, **theirs)
-    if not is_kept:
+        is_saved = update_rows(session, _CREDIT, values, version=version, **key)
+    if not is_saved:
         raise StaleVersionError(_CHANGED)
 
 
 def _writers(session: Session, sig_id: int) -> tuple[set[int], set[int]]:
-    """Return who wrote the first text of a section, and who changed another's."""
+    """Return the ids of sections' first authors, and of those who edited them."""
     query = (
         select(SectionRevisionRow.section_id, SectionRevisionRow.author_id)
         .join(SectionRow, col(SectionRow.id) == SectionRevisionRow.section_id)

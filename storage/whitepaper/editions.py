@@ -1,4 +1,4 @@
-"""Editions as they were assembled, edited drafts that came back, and conflicts."""
+"""Storage for editions, imported drafts and their conflicts."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -45,22 +45,24 @@ def all_editions(session: Session, sig_id: int) -> tuple[Edition, ...]:
 
 
 def find(session: Session, sig_id: int, version: str) -> Edition:
-    """Return the group's edition with this number; "" is the newest.
+    """Return the group's edition with this number; "" means the latest.
 
     Raises:
-        NotFoundError: there is none.
+        NotFoundError: There is no such edition.
     """
     if version:
-        missing = f"There is no edition {version}. All of them: /whitepaper history"
+        missing = (
+            f"There's no edition {version}. See /whitepaper history for the full list."
+        )
         return _NEWEST.one(session, missing, sig_id=sig_id, label=version)
-    missing = "There is no edition yet. Draft one: /whitepaper draft"
+    missing = "There are no editions yet. Create one with /whitepaper draft."
     return _NEWEST.one(session, missing, sig_id=sig_id)
 
 
 def of_snapshot(
     session: Session, sig_id: int, *, snapshot: str, version: str = ""
 ) -> Edition | None:
-    """Return the group's newest edition whose content is known by this."""
+    """Return the group's latest edition with this snapshot id."""
     query = select(EditionRow).where(
         EditionRow.sig_id == sig_id,
         col(EditionRow.fingerprint).startswith(snapshot, autoescape=True),
@@ -74,47 +76,47 @@ def of_snapshot(
 def add(
     session: Session, sig_id: int, edition: Edition, *, pictures: Sequence[Picture] = ()
 ) -> Edition:
-    """Store an assembled draft as it is and return it with its id.
+    """Insert an edition and return it with its id.
 
     Raises:
-        StaleVersionError: there is an edition with this version.
+        StaleVersionError: An edition with this version already exists.
     """
     values = values_of(edition, EditionRow)
     edition_id = insert_once(session, EditionRow, sig_id=sig_id, **values)
     if edition_id is None:
         message = (
-            f"Edition {edition.version} was just drafted by somebody else. "
-            "Please try again."
+            f"Someone else has just created edition {edition.version}. Please try "
+            "again."
         )
         raise StaleVersionError(message)
     for position, picture in enumerate(pictures):
         place = {"edition_id": edition_id, "position": position}
-        mark = sha256(picture.content).hexdigest()
-        insert_record(session, EditionPictureRow, picture, sha256=mark, **place)
+        checksum = sha256(picture.content).hexdigest()
+        insert_record(session, EditionPictureRow, picture, sha256=checksum, **place)
     return replace(edition, id=edition_id)
 
 
 def pictures(session: Session, edition_id: int) -> tuple[Picture, ...]:
-    """Return the pictures of an edition in its order."""
+    """Return an edition's images in order."""
     return _PICTURES.all(session, edition_id=edition_id)
 
 
 def settle(session: Session, before: Edition, after: Edition) -> None:
-    """Store that an edition was published, or withdrawn and why.
+    """Record that an edition was published or withdrawn.
 
     Raises:
-        StaleVersionError: somebody else did meanwhile.
+        StaleVersionError: Someone else has changed its state.
     """
     values = {"state": after.state, "said": after.said, "settled_at": after.settled_at}
     if not update_rows(session, EditionRow, values, id=before.id, state=before.state):
-        message = f"Somebody else just changed edition {before.version}."
+        message = f"Someone else has just changed edition {before.version}."
         raise StaleVersionError(message)
 
 
-# In place of a preview: what went out as a file, itself or as near as it is known.
+# Stored in the preview column to mark an exported draft: exact, or rebuilt.
 _EXACT, _SIMILAR = "went out", "went out, similar"
-_NOT_KEPT = "This file is not kept any more. Add it again: /whitepaper import"
-_NO_CONFLICT = "There is nothing to choose any more."
+_NOT_KEPT = "This upload has expired. Upload the file again with /whitepaper import."
+_NO_CONFLICT = "This conflict no longer exists."
 lock = Records(PaperImportRow, Query(PaperImport, PaperImportRow).all, _NOT_KEPT).lock
 _CONFLICTS = Query(Conflict, SectionConflictRow)
 conflict = Records(SectionConflictRow, _CONFLICTS.all, _NO_CONFLICT).get
@@ -123,7 +125,7 @@ conflict = Records(SectionConflictRow, _CONFLICTS.all, _NO_CONFLICT).get
 def base(
     session: Session, sig_id: int, *, snapshot: str, version: str = ""
 ) -> tuple[str, bool] | None:
-    """Return the text of such a draft, and whether it is the very same."""
+    """Return an exported draft's text, and whether it is exact."""
     query = select(PaperImportRow).where(
         PaperImportRow.sig_id == sig_id,
         col(PaperImportRow.name).endswith(f"{version} {snapshot}", autoescape=True),
@@ -134,7 +136,7 @@ def base(
 
 
 def bases(session: Session, sig_id: int) -> list[str]:
-    """Return the texts of all drafts that went out as files only, oldest first."""
+    """Return the exported drafts that are not editions, oldest first."""
     query = select(PaperImportRow.text).where(
         PaperImportRow.sig_id == sig_id, PaperImportRow.preview == _EXACT
     )
@@ -142,12 +144,12 @@ def bases(session: Session, sig_id: int) -> list[str]:
 
 
 def change(session: Session, kept: PaperImport, **values: str) -> None:
-    """Store where an edited draft stands, or what its sender was shown."""
+    """Update an import's state or preview hash."""
     update_rows(session, PaperImportRow, values, id=kept.id)
 
 
 def forget_before(session: Session, moment: datetime) -> int:
-    """Delete files that nobody said yes to, and return how many."""
+    """Delete old imports that were never applied, and return how many."""
     unused = Not(ImportState.TAKEN)
     return delete_rows(session, PaperImportRow, created_at=Before(moment), state=unused)
 
@@ -159,45 +161,45 @@ def add_conflict(
     edit: BodyEdit,
     section_id: int | None,
 ) -> None:
-    """Keep both texts of a section until somebody chooses."""
-    of = {"sig_id": sig_id, "import_id": import_id, "section_id": section_id}
+    """Store both versions of a section until the conflict is resolved."""
+    keys = {"sig_id": sig_id, "import_id": import_id, "section_id": section_id}
     insert_record(
         session,
         SectionConflictRow,
         edit,
         section_key=edit.key,
         state=ConflictState.OPEN,
-        **of,
+        **keys,
     )
 
 
 def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
-    """Return what nobody has chosen yet, oldest first."""
+    """Return the unresolved conflicts, oldest first."""
     return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
 
 
 def choose(
     session: Session, found: Conflict, *, state: ConflictState, person_id: int
 ) -> None:
-    """Store what somebody chose.
+    """Record a conflict's resolution.
 
     Raises:
-        StaleVersionError: somebody else chose meanwhile.
+        StaleVersionError: Someone else has resolved it.
     """
-    stale = f"Somebody else just chose a text for {found.title}."
-    said = {"state": state, "settled_by": person_id}
-    advance(session, SectionConflictRow, found, stale=stale, **said)
+    stale = f"Someone else has just resolved the conflict in {found.title}."
+    values = {"state": state, "settled_by": person_id}
+    advance(session, SectionConflictRow, found, stale=stale, **values)
 
 
 def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
-    """Keep an edited draft until somebody says yes to it, and return its id."""
-    mark = digest(new.text)
-    return insert_record(session, PaperImportRow, new, sig_id=sig_id, sha256=mark)
+    """Store a pending import and return its id."""
+    checksum = digest(new.text)
+    return insert_record(session, PaperImportRow, new, sig_id=sig_id, sha256=checksum)
 
 
 def add_base(
     session: Session, sig_id: int, text: str, of: Incoming, *, is_exact: bool
 ) -> None:
-    """Keep a draft that went out as a file only, to compare it when it comes back."""
+    """Store an exported draft that is not an edition, as a base for re-import."""
     name, preview = f"{of.version} {of.snapshot}", _EXACT if is_exact else _SIMILAR
     add_import(session, sig_id, PaperImport(name=name, text=text, preview=preview))

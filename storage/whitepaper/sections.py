@@ -1,4 +1,4 @@
-"""The sections of a paper, their texts, and texts that could not be saved."""
+"""Storage for sections, their revisions and unsaved texts."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -36,10 +36,10 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_NONE = "There is no such section in this paper. All of them: /whitepaper outline"
+_NONE = "I can't find that section. See /whitepaper outline for the full list."
 _CHANGED = (
-    "Somebody else changed this section of the outline meanwhile, so nothing was "
-    "changed now. Look at the outline again: /whitepaper outline"
+    "Someone else has just changed this section, so your change wasn't saved. Check "
+    "the latest version with /whitepaper outline."
 )
 _SECTIONS = Query(
     Section, SectionRow, "position", sig_id=(SectionRow.paper_id, WhitePaperRow.sig_id)
@@ -49,7 +49,7 @@ _UNSAVED = Query(Unsaved, SectionDraftRow)
 
 
 def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Section, ...]:
-    """Return all sections of a paper in order, those that were removed too."""
+    """Return all sections of a paper in order, including removed ones."""
     rows = _load(session, SectionRow.paper_id == paper_id)
     return tuple(_section(row, body, who=who) for row, body in rows)
 
@@ -57,20 +57,20 @@ def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Sectio
 def listed(
     session: Session, sig_id: int, *, is_removed: bool = False
 ) -> tuple[Kept, ...]:
-    """Return the sections of the group's paper in order, or those taken out of it."""
+    """Return the sections of the group's paper in order, or the removed ones."""
     who = directory(session, sig_id)
-    is_out = col(SectionRow.removed_at).is_not(None)
+    removed = col(SectionRow.removed_at).is_not(None)
     rows = _load(
-        session, WhitePaperRow.sig_id == sig_id, is_out if is_removed else ~is_out
+        session, WhitePaperRow.sig_id == sig_id, removed if is_removed else ~removed
     )
     return tuple(_kept(row, body, who=who) for row, body in rows)
 
 
 def find(session: Session, sig_id: int, section_id: int) -> Kept:
-    """Return a section of the group, also one that was removed.
+    """Return one of the group's sections, even if it was removed.
 
     Raises:
-        NotFoundError: the group has none with this id.
+        NotFoundError: The group has no section with this id.
     """
     rows = _load(session, WhitePaperRow.sig_id == sig_id, SectionRow.id == section_id)
     for row, body in rows:
@@ -79,10 +79,10 @@ def find(session: Session, sig_id: int, section_id: int) -> Kept:
 
 
 def lock(session: Session, sig_id: int, section_id: int) -> Kept:
-    """Return a section of the group that nobody else changes until the commit.
+    """Lock one of the group's sections until the commit, and return it.
 
     Raises:
-        NotFoundError: the group has none with this id.
+        NotFoundError: The group has no section with this id.
     """
     _lock(session, section_id)
     return find(session, sig_id, section_id)
@@ -95,7 +95,7 @@ def owned_by(
     *,
     cluster_id: int | None = None,
 ) -> tuple[Section, ...]:
-    """Return the sections that this person, or this cluster, should write."""
+    """Return the sections owned by this person or cluster."""
     rows = [
         row
         for row in _SECTIONS.rows(session, sig_id=sig_id, removed_at=None)
@@ -118,16 +118,16 @@ def write(
     base_revision: int,
     now: datetime,
 ) -> int:
-    """Store a text as the section's newest revision and return its number.
+    """Save a text as the section's latest revision and return its number.
 
-    ``base_revision`` is the one that the text was made from. The same text as the
-    newest is no new revision. The caller has looked the section up in their group.
+    ``base_revision`` is the revision that was edited. Unchanged text creates no
+    revision. The caller must have checked that the section belongs to their group.
 
     Raises:
-        InvalidInputError: the text cannot stand in a paper.
-        InvalidTransitionError: the section is locked, removed, or generated.
-        NotFoundError: there is no such section.
-        StaleTextError: it has a newer text.
+        InvalidInputError: The text cannot be stored.
+        InvalidTransitionError: The section is locked, removed or generated.
+        NotFoundError: There is no such section.
+        StaleTextError: There is a newer revision.
     """
     require_storable(body)
     row, newest = _lock(session, section_id)
@@ -142,15 +142,15 @@ def write(
 
 
 def revisions(session: Session, section_id: int) -> tuple[Revision, ...]:
-    """Return the texts of a section, the newest first."""
+    """Return a section's revisions, newest first."""
     return _REVISIONS.all(session, section_id=section_id)
 
 
 def revision(session: Session, section_id: int, number: int) -> Revision:
-    """Return one text of a section.
+    """Return one revision of a section.
 
     Raises:
-        NotFoundError: it never had this one.
+        NotFoundError: There is no such revision.
     """
     missing = f"This section has no revision {number}."
     return _REVISIONS.one(session, missing, section_id=section_id, revision=number)
@@ -159,18 +159,18 @@ def revision(session: Session, section_id: int, number: int) -> Revision:
 def keep_unsaved(
     session: Session, section_id: int, person_id: int, *, unsaved: Unsaved
 ) -> None:
-    """Keep a text that was refused; a person has one for each section."""
+    """Store a rejected text; each person has at most one per section."""
     key = {"section_id": section_id, "person_id": person_id}
     put(session, SectionDraftRow, key, values_of(unsaved, SectionDraftRow))
 
 
 def unsaved(session: Session, section_id: int, person_id: int) -> Unsaved | None:
-    """Return what a person wrote and could not save."""
+    """Return a person's unsaved text for a section."""
     return _UNSAVED.first(session, section_id=section_id, person_id=person_id)
 
 
 def drop_unsaved(session: Session, section_id: int, person_id: int) -> None:
-    """Forget it: the text is saved, or its author said so."""
+    """Delete a person's unsaved text for a section."""
     delete_rows(session, SectionDraftRow, section_id=section_id, person_id=person_id)
 
 
@@ -180,16 +180,16 @@ def add(session: Session, paper_id: int, new: Section) -> int:
 
 
 def change(session: Session, kept: Kept, **values: Any) -> None:
-    """Store facts of a section that nobody changed since ``kept`` was read.
+    """Update a section with optimistic locking.
 
     Raises:
-        StaleVersionError: somebody did.
+        StaleVersionError: It has changed since ``kept`` was read.
     """
     advance(session, SectionRow, kept, stale=_CHANGED, **values)
 
 
 def remove(session: Session, kept: Kept) -> None:
-    """Take a section out of the outline, as of its last change."""
+    """Mark a section as removed, as of its last update."""
     change(session, kept, removed_at=session.get_one(SectionRow, kept.id).updated_at)
 
 
@@ -206,10 +206,10 @@ def save(
     who: Directory,
     row: SectionRow | None,
 ) -> None:
-    """Store a section as a file says it, in its row if it has one.
+    """Insert or update a section from imported data.
 
-    A new text is a new revision. A section whose owner is not in the group waits for
-    an owner.
+    New text becomes a new revision. A section whose owner is not in the group is left
+    unassigned.
     """
     person_id, cluster_id = who.find(section.owner)
     values = values_of(section, SectionRow, leave={"revision"})
@@ -241,7 +241,7 @@ def _text(session: Session, row: SectionRow) -> str | None:
 
 
 def _lock(session: Session, section_id: int) -> tuple[SectionRow, str | None]:
-    """Return a section that nobody else writes until the commit, with its text."""
+    """Lock a section's row until the commit, and return it with its text."""
     row = session.get(
         SectionRow, section_id, populate_existing=True, with_for_update=True
     )
@@ -280,6 +280,6 @@ def _section(row: SectionRow, body: str | None, *, who: Directory) -> Section:
 
 def _kept(row: SectionRow, body: str | None, *, who: Directory) -> Kept:
     section = _section(row, body, who=who)
-    was_given = (row.owner_person_id or row.owner_cluster_id) is not None
-    has_lost_owner = was_given and section.owner is None
+    was_assigned = (row.owner_person_id or row.owner_cluster_id) is not None
+    has_lost_owner = was_assigned and section.owner is None
     return record_of(Kept, row, section=section, has_lost_owner=has_lost_owner)

@@ -1,7 +1,6 @@
-"""The white paper's files: Markdown first, every other form made from it.
+"""The white paper's files. Markdown is the source of every other format.
 
-What needs a large library (Jinja, Markdown, Word) is imported where a paper is first
-asked for, so that the bot starts without.
+Large libraries (Jinja, Markdown, Word) are imported on first use to keep start-up fast.
 """
 
 from collections.abc import Callable, Iterable
@@ -35,9 +34,9 @@ from templates.documents.pages import render_html
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Draft:
-    """One assembled edition.
+    """A newly built edition.
 
-    ``edition`` is ready to be stored, with a summary of what changed since the newest.
+    ``edition`` is ready to be stored, and summarises the changes since the latest one.
     """
 
     edition: Edition
@@ -47,37 +46,37 @@ class Draft:
 
     @property
     def version(self) -> str:
-        """The number of the edition, for example 0.3."""
+        """The edition number, for example 0.3."""
         return self.edition.version
 
     @property
     def as_of(self) -> date:
-        """The date printed on it."""
+        """The date printed on the edition."""
         return self.edition.as_of
 
     @property
     def markdown(self) -> str:
-        """The paper itself; everything else is derived from it."""
+        """The source from which all other formats are derived."""
         return self.edition.markdown
 
     @property
     def fingerprint(self) -> str:
-        """What identifies the content without number and date."""
+        """A hash of the content, excluding edition number and date."""
         return self.edition.fingerprint
 
     @property
     def sha256(self) -> str:
-        """The checksum of the Markdown's bytes."""
+        """The checksum of the Markdown."""
         return self.edition.sha256
 
     @property
     def counts(self) -> Counts:
-        """What was counted."""
+        """The paper's statistics."""
         return self.document.counts
 
     @property
     def missing(self) -> tuple[str, ...]:
-        """What it lacks, in plain sentences that are not escaped."""
+        """The gaps in the paper, as unescaped sentences."""
         return missing_lines(self.document.missing)
 
     def files(self) -> dict[str, bytes]:
@@ -95,22 +94,22 @@ def draft(
     custom: Custom = NONE,
     draw: Callable[[Document, str], tuple[Picture, ...]] = lambda *_: (),
 ) -> Draft:
-    """Assemble and write the paper. The same data give the same bytes.
+    """Build a draft of the paper; the same data give the same bytes.
 
-    If nothing has changed since the newest edition, it comes out again with the same
-    number and date; otherwise ``as_of`` is the date of a new one. ``custom`` are
-    templates of the group's own; ``draw`` makes the pictures, which takes seconds and
-    changes nothing in the Markdown.
+    If nothing has changed since the latest edition, its number and date are reused;
+    otherwise the new edition is dated ``as_of``. ``custom`` holds the group's own
+    templates. ``draw`` renders the charts, which takes seconds and does not affect the
+    Markdown.
 
     Raises:
-        ConvenorError: one of those does not work with the group's data.
+        ConvenorError: A custom template fails on the group's data.
     """
     paper, newest = snapshot.paper, snapshot.newest
     document = assemble(snapshot, as_of=as_of)
     write = _writer(document, custom)
     fingerprint = digest(write(BLANK))
     if newest and newest.is_published and newest.fingerprint != fingerprint:
-        # Work on the next edition has begun; what follows is a draft again.
+        # The content has changed since publication, so this is a new draft.
         paper = replace(paper, status=DRAFTING) if paper.is_published else paper
         editions = (*snapshot.editions[:-1], replace(newest, state=EditionState.DRAFT))
         again = replace(snapshot, paper=paper, editions=editions)
@@ -137,7 +136,7 @@ def draft(
 
 
 def render_markdown(document: Document, printed: Stamp) -> str:
-    """Return the paper as Markdown, and nothing else of a draft."""
+    """Return only the paper's Markdown, without building a draft."""
     return _writer(document, NONE)(printed)
 
 
@@ -148,7 +147,7 @@ def _writer(document: Document, custom: Custom) -> Callable[[Stamp], str]:
 
 
 def _first(document: Document) -> str:
-    return f"The first draft: {_contents(document)}."
+    return f"First draft: {_contents(document)}."
 
 
 def _published(document: Document) -> str:
@@ -161,32 +160,31 @@ def _contents(document: Document) -> str:
     return f"{practices}, {advice}"
 
 
-# So many names of things with the same hole are told.
+# The maximum number of names listed for one gap.
 _NAMED = 5
 
 
 def missing_lines(gaps: Iterable[Gap]) -> tuple[str, ...]:
-    """Return what is missing in the paper, one plain sentence each, not escaped."""
+    """Return one unescaped sentence for each gap in the paper."""
     return tuple(map(_sentence, gaps))
 
 
 _SENTENCES = {
-    GapKind.NO_OWNER: "{subject}: nobody has taken this section yet{due}.",
-    GapKind.UNWRITTEN: "{subject} is still to be written{owner}.",
-    GapKind.NO_PLACE: "The outline has no section “{subject}”, so none is printed.",
-    GapKind.THEME_EMPTY: "No practice on {names}.",
-    GapKind.CONTRADICTION: "{subject} says “{detail}”, but I count {count}.",
-    GapKind.HEADING_TOO_HIGH: "{subject}: start headings inside it with ### or more.",
-    GapKind.OPEN_FENCE: "{subject}: a code block is opened (```) and never closed.",
-    GapKind.PICTURE_LINKED: "{subject}: the paper shows its own pictures only; a link "
-    "stands for {names}.",
-    GapKind.NO_EVIDENCE: "Resting on no practice of this paper: {names}.",
-    GapKind.NO_ADDRESSEE: "Without an addressee: {names}.",
-    GapKind.FEW_PRACTICES: "Resting on fewer than {count} practices: {names}.",
-    GapKind.FEW_COUNTRIES: "Resting on fewer than {count} countries: {names}.",
-    GapKind.EVIDENCE_WITHHELD: "{subject} names {which} not printed.",
-    GapKind.OLD_FACTS: "Facts older than {count} years: {names}.",
-    GapKind.NEVER_CITED: "Never cited by a recommendation: {names}.",
+    GapKind.NO_OWNER: "{subject} has no owner yet{due}.",
+    GapKind.UNWRITTEN: "{subject} hasn't been written yet{owner}.",
+    GapKind.NO_PLACE: "The outline has no “{subject}” section, so they won't appear in the paper.",
+    GapKind.THEME_EMPTY: "No practices on {names}.",
+    GapKind.CONTRADICTION: "{subject} says “{detail}”, but the actual number is {count}.",
+    GapKind.HEADING_TOO_HIGH: "{subject}: headings within a section must start with ### or more.",
+    GapKind.OPEN_FENCE: "{subject}: a code block (```) hasn't been closed.",
+    GapKind.PICTURE_LINKED: "{subject}: external images can't be shown, so the paper links to {names}.",
+    GapKind.NO_EVIDENCE: "Not supported by any practice in this paper: {names}.",
+    GapKind.NO_ADDRESSEE: "Not addressed to anyone: {names}.",
+    GapKind.FEW_PRACTICES: "Supported by fewer than {count} practices: {names}.",
+    GapKind.FEW_COUNTRIES: "Supported by evidence from fewer than {count} countries: {names}.",
+    GapKind.EVIDENCE_WITHHELD: "{subject} cites {which} not in the paper.",
+    GapKind.OLD_FACTS: "Information more than {count} years old: {names}.",
+    GapKind.NEVER_CITED: "Not cited by any recommendation: {names}.",
     GapKind.WITHHELD: "{practices} {reason}.",
 }
 

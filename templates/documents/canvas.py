@@ -1,7 +1,8 @@
-"""The paper in the Markdown of Slack's canvases.
+"""Renders the paper in the Markdown dialect of Slack canvases.
 
-They know three levels of headings, no list inside a quotation, tables of at most 300
-cells, and read ``![](@U123)`` as a mention (https://docs.slack.dev/surfaces/canvases).
+Canvases support three heading levels, no lists inside quotations and tables of up to
+300 cells, and treat ``![](@U123)`` as a mention
+(https://docs.slack.dev/surfaces/canvases).
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -19,7 +20,7 @@ _INDENT = "    "
 
 
 def canvas_text(markdown: str, *, pictures: Sequence[Picture] = ()) -> str:
-    """Return the paper for a canvas; what people wrote cannot mention anybody."""
+    """Return the paper as canvas Markdown, in which user text cannot mention anyone."""
     content = render_content(markdown, pictures)
     setter = Typesetter(read_tree(content.main))
     _, lines = setter.cover(content.header)
@@ -32,7 +33,7 @@ def canvas_text(markdown: str, *, pictures: Sequence[Picture] = ()) -> str:
 
 
 class _Canvas:
-    """Writes nodes as Markdown for canvases."""
+    """Renders nodes as canvas Markdown."""
 
     def __init__(self) -> None:
         self.notes: list[str] = []
@@ -70,12 +71,12 @@ class _Canvas:
         }
 
     def blocks(self, nodes: Sequence[Node]) -> list[str]:
-        """Return what stands one below the other."""
-        found = (text for node in nodes for text in self._blocks[node[0]](*node[1:]))
-        return [text for text in found if text.strip()]
+        """Render block nodes."""
+        texts = (text for node in nodes for text in self._blocks[node[0]](*node[1:]))
+        return [text for text in texts if text.strip()]
 
     def line(self, nodes: Sequence[Node]) -> str:
-        """Return what stands in a line."""
+        """Render inline nodes."""
         return "".join(
             _safe(node) if isinstance(node, str) else self._words[node[0]](*node[1:])
             for node in nodes
@@ -97,25 +98,27 @@ class _Canvas:
     def _items(self, start: int | None, items: list[list[Node]]) -> str:
         lines = []
         for place, item in enumerate(items):
-            sign = "-" if start is None else f"{start + place}."
+            marker = "-" if start is None else f"{start + place}."
             nested = [node for node in item if node[0] in {"list", "enum"}]
             words = self._flat([node for node in item if node not in nested])
-            lines.append(f"{sign} {words}")
+            lines.append(f"{marker} {words}")
             for node in nested:
                 inner = "\n".join(self.blocks([node])).split("\n")
                 lines += [f"{_INDENT}{line}" for line in inner]
         return "\n".join(lines)
 
     def _tables(self, *rest: Any) -> list[str]:
-        """Return a table, in pieces where it has too many cells for one."""
+        """Render a table, split into several if it exceeds the cell limit."""
         *_, head, cells = rest
         count = len(head)
         rows = [cells[at : at + count] for at in range(0, len(cells), count)]
-        most = max(_CELLS // count - 1, 1)
-        if count * 2 > _CELLS:  # wider than any table may be
+        max_rows = max(_CELLS // count - 1, 1)
+        if count * 2 > _CELLS:  # too wide for a canvas table
             return [self._row(row) for row in [head, *rows]]
         top = [self._row(head), "|" + " --- |" * count]
-        pieces = [rows[at : at + most] for at in range(0, len(rows), most)] or [[]]
+        pieces = [rows[at : at + max_rows] for at in range(0, len(rows), max_rows)] or [
+            []
+        ]
         return ["\n".join([*top, *map(self._row, piece)]) for piece in pieces]
 
     def _row(self, cells: list[list[Node]]) -> str:
@@ -123,14 +126,14 @@ class _Canvas:
 
 
 def _safe(text: str) -> str:
-    """Escape a run of text; the spaces at its ends part it from its neighbours."""
+    """Escape a run of text, keeping its leading and trailing spaces."""
     words = text.strip()
     before, _, after = text.partition(words) if words else (text, "", "")
     return f"{before}{markdown_inline(words)}{after}"
 
 
 def _code(text: str) -> str:
-    """Return code on one line; no sign in it ends the code, a cell or mentions."""
+    """Return inline code that cannot end the span or table cell, or mention anyone."""
     words = text.replace("`", "'").replace("|", "¦").replace("![", "! [")
     return f"`{' '.join(words.split())}`"
 

@@ -1,7 +1,7 @@
-"""Text composed from the records: the summary and the opening of each theme.
+"""Default text built from the records: the summary and each theme's introduction.
 
-It stands where nobody has written yet and is what editors start from, so it is plain
-Markdown without links. Every statement is a count, a name or a quotation.
+It is printed until someone writes the section, and editors start from it, so it is
+plain Markdown without links. Every statement is a count, a name or a quotation.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,7 +20,7 @@ _MESSAGES, _RESULTS, _TOPICS, _NAMES, _COUNTRIES = 6, 3, 3, 5, 8
 
 
 def texts(paper: Document) -> dict[str, str]:
-    """Return the composed texts by the key of the section that replaces each."""
+    """Return the default texts by section key."""
     ranked = highlights.ranked_results(paper.register)
     openings = {
         opening_key(group.theme): _opening(group, ranked, paper.language)
@@ -31,7 +31,7 @@ def texts(paper: Document) -> dict[str, str]:
 
 
 def _summary(paper: Document, ranked: Sequence[Result]) -> str:
-    """Return a summary that fits one page, and the form in which it is edited."""
+    """Return a summary that fits on one page and in the edit modal."""
     if not paper.register and not paper.addressees:
         return ""
     results = highlights.strongest(ranked, language=paper.language, most=_RESULTS)
@@ -51,7 +51,7 @@ def _summary(paper: Document, ranked: Sequence[Result]) -> str:
 
 
 def introduction(paper: Document) -> Markdown:
-    """Return what the paper contains, and who contributed from where."""
+    """Return a paragraph on what the paper contains and who contributed."""
     practices, adopted = len(paper.register), paper.counts.recommendations
     contents = []
     if practices:
@@ -67,7 +67,7 @@ def introduction(paper: Document) -> Markdown:
 
 
 def _purpose(paper: Document) -> str:
-    """Return who speaks and to what end, where the purpose is a short sentence."""
+    """Return a sentence on the group and its aim, if the aim is short enough."""
     aim = " ".join(paper.objectives.split())
     is_short = len(aim) <= LONGEST_QUOTE and "\n" not in paper.objectives.strip()
     if not (aim and is_short and paper.clusters[1:]):
@@ -79,13 +79,15 @@ def _purpose(paper: Document) -> str:
 
 
 def _origin(boxes: Sequence[CaseBox]) -> str:
-    """Return " from Estonia and Spain"; nothing where no country is known."""
+    """Return " from Estonia and Spain", or nothing if no country is known."""
     codes = {box.content.country for box in boxes}
-    known = [code for code in codes if code]
-    if not known:
+    countries = [code for code in codes if code]
+    if not countries:
         return ""
-    places = words.countries(known, most=_COUNTRIES)
-    return f" from {places}" if len(known) == len(codes) else f", some from {places}"
+    places = words.countries(countries, most=_COUNTRIES)
+    return (
+        f" from {places}" if len(countries) == len(codes) else f", some from {places}"
+    )
 
 
 def _contributors(paper: Document) -> str:
@@ -106,7 +108,7 @@ def _key_messages(paper: Document) -> Iterator[str]:
     if not items:
         return
     yield "### Key messages" if items[1:] else "### Key message"
-    # With too many to list, those with the most evidence stand for the others.
+    # If there are too many to list, select those with the most evidence.
     ranked = sorted(advice(paper), key=lambda each: -len(each.evidence))
     chosen = {each.ref for each in ranked[:_MESSAGES]}
     lines = (
@@ -118,7 +120,7 @@ def _key_messages(paper: Document) -> Iterator[str]:
 
 
 def _message(item: Recommendation, language: str) -> str:
-    """Return a recommendation in one line: its statement if short, else its title."""
+    """Return a recommendation's statement if it is short, otherwise its title."""
     text = " ".join(item.statement.split())
     fits = 0 < len(text) <= LONGEST_QUOTE and not prose.is_foreign(text, language)
     return (text if fits else item.title).removesuffix(".")
@@ -126,7 +128,7 @@ def _message(item: Recommendation, language: str) -> str:
 
 def _results(results: Sequence[Result]) -> Iterator[str]:
     if results:
-        yield "### What the contributors report"
+        yield "### Reported results"
         yield "\n".join(
             f"- {markdown_inline(f'“{words.full_stop(quote)}”')} "
             f"*{markdown_inline(box.content.title)}* {markdown_inline(_label(box))}"
@@ -135,7 +137,7 @@ def _results(results: Sequence[Result]) -> Iterator[str]:
 
 
 def _examples(boxes: Sequence[CaseBox]) -> str:
-    """Name the practices, for a summary that has no results to quote."""
+    """List the practices, for a summary that has no results to quote."""
     if not boxes:
         return ""
     names = words.series([_named(box) for box in boxes[:_NAMES]])
@@ -150,23 +152,23 @@ def _label(box: CaseBox) -> str:
 
 
 def _difficulties(boxes: Sequence[CaseBox]) -> str:
-    found = highlights.recurring_difficulties(boxes)[:_TOPICS]
-    if not found:
+    topics = highlights.recurring_difficulties(boxes)[:_TOPICS]
+    if not topics:
         return ""
-    (first, most), *others = found
+    (first, most), *others = topics
     rest = [f"{topic} in {words.number(number)}" for topic, number in others]
     listed = words.series([f"{first} in {words.spelled(most, 'practice')}", *rest])
-    opening = "Some difficulties recur" if others else "One difficulty recurs"
+    opening = "Several challenges recur" if others else "One challenge recurs"
     return f"{opening}: contributors mention {listed}."
 
 
 def _opening(group: ThemeGroup, ranked: Sequence[Result], language: str) -> str:
     boxes, is_one = group.boxes, len(group.boxes) == 1
-    if is_one:  # it follows at once, so its results are not quoted twice
+    if is_one:  # its box follows directly, so do not quote its results
         content = boxes[0].content
         source = ", ".join(filter(None, [content.organisation, words.place(content)]))
         origin = f" comes from {source}" if source else f" is {_named(boxes[0])}"
-        parts = [words.full_stop(f"The example on this theme{origin}")]
+        parts = [words.full_stop(f"The practice presented under this theme{origin}")]
     else:
         counted = words.sentence_case(words.spelled(len(boxes), "practice"))
         origin = _origin(boxes)
@@ -179,9 +181,9 @@ def _opening(group: ThemeGroup, ranked: Sequence[Result], language: str) -> str:
             for box, quote in best
         )
         parts.append(_difficulties(boxes))
-    carried = {item.number: item for box in boxes for item in box.carries}
-    if carried:
-        names = [f"“{e.title}” ({e.ref})" for _, e in sorted(carried.items())]
+    supported = {item.number: item for box in boxes for item in box.carries}
+    if supported:
+        names = [f"“{e.title}” ({e.ref})" for _, e in sorted(supported.items())]
         noun = "recommendations" if names[1:] else "recommendation"
         subject = "It provides" if is_one else "This work provides"
         parts.append(f"{subject} evidence for the {noun} {words.first_of(names, 2)}.")

@@ -1,4 +1,4 @@
-"""What changed between two editions, as a page that needs nothing else."""
+"""Renders the changes between two editions as a self-contained HTML page."""
 
 from collections.abc import Sequence
 from html import escape
@@ -8,7 +8,7 @@ from bot.domain.text import normalise_line
 from bot.domain.whitepaper.aligning import WORD, Piece, pieces
 from bot.domain.whitepaper.changes import Change, Changes
 
-# Beyond this a part is shown as two whole texts: comparing words would take seconds.
+# Longer parts are shown as two whole texts, since a word diff would take seconds.
 _MOST_TOKENS = 20_000
 _STYLE = """
 body { font: 1rem/1.6 system-ui, sans-serif; max-width: 46rem; margin: 2rem auto;
@@ -43,8 +43,8 @@ $parts
 
 
 def render_differences(changes: Changes, *, title: str) -> bytes:
-    """Return the page: every part that differs, word by word."""
-    heading = f"{title}: what changed from {changes.old} to {changes.new}"
+    """Return an HTML page with a word-level diff of every changed part."""
+    heading = f"{title}: changes from {changes.old} to {changes.new}"
     page = _PAGE.substitute(
         title=escape(normalise_line(heading)),
         style=_STYLE,
@@ -55,7 +55,7 @@ def render_differences(changes: Changes, *, title: str) -> bytes:
 
 
 def marked(before: str, after: str) -> Sequence[Piece]:
-    """Return the words of both texts with what became of them."""
+    """Return the word-level diff of two texts."""
     old, new = WORD.findall(before), WORD.findall(after)
     if len(old) + len(new) > _MOST_TOKENS:
         old, new = [before], [after]
@@ -64,7 +64,7 @@ def marked(before: str, after: str) -> Sequence[Piece]:
 
 def _part(change: Change) -> str:
     tags = {"same": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
-    found = marked(change.before, change.after)
-    text = "".join(tags[kind].format(escape(words)) for kind, words in found if words)
+    diff = marked(change.before, change.after)
+    text = "".join(tags[kind].format(escape(words)) for kind, words in diff if words)
     title = escape(normalise_line(change.part.title))
     return f'<h2>{title}</h2>\n<div class="text">{text}</div>'

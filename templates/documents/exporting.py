@@ -1,4 +1,4 @@
-"""Exporting: a stored edition in every format; its Markdown is the truth."""
+"""Exports a stored edition to any format, always from its Markdown."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -20,12 +20,12 @@ _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 def file_name(version: str, form: str, name: str = _NAME) -> str:
     """Return the name of an edition's file."""
-    shown = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
-    return f"{name}{shown}.{form}"
+    safe_version = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
+    return f"{name}{safe_version}.{form}"
 
 
 def is_paper(name: str) -> bool:
-    """Whether a file may be an edition that comes back."""
+    """Whether a file name looks like that of an exported edition."""
     return name.lower().startswith(_NAME) and name.lower().endswith((".docx", ".md"))
 
 
@@ -35,7 +35,7 @@ def export(
     """Return an edition as a file; the same edition gives the same bytes.
 
     Raises:
-        UnavailableError: what writes this format is not installed, or failed.
+        UnavailableError: The library for this format is missing or failed.
     """
     text = edition.markdown
     if form is Format.PDF:
@@ -52,7 +52,7 @@ def export(
 
 
 def to_edit(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
-    """Return the Word file that people edit and send back, where it can be made."""
+    """Return the Word file for editing, if Word support is installed."""
     if not word.is_available():
         return {}
     written = export(edition, Format.DOCX, pictures=pictures)
@@ -62,21 +62,21 @@ def to_edit(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
 def to_read_and_edit(
     edition: Edition, pictures: Sequence[Picture]
 ) -> tuple[dict[str, bytes], str]:
-    """Return the PDF and the Word file, and the reason if one could not be made."""
-    files, trouble = {}, ""
+    """Return the PDF and Word files, and an error message if either failed."""
+    files, errors = {}, ""
     for form in (Format.PDF, Format.DOCX):
         try:
             written = export(edition, form, pictures=pictures)
             files[file_name(edition.version, form)] = written.content
         except UnavailableError as error:
-            trouble = f"{trouble} {error}".strip()
-    return files, trouble
+            errors = f"{errors} {error}".strip()
+    return files, errors
 
 
 def bundled(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[str, bytes]]:
-    """Split files into those of the message and those of its thread.
+    """Split files between the main message and its thread.
 
-    Without a PDF the HTML is what people read. Many pictures become one archive.
+    HTML stands in for a missing PDF. Numerous images are packed into one archive.
     """
     has_pdf = any(name.endswith(".pdf") for name in files)
     order = (".pdf" if has_pdf else ".html", ".docx", ".md", ".pptx")
@@ -86,20 +86,20 @@ def bundled(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[str, byt
     if len(pictures) > _LOOSE_PICTURES:
         archive = BytesIO()
         with ZipFile(archive, "w") as packed:
-            for name in pictures:  # ZipInfo has a fixed date, so the bytes stay equal
+            for name in pictures:  # ZipInfo's fixed date keeps the bytes reproducible
                 packed.writestr(ZipInfo(name), others.pop(name))
         others["pictures.zip"] = archive.getvalue()
     return main, others
 
 
 def citation(edition: Edition, paper: Document) -> dict[str, bytes]:
-    """Return how to cite a published edition, for programs that collect references.
+    """Return a published edition's citation file, for reference managers.
 
-    Format: Citation File Format 1.2.0 (https://citation-file-format.github.io). A paper
-    is neither software nor a dataset, so it stands as the preferred citation.
+    The format is Citation File Format 1.2.0 (https://citation-file-format.github.io). A
+    paper is neither software nor a dataset, so it is given as the preferred citation.
     """
-    said = (paper.title, paper.group_name, edition.version, paper.licence)
-    title, group, version, licence = map(quoted, said)
+    values = (paper.title, paper.group_name, edition.version, paper.licence)
+    title, group, version, licence = map(quoted, values)
     text = f"""\
 cff-version: 1.2.0
 message: "Please cite this white paper as below."

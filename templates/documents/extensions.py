@@ -1,8 +1,8 @@
-"""Markdown as sanitised HTML; Python-Markdown reads what our templates wrote.
+"""Converts the paper's Markdown to sanitised HTML.
 
-Raw HTML comes out as text; nh3 then lets only a fixed list of elements and attributes
-pass, as a second belt. Generated text and every hand-written region are rendered on
-their own.
+Python-Markdown parses the template output. Raw HTML is rendered as text, and as a
+second defence nh3 allows only a fixed list of elements and attributes. Generated text
+and each hand-written region are rendered separately.
 """
 
 import html
@@ -31,11 +31,12 @@ _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)
 CASES_AT_ONCE = 250
 _CASE = re.compile(r"(?<=\n\n)(?=#{3,4} [^\n]*\{#p-\d+\}\n)")
-# A group's own templates may define links, or have headings that are numbered apart.
+# Custom templates may have link definitions or headings without ids, which rule out
+# rendering in pieces.
 _FAR_REACHING = re.compile(r"^ *\[[^]\n]+\]:|^#.*[^}\n]$", re.MULTILINE)
 
 
-# What must stand in a text before a pattern can match it; of others it is not known.
+# The substring that each inline pattern needs in order to match, where known.
 _SIGNS = {
     "backtick": "`",
     "escape": "\\",
@@ -54,7 +55,7 @@ _SIGNS = {
 }
 
 
-# What is left of a marker when a file was edited by hand: never text for readers.
+# A marker left over from editing a file by hand; never shown to readers.
 _STRAY_MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*?-->\s*$", re.MULTILINE)
 _TAGS = {
     *("p", "br", "hr", "em", "strong", "s", "sub", "sup", "code", "pre"),
@@ -75,7 +76,7 @@ _ATTRIBUTES = {
 
 
 class Page(NamedTuple):
-    """A paper as HTML: for readers, for editors, and the headings that readers see."""
+    """The paper's HTML for readers and for editors, and the headings that readers see."""
 
     html: str
     editable: str
@@ -83,20 +84,24 @@ class Page(NamedTuple):
 
 
 def render(text: str, pictures: Collection[str], *, hides_prompts: bool) -> Page:
-    """Render a paper; the editable form has the prompts and the edges of regions."""
+    """Render the paper; the editable version includes prompts and region boundaries."""
     parts, editable = list[Rendered](), list[str]()
     for part in split(text):
         if isinstance(part, Region):
             body = clean_with_tabs(part.body)
-            own = render_by_hand(body, part.key, pictures=pictures)
-            parts.append(own._replace(html=sanitised(own.html)))
+            handwritten_part = render_by_hand(body, part.key, pictures=pictures)
+            parts.append(
+                handwritten_part._replace(html=sanitised(handwritten_part.html))
+            )
             edges = EDGE.format("", part.key), EDGE.format(".end", part.key)
             editable.append(parts[-1].html.join(edges))
             continue
-        made = _STRAY_MARKER.sub("", part)
-        made, prompt = split_prompt(made) if hides_prompts else (made, "")
-        found = render_generated(made)
-        parts.append(found._replace(html=sanitised(found.html)))
+        generated = _STRAY_MARKER.sub("", part)
+        generated, prompt = (
+            split_prompt(generated) if hides_prompts else (generated, "")
+        )
+        rendered = render_generated(generated)
+        parts.append(rendered._replace(html=sanitised(rendered.html)))
         editable.append(parts[-1].html)
         if prompt:
             editable.append(sanitised(render_generated(prompt).html))
@@ -105,7 +110,7 @@ def render(text: str, pictures: Collection[str], *, hides_prompts: bool) -> Page
 
 
 def sanitised(content: str) -> str:
-    """Return HTML with nothing but what a paper may have."""
+    """Strip all elements and attributes that are not on the allowlist."""
     return nh3.clean(
         content,
         tags=_TAGS,
@@ -133,7 +138,7 @@ def contents(entries: Sequence[Heading]) -> str:
 
 
 def render_generated(text: str) -> Rendered:
-    """Render what the templates wrote: headings become boxes and a title page."""
+    """Render template output, wrapping boxes and the title page in elements."""
     if not text.strip():
         return Rendered("", [])
     parts = []
@@ -146,7 +151,7 @@ def render_generated(text: str) -> Rendered:
 
 
 def _pieces(text: str) -> list[str]:
-    """Cut a long text between practices: Python-Markdown's time grows as its square."""
+    """Split a long text between practices, as Python-Markdown takes quadratic time."""
     cases = _CASE.split(text)
     if len(cases) <= CASES_AT_ONCE or _FAR_REACHING.search(text):
         return [text]
@@ -155,20 +160,20 @@ def _pieces(text: str) -> list[str]:
 
 
 def render_by_hand(text: str, key: str, *, pictures: Collection[str] = ()) -> Rendered:
-    """Render a hand-written body: it may hold any Markdown and changes nothing else.
+    """Render hand-written Markdown in isolation from the rest of the paper.
 
-    Its ids, link definitions and footnotes live in a name space of their own, its
-    headings stay below the section's, and images become links unless they name one of
-    the paper's ``pictures``, because the page must not load anything. Hundreds of
-    lists in lists are shown as typed.
+    Its ids, link definitions and footnotes get their own namespace, and its headings
+    stay below the section's. Images other than the paper's ``pictures`` become links,
+    because the page must not load anything. Excessively nested lists are shown as
+    typed.
     """
     rendered = handwritten.render(text, f"sec-{key}--", pictures)
     return rendered or Rendered(_parser().convert(markdown_block(text)), [])
 
 
 def _parser() -> Markdown:
-    """Return a parser that knows no HTML; < and & come out as characters."""
-    # Headings without an id get one; toc keeps them apart.
+    """Return a parser that treats HTML, including < and &, as text."""
+    # The toc extension gives a unique id to each heading that has none.
     toc = TocExtension(marker="", slugify=lambda text, _: slug(text) or "heading")
     md = Markdown(extensions=[TableExtension(), toc, "attr_list", "sane_lists"])
     md.preprocessors.deregister("html_block")
@@ -190,16 +195,19 @@ def _flat(tokens: list[dict[str, Any]]) -> Iterator[Heading]:
 
 
 class _Inline(InlineProcessor):
-    """Tries only the patterns whose signs a text has; most texts have none of them.
+    """Skips inline patterns whose trigger characters are not in the text.
 
-    That is half the time of a long paper. The two steps are Python-Markdown's own
-    (3.11); under other names it would try every pattern again, with the same result.
+    This halves the rendering time of a long paper. It relies on two private methods of
+    Python-Markdown 3.11; if they are renamed, every pattern is tried again and the
+    output is the same.
     """
 
     def run(self, tree: ET.Element, ancestors: list[str] | None = None) -> ET.Element:
-        known = self.md.inlinePatterns
-        signs = {known[name]: sign for name, sign in _SIGNS.items() if name in known}
-        self.signed = [(each, signs.get(each, "")) for each in known]
+        patterns = self.md.inlinePatterns
+        triggers = {
+            patterns[name]: sign for name, sign in _SIGNS.items() if name in patterns
+        }
+        self.signed = [(each, triggers.get(each, "")) for each in patterns]
         return super().run(tree, ancestors)
 
     def _InlineProcessor__handleInline(  # noqa: N802 - the name of the step
@@ -209,18 +217,18 @@ class _Inline(InlineProcessor):
     ) -> str:
         if isinstance(data, AtomicString):
             return data
-        for place in range(patternIndex, len(self.signed)):
-            pattern, sign = self.signed[place]
-            is_found, start = sign in data, 0
+        for index in range(patternIndex, len(self.signed)):
+            pattern, trigger = self.signed[index]
+            is_found, start = trigger in data, 0
             while is_found:
                 data, is_found, start = self._InlineProcessor__applyPattern(  # type: ignore[attr-defined]  # private there
-                    pattern, data, place, start
+                    pattern, data, index, start
                 )
         return data
 
 
 class _Marks(inlinepatterns.InlineProcessor):
-    """Knows the three marks that our escaping leaves (``templates/text.py``)."""
+    """Parses the three tags that our escaping allows (``templates/text.py``)."""
 
     SHAPE = r"<(?P<name>su[bp])>(?P<words>[^<>]+)</(?P=name)>|<br>"
 
@@ -234,7 +242,7 @@ class _Marks(inlinepatterns.InlineProcessor):
 
 
 class _Boxes(Treeprocessor):
-    """Gathers the title page, each practice and each recommendation in one element."""
+    """Wraps the title page, each practice and each recommendation in an element."""
 
     def run(self, root: ET.Element) -> None:
         children = list(root)
@@ -258,7 +266,7 @@ def _box_for(root: ET.Element, heading: ET.Element) -> ET.Element | None:
 
 
 class _Tables(Treeprocessor):
-    """Frames each table, so that a wide one scrolls inside the page, also by key."""
+    """Wraps each table so that a wide one scrolls, including by keyboard."""
 
     def run(self, root: ET.Element) -> None:
         names = {each.anchor: each.text for each in _headings(self.md)}

@@ -1,7 +1,7 @@
-"""Hand-written sections as HTML: CommonMark with tables, as GitHub shows them.
+"""Renders hand-written sections as HTML: CommonMark with GitHub-style tables.
 
-Raw HTML comes out as text, but for three marks that plain text has no other way to
-say: ``<br>``, ``<sub>`` and ``<sup>``.
+Raw HTML is rendered as text, except for three tags that have no Markdown equivalent:
+``<br>``, ``<sub>`` and ``<sup>``.
 """
 
 import re
@@ -18,7 +18,7 @@ from markdown_it.token import Token
 from bot.domain.whitepaper.pasting import as_markdown
 from templates.text import slug
 
-# Deeper ones are no lists any more, but a program's mistake.
+# Deeper nesting can only come from a faulty tool.
 _DEEPEST = 60
 # A section's heading has level two.
 _TOP_INSIDE_SECTION = 3
@@ -38,11 +38,11 @@ NOTE_TEXT = re.compile(
 )
 _TARGET = re.compile(r"\[[^^\]][^\]]*\]:\s*\S*[/.#:@]")
 _INDENT = re.compile(r"^(?: {4}|\t)", re.MULTILINE)
-# What Pandoc and kramdown write behind headings, pictures, links and spans.
+# The attributes that Pandoc and kramdown write after headings, images, links and spans.
 _ATTRIBUTES = re.compile(r"\{:?\s*(?P<said>(?:[.#][^\s{}]+|[\w-]+=[^{}]*)[^{}\n]*)\}")
 _SPAN = re.compile(rf"\[(?P<words>[^\[\]]+)\]{_ATTRIBUTES.pattern}")
 _ANCHOR = re.compile(r"#(?P<anchor>[^\s{}]+)")
-# At the end of a paragraph it breaks no line, and nobody means to print it.
+# A backslash at the end of a paragraph is no line break and should not be printed.
 _LAST_BREAK = re.compile(r"(?<!\\)(?:\\\\)*\\$")
 _MARK = re.compile(r"<(?P<end>/?)(?P<name>br|sub|sup)\s*/?>", re.IGNORECASE)
 _ADDRESS = re.compile(r"https?://[^\s<>\"“”]*[^\s<>\"“”.,;:!?'*_~)\]]")
@@ -58,14 +58,14 @@ class Heading(NamedTuple):
 
 
 class Rendered(NamedTuple):
-    """HTML that is not sanitised yet, and its headings."""
+    """Unsanitised HTML and its headings."""
 
     html: str
     headings: list[Heading]
 
 
 def render(text: str, prefix: str, pictures: Collection[str]) -> Rendered | None:
-    """Return a text with ``prefix`` before all its ids, or None if it is too deep."""
+    """Render a text with ``prefix`` on all ids; return None if nested too deeply."""
     notes: dict[str, str] = {}
 
     def kept(match: re.Match[str]) -> str:
@@ -82,19 +82,19 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> Rendered | None
 
 
 def reader() -> MarkdownIt:
-    """Return what knows the Markdown of hand-written texts, but for their notes."""
+    """Return the parser for hand-written Markdown, without footnote support."""
     options = {"maxNesting": _DEEPEST, "xhtmlOut": False}
-    known = MarkdownIt("commonmark", options).enable(["table", "strikethrough"])
-    return known.disable("html_block")
+    parser = MarkdownIt("commonmark", options).enable(["table", "strikethrough"])
+    return parser.disable("html_block")
 
 
 class _TooDeepError(Exception):
-    """Lists in lists beyond all reason."""
+    """The text is nested too deeply to render."""
 
 
 @dataclass(slots=True)
 class _Section:
-    """One text on its way to HTML, with the names and notes that belong to it."""
+    """The state of rendering one section: its anchors, footnotes and headings."""
 
     prefix: str
     pictures: Collection[str]
@@ -128,7 +128,7 @@ class _Section:
                 is_item = at > 1 and tokens[at - 2].type == "list_item_open"
                 token.children = _with_task(children) if is_item else children
             elif token.type == "fence" and " " in token.info.strip():
-                # Words where a language belongs are words.
+                # Several words after the fence are content, not a language name.
                 token.content, token.info = f"{token.info}\n{token.content}", ""
         for token in tokens:
             for child in token.children or ():
@@ -136,14 +136,14 @@ class _Section:
         framed = list(self._framed(tokens))
         return str(self.reader.renderer.render(framed, self.reader.options, self.env))
 
-    # --- Headings: below the section's own, each with an id ---
+    # --- Headings: demoted below the section's own, each with an id ---
 
     def _head(self, tokens: Sequence[Token]) -> None:
         opened = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
         top = min((int(tokens[at].tag[1]) for at in opened), default=7)
         before = _TOP_INSIDE_SECTION - 1
         for at in opened:
-            # No level is left out (WCAG 1.3.1).
+            # Never skip a level (WCAG 1.3.1).
             level = int(tokens[at].tag[1]) + max(0, _TOP_INSIDE_SECTION - top)
             before = min(level, before + 1, 6)
             tokens[at].tag = tokens[at + 2].tag = f"h{before}"
@@ -153,7 +153,7 @@ class _Section:
             self.headings.append(Heading(before, self.prefix + anchor, escape(words)))
 
     def _named(self, line: Token) -> tuple[str, str]:
-        """Return the id and the words of a heading; an id that is taken is not used."""
+        """Return a heading's unique id and its text."""
         children, anchor = line.children or [], ""
         last = children[-1] if children else None
         if last is not None and last.type == "text":
@@ -168,32 +168,32 @@ class _Section:
         self.anchors.add(anchor)
         return anchor, words
 
-    # --- What stands in a line ---
+    # --- Inline content ---
 
     def _line(self, children: Sequence[Token]) -> list[Token]:
-        made: list[Token] = []
+        tokens: list[Token] = []
         marks = _marks(children)
         is_linked = False
         for at, child in enumerate(children):
             if child.type in {"link_open", "link_close"}:
                 is_linked = child.type == "link_open"
-                made.append(child)
+                tokens.append(child)
             elif child.type == "html_inline":
-                made.append(marks.get(at) or _text(child.content))
+                tokens.append(marks.get(at) or _text(child.content))
             elif child.type == "note":
-                made.append(Token("html_inline", "", 0, content=child.content))
+                tokens.append(Token("html_inline", "", 0, content=child.content))
             elif child.type == "image":
-                made += self._picture(child)
+                tokens += self._picture(child)
             elif child.type == "text":
-                is_said = bool(made) and made[-1].type in _DESCRIBED
+                is_said = bool(tokens) and tokens[-1].type in _DESCRIBED
                 words = _without_attributes(child.content, is_said=is_said)
-                made += [_text(words)] if is_linked else _with_links(words)
+                tokens += [_text(words)] if is_linked else _with_links(words)
             else:
-                made.append(child)
-        return made
+                tokens.append(child)
+        return tokens
 
     def _picture(self, image: Token) -> list[Token]:
-        """Return a picture of the paper, or a link: the page loads nothing."""
+        """Return one of the paper's images, or else a link: the page loads nothing."""
         source = str(image.attrGet("src") or "")
         if source in self.pictures:
             return [image]
@@ -210,7 +210,7 @@ class _Section:
     # --- Tables ---
 
     def _framed(self, tokens: Sequence[Token]) -> Iterator[Token]:
-        """Frame each table, so that a wide one scrolls inside the page, also by key."""
+        """Wrap each table so that a wide one scrolls, including by keyboard."""
         label = "Table"
         for token in tokens:
             if token.type == "heading_open":
@@ -222,7 +222,7 @@ class _Section:
             if token.type == "table_close":
                 yield _raw("</div>")
 
-    # --- Notes ---
+    # --- Footnotes ---
 
     def _note(self, state: StateInline, silent: bool) -> bool:  # noqa: FBT001 - a rule
         match = _NOTE.match(state.src, state.pos)
@@ -244,12 +244,12 @@ class _Section:
         )
 
     def _notes(self) -> Iterator[str]:
-        """Yield the notes in the order of their numbers; a note may cite another."""
+        """Yield the footnotes in numerical order; one may cite another."""
         written: set[str] = set()
-        while left := [
+        while remaining := [
             each for each in (*self.cited, *self.notes) if each not in written
         ]:
-            label = left[0]
+            label = remaining[0]
             written.add(label)
             self.cited.setdefault(label, 0)
             body, name = self._html(self.notes[label]).rstrip(), escape(label)
@@ -267,17 +267,17 @@ _DESCRIBED = {"image", "link_close", "code_inline"}
 
 
 def _without_comments(text: str) -> str:
-    """Drop what editors say to each other; code keeps its own comments."""
-    made, at = [], 0
+    """Remove HTML comments, except inside code."""
+    parts, at = [], 0
     while match := _CODE_OR_COMMENT.search(text, at):
         end = match.end()
         if match["code"] is None:
             end = text.find("-->", end) + len("-->")
             if end < match.end():
-                break  # it is never closed, so it is text
-        made += [text[at : match.start()], match["code"] or ""]
+                break  # unclosed, so it is text
+        parts += [text[at : match.start()], match["code"] or ""]
         at = end
-    return "".join([*made, text[at:]])
+    return "".join([*parts, text[at:]])
 
 
 def _reference(
@@ -286,15 +286,15 @@ def _reference(
     end: int,
     silent: bool,  # noqa: FBT001 - a rule
 ) -> bool:
-    """Read where a link leads; a note, or a word in brackets, leads nowhere."""
+    """Parse a link definition, but not a footnote or a bracketed word."""
     line = state.src[state.bMarks[start] + state.tShift[start] : state.eMarks[start]]
     is_address = _TARGET.match(line) or not line.partition("]:")[2].strip()
     return bool(is_address) and reference(state, start, end, silent)
 
 
 def _marks(children: Sequence[Token]) -> dict[int, Token]:
-    """Return the marks that are allowed, by place; none without its other half."""
-    found: dict[int, Token] = {}
+    """Return the allowed tags by token index, ignoring unpaired ones."""
+    tags: dict[int, Token] = {}
     opened: list[tuple[int, str]] = []
     for at, child in enumerate(children):
         match = _MARK.fullmatch(child.content) if child.type == "html_inline" else None
@@ -302,14 +302,14 @@ def _marks(children: Sequence[Token]) -> dict[int, Token]:
             continue
         name = match["name"].lower()
         if name == "br":
-            found[at] = Token("hardbreak", "br", 0)
+            tags[at] = Token("hardbreak", "br", 0)
         elif not match["end"]:
             opened.append((at, name))
         elif opened and opened[-1][1] == name:
             start, _ = opened.pop()
-            found[start] = Token(f"{name}_open", name, 1)
-            found[at] = Token(f"{name}_close", name, -1)
-    return found
+            tags[start] = Token(f"{name}_open", name, 1)
+            tags[at] = Token(f"{name}_close", name, -1)
+    return tags
 
 
 def _without_attributes(text: str, *, is_said: bool) -> str:
@@ -321,12 +321,12 @@ def _without_attributes(text: str, *, is_said: bool) -> str:
 
 
 def _with_links(text: str) -> list[Token]:
-    """Return text with its bare addresses as links."""
-    made, end = [], 0
+    """Return text tokens with bare URLs turned into links."""
+    tokens, end = [], 0
     for match in _ADDRESS.finditer(text):
-        made += [_text(text[end : match.start()]), *_link(match[0], match[0])]
+        tokens += [_text(text[end : match.start()]), *_link(match[0], match[0])]
         end = match.end()
-    return [*made, _text(text[end:])]
+    return [*tokens, _text(text[end:])]
 
 
 def _with_task(children: list[Token]) -> list[Token]:
@@ -346,13 +346,13 @@ def _text(content: str) -> Token:
 
 
 def _raw(content: str) -> Token:
-    """Return HTML of our own."""
+    """Return a token of trusted HTML."""
     return Token("html_block", "", 0, content=content)
 
 
 def _unused(name: str, taken: Collection[str]) -> str:
-    found, count = name, 0
-    while found in taken:
+    candidate, count = name, 0
+    while candidate in taken:
         count += 1
-        found = f"{name}_{count}"
-    return found
+        candidate = f"{name}_{count}"
+    return candidate

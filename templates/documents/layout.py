@@ -1,8 +1,8 @@
-"""Putting the sections of the Markdown together, with nothing empty for readers.
+"""Joins the Markdown sections so that readers see nothing empty.
 
-A section with neither text nor records is left out. Where text is wanted, drafts keep
-its heading and a prompt; ``split_prompt`` finds these, so that readers' formats skip
-them.
+A section with neither text nor records is omitted. If it still needs writing, drafts
+keep its heading and a prompt, which ``split_prompt`` removes from the formats for
+readers.
 """
 
 import re
@@ -20,25 +20,25 @@ from templates.text import Markdown, markdown_inline
 _BODY_LAST = {"colophon", "annex_references"}
 _NOT_IN_ANCHOR = re.compile(r"[^A-Za-z0-9_-]")
 _ANNEX = re.compile(r"Annex [A-Z]\b(?=\s*[:.\u2013-]|$)")
-# What people typed is escaped, so only a template can write this.
+# User text is escaped, so only a template can produce this.
 _SLOT = re.compile(r"^<!-- opening (\S+) -->$", re.MULTILINE)
 _PROMPT = re.compile(r"## [^\n]*\n\n\*To be written[^\n]*\*\s*")
 _HINTS = {
-    SUMMARY: "what a reader should remember, on one page at most",
+    SUMMARY: "the key messages, on one page at most",
     "introduction": "why this subject matters now, in a paragraph or two",
     "key_issues": "the main problems that the group wants to see addressed",
-    "analysis": "what the practices have in common, and what follows from it",
+    "analysis": "what the practices have in common, and what conclusions can be drawn",
     "outlook": "what the group will work on next",
 }
 
 
 def anchor(key: str, kind: str) -> Markdown:
-    """Return the id of a heading; the kinds keep records of all sorts apart."""
+    """Return a heading id, prefixed by its kind to keep different records apart."""
     return Markdown(f"{{#{kind}-{_NOT_IN_ANCHOR.sub('-', key)}}}")
 
 
 def opening_slot(theme: Theme) -> Markdown:
-    """Return the line that stands for a theme's opening text in a template."""
+    """Return the template placeholder for a theme's introduction."""
     return Markdown(f"<!-- opening {opening_key(theme)} -->")
 
 
@@ -53,14 +53,14 @@ def split_prompt(text: str) -> tuple[str, str]:
 def sections(
     paper: Document, generated: Mapping[str, str], composed: Mapping[str, str]
 ) -> Iterator[str]:
-    """Yield the blocks of the paper; both mappings have texts by section key."""
+    """Yield the paper's blocks; both mappings hold texts by section key."""
     slots = {key for text in generated.values() for key in _SLOT.findall(text)}
     letters = iter(ascii_uppercase)
     openings = {each.key: each for each in paper.sections if each.is_opening}
 
     def opening(slot: re.Match[str]) -> str:
         key, mode = slot[1], SectionMode.HANDWRITTEN
-        if key not in slots:  # a second template prints the practices again
+        if key not in slots:  # a second template repeats the practices
             return ""
         slots.remove(key)
         blank = Section(key=key, title="", position=0, mode=mode)
@@ -71,14 +71,18 @@ def sections(
         if section.key == TITLE_PAGE:
             yield from [protect(section)] if section.is_protected else []
             continue
-        made = _SLOT.sub(opening, generated.get(section.key, ""))
+        content = _SLOT.sub(opening, generated.get(section.key, ""))
         has_text = section.has_words or composed.get(section.key)
-        if made or (has_text and section.is_protected):
-            # Annexes are lettered as they are printed, so that no letter is skipped.
+        if content or (has_text and section.is_protected):
+            # Letter only the annexes that are printed, so that no letter is skipped.
             title = _ANNEX.sub(lambda _: f"Annex {next(letters, '')}", section.title, 1)
             yield _heading(title, section)
-            own = _region(section, composed) if section.is_protected else ""
-            parts = (made, own) if section.key in _BODY_LAST else (own, made)
+            handwritten = _region(section, composed) if section.is_protected else ""
+            parts = (
+                (content, handwritten)
+                if section.key in _BODY_LAST
+                else (handwritten, content)
+            )
             yield from filter(None, parts)
         elif section.is_unwritten and paper.status != PUBLISHED:
             yield _heading(_ANNEX.sub("Annex", section.title, 1), section)
@@ -91,9 +95,9 @@ def _heading(title: str, section: Section) -> str:
 
 
 def _region(section: Section, composed: Mapping[str, str]) -> str:
-    """Return a section's text between its marks, or the composed text in its place.
+    """Return a section's text between its markers, or its default text if empty.
 
-    The marks keep the checksum of the stored text, which tells the two apart.
+    The markers hold the checksum of the stored text, which distinguishes the two.
     """
     return with_bodies(protect(section), {} if section.has_words else composed)
 

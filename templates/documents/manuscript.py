@@ -1,4 +1,4 @@
-"""Reads a paper that Convenor did not write: title, chapters, notes and pictures."""
+"""Parses a paper written outside Convenor: title, chapters, footnotes and images."""
 
 import base64
 import binascii
@@ -28,8 +28,8 @@ from templates.text import markdown_inline
 
 MOST_CHAPTERS = 60
 _TOO_MANY = (
-    "It has {} chapters, and I can import up to {}. Make the less important headings "
-    "subheadings and send it again."
+    "It has {} chapters, and I can import up to {}. Turn the less important headings "
+    "into subheadings and upload it again."
 )
 _NO_TEXT = "It has no text to import."
 _CITED = re.compile(r"\[\^([^\[\]\s]+)\]")
@@ -58,7 +58,7 @@ _SUBHEADING, _DEEPEST = 3, 6
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """A file as one Markdown text, and what it has beside its text."""
+    """A file converted to Markdown, with its title, suggestions, losses and images."""
 
     markdown: str
     title: str = ""
@@ -76,10 +76,10 @@ class _Heading(NamedTuple):
 
 
 def from_word(data: bytes) -> Source:
-    """Return a Word file as Markdown; tracked changes are suggestions, not text.
+    """Convert a Word file to Markdown; tracked changes become suggestions.
 
     Raises:
-        ImportRejectedError: it cannot be read.
+        ImportRejectedError: The file cannot be read.
     """
     album = Album()
     file = read_word(data, album)
@@ -103,17 +103,17 @@ def from_word(data: bytes) -> Source:
 
 
 def picture_addresses(markdown: str) -> list[str]:
-    """Return where the pictures of a Markdown text are said to be."""
+    """Return the paths or URLs of the images in a Markdown text."""
     links = _link_targets(markdown)
     return [_address(each, links) for each in _IMAGE.finditer(markdown)]
 
 
 def from_markdown(text: str, files: Mapping[str, bytes]) -> Source:
-    """Return a Markdown file with its pictures; ``files`` are those found beside it."""
+    """Parse a Markdown file; ``files`` holds the images that came with it."""
     front, album, losses = FRONT_MATTER.match(text), Album(), list[Loss]()
     facts, text = read_facts(text)
-    said = front["facts"].split("\n") if front else []
-    if rest := [e for e in said if not e.startswith(("title:", "subtitle:"))]:
+    lines = front["facts"].split("\n") if front else []
+    if rest := [e for e in lines if not e.startswith(("title:", "subtitle:"))]:
         losses.append(Loss(LossKind.METADATA, " ".join(rest)))
     links = _link_targets(text)
 
@@ -141,10 +141,10 @@ def from_markdown(text: str, files: Mapping[str, bytes]) -> Source:
 
 def _link_targets(text: str) -> dict[str, dict[str, Any]]:
     """Return the link definitions, ``[label]: address``, by label in upper case."""
-    found: dict[str, Any] = {}
-    reader().parse(text, found)
-    known = found.get("references", {}).items()
-    return {k: e for k, e in known if k[0] != "^" and _ADDRESS.search(e["href"])}
+    env: dict[str, Any] = {}
+    reader().parse(text, env)
+    references = env.get("references", {}).items()
+    return {k: e for k, e in references if k[0] != "^" and _ADDRESS.search(e["href"])}
 
 
 def _address(image: re.Match[str], links: Mapping[str, dict[str, Any]]) -> str:
@@ -161,10 +161,10 @@ def _inline_data(address: str) -> bytes | None:
 
 
 def chapters_of(source: Source, name: str) -> tuple[Manuscript, list[Loss]]:
-    """Part a text at its highest headings; without any it is one chapter, ``name``.
+    """Split a text at its top-level headings, or return one chapter called ``name``.
 
     Raises:
-        ImportRejectedError: it has no text, or too many chapters.
+        ImportRejectedError: It has no text, or too many chapters.
     """
     text = _Text(source.markdown)
     title, headings, losses = source.title, text.headings(), [*source.losses]
@@ -183,28 +183,28 @@ def chapters_of(source: Source, name: str) -> tuple[Manuscript, list[Loss]]:
     ends = [*(each.start for each in starts[1:]), None]
     for heading, end in zip(starts, ends, strict=True):
         body = text.between(heading.end, end)
-        shown = _chapter_title(heading, [e.title for e in chapters], losses)
-        if names.same_as(shown, ((e, e) for e in _CONTENTS)) and _is_list(body):
-            losses.append(Loss(LossKind.CONTENTS, shown))
+        chapter_title = _chapter_title(heading, [e.title for e in chapters], losses)
+        if names.same_as(chapter_title, ((e, e) for e in _CONTENTS)) and _is_list(body):
+            losses.append(Loss(LossKind.CONTENTS, chapter_title))
             continue
         body = text.with_definitions("\n\n".join([*_beside_words(heading), body]))
-        chapters.append(Chapter(title=shown, body=body, line=heading.start))
+        chapters.append(Chapter(title=chapter_title, body=body, line=heading.start))
     preamble = text.with_definitions(text.between(0, starts[0].start))
     if not any(each.body for each in chapters) and len(chapters) <= 1 and not preamble:
         raise rejected(_NO_TEXT)
     if chapters and (uncited := text.uncited()):
         chapters[-1] = replace(chapters[-1], body=f"{chapters[-1].body}\n\n{uncited}")
-    found = Manuscript(
+    manuscript = Manuscript(
         chapters=tuple(chapters),
         title=_fitting(title, losses),
         subtitle=_fitting(source.subtitle, losses),
         preamble=preamble,
     )
-    return found, losses
+    return manuscript, losses
 
 
 class _Text:
-    """The lines of a text, with the definitions of its notes and links set aside."""
+    """The lines of a text, with footnote and link definitions set aside."""
 
     def __init__(self, markdown: str) -> None:
         self.notes, self.cited = dict[str, str](), set[str]()
@@ -224,7 +224,7 @@ class _Text:
         return "\n".join(["\n" * note.count("\n"), *links])
 
     def headings(self) -> list[_Heading]:
-        """Return the headings; in a text with hardly any, bold lines are too."""
+        """Return the headings; bold lines count too if there are hardly any."""
         real, bold = list[_Heading](), list[_Heading]()
         for token, line in pairwise(reader().parse("\n".join(self.lines))):
             if token.level or not token.map:
@@ -243,7 +243,7 @@ class _Text:
         return _plain(heading.markdown)
 
     def demote(self, headings: Sequence[_Heading], *, by: int) -> None:
-        """Put subheadings below the level of a section's heading."""
+        """Demote subheadings below the level of a section heading."""
         for start, end, level, markdown in headings:
             line = f"{'#' * min(level + by, _DEEPEST)} {' '.join(markdown.split())}"
             self.lines[start:end] = [line, *[""] * (end - start - 1)]
@@ -252,7 +252,7 @@ class _Text:
         return "\n".join(self.lines[start:end]).strip("\n").rstrip()
 
     def with_definitions(self, body: str) -> str:
-        """Return a part of the text with the notes and the links that it uses."""
+        """Return part of the text with the footnote and link definitions it uses."""
         labels = [*dict.fromkeys(_CITED.findall(body))]
         for label in labels:  # a note may cite another
             labels += {*_CITED.findall(self.notes.get(label, ""))} - {*labels}
@@ -269,7 +269,7 @@ class _Text:
 
 
 def _is_title(headings: Sequence[_Heading], lines: Sequence[str]) -> bool:
-    """Whether the first heading is above all others, or has no text of its own."""
+    """Whether the first heading outranks all others, or has no text of its own."""
     if len(headings) <= 1 or any(lines[: headings[0].start]):
         return False
     first, second, *_ = headings
@@ -280,7 +280,7 @@ def _is_title(headings: Sequence[_Heading], lines: Sequence[str]) -> bool:
 
 
 def _is_list(body: str) -> bool:
-    """Whether a text has nothing but links and lines that end in a page number."""
+    """Whether a text consists only of links and lines ending in a page number."""
     lines = filter(None, map(str.strip, body.split("\n")))
     return all("](#" in each or each[-1].isdigit() for each in lines)
 
@@ -292,17 +292,17 @@ def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) 
         title = title[numbered.end() :]
     title = _fitting(title, losses)
     others = (f"{title} ({number})" for number in range(2, MOST_CHAPTERS + 2))
-    known = [(each, each) for each in taken]
+    existing = [(each, each) for each in taken]
     return next(
-        e for e in (title, *others) if e not in taken and not names.same_as(e, known)
+        e for e in (title, *others) if e not in taken and not names.same_as(e, existing)
     )
 
 
 def _fitting(title: str, losses: list[Loss]) -> str:
-    title, room = normalise_line(title), TITLE_LIMIT - len(" (60)")
-    if len(title) > room:
+    title, limit = normalise_line(title), TITLE_LIMIT - len(" (60)")
+    if len(title) > limit:
         losses.append(Loss(LossKind.LONG_TITLE, title))
-    return shortened(title, room)
+    return shortened(title, limit)
 
 
 def _inline(markdown: str) -> Sequence[Token]:
@@ -310,18 +310,18 @@ def _inline(markdown: str) -> Sequence[Token]:
 
 
 def _plain(markdown: str) -> str:
-    """Return the words of a heading, without its notes and pictures."""
+    """Return a heading's plain text, without footnotes and images."""
     text = _ATTRIBUTES.sub("", _CITED.sub("", markdown).rstrip())
     words = {"text", "code_inline"}
-    found = (
+    parts = (
         e.content if e.type in words else " " * ("break" in e.type)
         for e in _inline(text)
     )
-    return normalise_line("".join(found))
+    return normalise_line("".join(parts))
 
 
 def _beside_words(heading: _Heading) -> Iterator[str]:
-    """Yield what a title cannot hold: the heading's pictures, links and notes."""
+    """Yield the parts of a heading that a title cannot hold: images, links, notes."""
     yield from (each[0] for each in _IMAGE.finditer(heading.markdown))
     addresses = (str(each.attrGet("href") or "") for each in _inline(heading.markdown))
     yield from (f"<{each}>" for each in addresses if ":" in each)

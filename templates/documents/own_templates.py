@@ -1,4 +1,4 @@
-"""Templates of a group's own: read from a folder, and each tried before it is used."""
+"""A group's custom templates: loaded from a folder and validated before use."""
 
 import re
 from dataclasses import dataclass
@@ -11,30 +11,30 @@ SUFFIX = ".md"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Custom:
-    """Sources by name, without the suffix; ``folder`` is where they were read."""
+    """Template sources by name (without suffix), and the folder they came from."""
 
     folder: str = ""
     sources: tuple[tuple[str, str], ...] = ()
 
     @property
     def names(self) -> tuple[str, ...]:
-        """What they are called, sorted."""
+        """The template names, sorted."""
         return tuple(name for name, _ in self.sources)
 
     def path_of(self, name: str) -> str:
-        """Return where one of them was read."""
+        """Return a template's file path."""
         return str(Path(self.folder) / f"{name}{SUFFIX}")
 
     def found(self, file_name: str) -> tuple[str, str, None] | None:
-        """Return source and place as Jinja asks for them, by the name of the file."""
+        """Return a template's source and path in the form that Jinja's loader expects."""
         name = file_name.removesuffix(SUFFIX)
         source = dict(self.sources).get(name)
         return None if source is None else (source, self.path_of(name), None)
 
     def mistake(self, name: str, line: int | None, said: str) -> ConvenorError:
-        """Return the error that names file and line."""
+        """Return an error that names the template file and line."""
         where = f"{self.path_of(name)}, line {line}" if line else self.path_of(name)
-        return ConvenorError(f"The template {where}: {said}")
+        return ConvenorError(f"Error in template {where}: {said}")
 
 
 NONE = Custom()
@@ -45,14 +45,14 @@ _LARGEST = 100_000
 
 
 def load(folder: Path | None) -> Custom:
-    """Return the templates in a folder; without one there are none.
+    """Load the templates in a folder, or none if no folder is given.
 
-    A file is a template when it ends in .md and its name is of small letters, digits
-    and underscores: a README.md is none.
+    A template's name consists of lower-case letters, digits and underscores and ends in
+    .md, so a README.md is ignored.
 
     Raises:
-        ConvenorError: the folder cannot be read, or a template has a mistake; the
-            message names file and line.
+        ConvenorError: The folder cannot be read, or a template has an error. The
+            message names the file and line.
     """
     if folder is None:
         return NONE
@@ -62,7 +62,7 @@ def load(folder: Path | None) -> Custom:
         paths = (each for each in sorted(folder.iterdir()) if each.suffix == SUFFIX)
         sources = tuple((e.stem, _text(e)) for e in paths if _NAME.fullmatch(e.stem))
     except OSError as error:
-        message = f"The folder {folder} cannot be read: {error.strerror}."
+        message = f"Can't read the folder {folder}: {error.strerror}."
         raise ConvenorError(message) from None
     custom = Custom(folder=str(folder), sources=sources)
     for name in custom.names:
@@ -77,4 +77,4 @@ def _text(path: Path) -> str:
             raise ConvenorError(message)
         return path.read_text("utf-8-sig").replace("\r\n", "\n")
     except UnicodeDecodeError:
-        raise ConvenorError(f"The template {path} is no text in UTF-8.") from None
+        raise ConvenorError(f"The template {path} isn't UTF-8 text.") from None

@@ -1,4 +1,4 @@
-"""The paper as a page of HTML, of which every other format is made."""
+"""The paper as an HTML page, from which PDF, Word and canvases are derived."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from templates.documents.words import long_date
 
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
 ENGLISH = "en"
-# As paper.css and paper.typ have it.
+# Must match paper.css and paper.typ.
 ACCENT = "0B3D75"
 UNTITLED = "White paper"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Written:
-    """A file of the paper, and what had to be written otherwise in it."""
+    """An exported file, and the characters that had to be replaced in it."""
 
     content: bytes
     replaced: tuple[Replacement, ...] = ()
@@ -40,7 +40,7 @@ class Written:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """What the head of a paper says; what it does not say is empty."""
+    """The paper's front matter; missing values are empty."""
 
     title: str = ""
     subtitle: str = ""
@@ -54,44 +54,43 @@ class Facts:
 
     @property
     def foot(self) -> str:
-        """What stands at the foot of a printed page."""
+        """The page footer."""
         version = f"Version {self.version}" if self.version else ""
         day = long_date(self.as_of) if self.as_of else ""
         return " · ".join(filter(None, (self.group, version, day)))
 
 
 def read_facts(markdown: str) -> tuple[Facts, str]:
-    """Return the facts at the head of the text, and the text without them."""
+    """Return the parsed front matter and the rest of the text."""
     match = FRONT_MATTER.match(markdown)
     if match is None:
         return Facts(), markdown
-    said, as_of = {}, None
+    values, as_of = {}, None
     for line in match["facts"].splitlines():
         name, _, value = line.partition(":")
         with suppress(ValueError):
             value = str(json.loads(value))
-        said[name.strip()] = value.strip()
+        values[name.strip()] = value.strip()
     with suppress(ValueError):
-        as_of = date.fromisoformat(said.get("date", ""))
-    said["language"] = language_tag(said.get("language", ""))
-    texts = {e.name: said.get(e.name, "") for e in fields(Facts) if e.name != "as_of"}
+        as_of = date.fromisoformat(values.get("date", ""))
+    values["language"] = language_tag(values.get("language", ""))
+    texts = {e.name: values.get(e.name, "") for e in fields(Facts) if e.name != "as_of"}
     return Facts(as_of=as_of, **texts), markdown[match.end() :]
 
 
 def language_tag(language: str) -> str:
-    """Return a tag of RFC 5646 that all readers of documents understand."""
+    """Return a well-formed RFC 5646 language tag, falling back to English."""
     return language if _LANGUAGE.fullmatch(language) else ENGLISH
 
 
 VOID = frozenset({"br", "hr", "img"})
-# Deeper than this, elements of the page are passed through without being nested; only
-# hostile texts come near it.
+# Elements nested deeper than this are flattened. Only hostile input comes close.
 _DEEPEST = 60
 
 
 @dataclass(slots=True)
 class Element:
-    """One element of the page; its children are elements and texts."""
+    """An HTML element whose children are elements and strings."""
 
     tag: str
     attributes: dict[str, str] = field(default_factory=dict)
@@ -99,37 +98,37 @@ class Element:
 
     @property
     def anchor(self) -> str:
-        """Its id, or nothing."""
+        """The id attribute, or an empty string."""
         return self.attributes.get("id", "")
 
     @property
     def kind(self) -> str:
-        """Its class, or nothing."""
+        """The class attribute, or an empty string."""
         return self.attributes.get("class", "")
 
     def elements(self) -> Iterator[Element]:
-        """Yield its children that are elements."""
+        """Yield the child elements."""
         return (child for child in self.children if isinstance(child, Element))
 
     def walk(self) -> Iterator[Element]:
-        """Yield it and every element in it, in the order of the page."""
+        """Yield this element and its descendants in document order."""
         yield self
         for child in self.elements():
             yield from child.walk()
 
     def find(self, *tags: str) -> Iterator[Element]:
-        """Yield every element with one of the tags, in the order of the page."""
+        """Yield every element with one of the tags, in document order."""
         return (element for element in self.walk() if element.tag in tags)
 
     def text(self) -> str:
-        """Return all its text."""
+        """Return the text content."""
         return "".join(
             child if isinstance(child, str) else child.text() for child in self.children
         )
 
 
 def read_tree(html: str) -> Element:
-    """Return the tree of sanitised HTML; what is never closed ends with the text."""
+    """Parse sanitised HTML into a tree; unclosed elements run to the end."""
     reader = _Reader()
     reader.feed(html)
     reader.close()
@@ -155,7 +154,7 @@ class _Reader(HTMLParser):
     def handle_endtag(self, tag: str) -> None:
         if self.too_deep:
             self.too_deep.pop()
-        elif self.open[-1].tag == tag and len(self.open) > 1:  # nearly always
+        elif self.open[-1].tag == tag and len(self.open) > 1:  # the usual case
             self.open.pop()
         elif len(self.open) > 1 and any(item.tag == tag for item in self.open[1:]):
             while self.open.pop().tag != tag:
@@ -165,29 +164,29 @@ class _Reader(HTMLParser):
         self.open[-1].children.append(data)
 
 
-# As nh3 writes it: every quotation mark inside a value is a character reference.
+# Matches nh3's output, in which quotes inside a value are character references.
 _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
 _SOURCE = re.compile(r'(?<=<img src=")[^"]+')
-# Where a hand-written region begins and ends: only files that come back need it.
+# Marks the start or end of a hand-written region, for files that are re-imported.
 EDGE = '<p id="own{}:{}"></p>'
 _HEADER_END = "</header>"
 _CONTENTS = """<nav class="contents" aria-labelledby="contents">
 <h2 id="contents">Contents</h2>
 {}
 </nav>"""
-# A paper of fewer characters, about eight pages, needs no table of contents.
+# A shorter paper (in characters; about eight pages) needs no table of contents.
 _SHORT_PAPER = 20_000
-# So many lines fit one page of contents. Earlier editions went up to a few pages.
+# The lines that fit on one page of contents. Older editions allowed several pages.
 _CONTENTS_LINES, _FORMER_LINES, _LEVELS = 36, 160, 3
 
 
 class Content(NamedTuple):
-    """What stands on the page: sanitised HTML, and its table of contents.
+    """The page's sanitised HTML and table of contents.
 
-    Pictures are named, not embedded; the HTML names no others than were given.
-    ``edged`` is ``main`` with the prompts for editors, and an empty paragraph on both
-    sides of what people wrote, ``own:KEY`` and ``own.end:KEY``. ``depth`` is how many
-    levels a printed table of contents shows; 0 means that it has none.
+    Images are referenced by name, not embedded, and only those that were supplied.
+    ``edged`` is ``main`` plus the prompts for editors, with an empty paragraph on each
+    side of hand-written text: ``own:KEY`` and ``own.end:KEY``. ``depth`` is the number
+    of levels in a printed table of contents, or 0 for none.
     """
 
     facts: Facts
@@ -201,13 +200,10 @@ class Content(NamedTuple):
 def render_html(
     markdown: str, *, title: str, language: str, pictures: Sequence[Picture] = ()
 ) -> str:
-    """Return a whole page: inline style, no scripts, nothing loaded from elsewhere.
-
-    Pictures are part of the page.
-    """
+    """Return a self-contained page with inline styles and images, and no scripts."""
     content = render_content(markdown, pictures)
-    layout, known = content.facts.layout, {escape(e.name): e for e in pictures}
-    embedded = partial(_SOURCE.sub, lambda name: address_of(known[name[0]]))
+    layout, by_name = content.facts.layout, {escape(e.name): e for e in pictures}
+    embedded = partial(_SOURCE.sub, lambda name: address_of(by_name[name[0]]))
     return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),
         language=language_tag(language),
@@ -221,10 +217,10 @@ def render_html(
 
 
 def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> Content:
-    """Return what every format is made of: the page without its frame.
+    """Return the page content that all formats are built from.
 
-    It takes most of the time of every format, and they are asked for one after the
-    other: the last one is kept.
+    This is the slowest step of every format, and formats are requested in succession,
+    so the last result is cached.
     """
     return _content(markdown, tuple(pictures))
 
@@ -245,7 +241,7 @@ def _content(markdown: str, pictures: tuple[Picture, ...]) -> Content:
 
 
 def _apart(html: str, pictures: Sequence[Picture]) -> tuple[str, str]:
-    """Return the title page and the rest, with no pictures but those given."""
+    """Split the title page from the rest, dropping images that were not supplied."""
     html = _IMAGE.sub(lambda match: _known(match[0], pictures), html)
     before, end, after = html.partition(_HEADER_END)
     return (before + end, after.strip()) if end else ("", html.strip())
@@ -269,19 +265,19 @@ def _file(name: str) -> str:
 
 
 def _known(image: str, pictures: Sequence[Picture]) -> str:
-    """Return a picture with its words, or the words alone where there is none."""
+    """Return an image with its alt text, or only the text if it was not supplied."""
     (element,) = read_tree(image).elements()
     source, alt = (element.attributes.get(name, "") for name in ("src", "alt"))
     for picture in pictures:
         if picture.name == source:
-            words = escape(normalise_line(alt or picture.alt))
-            return f'<img src="{escape(source)}" alt="{words}">'
+            alt_text = escape(normalise_line(alt or picture.alt))
+            return f'<img src="{escape(source)}" alt="{alt_text}">'
     return f"<em>{escape(alt)}</em>" if alt else ""
 
 
 def _about(facts: Facts) -> str:
-    """Return what catalogues read: who made it, when, under which licence."""
-    named = {
+    """Return the meta tags for catalogues: author, description, date and licence."""
+    metadata = {
         "author": facts.group,
         "description": facts.subtitle,
         "dcterms.date": facts.as_of.isoformat() if facts.as_of else "",
@@ -289,7 +285,7 @@ def _about(facts: Facts) -> str:
     }
     lines = [
         f'<meta name="{name}" content="{escape(normalise_line(value))}">'
-        for name, value in named.items()
+        for name, value in metadata.items()
         if value
     ]
     return "\n".join(lines)

@@ -1,7 +1,7 @@
-"""The paper as PDF: tagged for screen readers, and fit to be kept for long.
+"""Renders the paper as a PDF that is tagged for screen readers and fit to archive.
 
-The file says that it follows PDF/UA-1 (ISO 14289-1) and PDF/A-2a (ISO 19005-2); the
-compiler refuses what breaks their rules, also a character that no font has.
+The file declares PDF/UA-1 (ISO 14289-1) and PDF/A-2a (ISO 19005-2). The compiler
+rejects anything that breaks their rules, including a character that no font has.
 """
 
 import json
@@ -36,13 +36,13 @@ _TRIES = 8
 _SHORT_TITLE = 64
 _NO_DATE = date(1970, 1, 1)
 _REFUSED = (
-    "The paper cannot be printed as PDF. It is kept as it is; please take it as HTML "
-    "or Word document, and tell whoever runs Convenor."
+    "The PDF couldn't be created, but the paper itself is safe. Please use the Word "
+    "or HTML version and let your Convenor administrator know."
 )
 
 
 def is_available() -> bool:
-    """Whether the typesetter is installed; it is an extra."""
+    """Whether Typst, an optional dependency, is installed."""
     return find_spec("typst") is not None
 
 
@@ -50,36 +50,36 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> Written:
     """Return the paper as PDF; the same paper gives the same bytes.
 
     Raises:
-        UnavailableError: the typesetter is not installed, or it refused the paper.
+        UnavailableError: Typst is not installed or could not compile the paper.
     """
     if not is_available():
         raise NotInstalledError("PDF files are", extra="pdf")
     content = render_content(markdown, pictures)
-    # The moment written into the file is the edition's day, not today.
-    moment = datetime.combine(content.facts.as_of or _NO_DATE, time(), UTC)
+    # Use the edition's date as the file's timestamp, not today's.
+    timestamp = datetime.combine(content.facts.as_of or _NO_DATE, time(), UTC)
     program, unprintable = _PROGRAM.read_text(encoding="utf-8"), set[str]()
     for _ in range(_TRIES):
         printer = Printer(without=unprintable)
         data = json.dumps(_paper(content, printer, pictures), ensure_ascii=False)
         files = {"main.typ": program, "paper.json": data}
-        made = typeset(files, timestamp=int(moment.timestamp()))
-        if isinstance(made, bytes):
-            return Written(content=made, replaced=printer.replaced())
-        if not (characters := _refused(made.message)):
-            # Its words can quote the paper, which does not belong into a log.
-            logger.error("The typesetter refused the paper: %.40s", made.message)
+        result = typeset(files, timestamp=int(timestamp.timestamp()))
+        if isinstance(result, bytes):
+            return Written(content=result, replaced=printer.replaced())
+        if not (characters := _refused(result.message)):
+            # Truncate the message: it can quote the paper, which must not be logged.
+            logger.error("Typst could not compile the paper: %.40s", result.message)
             break
         unprintable |= characters
     raise UnavailableError(_REFUSED)
 
 
 def _refused(message: str) -> set[str]:
-    """Return the characters that a message says cannot be printed."""
+    """Return the characters that a compiler error reports as unprintable."""
     match = _NOT_PRINTABLE.search(message)
     if match is None:
         return set()
     text = _ESCAPED.sub(_unescaped, match["text"])
-    # Where an accent does not fit its letter, the letter alone can be printed.
+    # If an accent cannot be combined with its letter, print the letter alone.
     marks = {each for each in text if unicodedata.category(each).startswith("M")}
     return marks or {each for each in text if not each.isascii()}
 
@@ -91,7 +91,7 @@ def _unescaped(match: re.Match[str]) -> str:
 def _paper(
     content: Content, printed: Printer, pictures: Sequence[Picture]
 ) -> dict[str, Any]:
-    """Return what ``paper.typ`` prints."""
+    """Return the data for ``paper.typ``."""
     facts, main = content.facts, read_tree(content.main)
     setter, day = Typesetter(main, printed=printed, breaks=True), facts.as_of
     title, lines = setter.cover(content.header)
@@ -114,9 +114,10 @@ def _paper(
 
 
 def _as_text(picture: Picture) -> dict[str, Any]:
-    """Return a picture for the typesetter, which takes only texts.
+    """Encode an image for Typst, whose input must be text.
 
-    As numbers the photos of a booklet would fill the memory: they come inside an SVG.
+    A booklet's photos would exhaust memory as lists of numbers, so each is embedded in
+    an SVG.
     """
     if not picture.is_brought:
         return {"data": list(picture.content)}
@@ -128,7 +129,7 @@ def _as_text(picture: Picture) -> dict[str, Any]:
 
 
 def _language(tag: str) -> tuple[str, str | None]:
-    """Return the language and the region, where the tag names one."""
+    """Split a language tag into its language and optional region."""
     language, *rest = tag.split("-")
     region = next((each for each in rest if re.fullmatch("[A-Za-z]{2}", each)), None)
     return language.lower(), region.upper() if region else None

@@ -1,4 +1,4 @@
-"""Pictures that people bring: checked, made small, and put into a page."""
+"""Validates, shrinks and embeds uploaded images."""
 
 import base64
 from io import BytesIO
@@ -11,25 +11,25 @@ ENDINGS = ("jpg", "jpeg", "png", "webp", "gif")
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 _LONGEST_SIDE = 1200
 _POINTS_IN_MM = 4
-_MOST_POINTS = 25_000_000  # 100 MB once they are unpacked
-_NO_PICTURE = "I cannot open this picture. Please save it as JPEG or PNG."
-_TOO_LARGE = "This picture has more than 25 million points. Please make it smaller."
+_MOST_POINTS = 25_000_000  # 100 MB when decoded
+_NO_PICTURE = "I can't open this image. Please save it as JPEG or PNG."
+_TOO_LARGE = "This image is larger than 25 megapixels. Please resize it."
 
 
 @isolated
 def made_small(data: bytes) -> bytes:
-    """Return a picture as a small, upright JPEG that tells neither place nor camera.
+    """Return an image as a small, upright JPEG without location or camera metadata.
 
     Raises:
-        InvalidInputError: it is none, or too large.
+        InvalidInputError: The data is not an image, or is too large.
     """
     from PIL import Image, ImageOps  # noqa: PLC0415 - only now: the start stays quick
 
     require_size(len(data))
-    side, made = (_LONGEST_SIDE, _LONGEST_SIDE), BytesIO()
+    max_size, output = (_LONGEST_SIDE, _LONGEST_SIDE), BytesIO()
     try:
         with Image.open(BytesIO(data), formats=_FORMATS) as opened:
-            opened.draft(None, side)
+            opened.draft(None, max_size)
             if opened.width * opened.height > _MOST_POINTS:
                 raise InvalidInputError({"file": _TOO_LARGE})
             upright = ImageOps.exif_transpose(opened).convert("RGBA")
@@ -37,15 +37,15 @@ def made_small(data: bytes) -> bytes:
         raise InvalidInputError({"file": _TOO_LARGE}) from None
     except (OSError, ValueError, SyntaxError):
         raise InvalidInputError({"file": _NO_PICTURE}) from None
-    upright.thumbnail(side)
-    paper = Image.new("RGB", upright.size, "white")
-    paper.paste(upright, mask=upright)
-    paper.save(made, "JPEG", quality=82, optimize=True)
-    return made.getvalue()
+    upright.thumbnail(max_size)
+    background = Image.new("RGB", upright.size, "white")
+    background.paste(upright, mask=upright)
+    background.save(output, "JPEG", quality=82, optimize=True)
+    return output.getvalue()
 
 
 def size_of(picture: Picture) -> tuple[int, int]:
-    """Return width and height in points."""
+    """Return the width and height in pixels."""
     from PIL import Image  # noqa: PLC0415 - the same
 
     with Image.open(BytesIO(picture.content)) as opened:
@@ -53,13 +53,15 @@ def size_of(picture: Picture) -> tuple[int, int]:
 
 
 def printed_width(picture: Picture) -> float:
-    """Return how many millimetres wide a picture that somebody brought is printed."""
+    """Return the printed width of an uploaded image in millimetres."""
     width, height = size_of(picture)
-    highest = 20 if picture.name == LOGO else 150 if PASTED.match(picture.name) else 65
-    return min(150, highest * width / height, width / _POINTS_IN_MM)
+    max_height = (
+        20 if picture.name == LOGO else 150 if PASTED.match(picture.name) else 65
+    )
+    return min(150, max_height * width / height, width / _POINTS_IN_MM)
 
 
 def address_of(picture: Picture) -> str:
-    """Return an address that holds the picture itself (RFC 2397)."""
+    """Return the image as a data URL (RFC 2397)."""
     kind = "jpeg" if picture.is_brought else "png"
     return f"data:image/{kind};base64,{base64.b64encode(picture.content).decode()}"

@@ -1,7 +1,7 @@
-"""Pictures of the paper: where practices come from, and what each cluster brought.
+"""The paper's charts: coverage by theme and country, and contributions by cluster.
 
-The Markdown names a picture wherever there is something to show, with or without
-the typesetter, so that the same data give the same text everywhere.
+The Markdown references a chart whenever it has data, whether or not Typst is installed,
+so that the same data give the same text everywhere.
 """
 
 from dataclasses import replace
@@ -24,19 +24,19 @@ _NAME = 80
 
 
 def descriptions(document: Document) -> dict[str, str]:
-    """Return the names of the pictures that there are, and what each shows in words."""
-    found = {}
+    """Return the alt text of each chart that has data, by file name."""
+    alt_texts = {}
     if document.overview.countries and any(row.total for row in document.overview.rows):
-        found[COVERAGE] = _coverage_words(document)
+        alt_texts[COVERAGE] = _coverage_words(document)
     if any(not each.is_empty for each in document.contributions):
-        found[CONTRIBUTIONS] = _contribution_words(document)
-    return found
+        alt_texts[CONTRIBUTIONS] = _contribution_words(document)
+    return alt_texts
 
 
 def draw(document: Document, text: str | None = None) -> tuple[Picture, ...]:
-    """Return the pictures that a text shows; none without the typesetter.
+    """Render the charts that a text references, or none if Typst is missing.
 
-    Readers are not shown the themes that have no practice.
+    Themes without practices are hidden from readers.
     """
     rows = tuple(row for row in document.overview.rows if row.total)
     try:
@@ -47,14 +47,14 @@ def draw(document: Document, text: str | None = None) -> tuple[Picture, ...]:
 
 
 def drawn(document: Document, text: str | None = None) -> tuple[Picture, ...]:
-    """Return all pictures, or those that a text shows.
+    """Render all charts, or only those that a text references.
 
     Raises:
-        UnavailableError: the typesetter is not installed.
+        UnavailableError: Typst is not installed.
     """
-    how = {COVERAGE: _coverage, CONTRIBUTIONS: _contributions}
+    renderers = {COVERAGE: _coverage, CONTRIBUTIONS: _contributions}
     return tuple(
-        Picture(name=name, alt=alt, content=how[name](document))
+        Picture(name=name, alt=alt, content=renderers[name](document))
         for name, alt in descriptions(document).items()
         if text is None or f"]({name})" in text
     )
@@ -65,20 +65,21 @@ def _coverage_words(document: Document) -> str:
     highest = max(row.total for row in rows)
     most = [row.theme.label for row in rows if row.total == highest]
     return (
-        f"Heat map of {words.count(sum(bool(e.total) for e in rows), 'theme')} and "
-        f"{words.count(len(document.overview.countries), 'country', 'countries')} "
-        f"that counts the printed practices: most are on {_series(most)} ({highest})."
+        "Heat map of practices across "
+        f"{words.count(sum(bool(e.total) for e in rows), 'theme')} and "
+        f"{words.count(len(document.overview.countries), 'country', 'countries')}. "
+        f"Best covered: {_series(most)} ({highest})."
     )
 
 
 def _contribution_words(document: Document) -> str:
-    brought, counts = document.contributions, document.counts
-    most = max(each.practices for each in brought)
-    leading = [each.name for each in brought if most and each.practices == most]
+    contributions, counts = document.contributions, document.counts
+    most = max(each.practices for each in contributions)
+    leading = [each.name for each in contributions if most and each.practices == most]
     text = (
-        f"Bar charts for {words.count(len(brought), 'cluster')}: practices in this "
-        f"paper, attendance at {words.count(counts.meetings_held, 'meeting')} and "
-        "recommendations that rest on the practices"
+        f"Bar charts for {words.count(len(contributions), 'cluster')}: practices in "
+        f"this paper, attendance at {words.count(counts.meetings_held, 'meeting')} "
+        "and recommendations based on those practices"
     )
     if leading:
         text += f"; most practices come from {_series(leading)} ({most})"
@@ -95,7 +96,7 @@ def _coverage(document: Document) -> bytes:
     is_whole = (rows, columns) == (overview.rows, overview.countries)
     return charts.heat_map(
         "Practices by theme and country",
-        "A practice counts under each of its themes."
+        "Each practice is counted under all of its themes."
         + ("" if is_whole else f" The first {_ROWS} are shown."),
         rows=[
             (row.theme.label, row.cells[:_COLUMNS], str(row.total or "gap"))
@@ -106,8 +107,12 @@ def _coverage(document: Document) -> bytes:
 
 
 def _contributions(document: Document) -> bytes:
-    brought, counts = document.contributions, document.counts
-    shown, held, adopted = brought[:_ROWS], counts.meetings_held, counts.recommendations
+    contributions, counts = document.contributions, document.counts
+    shown, held, adopted = (
+        contributions[:_ROWS],
+        counts.meetings_held,
+        counts.recommendations,
+    )
 
     def panel(title: str, name: str, of: int = 0) -> Panel:
         values = [getattr(each, name) for each in shown]
@@ -115,13 +120,13 @@ def _contributions(document: Document) -> bytes:
 
     return charts.bars(
         "Contributions by cluster",
-        "Recommendations: those that rest on a practice of the cluster."
-        + ("" if shown == brought else f" The first {_ROWS} clusters are shown."),
+        "Recommendations are counted if they draw on one of the cluster's practices."
+        + ("" if shown == contributions else f" The first {_ROWS} clusters are shown."),
         names=[each.short for each in shown],
         panels=[
-            panel("Practices printed", "practices"),
-            panel(f"Meetings, of {held}", "meetings", held),
-            panel(f"Recommendations, of {adopted}", "recommendations", adopted),
+            panel("Practices included", "practices"),
+            panel(f"Meetings (of {held})", "meetings", held),
+            panel(f"Recommendations (of {adopted})", "recommendations", adopted),
         ],
         columns=_PANELS,
         dots=_DOTS,

@@ -1,6 +1,6 @@
-"""What else is made of the paper: a position paper, a booklet, slides (PPTX).
+"""Publications derived from the paper: position paper, booklet and slides (PPTX).
 
-The first two are Markdown again, and from it every format.
+The first two are rendered as Markdown and then converted like the paper itself.
 """
 
 import re
@@ -39,19 +39,20 @@ from templates.documents.photos import size_of
 from templates.documents.writing import environment, front_matter
 from templates.text import Markdown, link, markdown_inline, slug
 
-# How many characters a page of the booklet has room for, without and with a picture.
+# Up to _FEW practices are listed with their results. A booklet page holds _PAGE
+# characters, or _BELOW_PICTURE with an image.
 _FEW = 12
 _PAGE, _BELOW_PICTURE = 2000, 1100
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")
 _NOTHING = (
-    "There is nothing to print yet. Accept a practice first: /practice review shows "
-    "what is waiting."
+    "There's nothing to include yet. Accept a practice first: /practice review lists "
+    "those waiting for review."
 )
 
 
 def formats() -> Sequence[Format]:
-    """Return the formats for readers that can be made here."""
+    """Return the reader formats whose libraries are installed."""
     extras = {Format.PDF: pdf.is_available(), Format.DOCX: word.is_available()}
     return [*(form for form, is_there in extras.items() if is_there), Format.HTML]
 
@@ -64,39 +65,41 @@ def files(
     forms: Iterable[Format],
     numbers: Collection[int] = (),
 ) -> dict[str, bytes]:
-    """Return a publication as files by name; ``numbers`` are practices for slides.
+    """Return a publication's files by name; ``numbers`` selects practices for slides.
 
     Raises:
-        NotFoundError: there is nothing to print, or not such a practice.
-        UnavailableError: what writes a format is not installed.
+        NotFoundError: There is no content, or no such practice.
+        UnavailableError: The library for a format is not installed.
     """
     paper, name = draft.document, f"{slug(kind.word)}-"
     has_words = messages(paper) or advice(paper)
     is_empty = not paper.register and (kind is Publication.BOOKLET or not has_words)
-    if is_empty and kind is not Publication.REPORT:  # editors begin with an empty one
+    if is_empty and kind is not Publication.REPORT:  # editors start from an empty draft
         raise NotFoundError(_NOTHING)
     if kind is Publication.SLIDES:
-        made = _slides(paper, pictures, numbers)
+        slides = _slides(paper, pictures, numbers)
         name += "".join(f"p-{each}-" for each in [*numbers][:5])
-        return {file_name(draft.version, "pptx", name): made}
+        return {file_name(draft.version, "pptx", name): slides}
     text = draft.markdown
     if kind is not Publication.REPORT:
         text = markdown(draft, kind, pictures)
     edition = replace(draft.edition, markdown=text)
-    shown = [each for each in (*draft.pictures, *pictures) if each.name in text]
-    found = {}
+    images = [each for each in (*draft.pictures, *pictures) if each.name in text]
+    by_name = {}
     for form in forms:
-        written = export(edition, form, pictures=shown)
-        found[file_name(draft.version, form, name)] = written.content
-    if any(each.endswith(".md") for each in found):  # it only names its pictures
-        found |= {each.name: each.content for each in shown}
-    return found
+        written = export(edition, form, pictures=images)
+        by_name[file_name(draft.version, form, name)] = written.content
+    if any(
+        each.endswith(".md") for each in by_name
+    ):  # Markdown only links to its images
+        by_name |= {each.name: each.content for each in images}
+    return by_name
 
 
 def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> str:
-    """Return the position paper or the booklet; no heading stands above nothing."""
+    """Return the position paper or booklet as Markdown, without empty sections."""
     paper, stamp = draft.document, Stamp(version=draft.version, as_of=draft.as_of)
-    shown = {e.name: f"![{markdown_inline(e.alt)}]({e.name})" for e in pictures}
+    images = {e.name: f"![{markdown_inline(e.alt)}]({e.name})" for e in pictures}
     title = paper.title
     if paper.has_default_title:
         title = default_title(paper.group_name, kind.word)
@@ -111,9 +114,9 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
         "countries": {
             words.country(code): boxes for code, boxes in by_country(paper).items()
         },
-        "picture": lambda number: Markdown(shown.get(name_of(number), "")),
+        "picture": lambda number: Markdown(images.get(name_of(number), "")),
         "told": lambda box: told(
-            box, _BELOW_PICTURE if name_of(box.number) in shown else _PAGE
+            box, _BELOW_PICTURE if name_of(box.number) in images else _PAGE
         ),
         "public_links": public_links,
     }
@@ -121,19 +124,19 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
         environment().get_template(f"publications/{name}.md").render(values).strip()
         for name in ("cover", kind, "about")
     )
-    said = _opening(paper) if kind is Publication.POSITION else []
+    opening = _opening(paper) if kind is Publication.POSITION else []
     head = front_matter(paper, stamp, layout=kind, title=title)
-    return "\n\n".join(filter(None, [head, cover, *said, body, about])) + "\n"
+    return "\n\n".join(filter(None, [head, cover, *opening, body, about])) + "\n"
 
 
 def _opening(paper: Document) -> list[str]:
-    """Return how a position paper begins: with the group's own summary, if written."""
+    """Return a position paper's opening: the group's own summary, if it has one."""
     texts = [*map(protect, messages(paper))] or [composing.introduction(paper)]
     return ["## Summary", *texts] if any(texts) else []
 
 
 def _gist(box: CaseBox, paper: Document) -> str:
-    """Return a practice in a line or two; a short list has room for the results."""
+    """Summarise a practice in a line or two, with a result if the list is short."""
     ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
     results = strongest(ranked, language=paper.language, most=1)
     parts = [lead(box), *(each.quote for each in results)]
@@ -141,7 +144,7 @@ def _gist(box: CaseBox, paper: Document) -> str:
 
 
 def told(box: CaseBox, room: int) -> Mapping[str, str]:
-    """Return its main texts by heading, in so many characters; the longest give way."""
+    """Return a practice's main texts by heading, cut to ``room`` characters in all."""
     texts = {
         name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
     }
@@ -152,27 +155,31 @@ def told(box: CaseBox, room: int) -> Mapping[str, str]:
 
 
 def _beginning(text: str, room: int) -> str:
-    """Return the sentences that fit; a part of one where they fill too little."""
-    whole = _SENTENCES.match(text[: room + 2]) if len(text) > room else None
-    return whole[0] if whole and whole.end() > room / 2 else shortened(text, room)
+    """Return the whole sentences that fit, or cut mid-sentence if they are too few."""
+    sentences = _SENTENCES.match(text[: room + 2]) if len(text) > room else None
+    return (
+        sentences[0]
+        if sentences and sentences.end() > room / 2
+        else shortened(text, room)
+    )
 
 
 def public_links(box: CaseBox) -> Sequence[str]:
-    """Return the addresses that readers outside the group can open."""
-    found = (link(each) for each in box.content.links if not is_slack_message(each))
-    return [each for each in found if each]
+    """Return the links that readers outside the group can open."""
+    urls = (link(each) for each in box.content.links if not is_slack_message(each))
+    return [each for each in urls if each]
 
 
 def page_of(box: CaseBox) -> str:
-    """Return a practice as HTML, without what leads into the paper."""
+    """Return a practice as standalone HTML, without links into the paper."""
     alone = replace(box, carries=(), references=())
     text = environment().get_template("case_box.md").render(box=alone)
     return sanitised(render_generated(_HEADING.sub("", text)).html)
 
 
-# --- Slides of the group's messages, or of some of its practices ---
+# --- Slides: key messages and recommendations, or selected practices ---
 
-_CM, _POINT = 360_000, 12_700  # in EMU, the measure of these files
+_CM, _POINT = 360_000, 12_700  # in EMU, the unit of Office files
 _WIDTH, _HEIGHT, _EDGE, _TOP = 32, 18, 1.5, 4.2
 _PICTURE, _LOGO = 9, 3.5
 _INK, _WHITE = "1A1A1A", "FFFFFF"
@@ -188,30 +195,30 @@ class _Slide(NamedTuple):
 def _slides(
     paper: Document, pictures: Sequence[Picture], numbers: Collection[int]
 ) -> bytes:
-    """Return slides of these practices; without any, of messages and recommendations.
+    """Return slides for the given practices, or else messages and recommendations.
 
     Raises:
-        NotFoundError: the paper does not print one of them.
-        NotInstalledError: the library is not installed.
+        NotFoundError: One of the practices is not in the paper.
+        NotInstalledError: python-pptx is not installed.
     """
     if find_spec("pptx") is None:
         raise NotInstalledError("Slides are", extra="pptx")
-    known = {each.name: each for each in pictures}
+    by_name = {each.name: each for each in pictures}
     body = [] if numbers else [*_messages(paper)]
     every = [box.number for box in paper.register]
-    body = body or [_practice(paper, each, known) for each in numbers or every]
+    body = body or [_practice(paper, each, by_name) for each in numbers or every]
     deck: Any = import_module("pptx").Presentation()
     deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
-    about = deck.core_properties
-    about.title, about.comments = paper.title[:255], ""
-    about.author = about.last_modified_by = paper.group_name
+    properties = deck.core_properties
+    properties.title, properties.comments = paper.title[:255], ""
+    properties.author = properties.last_modified_by = paper.group_name
     first, other, *_ = deck.slide_layouts
-    _open(deck.slides.add_slide(first), paper, known.get(LOGO))
+    _open(deck.slides.add_slide(first), paper, by_name.get(LOGO))
     for each in body:
-        _fill(deck.slides.add_slide(other), each, known.get(each.picture))
-    made = BytesIO()
-    deck.save(made)
-    return made.getvalue()
+        _fill(deck.slides.add_slide(other), each, by_name.get(each.picture))
+    output = BytesIO()
+    deck.save(output)
+    return output.getvalue()
 
 
 def _messages(paper: Document) -> Iterator[_Slide]:
@@ -222,13 +229,20 @@ def _messages(paper: Document) -> Iterator[_Slide]:
             for block in tree.elements()
             for each in (block.elements() if block.tag in {"ul", "ol"} else [block])
         )
-        yield from _spread("Our messages", texts)
+        yield from _spread("Key messages", texts)
     for item in advice(paper):
-        said = item.recommendation
-        who = words.addressees(said.addressees)
-        lines = [said.statement, f"Who should act: {who}." if who else ""]
-        lines += [f"Dissenting opinion: {said.dissent}"] if said.dissent else []
-        yield from _spread(f"{said.ref}: {said.title}", lines)
+        recommendation = item.recommendation
+        addressees = words.addressees(recommendation.addressees)
+        lines = [
+            recommendation.statement,
+            f"Addressed to: {addressees}." if addressees else "",
+        ]
+        lines += (
+            [f"Dissenting opinion: {recommendation.dissent}"]
+            if recommendation.dissent
+            else []
+        )
+        yield from _spread(f"{recommendation.ref}: {recommendation.title}", lines)
 
 
 def _spread(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
@@ -246,8 +260,11 @@ def _spread(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
 def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
     box = next((each for each in paper.register if each.number == number), None)
     if box is None:
-        said = "Slides show what is accepted, and what its author lets be printed."
-        raise NotFoundError(f"P-{number} is not in the paper. {said}")
+        reason = (
+            "Slides can only show practices that have been accepted and whose authors "
+            "have agreed to publication."
+        )
+        raise NotFoundError(f"P-{number} isn't in the paper. {reason}")
     content, picture = box.content, name_of(number)
     texts = told(box, _BESIDE_PICTURE if picture in pictures else _ROOM)
     where = " · ".join(filter(None, (words.place(content), content.organisation)))
@@ -266,20 +283,20 @@ def _open(slide: Any, paper: Document, logo: Picture | None) -> None:
         _show(slide, logo, top=_EDGE, room=_LOGO)
 
 
-def _fill(slide: Any, said: _Slide, picture: Picture | None) -> None:
+def _fill(slide: Any, content: _Slide, picture: Picture | None) -> None:
     title, body = slide.placeholders
     width, height = _WIDTH - 2 * _EDGE, _HEIGHT - _TOP - 1
-    _write(title, [said.title], ACCENT, size=28, place=(_EDGE, 0.8, width, _TOP - 1))
+    _write(title, [content.title], ACCENT, size=28, place=(_EDGE, 0.8, width, _TOP - 1))
     width -= _PICTURE + 1 if picture else 0
-    size = 24 if sum(map(len, said.lines)) < _ROOM / 2 and not picture else 18
-    _write(body, said.lines, _INK, size=size, place=(_EDGE, _TOP, width, height))
+    size = 24 if sum(map(len, content.lines)) < _ROOM / 2 and not picture else 18
+    _write(body, content.lines, _INK, size=size, place=(_EDGE, _TOP, width, height))
     if picture:
         _show(slide, picture, top=_TOP, room=_PICTURE)
 
 
 def _show(slide: Any, picture: Picture, *, top: float, room: float) -> None:
-    wide, high = size_of(picture)
-    place = (_WIDTH - _EDGE - room, top, room * wide / max(wide, high))
+    width, height = size_of(picture)
+    place = (_WIDTH - _EDGE - room, top, room * width / max(width, height))
     added = slide.shapes.add_picture(BytesIO(picture.content), *_measures(place))
     added.element.nvPicPr.cNvPr.set("descr", picture.alt)
 

@@ -1,4 +1,4 @@
-"""Tries a group's own templates on a small paper before they are used."""
+"""Validates a group's custom templates by rendering them with sample data."""
 
 import re
 from datetime import UTC, date, datetime
@@ -40,11 +40,11 @@ _HEADING = re.compile(r"^ {0,3}#{1,2}(?=\s|$)", re.MULTILINE)
 
 
 def trial() -> Snapshot:
-    """Return a group with one of everything that a paper prints."""
+    """Return a sample group with one of everything that a paper prints."""
     return Snapshot(
         group_name="A group",
         objectives="To exchange practices.",
-        paper=Paper(title="A paper", subtitle="On trial", sections=DEFAULT_SECTIONS),
+        paper=Paper(title="A paper", subtitle="A subtitle", sections=DEFAULT_SECTIONS),
         themes=(
             Theme(id=1, slug="one", label="A theme", position=1),
             Theme(id=2, slug="two", label="A theme without practices", position=2),
@@ -71,12 +71,12 @@ def _practice() -> Practice:
         title="A practice",
         summary="A summary.",
         problem="A problem.",
-        description="What is done.",
+        description="A description.",
         organisation="An organisation",
         country="EE",
         themes=("one",),
         evidence="Some evidence.",
-        transfer="Something to take over.",
+        transfer="A lesson for others.",
         links=("https://example.org/",),
     )
     return Practice(
@@ -94,7 +94,7 @@ def _recommendation() -> Recommendation:
     return Recommendation(
         number=1,
         title="A recommendation",
-        statement="They should.",
+        statement="A statement.",
         rationale="Because it works.",
         addressees=("eu",),
         evidence=(1,),
@@ -124,31 +124,32 @@ def _meeting() -> Meeting:
 
 
 def check(custom: Custom, name: str) -> None:
-    """Let a template pass, or raise the ``ConvenorError`` that names file and line."""
-    made, source = environment(custom), dict(custom.sources)[name]
+    """Validate a template, raising a ``ConvenorError`` that names file and line."""
+    env, source = environment(custom), dict(custom.sources)[name]
     try:
-        tree = made.parse(source, name=f"{name}.md")
-        template = made.get_template(f"{name}.md")
+        tree = env.parse(source, name=f"{name}.md")
+        template = env.get_template(f"{name}.md")
     except TemplateSyntaxError as error:
-        said = error.message or "it is not understood"
-        raise custom.mistake(name, error.lineno, said) from None
-    given = _GIVEN | set(made.globals)
-    parts = _built_in_variables(name) - given
-    unknown = meta.find_undeclared_variables(tree) - given - parts
+        message = error.message or "invalid syntax"
+        raise custom.mistake(name, error.lineno, message) from None
+    available = _GIVEN | set(env.globals)
+    parts = _built_in_variables(name) - available
+    unknown = meta.find_undeclared_variables(tree) - available - parts
     used = (node for node in tree.find_all(nodes.Name) if node.name in unknown)
     if first := min(used, key=lambda node: node.lineno, default=None):
-        known = ", ".join(sorted(_GIVEN))
-        said = f"there is no “{first.name}”. A template knows: {known}."
-        raise custom.mistake(name, first.lineno, said)
+        names = ", ".join(sorted(_GIVEN))
+        message = f"“{first.name}” is undefined. Available variables: {names}."
+        raise custom.mistake(name, first.lineno, message)
     _check_structure(custom, name, source)
-    # A misspelt field is found now; a part of another template is rendered with that.
+    # Rendering catches misspelt fields. A partial is only rendered through the template
+    # that includes it.
     if not parts:
         with explained(custom):
             template.render(paper=assemble(trial(), as_of=AS_OF), stamp=BLANK)
 
 
 def _built_in_variables(name: str) -> set[str]:
-    """Return what a part of the paper is given that the template replaces."""
+    """Return the variables used by the built-in template of the same name."""
     path = FOLDER / f"{name}.md"
     if not path.exists():
         return set()
@@ -157,10 +158,15 @@ def _built_in_variables(name: str) -> set[str]:
 
 def _check_structure(custom: Custom, name: str, source: str) -> None:
     if holds_marker(source):
-        said = "a line looks like the marks that protect what people write; change it."
-        raise custom.mistake(name, None, said)
+        message = (
+            "a line looks like one of Convenor's section markers. Please change it."
+        )
+        raise custom.mistake(name, None, message)
     heading = _HEADING.search(source)
     if heading and name != TITLE_PAGE:
         line = source.count("\n", 0, heading.start()) + 1
-        said = "headings inside a section begin with ###; # and ## are the paper's."
-        raise custom.mistake(name, line, said)
+        message = (
+            "headings within a section must start with ###, because # and ## are "
+            "reserved."
+        )
+        raise custom.mistake(name, line, message)

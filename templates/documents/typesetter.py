@@ -1,9 +1,9 @@
-"""Runs the typesetter in a process of its own, which ends when the file is made.
+"""Runs Typst in a short-lived subprocess, and replaces characters the fonts lack.
 
-It reads what to print from its standard input and writes the PDF to its standard
-output; nothing is left on the disk. A paper of thousands of practices takes gigabytes
-of memory for a minute: here they are given back, the bot goes on answering, and where
-the machine has too little, this process is what the system ends.
+The subprocess reads its input from stdin and writes the PDF to stdout, leaving nothing
+on disk. A paper with thousands of practices needs gigabytes for a minute. This way the
+memory is released afterwards, the bot stays responsive, and if memory runs out the
+system kills the subprocess.
 """
 
 import json
@@ -29,7 +29,7 @@ _REFUSED = 3
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """Why there is no PDF, in the words of the compiler or of the system."""
+    """The compiler's or the system's reason for producing no PDF."""
 
     message: str
 
@@ -37,10 +37,10 @@ class Refusal:
 def typeset(
     files: Mapping[str, str], *, timestamp: int, seconds: int = _SECONDS
 ) -> bytes | Refusal:
-    """Return the PDF of a program and its data, by the file names they use."""
+    """Compile a Typst program and its data, given by file name, into a PDF."""
     try:
-        # Safe: this file, run by the Python that runs us; no shell is between.
-        done = subprocess.run(  # noqa: S603
+        # Safe: runs this file with the current interpreter, without a shell.
+        process = subprocess.run(  # noqa: S603
             [sys.executable, "-P", __file__],
             input=json.dumps({"timestamp": timestamp, "files": dict(files)}).encode(),
             capture_output=True,
@@ -48,30 +48,30 @@ def typeset(
             check=False,
         )
     except subprocess.TimeoutExpired:
-        return Refusal(f"It took longer than {seconds} seconds.")
-    if done.returncode == 0:
-        return done.stdout
-    if done.returncode == _REFUSED:
-        return Refusal(done.stderr.decode())
-    return Refusal(f"The process ended with {done.returncode}.")
+        return Refusal(f"Timed out after {seconds} seconds.")
+    if process.returncode == 0:
+        return process.stdout
+    if process.returncode == _REFUSED:
+        return Refusal(process.stderr.decode())
+    return Refusal(f"The process exited with status {process.returncode}.")
 
 
 def main() -> None:
-    """Do what the standard input says."""
-    # Only here, because all else works without this extra.
+    """Compile the job on stdin and write the PDF to stdout."""
+    # Imported here because Typst is optional.
     import typst  # noqa: PLC0415
 
     _step_back()
-    order = json.load(sys.stdin)
-    files = {name: text.encode() for name, text in order["files"].items()}
+    job = json.load(sys.stdin)
+    files = {name: text.encode() for name, text in job["files"].items()}
     try:
-        # Several files in memory are possible, says the manual, not the stub.
+        # The manual allows several in-memory files, but the type stub does not.
         pdf = typst.compile(  # type: ignore[call-overload]
             files,
             format="pdf",
             ignore_system_fonts=True,
             pdf_standards=_STANDARDS,
-            timestamp=order["timestamp"],
+            timestamp=job["timestamp"],
         )
     except typst.TypstError as error:
         sys.stderr.write(error.message)
@@ -80,7 +80,7 @@ def main() -> None:
 
 
 def _step_back() -> None:
-    """Let the bot go first, and be the first to go where memory runs out."""
+    """Lower this process's priority, and make it the OOM killer's first choice."""
     os.nice(_NICE)
     score = Path("/proc/self/oom_score_adj")
     if score.exists():
@@ -92,7 +92,7 @@ if __name__ == "__main__":
 
 
 _RANGES = Path(__file__).with_name("printable.txt")
-# They shape the character before them and are nothing by themselves.
+# These only modify the preceding character.
 _JOINERS = re.compile("[\u200d\ufe0e\ufe0f\U0001f3fb-\U0001f3ff]")
 _FLAG = range(0x1F1E6, 0x1F200)
 _NAMED = re.compile(r":(?P<name>[a-z0-9_+-]+):", re.ASCII)
@@ -101,7 +101,7 @@ _UNKNOWN = "?"
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """A character that the fonts do not have, and what stands in its place."""
+    """A character that the fonts lack, and its replacement."""
 
     character: str
     words: str
@@ -109,9 +109,9 @@ class Replacement:
 
 
 class Printer:
-    """Writes texts in characters that the fonts have, and counts what it replaced.
+    """Replaces characters that the fonts lack, and counts the replacements.
 
-    ``without`` are characters that turned out not to be printable.
+    ``without`` lists further characters that turned out to be unprintable.
     """
 
     def __init__(self, *, without: Collection[str] = ()) -> None:
@@ -119,7 +119,7 @@ class Printer:
         self.counts: Counter[str] = Counter()
 
     def __call__(self, text: str) -> str:
-        """Return the text in characters that the fonts have."""
+        """Return the text with unprintable characters replaced."""
         if text.isascii() and not self.without:
             return text
         return "".join(map(self._one, text))
@@ -134,21 +134,23 @@ class Printer:
         return words_for(character)
 
     def replaced(self) -> tuple[Replacement, ...]:
-        """Return what was replaced, the most frequent first."""
-        found = sorted(self.counts.items(), key=lambda item: (-item[1], item[0]))
-        return tuple(Replacement(each, words_for(each), count) for each, count in found)
+        """Return the replacements, most frequent first."""
+        by_frequency = sorted(self.counts.items(), key=lambda item: (-item[1], item[0]))
+        return tuple(
+            Replacement(each, words_for(each), count) for each, count in by_frequency
+        )
 
 
 def is_printable(character: str) -> bool:
-    """Whether one of the fonts has it."""
+    """Whether any of the fonts has the character."""
     starts, ends = _printable()
-    place = bisect_right(starts, ord(character)) - 1
-    return place >= 0 and ord(character) <= ends[place]
+    index = bisect_right(starts, ord(character)) - 1
+    return index >= 0 and ord(character) <= ends[index]
 
 
 @cache
 def words_for(character: str) -> str:
-    """Return a character in Latin letters, or its name: 北 is Bei, 🚀 [rocket]."""
+    """Return a character's transliteration or name: 北 is Bei, 🚀 [rocket]."""
     if ord(character) in _FLAG:
         return chr(ord(character) - _FLAG.start + ord("A"))
     letters, name = anyascii(character), unicodedata.name(character, "").lower()
@@ -163,7 +165,7 @@ def words_for(character: str) -> str:
 
 @cache
 def _printable() -> tuple[list[int], list[int]]:
-    """Read the ranges, one a line in hexadecimal: ``0020-007e``."""
+    """Read the code point ranges, one per line in hexadecimal: ``0020-007e``."""
     starts, ends = [], []
     for line in _RANGES.read_text(encoding="ascii").splitlines():
         if line and not line.startswith("#"):

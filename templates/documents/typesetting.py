@@ -1,4 +1,4 @@
-"""The paper as plain data, made from its page: what PDF and Word are written from."""
+"""Converts the paper's HTML into the plain nodes that PDF and Word are built from."""
 
 import math
 import re
@@ -8,15 +8,16 @@ from typing import Any
 
 from templates.documents.pages import Element, read_tree
 
-# A node is a text or a list whose first item names it; ``paper.typ`` reads them too.
+# A node is a string, or a list whose first item is its type. ``paper.typ`` reads the
+# same format.
 Node = str | list[Any]
 
 _BOXES = {"case", "advice"}
 _WRAPPED = {"em", "strong", "s", "sub", "sup"}
 _INLINE = {"a", "br", "code", "img"} | _WRAPPED
-# A list in a list in a list: deeper ones are printed on this level.
+# More deeply nested lists are flattened to this level.
 _DEEPEST = 7
-# The typesetter breaks lines between words, and addresses are one long word.
+# Typst only breaks lines between words, and a URL is one long word.
 _LONG_WORD = re.compile(r"\S{28,}")
 _LONG_PART = re.compile(r"[^/._?&=#-]{1,24}[/._?&=#-]*|[/._?&=#-]+")
 _BREAK = "\u200b"
@@ -26,10 +27,10 @@ Printed = Callable[[str], str]
 
 
 class Typesetter:
-    """Turns the page's tree into nodes.
+    """Converts an HTML tree into nodes.
 
-    ``printed`` changes every text, and ``breaks`` lets long words break where the
-    typesetter would not break them.
+    ``printed`` is applied to all text. ``breaks`` adds break opportunities to long
+    words.
     """
 
     def __init__(
@@ -46,14 +47,14 @@ class Typesetter:
         self.level = 0
 
     def cover(self, html: str) -> tuple[list[Node], list[list[Node]]]:
-        """Return the title and the lines below it, as the title page has them."""
+        """Return the title page's title and the lines below it."""
         header = read_tree(html)
         title = next((self.inline(each.children) for each in header.find("h1")), [])
         lines = [self.inline(each.children) for each in header.find("p")]
         return title, [line for line in lines if line]
 
     def body(self) -> list[Node]:
-        """Return the whole paper; a link to nowhere is its words alone."""
+        """Return the whole paper; broken internal links become plain text."""
         nodes = self.blocks(self.root)
         for reference in self.references:
             _, target, words = reference
@@ -62,18 +63,18 @@ class Typesetter:
         return nodes
 
     def blocks(self, element: Element) -> list[Node]:
-        """Return what stands one below the other; loose text becomes paragraphs."""
-        found: list[Node] = []
+        """Return block nodes, wrapping loose text in paragraphs."""
+        nodes: list[Node] = []
         for is_inline, group in groupby(element.children, key=_is_inline):
             if not is_inline:
                 for each in (e for e in group if isinstance(e, Element)):
-                    found += _BLOCKS.get(each.tag, Typesetter.blocks)(self, each)
+                    nodes += _BLOCKS.get(each.tag, Typesetter.blocks)(self, each)
             elif words := self.inline(group):
-                found.append(["par", words])
-        return found
+                nodes.append(["par", words])
+        return nodes
 
     def inline(self, children: Iterable[Element | str]) -> list[Node]:
-        """Return what stands in a line; white space around it says nothing."""
+        """Return inline nodes without surrounding white space."""
         return _trimmed(self._line(children))
 
     def _line(self, children: Iterable[Element | str]) -> list[Node]:
@@ -93,12 +94,12 @@ class Typesetter:
         return self.printed(_SPACES.sub(" ", text))
 
     def _words(self, element: Element) -> list[Node]:
-        tag, said = element.tag, element.attributes
+        tag, attributes = element.tag, element.attributes
         if tag == "br":
             return [["break"]]
         if tag == "img":
-            alt = self.printed(said.get("alt", ""))
-            return [["picture", said.get("src", ""), alt or "Picture"]]
+            alt = self.printed(attributes.get("alt", ""))
+            return [["picture", attributes.get("src", ""), alt or "Picture"]]
         if tag == "code":
             return [["code", self.printed(element.text())]]
         if tag == "a":
@@ -106,11 +107,11 @@ class Typesetter:
         if tag == "sup" and (note := _note_of(element)) in self.notes:
             return self._note(element, note)
         words = self._line(element.children)
-        named: list[Node] = [[tag, words]] if tag in _WRAPPED else words
-        return [*self._anchor(element), *named]
+        nodes: list[Node] = [[tag, words]] if tag in _WRAPPED else words
+        return [*self._anchor(element), *nodes]
 
     def _anchor(self, element: Element) -> list[Node]:
-        """Return where links to it lead; only the first of a name is such a place."""
+        """Return the element's link target; only the first use of an id counts."""
         if not element.anchor or element.anchor in self.placed:
             return []
         self.placed.add(element.anchor)
@@ -120,15 +121,17 @@ class Typesetter:
         if element.kind == "footnote-backref":
             return []
         words = self._line(element.children)
-        place, target = self._anchor(element), element.attributes.get("href", "")
+        anchor, target = self._anchor(element), element.attributes.get("href", "")
         if target.startswith("#"):
             reference = ["ref", target[1:], words]
             self.references.append(reference)
-            return [*place, reference]
-        return [*place, ["link", target, words]] if ":" in target else [*place, *words]
+            return [*anchor, reference]
+        return (
+            [*anchor, ["link", target, words]] if ":" in target else [*anchor, *words]
+        )
 
     def _note(self, element: Element, anchor: str) -> list[Node]:
-        # A note in a note could go round in a circle: there it is a number only.
+        # A footnote inside a footnote could recurse, so print only its number.
         if self.within_note:
             return [["sup", [element.text()]]]
         if anchor in self.cited:
@@ -139,18 +142,18 @@ class Typesetter:
     def _said(self, notes: Sequence[Element]) -> list[Node]:
         self.cited.update(each.anchor for each in notes)
         self.within_note = True
-        found = [node for each in notes for node in self.blocks(each)]
+        nodes = [node for each in notes for node in self.blocks(each)]
         self.within_note = False
-        return found
+        return nodes
 
     def heading(self, element: Element) -> list[Node]:
-        """Return a heading; PDF/UA-1 leaves no level out (ISO 14289-1, 7.4.2)."""
+        """Return a heading; PDF/UA-1 forbids skipped levels (ISO 14289-1, 7.4.2)."""
         self.level = min(max(1, int(element.tag[1]) - 1), self.level + 1)
         anchor = element.anchor if self._anchor(element) else None
         return [["heading", self.level, anchor, [self._plain(element.text()).strip()]]]
 
     def paragraph(self, element: Element) -> list[Node]:
-        """Return a paragraph; one that holds only a picture is the picture."""
+        """Return a paragraph, with any images as separate blocks."""
         words = [*self._anchor(element), *self.inline(element.children)]
         pictures = [each for each in words if each[0] == "picture"]
         if pictures:
@@ -159,20 +162,22 @@ class Typesetter:
         return [["par", words]] if words else []
 
     def items(self, element: Element) -> list[Node]:
-        """Return a list, or its items alone where it is too deep."""
+        """Return a list, or only its items if it is nested too deeply."""
         if self.depth >= _DEEPEST:
             return [node for item in element.elements() for node in self.blocks(item)]
-        found = (each for each in element.elements() if each.tag == "li")
-        items = [[*self._anchor(each), *self._deeper(each)] for each in found]
+        elements = (each for each in element.elements() if each.tag == "li")
+        items = [[*self._anchor(each), *self._deeper(each)] for each in elements]
         start = _number(element.attributes.get("start", "1"))
-        made: Node = ["list", items] if element.tag == "ul" else ["enum", start, items]
-        return [made] if items else []
+        result: Node = (
+            ["list", items] if element.tag == "ul" else ["enum", start, items]
+        )
+        return [result] if items else []
 
     def _deeper(self, element: Element) -> list[Node]:
         self.depth += 1
-        found = self.blocks(element)
+        nodes = self.blocks(element)
         self.depth -= 1
-        return found
+        return nodes
 
     def box(self, element: Element) -> list[Node]:
         """Return a quotation, or a practice or a recommendation in its box."""
@@ -180,30 +185,30 @@ class Typesetter:
             return self.blocks(element)
         if element.tag == "blockquote":
             return [["quote", self._deeper(element)]]
-        look = element.kind if element.kind in _BOXES else "case"
-        return [["box", look, self._deeper(element)]]
+        style = element.kind if element.kind in _BOXES else "case"
+        return [["box", style, self._deeper(element)]]
 
     def frame(self, element: Element) -> list[Node]:
-        """Return what is in it; of the notes only those that nobody cited here."""
+        """Return a div's content; for the footnote list, only the uncited notes."""
         if element.kind != "footnote":
             return self.blocks(element)
         notes = (each for each in element.find("li") if each.anchor)
         return self._said([each for each in notes if each.anchor not in self.cited])
 
     def table(self, element: Element) -> list[Node]:
-        """Return a table with its head, its columns as wide as they need."""
+        """Return a table with its header row and column widths."""
         rows = [list(row.elements()) for row in element.find("tr")]
         if not rows or not rows[0]:
             return []
         head, *body = rows
         count = len(head)
         body = [(row + [Element("td")] * count)[:count] for row in body]
-        # Printed again on every page, so without notes and marks.
-        top = [[self._plain(cell.text()).strip()] for cell in head]
+        # The header repeats on every page, so it has no footnotes or formatting.
+        header = [[self._plain(cell.text()).strip()] for cell in head]
         cells = [self.inline(cell.children) for row in body for cell in row]
         size = next(size for most, size in _SIZES if count <= most)
         return [
-            ["table", _widths([head, *body]), [*map(_side, head)], size, top, cells]
+            ["table", _widths([head, *body]), [*map(_side, head)], size, header, cells]
         ]
 
 
@@ -221,8 +226,8 @@ _BLOCKS: dict[str, Callable[[Typesetter, Element], list[Node]]] = {
 }
 
 
-def _note_of(raised: Element) -> str:
-    links = (each for each in raised.elements() if each.kind == "footnote-ref")
+def _note_of(superscript: Element) -> str:
+    links = (each for each in superscript.elements() if each.kind == "footnote-ref")
     return next((each.attributes.get("href", "")[1:] for each in links), "")
 
 
@@ -231,7 +236,7 @@ def _is_inline(child: Element | str) -> bool:
 
 
 def _trimmed(words: list[Node]) -> list[Node]:
-    """Return the words without white space before and after them."""
+    """Strip leading and trailing white space from inline nodes."""
     while words and isinstance(words[0], str):
         if first := words[0].lstrip(" "):
             words[0] = first
@@ -258,14 +263,14 @@ def _side(cell: Element) -> str:
     return next((side for side in ("right", "center") if side in style), "left")
 
 
-# The size of type, in points, in which so many columns fit the page.
+# The font size in points for tables of up to this many columns.
 _SIZES = ((5, 9.0), (8, 8.5), (14, 7.5), (22, 6.5), (10**6, 5.5))
 _SHORT = 12
 _NARROW = 60
 
 
 def _widths(rows: list[list[Element]]) -> list[float]:
-    """Return the columns' shares of the width; below 0: as its longest cell needs."""
+    """Return relative column widths; a negative one means "fit the longest cell"."""
     columns = [[cell.text() for cell in column] for column in zip(*rows, strict=True)]
     longest = [max(map(len, texts)) for texts in columns]
     if sum(length for length in longest if length <= _SHORT) > _NARROW:

@@ -1,7 +1,7 @@
-"""The paper as a Word document (DOCX), and how one is known when it comes back.
+"""Exports the paper to Word (DOCX), and recognises such a file on re-import.
 
-Headings, contents, footnotes, links, table heads, alternative texts and the language
-are Word's own, so that its navigation and screen readers know them.
+Headings, contents, footnotes, links, table headers, alt text and language use Word's
+native features, so that its navigation pane and screen readers understand them.
 """
 
 import re
@@ -18,55 +18,57 @@ from bot.domain.whitepaper.markers import rejected
 from templates.documents.pages import Written, render_content
 
 MAIN = "word/document.xml"
-_MAIN = re.compile(r"word/document\d*\.xml")  # Word for the web numbers it
-# What zipfile, lxml and mammoth raise for a file that is not as the standard says.
+_MAIN = re.compile(r"word/document\d*\.xml")  # Word for the web adds a number
+# What zipfile, lxml and mammoth raise for a malformed file.
 DAMAGE = (
     *(zipfile.BadZipFile, zlib.error, EOFError, OSError, SyntaxError, ExpatError),
     *(LookupError, ValueError, TypeError, AttributeError, RuntimeError),
 )
-# 1,000 practices have 6 MB of text, and each takes 25 MB of memory to read.
+# 1,000 practices have 6 MB of text, and each MB takes 25 MB of memory to read.
 _LARGEST = 30_000_000
 PASSWORD = b"\xd0\xcf\x11\xe0"
-# Bookmarks that Word hides: they lead an edited file back to what it was made from.
+# Hidden bookmarks that link an edited file to its source edition.
 OWN, END = "_own", "_end"
 _MARK = re.compile(rf'"{OWN}_(?P<snapshot>[0-9a-f]+)_\d+"'.encode())
 
 
 def is_packed(data: bytes) -> bool:
-    """Whether this is a file of Word or a program like it, also with a password."""
+    """Whether the data looks like an Office file, possibly password-protected."""
     return data.startswith((b"PK", PASSWORD))
 
 
 def snapshot_of(data: bytes) -> str:
-    """Return which snapshot a Word file was made from, if it says so."""
+    """Return the id of the snapshot that a Word file was exported from, if any."""
     if not data.startswith(b"PK"):
         return ""
     try:
         with zipfile.ZipFile(BytesIO(data)) as file:
             require_readable(file)
             main = next(filter(_MAIN.fullmatch, file.namelist()), MAIN)
-            found = _MARK.search(file.read(main))
+            match = _MARK.search(file.read(main))
     except (*DAMAGE, ConvenorError):
-        return ""  # whoever reads it says why
-    return found["snapshot"].decode() if found else ""
+        return ""  # the full parser reports the error
+    return match["snapshot"].decode() if match else ""
 
 
 def require_readable(file: zipfile.ZipFile) -> None:
-    """Let pass what is not too large once it is unpacked."""
+    """Reject an archive that is too large when uncompressed."""
     if sum(each.file_size for each in file.infolist()) > _LARGEST:
-        raise rejected(f"Unpacked it has more than {_LARGEST // 1_000_000} MB.")
+        raise rejected(
+            f"It's larger than {_LARGEST // 1_000_000} MB when uncompressed."
+        )
 
 
 def is_available() -> bool:
-    """Whether the libraries for Word documents are installed; they are an extra."""
+    """Whether the optional Word libraries are installed."""
     return all(find_spec(name) for name in ("docx", "mammoth"))
 
 
 def require_available() -> None:
-    """Let pass where the library is installed.
+    """Check that the Word libraries are installed.
 
     Raises:
-        NotInstalledError: it is not.
+        NotInstalledError: They are not.
     """
     if not is_available():
         raise NotInstalledError("Word documents are", extra="docx")
@@ -79,7 +81,7 @@ def render_docx(markdown: str, *, pictures: Sequence[Picture] = ()) -> Written:
         NotInstalledError: the library is not installed.
     """
     require_available()
-    # Only now, because all else works without this extra.
+    # Imported here because the Word libraries are optional.
     from templates.documents.word_document import Paper  # noqa: PLC0415
 
     content = render_content(markdown, pictures)

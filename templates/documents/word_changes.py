@@ -1,7 +1,7 @@
-"""Reads a Word file: its text, its tracked changes and comments, and what is lost.
+"""Reads a Word file's text, tracked changes and comments, and reports what is lost.
 
-mammoth reads the file, whichever program wrote it. A file with tracked changes says two
-things: what it says when all of them are rejected, and when all are accepted.
+mammoth parses the file, whichever program wrote it. A file with tracked changes is read
+twice: with all changes rejected, and with all accepted.
 """
 
 import re
@@ -34,9 +34,10 @@ from templates.documents.word_pieces import RESERVED, Reading, Remark, WordText,
 from templates.documents.word_source import DELETED, INSERTED, simplify
 
 _LOCKED = (
-    "It has a password, or it is an old .doc file. Save it as .docx without a password."
+    "It's password-protected or in the old .doc format. Save it as .docx without a "
+    "password."
 )
-_BROKEN = "It is damaged. Save it once more as .docx, and send that file."
+_BROKEN = "It's damaged. Save it as .docx again and upload the new file."
 _STYLES = """
 p[style-name='Title'] => p.title:fresh
 p[style-name='Subtitle'] => p.subtitle:fresh
@@ -48,15 +49,15 @@ comment-reference => span
 """
 _FIXED_WIDTH = {"Consolas", "Courier New", "Liberation Mono", "Menlo"}
 _CONTENTS = re.compile(r"toc|contents (?:\d|heading)|table of figures", re.IGNORECASE)
-# mammoth's warnings about looks, about markup without content, and about drawings,
-# which are reported by name elsewhere.
+# mammoth warnings to ignore: styling, markup without content, and drawings, which are
+# reported by name elsewhere.
 _HARMLESS = re.compile(
     r"style|complex field|Image of type"
     r"|ignored: (?:\{|v:|office-word:"
     r"|w:(?:perm|customXml|\w+Pr(?:Ex)?$|\w*[sS]eparator))"
 )
 _MOST_UNREAD = 50
-# The smallest picture there is: that one stands there matters, not what is on it.
+# A one-pixel placeholder: only an image's position matters, not its content.
 _DOT = bytes.fromhex(
     "89504e470d0a1a0a0000000d49484452000000010000000108060000001f15c4890000000d49444154"
     "789c6360606060000000050001a5f645400000000049454e44ae426082"
@@ -66,9 +67,10 @@ _MOST_NEW = 30
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordFile:
-    """An edited file: as it is without its tracked changes, and with them.
+    """An edited file, with its tracked changes rejected and accepted.
 
-    ``tracked`` is who put in or took out which letters; ``remarks`` are all comments.
+    ``tracked`` holds the author and letters of each change; ``remarks`` are the
+    comments.
     """
 
     plain: WordText
@@ -78,15 +80,15 @@ class WordFile:
 
     @property
     def losses(self) -> Sequence[Loss]:
-        """What could not be carried over as it is, each once."""
+        """Everything that could not be imported faithfully, without duplicates."""
         return [*dict.fromkeys((*self.plain.losses, *self.accepted.losses))]
 
 
 @dataclass(slots=True)
 class Album:
-    """Names the pictures of a file that was made from ``markdown``.
+    """Names the images in a file that was exported from ``markdown``.
 
-    What the paper draws is known by its words (``drawn``), all else by its content.
+    Charts are recognised by their alt text (``drawn``), other images by their content.
     """
 
     markdown: str = ""
@@ -96,18 +98,18 @@ class Album:
     losses: list[Loss] = field(default_factory=list)
 
     def dots(self) -> Sequence[Picture]:
-        """Return what stands for each picture of the edition, to write it again."""
+        """Return a placeholder for each of the edition's images, to re-export it."""
         names = (*OWN_PICTURES, *PASTED.findall(self.markdown))
         self.seen |= {_DOT + name.encode(): name for name in names}
         return [Picture(name=n, alt="", content=dot) for dot, n in self.seen.items()]
 
     def __call__(self, image: Any) -> Mapping[str, str]:
-        """Tell mammoth the name of a picture; none for what cannot be printed."""
+        """Give mammoth an image's name, which is empty if it cannot be printed."""
         alt = image.alt_text or ""
         try:
             with image.open() as file:
                 data = file.read()
-        except KeyError:  # it is only linked
+        except KeyError:  # linked, not embedded
             data = b""
         if data not in self.seen:
             self.seen[data] = self.drawn.get(letters(alt)) or self.add(data, alt)
@@ -116,17 +118,17 @@ class Album:
         return {"src": self.seen[data]}
 
     def add(self, data: bytes, alt: str) -> str:
-        """Keep a picture and return its name; none for one that is left out."""
+        """Store an image and return its name, or an empty string if it is skipped."""
         if pasted_name(data) in self.markdown:
             return pasted_name(data)
-        place = alt or f"picture {len(self.new) + len(self.losses) + 1}"
+        label = alt or f"image {len(self.new) + len(self.losses) + 1}"
         if len(self.new) >= _MOST_NEW:
-            self.losses.append(Loss(LossKind.MANY_PICTURES, place))
+            self.losses.append(Loss(LossKind.MANY_PICTURES, label))
             return ""
         try:
             small = made_small(data)
         except InvalidInputError:
-            self.losses.append(Loss(LossKind.PICTURE, place))
+            self.losses.append(Loss(LossKind.PICTURE, label))
             return ""
         name = pasted_name(small)
         self.new[name] = Picture(name=name, alt=alt, content=small)
@@ -134,11 +136,11 @@ class Album:
 
 
 def read_word(data: bytes, album: Album | None = None) -> WordFile:
-    """Return what an edited file says; ``album`` collects its pictures.
+    """Parse an edited Word file, collecting its images in ``album``.
 
     Raises:
-        ImportRejectedError: it cannot be opened, or is too large.
-        NotInstalledError: the library is not installed.
+        ImportRejectedError: It cannot be opened, or is too large.
+        NotInstalledError: The Word libraries are not installed.
     """
     require_available()
     if data.startswith(PASSWORD):
@@ -179,15 +181,15 @@ def _text(
             each.text = RESERVED.sub("\ufffd", each.text)
     losses += write_labels(package)
     mammoth = import_module("mammoth")
-    read = mammoth.convert_to_html(
+    converted = mammoth.convert_to_html(
         BytesIO(package.packed()),
         style_map=_STYLES,
         transform_document=mammoth.transforms.run(_with_code),
         convert_image=mammoth.images.img_element(album),
         include_embedded_style_map=False,
     )
-    text = Reading(read_tree(read.value), remarks).text()
-    losses += [*text.losses, *album.losses, *_warned(read.messages)]
+    text = Reading(read_tree(converted.value), remarks).text()
+    losses += [*text.losses, *album.losses, *_warned(converted.messages)]
     losses += islice(_unread(package, text), _MOST_UNREAD)
     return replace(text, losses=tuple(losses))
 
@@ -197,7 +199,7 @@ def _with_code(run: Any) -> Any:
 
 
 def _remove_furniture(package: Package) -> Iterator[Loss]:
-    """Take out the table of contents; report it, and page headers and footers."""
+    """Remove the table of contents, and report it and any headers and footers."""
     for style in [*package.document.iter(f"{W}pStyle")]:
         names = (value(each, "name") for each in package.styles(value(style))[:1])
         if _CONTENTS.match(next(names, None) or ""):
@@ -212,14 +214,14 @@ def _remove_furniture(package: Package) -> Iterator[Loss]:
 def _warned(messages: Sequence[Any]) -> Iterator[Loss]:
     for text in (each.message for each in messages):
         if "image" in text.casefold() and not _HARMLESS.search(text):
-            yield Loss(LossKind.PICTURE, "a linked or missing picture")
+            yield Loss(LossKind.PICTURE, "a linked or missing image")
         elif not _HARMLESS.search(text):
             yield Loss(LossKind.UNREAD, text.rpartition("ignored: ")[2])
 
 
 def _unread(package: Package, text: WordText) -> Iterator[Loss]:
-    """Report the file's visible text that is not in what was read from it."""
-    read, at = letters(clean("\n".join(each.text for each in text.pieces))), 0
+    """Report visible text that is missing from the parsed result."""
+    parsed, at = letters(clean("\n".join(each.text for each in text.pieces))), 0
     cited = {
         (each.tag.removesuffix("Reference"), each.get(f"{W}id"))
         for story in package.stories
@@ -233,10 +235,10 @@ def _unread(package: Package, text: WordText) -> Iterator[Loss]:
     ):
         missing = list[str]()
         for run in (ITEM.sub("", each.text or "") for each in group):
-            wanted = letters(clean(run))
-            found = read.find(wanted, at)  # it is nearly always the next thing
-            found = read.find(wanted) if found < 0 else found
-            at = found + len(wanted) if found >= 0 else at
-            missing += [run] if found < 0 else []
+            needle = letters(clean(run))
+            index = parsed.find(needle, at)  # nearly always comes next
+            index = parsed.find(needle) if index < 0 else index
+            at = index + len(needle) if index >= 0 else at
+            missing += [run] if index < 0 else []
         if missing:
             yield Loss(LossKind.UNREAD, " … ".join(missing))

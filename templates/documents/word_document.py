@@ -1,4 +1,4 @@
-"""A Word document in the making: its parts, its styles, its lists, its language."""
+"""Builds a Word document: its parts, styles, list numbering and language."""
 
 import io
 import zipfile
@@ -30,9 +30,9 @@ from templates.documents.word_markup import (
     word_text,
 )
 
-# Word writes the days of its files in UTC; zip files know no day before 1980.
+# Word stores dates in UTC, and zip files cannot hold one before 1980.
 _NO_DATE = date(1980, 1, 1)
-_BODY = "<w:body>"  # of python-docx's own empty document
+_BODY = "<w:body>"  # in python-docx's empty document
 _WIDTH = 5_800_000  # EMU: 16.1 cm, the width of the text
 _FOOTNOTES = (
     "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
@@ -44,7 +44,7 @@ _SMALL = '<w:sz w:val="18"/>'
 _RAISED = '<w:vertAlign w:val="superscript"/>'
 _BULLETS_ID, _NUMBERS_ID = 900, 901
 _BULLET_SIGNS = "•◦▪"
-# What Word fills in itself: how it begins, with an instruction, and how it ends.
+# A field that Word fills in: its start, with the instruction, and its end.
 _FIELD = (
     '<w:r><w:fldChar w:fldCharType="begin"{}/></w:r>'
     '<w:r><w:instrText xml:space="preserve"> {} </w:instrText></w:r>'
@@ -62,7 +62,7 @@ _NOTES = (
 
 
 class Paper:
-    """The paper as Word has it."""
+    """Builds the paper as a Word document."""
 
     def __init__(self, facts: Facts, pictures: Sequence[Picture]) -> None:
         self.document: Any = Document()
@@ -72,7 +72,7 @@ class Paper:
         self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
 
     def write(self, content: Content) -> None:
-        """Fill it: the cover, the contents, the text and its notes."""
+        """Write the cover, table of contents, body and footnotes."""
         facts, setter = self.facts, Typesetter(read_tree(content.edged))
         title, lines = setter.cover(content.header)
         text = self.writer.blocks(setter.body())
@@ -96,10 +96,10 @@ class Paper:
         self._describe()
 
     def packed(self) -> bytes:
-        """Return the file; its parts carry no time of their making."""
-        made, packed = io.BytesIO(), io.BytesIO()
-        self.document.save(made)
-        with zipfile.ZipFile(made) as before, zipfile.ZipFile(packed, "w") as after:
+        """Return the file's bytes, without timestamps so that they are reproducible."""
+        original, packed = io.BytesIO(), io.BytesIO()
+        self.document.save(original)
+        with zipfile.ZipFile(original) as before, zipfile.ZipFile(packed, "w") as after:
             for name in before.namelist():
                 part = zipfile.ZipInfo(name)
                 part.compress_type = zipfile.ZIP_DEFLATED
@@ -107,8 +107,8 @@ class Paper:
         return packed.getvalue()
 
     def _fill(self, markup: str) -> None:
-        # As text, before it is read: to move a hundred thousand elements from one
-        # document into another takes minutes.
+        # Insert the markup as text before parsing: moving 100,000 elements between
+        # documents takes minutes.
         part = self.document.part
         filled = _markup(part.element).replace(_BODY, _BODY + markup, 1)
         part._element = parse_xml(filled)  # noqa: SLF001 - parts have no other way in
@@ -123,16 +123,19 @@ class Paper:
         _link(part, self.writer.note_links)
 
     def _draw(self, name: str, alt: str) -> str:
-        """Return the markup of a picture, as wide as the text at most."""
-        found = self.pictures[name]
-        width, height = size_of(found)
-        shown = min(_WIDTH, width * 9525)
-        if found.is_brought:
-            shown = round(printed_width(found) * 36_000)
+        """Return the markup for an image, no wider than the text."""
+        image = self.pictures[name]
+        width, height = size_of(image)
+        display_width = min(_WIDTH, width * 9525)
+        if image.is_brought:
+            display_width = round(printed_width(image) * 36_000)
         picture = self.document.part.new_pic_inline(
-            io.BytesIO(found.content), shown, round(shown * height / max(width, 1))
+            io.BytesIO(image.content),
+            display_width,
+            round(display_width * height / max(width, 1)),
         )
-        # python-docx numbers it by the pictures in the document, which is still empty.
+        # python-docx derives the id from the document's images, but the document is
+        # still empty.
         number = next(self._picture_ids)
         picture.docPr.attrib.update(
             {"id": str(number), "name": f"Picture {number}", "descr": alt}
@@ -149,13 +152,13 @@ class Paper:
         line.add_run(f" · {self.facts.foot}" if self.facts.foot else "")
 
     def _describe(self) -> None:
-        facts, about = self.facts, self.document.core_properties
-        about.title, about.subject = facts.title or UNTITLED, facts.subtitle
-        about.author, about.last_modified_by = facts.group, facts.group
-        about.keywords, about.language = facts.licence, facts.language
-        about.comments, about.version = "", facts.version
+        facts, properties = self.facts, self.document.core_properties
+        properties.title, properties.subject = facts.title or UNTITLED, facts.subtitle
+        properties.author, properties.last_modified_by = facts.group, facts.group
+        properties.keywords, properties.language = facts.licence, facts.language
+        properties.comments, properties.version = "", facts.version
         day = facts.as_of or _NO_DATE
-        about.created = about.modified = datetime.combine(day, time())
+        properties.created = properties.modified = datetime.combine(day, time())
 
 
 def _styled(style: str, words: str) -> str:
@@ -163,7 +166,7 @@ def _styled(style: str, words: str) -> str:
 
 
 def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
-    """Return Word's own contents, filled in; Word adds the numbers of the pages."""
+    """Return a pre-filled table of contents field; Word adds the page numbers."""
     begin = _FIELD.format(' w:dirty="true"', rf'TOC \o "1-{depth}" \h \z \u')
     entries = [
         f'<w:hyperlink w:anchor="{name}" w:history="1">'
@@ -182,15 +185,15 @@ def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
 
 
 def _lay_out(document: Any, language: str) -> None:
-    """Give the document its styles and its language."""
+    """Set the document's styles, language and page size."""
     styles = document.styles
     _set_fonts(styles)
     for markup in _own_styles():
         styles.element.append(_element(markup))
     defaults = styles.element.find(qn("w:docDefaults"))
     properties = defaults.find(qn("w:rPrDefault")).find(qn("w:rPr"))
-    for found in properties.findall(qn("w:lang")):
-        properties.remove(found)
+    for existing in properties.findall(qn("w:lang")):
+        properties.remove(existing)
     properties.append(_element(f'<w:lang {{}} w:val="{language}"/>'))
     section = document.sections[0]
     section.page_width, section.page_height = Mm(210), Mm(297)
@@ -199,9 +202,9 @@ def _lay_out(document: Any, language: str) -> None:
 
 
 def _number_lists(document: Any, starts: list[int]) -> None:
-    """Add the lists: one kind with bullets, and a numbered one for each start."""
-    made = [_abstract(_BULLETS_ID), _abstract(_NUMBERS_ID)]
-    for place, start in enumerate([None, *starts], BULLETS):
+    """Add one bullet list definition, and a numbered one for each start value."""
+    definitions = [_abstract(_BULLETS_ID), _abstract(_NUMBERS_ID)]
+    for list_id, start in enumerate([None, *starts], BULLETS):
         kind = _BULLETS_ID if start is None else _NUMBERS_ID
         overrides = "".join(
             f'<w:lvlOverride w:ilvl="{level}"><w:startOverride w:val="{start}"/>'
@@ -209,14 +212,14 @@ def _number_lists(document: Any, starts: list[int]) -> None:
             for level in range(0 if start is None else 9)
         )
         inside = f'<w:abstractNumId w:val="{kind}"/>{overrides}'
-        made.append(f'<w:num {{}} w:numId="{place}">{inside}</w:num>')
+        definitions.append(f'<w:num {{}} w:numId="{list_id}">{inside}</w:num>')
     numbering = document.part.numbering_part.element
     del numbering[:]
-    numbering.extend(map(_element, made))
+    numbering.extend(map(_element, definitions))
 
 
 def _set_fonts(styles: Any) -> None:
-    accent, quiet = RGBColor.from_string(ACCENT), RGBColor.from_string(_QUIET)
+    accent, muted = RGBColor.from_string(ACCENT), RGBColor.from_string(_QUIET)
     normal = styles["Normal"]
     normal.font.name, normal.font.size = _FONT, Pt(11)
     normal.paragraph_format.space_after = Pt(6)
@@ -227,27 +230,27 @@ def _set_fonts(styles: Any) -> None:
         style.font.color.rgb = accent
         style.paragraph_format.space_before = Pt(size)
         style.paragraph_format.space_after = Pt(4)
-    for name, size, colour in (("Title", 30, accent), ("Subtitle", 14, quiet)):
+    for name, size, colour in (("Title", 30, accent), ("Subtitle", 14, muted)):
         font = styles[name].font
         font.name, font.size, font.italic = _FONT, Pt(size), False
         font.color.rgb = colour
-    styles["Quote"].font.color.rgb = quiet
+    styles["Quote"].font.color.rgb = muted
     for name in ("Header", "Footer"):
-        styles[name].font.size, styles[name].font.color.rgb = Pt(8.5), quiet
+        styles[name].font.size, styles[name].font.color.rgb = Pt(8.5), muted
 
 
 def _own_styles() -> list[str]:
     small = '<w:spacing w:before="20" w:after="20"/>'
     shade = '<w:shd w:val="clear" w:color="auto" w:fill="F3F6FA"/>'
-    typed = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas"/><w:sz w:val="19"/>'
+    monospace = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas"/><w:sz w:val="19"/>'
     contents = '<w:spacing w:after="40"/><w:ind w:left="{}"/>'
-    quiet = f'<w:color w:val="{_QUIET}"/>'
+    muted = f'<w:color w:val="{_QUIET}"/>'
     link = f'<w:color w:val="{ACCENT}"/><w:u w:val="single"/>'
     return [
         _paragraph(BOX, "Box", BOX_SHAPE),
-        _paragraph(BOX_FACTS, "Box Facts", BOX_SHAPE, quiet + _SMALL),
-        _paragraph("CoverLine", "Cover Line", "", quiet),
-        _paragraph("Listing", "Listing", shade, typed),
+        _paragraph(BOX_FACTS, "Box Facts", BOX_SHAPE, muted + _SMALL),
+        _paragraph("CoverLine", "Cover Line", "", muted),
+        _paragraph("Listing", "Listing", shade, monospace),
         _paragraph("TableText", "Table Text", small, _SMALL),
         _paragraph("FootnoteText", "footnote text", small, _SMALL, custom=0),
         *(
@@ -286,8 +289,8 @@ def _abstract(identity: int) -> str:
 
 def _level(level: int, *, is_bullets: bool) -> str:
     form = "bullet" if is_bullets else "decimal"
-    sign = _BULLET_SIGNS[level % len(_BULLET_SIGNS)]
-    text = sign if is_bullets else f"%{level + 1}."
+    bullet = _BULLET_SIGNS[level % len(_BULLET_SIGNS)]
+    text = bullet if is_bullets else f"%{level + 1}."
     indent = (level + 1) * 360
     return (
         f'<w:lvl w:ilvl="{level}"><w:start w:val="1"/><w:numFmt w:val="{form}"/>'

@@ -1,4 +1,4 @@
-"""The paper's nodes as WordprocessingML (ECMA-376), the language of Word's files."""
+"""Renders the paper's nodes as WordprocessingML (ECMA-376)."""
 
 import re
 from collections.abc import Callable, Sequence
@@ -20,13 +20,13 @@ BOX, BOX_FACTS = "Box", "BoxFacts"
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
 _EDGES = {"own": OWN, "own.end": END}
-# The first two notes of a file are the lines above notes.
+# The first two footnote ids belong to the separator lines.
 _FIRST_NOTE = 2
-# XML 1.0 has no place for these, not even escaped.
+# XML 1.0 forbids these characters, even when escaped.
 _FORBIDDEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _NUMBER = re.compile(r".*\D")
 _IN_ADDRESS = ":/?#[]@!$&'()*+,;=%-._~"
-# In the order in which Word's schema wants them.
+# In the order that Word's schema requires.
 _MARKS = {
     "link": '<w:rStyle w:val="Hyperlink"/>',
     "code": '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>',
@@ -49,7 +49,7 @@ _NONE: Marks = frozenset()
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Where a paragraph stands: its style, and its list if it is in one."""
+    """A paragraph's style and, if it is in a list, its position there."""
 
     style: str = ""
     list_id: int = 0
@@ -58,11 +58,11 @@ class Place:
 
 
 class WordWriter:
-    """Writes nodes as markup, and remembers what other parts of the file need."""
+    """Renders nodes as markup, and collects the links, notes and lists they use."""
 
     def __init__(self, draw: Draw, *, snapshot: str = "") -> None:
         self.snapshot = snapshot
-        # The names of addresses: in the text, in the notes, and where it is writing.
+        # Relationship ids by URL: for the body, the footnotes and the current part.
         self.links, self.note_links = dict[str, str](), dict[str, str]()
         self._links = self.links
         self.notes: list[str] = []
@@ -70,7 +70,8 @@ class WordWriter:
         self.numberings: list[int] = []
         self.names: dict[str, str] = {}
         self.headings: list[tuple[int, str, str]] = []
-        # Each is given its place, or its marks, and then what the node says.
+        # Each renderer takes the paragraph context or the marks, then the node's
+        # arguments.
         self._blocks: dict[str, Callable[..., str]] = {
             "par": self._paragraph,
             "heading": self._heading,
@@ -103,12 +104,12 @@ class WordWriter:
         }
 
     def blocks(self, nodes: Sequence[Node], place: Place | None = None) -> str:
-        """Return what stands one below the other."""
+        """Render block nodes."""
         place = place or Place()
         parts, was_table = [], False
         for node in nodes:
             is_table = node[0] == "table"
-            # Two tables without a paragraph between them would become one.
+            # Word merges two tables that have no paragraph between them.
             if is_table and was_table:
                 parts.append("<w:p/>")
             parts.append(self._blocks[node[0]](place, *node[1:]))
@@ -117,7 +118,7 @@ class WordWriter:
         return "".join(parts)
 
     def line(self, nodes: Sequence[Node], marks: Marks = _NONE) -> str:
-        """Return what stands in a line."""
+        """Render inline nodes."""
         return "".join(
             _run(node, marks)
             if isinstance(node, str)
@@ -126,14 +127,14 @@ class WordWriter:
         )
 
     def name_of(self, anchor: str) -> str:
-        """Return the bookmark of an id: Word takes 40 plain letters and digits."""
+        """Return the bookmark name for an id; Word allows 40 letters and digits."""
         number = len(self.names) + 1
         edge = _EDGES.get(anchor.partition(":")[0])
         name = f"{edge}_{self.snapshot}_{number}" if edge else f"place{number}"
         return self.names.setdefault(anchor, name)
 
     def bookmark(self, anchor: str) -> str:
-        """Return a place that links lead to."""
+        """Return a bookmark that links can point to."""
         name = self.name_of(anchor)
         number = _NUMBER.sub("", name)
         return (
@@ -154,9 +155,9 @@ class WordWriter:
         marked = self.bookmark(anchor) + self.line(words)
         return _par(marked, Place(f"Heading{level}"), shape)
 
-    def _box(self, _: Place, look: str, body: list[Node]) -> str:
-        """Return a box; below a practice's heading stands where it is from."""
-        if look != "case" or [node[0] for node in body[:2]] != ["heading", "par"]:
+    def _box(self, _: Place, kind: str, body: list[Node]) -> str:
+        """Render a box; a practice's key facts follow its heading."""
+        if kind != "case" or [node[0] for node in body[:2]] != ["heading", "par"]:
             return self.blocks(body, Place(BOX))
         parts = (body[:1], BOX), (body[1:2], BOX_FACTS), (body[2:], BOX)
         return "".join(self.blocks(nodes, Place(style)) for nodes, style in parts)
@@ -219,7 +220,7 @@ class WordWriter:
         self._links = self.note_links
         body = self.blocks(blocks or [["par", []]], Place("FootnoteText"))
         self._links = self.links
-        # The number itself stands at the beginning of the first paragraph.
+        # The footnote number goes at the start of the first paragraph.
         body = body.replace("</w:pPr>", f"</w:pPr>{_NOTE_NUMBER}", 1)
         self.notes.append(f'<w:footnote w:id="{identity}">{body}</w:footnote>')
         return (
@@ -229,8 +230,8 @@ class WordWriter:
 
     def _again(self, _: Marks, anchor: str) -> str:
         number = self.note_numbers.get(anchor)
-        raised = _run(str(number), frozenset({"sup"}))
-        return self._ref(raised, anchor) if number else ""
+        superscript = _run(str(number), frozenset({"sup"}))
+        return self._ref(superscript, anchor) if number else ""
 
 
 _TABLE = (
@@ -248,7 +249,7 @@ _NOTE_NUMBER = (
 
 
 def word_text(text: str) -> str:
-    """Return text for an element; what XML has no place for is left out."""
+    """Escape text for XML, dropping characters that it forbids."""
     return escape(_FORBIDDEN.sub("", text))
 
 
@@ -272,12 +273,12 @@ def _par(words: str, place: Place, shape: str = "") -> str:
 
 
 def _share(width: float) -> float:
-    """Return a column's share; one below zero is as wide as so many letters."""
+    """Return a column's relative width; a negative input is a character count."""
     return width if width > 0 else float(max(-width, 2)) ** 0.7
 
 
 def _address(url: str) -> str | None:
-    """Return an address that Word accepts; one that is none would break the file."""
+    """Return a URL that Word accepts, or None: an invalid one corrupts the file."""
     try:
         parts = urlsplit(url)
     except ValueError:

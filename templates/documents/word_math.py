@@ -1,4 +1,4 @@
-"""Writes Word's equations (Office Math, ECMA-376 part 1, 22.1) as a line of text."""
+"""Converts Word equations (Office Math, ECMA-376 part 1, 22.1) to plain text."""
 
 import re
 
@@ -57,5 +57,5 @@ def _argument(sign: str, element: Xml | None) -> str:
 
 
 def _sign(element: Xml, name: str, default: str) -> str:
-    found = element.find(f"{element.tag}Pr/{M}{name}")
-    return default if found is None else str(found.get(f"{M}val", default))
+    setting = element.find(f"{element.tag}Pr/{M}{name}")
+    return default if setting is None else str(setting.get(f"{M}val", default))

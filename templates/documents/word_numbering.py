@@ -1,6 +1,6 @@
-"""Works out the headings and list numbers that Word shows; mammoth knows no numbers.
+"""Computes the heading levels and list numbers that Word shows, which mammoth drops.
 
-Each list item gets its level and its label as text at its start (``ITEM``).
+Each list item is prefixed with its level and label as text (``ITEM``).
 """
 
 import re
@@ -83,10 +83,12 @@ class _Lists:
 
     def __init__(self, package: Package) -> None:
         self._package = package
-        found = [each for part in package.parts("numbering") for each in part]
-        self._lists = {e.get(f"{W}numId"): e for e in found if e.tag == f"{W}num"}
+        definitions = [each for part in package.parts("numbering") for each in part]
+        self._lists = {e.get(f"{W}numId"): e for e in definitions if e.tag == f"{W}num"}
         self._abstract = {
-            e.get(f"{W}abstractNumId"): e for e in found if e.tag == f"{W}abstractNum"
+            e.get(f"{W}abstractNumId"): e
+            for e in definitions
+            if e.tag == f"{W}abstractNum"
         }
         # Lists with one abstract definition share their counters.
         self._counters: dict[Xml, dict[int, int]] = {}
@@ -95,11 +97,11 @@ class _Lists:
     def count(self, paragraph: Xml) -> tuple[int, str, str] | None:
         """Count a paragraph; return its level, label and number format, if any."""
         identity, level = self._place(paragraph)
-        if (shown := self._level(identity, level)) is None:
+        if (definition := self._level(identity, level)) is None:
             return None
         counters = self._counters.setdefault(self._definition(identity), {})
         override = value(self._override(identity, level), "startOverride")
-        start = number(override or value(shown, "start"), 1)
+        start = number(override or value(definition, "start"), 1)
         restarts = override is not None and (identity, level) not in self._begun
         self._begun.add((identity, level))
         counters[level] = start if restarts else counters.get(level, start - 1) + 1
@@ -110,10 +112,13 @@ class _Lists:
         def counted(match: re.Match[str]) -> str:
             other = self._level(identity, at := int(match[1]) - 1)
             count = counters.setdefault(at, number(value(other, "start"), 1))
-            is_legal = child(shown, "isLgl") is not None
+            is_legal = child(definition, "isLgl") is not None
             return _formatted(count, "decimal" if is_legal else _format(other))
 
-        form, text = _format(shown), (value(shown, "lvlText") or f"%{level + 1}.")[:50]
+        form, text = (
+            _format(definition),
+            (value(definition, "lvlText") or f"%{level + 1}.")[:50],
+        )
         label = "" if form == "bullet" else _PLACEHOLDER.sub(counted, text)
         return level, label.strip() if label.strip(" .") else "", form
 
@@ -128,24 +133,24 @@ class _Lists:
         return identity, min(number(level), _LEVELS - 1)
 
     def _definition(self, identity: str | None) -> Xml | None:
-        found = self._abstract.get(value(self._lists.get(identity), "abstractNumId"))
-        for style in self._package.styles(value(found, "numStyleLink"))[:1]:
+        abstract = self._abstract.get(value(self._lists.get(identity), "abstractNumId"))
+        for style in self._package.styles(value(abstract, "numStyleLink"))[:1]:
             linked = self._lists.get(value(style, "pPr", "numPr", "numId"))
-            found = self._abstract.get(value(linked, "abstractNumId"))
-        return found
+            abstract = self._abstract.get(value(linked, "abstractNumId"))
+        return abstract
 
     def _override(self, identity: str | None, level: int) -> Xml | None:
         return _at_level(self._lists.get(identity), "lvlOverride", level)
 
     def _level(self, identity: str | None, level: int) -> Xml | None:
-        own = child(self._override(identity, level), "lvl")
-        usual = _at_level(self._definition(identity), "lvl", level)
-        return usual if own is None else own
+        override = child(self._override(identity, level), "lvl")
+        default = _at_level(self._definition(identity), "lvl", level)
+        return default if override is None else override
 
 
 def _at_level(parent: Xml | None, name: str, level: int) -> Xml | None:
-    found = () if parent is None else parent.iterchildren(W + name)
-    return next((e for e in found if number(e.get(f"{W}ilvl")) == level), None)
+    children = () if parent is None else parent.iterchildren(W + name)
+    return next((e for e in children if number(e.get(f"{W}ilvl")) == level), None)
 
 
 def _format(level: Xml | None) -> str:
@@ -159,7 +164,7 @@ def _formatted(count: int, form: str) -> str:
         text = ascii_lowercase[letter] * (times + 1)
     elif form.endswith("Roman") and count > 0:
         text = ""
-        for worth, sign in _ROMAN.items():
-            times, count = divmod(count, worth)
-            text += sign * times
+        for amount, numeral in _ROMAN.items():
+            times, count = divmod(count, amount)
+            text += numeral * times
     return text.upper() if form.startswith("upper") else text

@@ -28,7 +28,9 @@ _STRICT = {
     }.items()
     for name in names
 }
-_NOT_WORD = "This isn't a Word (.docx) file. Open it, save it as .docx and send that."
+_NOT_WORD = (
+    "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."
+)
 
 
 class Package:
@@ -42,14 +44,14 @@ class Package:
         self.main = next(self._targets("", "officeDocument"), MAIN)
         if self.main not in self._files or self.document.tag != f"{W}document":
             raise rejected(_NOT_WORD)
-        found = (each for part in self.parts("styles") for each in part)
-        self._styles = {each.get(f"{W}styleId"): each for each in found}
+        styles = (each for part in self.parts("styles") for each in part)
+        self._styles = {each.get(f"{W}styleId"): each for each in styles}
         self._styles.pop(None, None)
         self._chains: dict[str | None, list[Xml]] = {}
 
     @property
     def document(self) -> Xml:
-        """The main text."""
+        """The main document part."""
         return self._tree(self.main)
 
     @property
@@ -78,13 +80,13 @@ class Package:
         return self._chains[identity]
 
     def packed(self) -> bytes:
-        """Return the file as it is now."""
-        etree, made = import_module("lxml.etree"), BytesIO()
-        with zipfile.ZipFile(made, "w") as file:
+        """Return the file's bytes, including any changes."""
+        etree, output = import_module("lxml.etree"), BytesIO()
+        with zipfile.ZipFile(output, "w") as file:
             for name, content in self._files.items():
                 tree = self._trees.get(name)
                 file.writestr(name, content if tree is None else etree.tostring(tree))
-        return made.getvalue()
+        return output.getvalue()
 
     def _tree(self, name: str) -> Xml:
         if name not in self._trees:
@@ -118,12 +120,12 @@ def child(element: Xml, *path: str) -> Xml | None:
 
 def value(element: Xml, *path: str) -> str | None:
     """Return the ``w:val`` of the element at a path."""
-    found = child(element, *path)
-    return None if found is None else found.get(VAL)
+    target = child(element, *path)
+    return None if target is None else target.get(VAL)
 
 
 def number(text: str | None, default: int = 0) -> int:
-    """Return a whole number of up to six digits, or the default."""
+    """Parse an integer of up to six digits, or return the default."""
     digits = (text or "").partition(".")[0]
     return int(digits[:6]) if digits.isdecimal() else default
 
@@ -135,9 +137,9 @@ def is_on(toggle: Xml | None) -> bool:
 
 def add(parent: Xml, name: str, val: str | None = None) -> Xml:
     """Append a WordprocessingML element and return it."""
-    made = parent.makeelement(W + name, {} if val is None else {VAL: val})
-    parent.append(made)
-    return made
+    element = parent.makeelement(W + name, {} if val is None else {VAL: val})
+    parent.append(element)
+    return element
 
 
 def run_of(beside: Xml, text: str) -> Xml:
@@ -148,7 +150,7 @@ def run_of(beside: Xml, text: str) -> Xml:
 
 
 def replace_by(element: Xml, *others: Xml) -> None:
-    """Put other elements, or nothing, in an element's place."""
+    """Replace an element with others, or remove it if none are given."""
     if (parent := element.getparent()) is not None:
         for each in others:
             element.addprevious(each)
@@ -158,6 +160,6 @@ def replace_by(element: Xml, *others: Xml) -> None:
 def text_of(element: Xml) -> str:
     """Return all text in an element, with a space between paragraphs."""
     breaks = (f"{W}p", f"{A}p", f"{W}tab", f"{W}br")
-    found = element.iter(f"{W}t", f"{W}delText", f"{M}t", f"{A}t", *breaks)
-    texts = (" " if each.tag in breaks else each.text or "" for each in found)
+    nodes = element.iter(f"{W}t", f"{W}delText", f"{M}t", f"{A}t", *breaks)
+    texts = (" " if each.tag in breaks else each.text or "" for each in nodes)
     return " ".join("".join(texts).split())

@@ -1,6 +1,6 @@
-"""What a Word file says, as pieces of Markdown: paragraphs, headings, lists, tables.
+"""Converts mammoth's HTML of a Word file into Markdown blocks.
 
-Read from the HTML that mammoth makes of it.
+A block is a paragraph, heading, list or table.
 """
 
 import re
@@ -24,7 +24,8 @@ _SLASH = re.compile(r"/(?=>\))")
 _CITES = re.compile(r"#((?:foot|end)note-\d+)")
 _LEADS_BACK = re.compile(r"#(?:foot|end)note-ref-\d+")
 _NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
-# Stand for what light formatting has no span for, until the Markdown is written.
+# Private-use placeholders for what rich text has no span for. They are replaced once
+# the Markdown is written.
 RESERVED = re.compile("[\U000f0000-\U000f000f]")
 _SUP, _SUB, _NOTE = "\U000f0000\U000f0001", "\U000f0002\U000f0003", "\U000f0004"
 _END_OF_NOTE = "\U000f0005"
@@ -45,7 +46,7 @@ _DEEPEST_HEADING = 6
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remark:
-    """A comment in the file, and who wrote it."""
+    """A Word comment and its author."""
 
     by: str
     text: str
@@ -53,10 +54,10 @@ class Remark:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Piece:
-    """What stands for itself in the text; ``words`` are its letters alone.
+    """A block of Markdown; ``words`` holds only its letters and digits.
 
-    A note stands in ``text`` where it is cited (`NOTE`); ``level`` is a heading's.
-    ``role`` is "title" or "subtitle" for paragraphs in those styles.
+    Footnotes are inlined in ``text`` where they are cited (`NOTE`). ``level`` is the
+    heading level. ``role`` is "title" or "subtitle" for paragraphs in those styles.
     """
 
     text: str
@@ -67,13 +68,13 @@ class Piece:
 
     @property
     def key(self) -> str:
-        """What tells it from others; programs write addresses with and without /."""
+        """The text to compare, ignoring the slash that editors add to URLs."""
         return _SLASH.sub("", self.text)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordText:
-    """What a file says; ``own`` are the places of what people write, from-until."""
+    """A file's blocks; ``own`` holds the index ranges of hand-written regions."""
 
     pieces: tuple[Piece, ...]
     own: tuple[tuple[int, int], ...]
@@ -81,12 +82,12 @@ class WordText:
 
 
 def letters(text: str) -> str:
-    """Return a text without what programs change by themselves."""
+    """Reduce a text to case-folded letters and digits, which editors do not alter."""
     return _NO_LETTER.sub("", text).casefold()
 
 
 class _Item(NamedTuple):
-    """A list item's place: ``label`` is "2." or "b)", and empty for a bullet."""
+    """A list item's level and label: "2." or "b)", or empty for a bullet."""
 
     level: int
     label: str
@@ -99,7 +100,7 @@ class _Item(NamedTuple):
 
 @dataclass(slots=True)
 class Reading:
-    """The HTML of a file, with its comments by their number."""
+    """Converts a file's HTML to blocks; ``remarks`` are its comments by id."""
 
     root: Element
     remarks: Mapping[str, Remark]
@@ -109,19 +110,19 @@ class Reading:
     losses: list[Loss] = field(default_factory=list)
 
     def text(self) -> WordText:
-        """Return what the file says, with each note where it is cited."""
+        """Return the file's blocks, with each footnote inlined where it is cited."""
         for note in self.root.find("li"):
             self.notes[note.anchor] = " ".join(self._lines(note)).replace("\\\n", " ")
             if note.anchor.startswith("endnote"):
                 self.losses.append(Loss(LossKind.ENDNOTE, _said(note)))
         pieces: list[Piece] = []
-        begun, own = 0, []
+        start, own = 0, []
         for blocks in _grouped(self.root):
             for edge in filter(None, map(_edge, _links(blocks))):
                 if edge == OWN:
-                    begun = len(pieces)
+                    start = len(pieces)
                 else:
-                    own.append((begun, len(pieces)))
+                    own.append((start, len(pieces)))
             if piece := self._piece(blocks):
                 pieces.append(piece)
         return WordText(pieces=tuple(pieces), own=tuple(own), losses=tuple(self.losses))
@@ -134,8 +135,8 @@ class Reading:
         elif level:
             text = _heading(level, self._spans(first))
         else:
-            found = self._list(blocks) if _item(first) else self._blocks(first)
-            text = _written(tuple(found))
+            rich_blocks = self._list(blocks) if _item(first) else self._blocks(first)
+            text = _written(tuple(rich_blocks))
         if not text:
             return None
         struck = (each.text() for block in blocks for each in block.find("s"))
@@ -165,8 +166,8 @@ class Reading:
             yield Block(spans=tuple(self._spans(block)))
 
     def _list(self, paragraphs: Sequence[Element]) -> list[Block]:
-        """Return list items; a label that Markdown would not count is kept as text."""
-        made, last = list[Block](), dict[int, int | None]()
+        """Return list items; a label that Markdown cannot express is kept as text."""
+        blocks, last = list[Block](), dict[int, int | None]()
         for paragraph in paragraphs:
             item, spans = _item(paragraph) or _Item(0, ""), (*self._spans(paragraph),)
             last = {at: number for at, number in last.items() if at <= item.level}
@@ -178,14 +179,14 @@ class Reading:
             if is_counted or not item.label:
                 last[item.level] = number = item.number
                 kind = BlockKind.ITEM
-                made.append(Block(kind=kind, spans=spans, level=level, number=number))
+                blocks.append(Block(kind=kind, spans=spans, level=level, number=number))
             elif level:
                 more = (Span(f"\n{item.label} "), *spans)
-                made[-1] = replace(made[-1], spans=made[-1].spans + more)
+                blocks[-1] = replace(blocks[-1], spans=blocks[-1].spans + more)
             else:
-                made.append(Block(spans=(Span(f"{item.label} "), *spans)))
+                blocks.append(Block(spans=(Span(f"{item.label} "), *spans)))
                 last.clear()
-        return made
+        return blocks
 
     def _table(self, table: Element) -> str:
         grid = _grid(table)
@@ -193,7 +194,7 @@ class Reading:
         cells = [cell for row in grid for cell in row.values()]
         if merged := [each for each in cells if each.attributes and _said(each)]:
             self.losses.append(Loss(LossKind.MERGED, _said(merged[0])))
-        # A heading row is printed as plain text, again on every page.
+        # A header row is printed as plain text and repeats on every page.
         first = [*grid[0].values()] if grid else []
         if any(e.tag in _NOT_PLAIN or _is_link(e) for c in first for e in c.walk()):
             grid.insert(0, {})
@@ -209,7 +210,7 @@ class Reading:
         return "<br>".join(lines).replace("\\\n", "<br>").replace("|", "\\|")
 
     def _lines(self, parent: Element, *, is_head: bool = False) -> Iterator[str]:
-        """Yield the paragraphs of a cell or a note, which can hold no blocks."""
+        """Yield the paragraphs of a cell or footnote, which cannot contain blocks."""
         for block in parent.elements():
             if block.tag == "table":
                 self.losses.append(Loss(LossKind.NESTED, _said(block)))
@@ -240,12 +241,12 @@ class Reading:
                 yield from self._styled(child, styles)
 
     def _cited(self, element: Element) -> str:
-        """Return the note that a mark cites, for the first time or again."""
+        """Return the footnote that a reference cites, for the first time or again."""
         target = element.attributes.get("href", "")
         if note := _cites(element):
             self.cited[element.text().strip("[]")] = note
         elif target.startswith("#") and any(element.find("sup")):
-            # Some programs lose where a second citation leads, but not its number.
+            # Some editors drop the target of a repeated citation but keep its number.
             note = self.cited.get(element.text(), "")
         return note
 
@@ -262,32 +263,32 @@ class Reading:
         )
         address = child.attributes.get("href", "")
         if _is_link(child):
-            # Some programs end an address with a stroke that nobody wrote.
-            shown = child.text()
-            is_same = address.removesuffix("/") == shown.removesuffix("/")
-            more["url"] = shown if is_same else address.replace(" ", "%20")
-        signs = _RECORD if address[:1] == "#" else ""
-        signs = {"sup": _SUP, "sub": _SUB}.get(child.tag, signs)
+            # Some editors add a trailing slash to URLs.
+            link_text = child.text()
+            is_same = address.removesuffix("/") == link_text.removesuffix("/")
+            more["url"] = link_text if is_same else address.replace(" ", "%20")
+        markers = _RECORD if address[:1] == "#" else ""
+        markers = {"sup": _SUP, "sub": _SUB}.get(child.tag, markers)
         spans = [*self._spans(child, **styles | more)]
         if not NOTE.sub("", "".join(each.text for each in spans)).strip():
-            signs = ""  # the mark of a note is raised anyway
-        yield from (Span(signs[:1]), *spans, Span(signs[1:]))
+            markers = ""  # a footnote mark is superscript anyway
+        yield from (Span(markers[:1]), *spans, Span(markers[1:]))
 
 
 def _heading(level: int, spans: Iterable[Span]) -> str:
-    """Return a heading; it is printed as plain text, so notes and pictures follow."""
+    """Return a plain-text heading, followed by any footnotes and images it had."""
     line = _inline(_unbold(spans)).replace("\\\n", " ")
     words = _ATTACHED.sub("", line).strip()
-    # A section's heading has level two, and is Word's first.
+    # A section heading is level two in Markdown and level one in Word.
     heading = f"{'#' * min(level + 1, _DEEPEST_HEADING)} {words}" if words else ""
     return f"{heading}\n\n{''.join(_ATTACHED.findall(line))}".strip()
 
 
 def _grouped(root: Element) -> Iterator[list[Element]]:
-    """Yield each block of the text by itself, and the items of a list together."""
+    """Yield each block separately, but the items of a list together."""
     group, first = list[Element](), None
     for block in root.elements():
-        if block.tag in {"ol", "dl"}:  # the notes and the comments
+        if block.tag in {"ol", "dl"}:  # footnotes and comments
             continue
         item = _item(block)
         is_same_list = item is not None and first is not None
@@ -309,7 +310,7 @@ def _item(block: Element) -> _Item | None:
 
 
 def _grid(table: Element) -> list[dict[int, Element]]:
-    """Return the cells of each row by the column in which they begin."""
+    """Return each row's cells by their starting column."""
     grid, covered_until = list[dict[int, Element]](), dict[int, int]()
     for at, row in enumerate(each for each in table.elements() if each.tag == "tr"):
         grid.append({})
@@ -318,11 +319,13 @@ def _grid(table: Element) -> list[dict[int, Element]]:
             while covered_until.get(column, 0) > at:
                 column += 1
             grid[-1][column] = cell
-            high, wide = (
+            rowspan, colspan = (
                 int(cell.attributes.get(e, 1)) for e in ("rowspan", "colspan")
             )
-            covered_until |= dict.fromkeys(range(column, column + wide), at + high)
-            column += wide
+            covered_until |= dict.fromkeys(
+                range(column, column + colspan), at + rowspan
+            )
+            column += colspan
     return grid
 
 
@@ -350,7 +353,7 @@ def _comment(anchor: Element) -> str:
 
 
 def _is_ours(element: Element) -> bool:
-    """Whether mammoth added it: the mark of a comment, or the arrow after a note."""
+    """Whether mammoth added the element: a comment mark or a footnote backlink."""
     target = element.attributes.get("href", "")
     return bool(_comment(element) or _LEADS_BACK.fullmatch(target))
 
@@ -360,7 +363,7 @@ def _referred(match: re.Match[str]) -> str:
 
 
 def _unbold(spans: Iterable[Span]) -> Iterator[Span]:
-    """Headings of sections and columns are bold without a sign."""
+    """Remove bold, which is implicit in headings and table headers."""
     return (replace(each, bold=False) for each in spans)
 
 
@@ -370,7 +373,7 @@ def _inline(spans: Iterable[Span]) -> str:
 
 @lru_cache(maxsize=10_000)
 def _written(blocks: tuple[Block, ...]) -> str:
-    """Write Markdown; most pieces of an edited file are those that went out."""
+    """Convert blocks to Markdown; cached, as most blocks of a file are unedited."""
     return to_markdown(tidy(blocks))
 
 
@@ -380,7 +383,7 @@ def _said(element: Element) -> str:
 
 
 def _words(element: Element) -> Iterator[str]:
-    """Yield the text without list labels and the signs of notes and comments."""
+    """Yield the text without list labels, footnote marks and comment marks."""
     for child in element.children:
         if isinstance(child, str):
             yield ITEM.sub("", child)

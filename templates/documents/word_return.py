@@ -1,7 +1,7 @@
-"""An edited Word file as the Markdown draft that it came from, with its edits in it.
+"""Applies the edits in a Word file to the Markdown draft it was exported from.
 
-The edition that went out is written as Word and read once more in the same way: what
-differs was edited. Paragraphs that nobody touched keep their own Markdown.
+The original edition is exported to Word and parsed in the same way as the edited file,
+so every difference is an edit. Untouched paragraphs keep their original Markdown.
 """
 
 import re
@@ -25,7 +25,7 @@ from templates.documents.word_changes import Album, WordFile, read_word
 from templates.documents.word_pieces import NOTE, Piece, WordText, letters
 
 _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
-_SOMEBODY = "Somebody"
+_SOMEBODY = "Someone"
 _CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
 _ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
 _SIDES = re.compile(r"\|[ :|-]+\|")
@@ -34,13 +34,13 @@ _NEW_NOTE = "note"
 _NOTE_SIGNS = re.compile(r"[\s\\*_<>/]+")
 _DIGITS = re.compile(r"\d+")
 _EXCERPT = 60
-# An edition as Word showed it, and the names of its charts by their descriptions.
+# The original edition as parsed from Word, and its chart names by alt text.
 Sent = tuple[WordText, Mapping[str, str]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Returned:
-    """The draft with the edits in it, and what is no text of the paper by itself."""
+    """The draft with the edits applied, plus suggestions, losses and new images."""
 
     markdown: str
     notes: tuple[GeneratedEdit, ...]
@@ -50,13 +50,13 @@ class Returned:
 
 @dataclass(frozen=True, slots=True)
 class Edits:
-    """What became of the pieces of a text: by their place, and before a place."""
+    """Changed blocks by index, and added blocks by the index they precede."""
 
     changed: dict[int, Sequence[Piece]] = field(default_factory=dict)
     added: dict[int, list[Piece]] = field(default_factory=dict)
 
     def take(self, start: int, end: int) -> "Edits":
-        """Take out those of a part, and return them by their places in it."""
+        """Remove the edits in a range, and return them indexed from its start."""
         changed = self.changed.keys() & range(start, end)
         added = self.added.keys() & range(start, end + 1)
         return Edits(
@@ -65,7 +65,7 @@ class Edits:
         )
 
     def texts(self, start: int, end: int, pieces: Sequence[Piece] = ()) -> list[str]:
-        """Return what is new between two places; with ``pieces``, all there is."""
+        """Return the new texts in a range; with ``pieces``, unchanged ones too."""
         found = list[Piece]()
         for at in range(start, end):
             found += [
@@ -76,12 +76,12 @@ class Edits:
 
 
 def returned(data: bytes, markdown: str, sent: Sent | None = None) -> Returned:
-    """Put what was edited in a Word file into the edition that it was made from.
+    """Apply a Word file's edits to the edition it was exported from.
 
-    ``sent`` is ``went_out(markdown)``, if the caller has it.
+    ``sent`` is the parsed original edition, if the caller already has it.
 
     Raises:
-        ImportRejectedError: the file cannot be read.
+        ImportRejectedError: The file cannot be read.
     """
     base, drawn = sent or went_out(markdown)
     album = Album(markdown, dict(drawn))
@@ -107,7 +107,7 @@ def returned(data: bytes, markdown: str, sent: Sent | None = None) -> Returned:
         replace(places[at], before=_shown([old[at]]), after=_shown(new))
         for at, new in sorted(edits.changed.items())
     ]
-    # Nobody writes there, so it is kept as text that has no place yet.
+    # Text added outside the editable regions is kept as unplaced text.
     rest = [_shown(new) for _, new in sorted(edits.added.items())]
     moved = [places[_before(spans, at)] for at in range(len(file.plain.pieces) + 1)]
     return Returned(
@@ -120,43 +120,45 @@ def returned(data: bytes, markdown: str, sent: Sent | None = None) -> Returned:
 
 @lru_cache(maxsize=1)
 def went_out(markdown: str) -> Sent:
-    """Read what went out; several people often bring the same edition back."""
+    """Parse the original edition; cached, as several people often edit the same one."""
     album = Album(markdown)
     written = render_docx(markdown, pictures=album.dots())
     return read_word(written.content, album).plain, album.drawn
 
 
 def _places(markdown: str, pieces: Sequence[Piece]) -> list[GeneratedEdit]:
-    """Return the place of each piece, and of what follows the last one."""
-    named = {
+    """Return the location of each block, and of anything after the last one."""
+    anchors = {
         letters(each["words"]): each["anchor"] for each in _HEADING.finditer(markdown)
     }
-    found, place = [], GeneratedEdit()
+    locations, place = [], GeneratedEdit()
     for piece in pieces:
-        if piece.level and piece.words in named:
-            place = place.below([named[piece.words]])
-        found.append(place)
-    return [*found, place]
+        if piece.level and piece.words in anchors:
+            place = place.below([anchors[piece.words]])
+        locations.append(place)
+    return [*locations, place]
 
 
 def _shown(pieces: Iterable[Piece]) -> str:
-    """Return pieces with their notes in brackets, as a comment can say them."""
+    """Return blocks as text for a comment, with footnotes in brackets."""
     return "\n\n".join(NOTE.sub(" (\\1)", each.text) for each in pieces)
 
 
 def suggestions(
     file: WordFile, places: Sequence[GeneratedEdit]
 ) -> Iterator[GeneratedEdit]:
-    """Yield what was tracked or commented, each with who did it.
+    """Yield tracked changes and comments with their authors.
 
-    ``places`` says where each piece of the file stands, and what follows the last.
+    ``places`` holds the location of each block, and of anything after the last one.
     """
     plain, accepted = file.plain.pieces, file.accepted.pieces
     spans = [*_spans(plain, accepted)] if file.tracked else []
-    taken = {
+    deleted = {
         _shown(plain[e.start : e.end]): e for e in spans if e.new_start == e.new_end
     }
-    put = {_shown(accepted[e.new_start : e.new_end]) for e in spans if e.start == e.end}
+    inserted = {
+        _shown(accepted[e.new_start : e.new_end]) for e in spans if e.start == e.end
+    }
     for start, end, new_start, new_end in spans:
         old, new = plain[start:end], accepted[new_start:new_end]
         words = letters("".join(each.text for each in (*old, *new)))
@@ -164,18 +166,20 @@ def suggestions(
         people = people or {by for by, _ in file.tracked}
         by, before, after = ", ".join(sorted(people)), _shown(old), _shown(new)
         note = replace(places[start], before=before, after=after, by=by or _SOMEBODY)
-        if not old and after in taken:
-            where = f"after: {_excerpt(accepted[new_start - 1])}"
+        if not old and after in deleted:
+            where = f"to after: {_excerpt(accepted[new_start - 1])}"
             where = where if new_start else "to the beginning."
             yield replace(note, before=after, after="", said=f"Move this {where}")
-        elif new or before not in put:
+        elif new or before not in inserted:
             yield note
-    about = {e: (at, [piece]) for at, piece in enumerate(plain) for e in piece.remarks}
+    commented = {
+        e: (at, [piece]) for at, piece in enumerate(plain) for e in piece.remarks
+    }
     for start, _, new_start, new_end in spans:
         for piece in accepted[new_start:new_end]:
-            about = dict.fromkeys(piece.remarks, (start, [piece])) | about
+            commented = dict.fromkeys(piece.remarks, (start, [piece])) | commented
     for remark in file.remarks:
-        (at, pieces), by = about.get(remark, (0, [])), remark.by or _SOMEBODY
+        (at, pieces), by = commented.get(remark, (0, [])), remark.by or _SOMEBODY
         if remark.text:
             yield replace(places[at], before=_shown(pieces), said=remark.text, by=by)
 
@@ -185,21 +189,21 @@ def _excerpt(piece: Piece) -> str:
 
 
 def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
-    """Yield the file's losses, but not the contents and footers that we wrote."""
+    """Yield the file's losses, except for the contents and footers that we wrote."""
 
     def words(text: str) -> str:
-        return _DIGITS.sub("", letters(text))  # they have page numbers
+        return _DIGITS.sub("", letters(text))  # ignore page numbers
 
     headings = (e.words for e in (*base.pieces, *file.plain.pieces) if e.level)
     ours = {*map(words, (*headings, *(e.text for e in base.losses), "", "Contents"))}
     for loss in file.losses:
-        is_furniture = loss.kind in {LossKind.CONTENTS, LossKind.MARGIN}
-        if words(loss.text) not in ours if is_furniture else loss not in base.losses:
+        is_boilerplate = loss.kind in {LossKind.CONTENTS, LossKind.MARGIN}
+        if words(loss.text) not in ours if is_boilerplate else loss not in base.losses:
             yield loss
 
 
 def _before(spans: Sequence[Span], at: int) -> int:
-    """Return where a piece of the edited file stood in the edition."""
+    """Return the original index of a block in the edited file."""
     moved = 0
     for span in spans:
         if at < span.new_start:
@@ -211,19 +215,19 @@ def _before(spans: Sequence[Span], at: int) -> int:
 
 
 def _spans(old: Sequence[Piece], new: Sequence[Piece]) -> Iterator[Span]:
-    """Yield which pieces became which, as small as they can be told apart."""
+    """Yield the smallest ranges of old blocks and the new ones that replace them."""
     words = [each.words for each in old], [each.words for each in new]
     return paired([each.key for each in old], [each.key for each in new], words)
 
 
-# --- One hand-written text with its edits ---
+# --- Applying edits to one hand-written section ---
 
 
 def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
-    """Return the text with its edits; ``pieces`` are what Word showed of it.
+    """Return the text with its edits applied; ``pieces`` are its original blocks.
 
-    They are found again in the Markdown by their letters. What was not edited stays
-    as it was written, sign for sign; what was edited is written anew.
+    Blocks are located in the Markdown by their letters. Unedited ones are kept
+    character for character, and edited ones are rewritten.
     """
     if not edits.changed and not edits.added:
         return body
@@ -231,36 +235,36 @@ def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
     blocks = _found(body, pieces)
     if blocks is None:
         return with_notes("\n\n".join(edits.texts(0, len(pieces), pieces)))
-    lines, made, at, seen = body.split("\n"), list[str](), 0, 0
+    lines, output, at, seen = body.split("\n"), list[str](), 0, 0
     for start, end, first, last in blocks:
-        made += lines[at:start]
+        output += lines[at:start]
         for text in edits.texts(seen, first):
-            made += [text, ""]
-        # What was added at its edges stands before or after it.
+            output += [text, ""]
+        # Additions at the block's boundaries go before or after it.
         added = {e: new for e, new in edits.added.items() if first < e < last}
         if added or not edits.changed.keys().isdisjoint(range(first, last)):
             text = "\n\n".join(Edits(edits.changed, added).texts(first, last, pieces))
-            made += _as_wide(lines[start:end], text) if text else []
-            # A deleted paragraph takes the empty line after it along.
+            output += _as_wide(lines[start:end], text) if text else []
+            # Delete the blank line after a deleted paragraph too.
             at = end + (not text and lines[end : end + 1] == [""])
         else:
-            made += lines[start:end]
+            output += lines[start:end]
             at = end
         seen = last
     for text in edits.texts(seen, len(pieces)):
-        made += ["", text]
-    return with_notes("\n".join(made + lines[at:]), body, pieces)
+        output += ["", text]
+    return with_notes("\n".join(output + lines[at:]), body, pieces)
 
 
 def _without_pictures(body: str, changed: Sequence[Piece]) -> str:
-    """Take out pictures that stood alone and were changed: no letters find them."""
+    """Remove changed standalone images, which have no letters to be located by."""
     for name in _PICTURE.findall("".join(e.text for e in changed if not e.words)):
         body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
     return body
 
 
 def _as_wide(before: Sequence[str], text: str) -> list[str]:
-    """Return the lines of a text; a table keeps the sides of its columns."""
+    """Split a text into lines, keeping a table's original column alignment."""
     lines = text.split("\n")
     is_table = len(before) > 1 and _SIDES.fullmatch(before[1]) is not None
     if is_table and len(lines) > 1 and lines[1].count("|") == before[1].count("|"):
@@ -268,43 +272,43 @@ def _as_wide(before: Sequence[str], text: str) -> list[str]:
     return lines
 
 
-# --- Where the pieces stand in the Markdown ---
+# --- Locating blocks in the Markdown ---
 
 
 def _found(body: str, pieces: Sequence[Piece]) -> list[Span] | None:
-    """Return which lines say which pieces, or None where that cannot be told."""
-    read = as_markdown(body)
-    if read.count("\n") != body.count("\n"):
+    """Map line ranges to Word blocks, or return None if they cannot be matched."""
+    normalised = as_markdown(body)
+    if normalised.count("\n") != body.count("\n"):
         return None
-    found, at, lines = list[Span](), 0, body.split("\n")
-    for start, end, words in _blocks(read):
+    spans, at, lines = list[Span](), 0, body.split("\n")
+    for start, end, words in _blocks(normalised):
         while words and at < len(pieces) and not pieces[at].words:
-            at += 1  # a picture
-        first, left = at, words
-        while left and at < len(pieces) and left.startswith(pieces[at].words):
-            left = left.removeprefix(pieces[at].words)
+            at += 1  # an image
+        first, remaining = at, words
+        while remaining and at < len(pieces) and remaining.startswith(pieces[at].words):
+            remaining = remaining.removeprefix(pieces[at].words)
             at += 1
-        if left:
+        if remaining:
             return None
         if words:
-            # The empty line after a list is no part of it.
+            # The blank line after a list is not part of it.
             filled = "\n".join(lines[start:end]).rstrip().count("\n") + 1
-            found.append(Span(start, start + filled, first, at))
-    # Notes that nobody cites stand at the end.
+            spans.append(Span(start, start + filled, first, at))
+    # Uncited footnotes come last.
     notes = {letters(match["text"] or "") for match in NOTE_TEXT.finditer(body)}
-    return found if all(each.words in {"", *notes} for each in pieces[at:]) else None
+    return spans if all(each.words in {"", *notes} for each in pieces[at:]) else None
 
 
 def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
-    """Yield the lines of each block and its letters; notes and comments have none."""
+    """Yield each block's line range and letters, ignoring footnotes and comments."""
     tokens = reader().parse(body)
-    begun, words = (0, 0), list[str]()
+    line_range, words = (0, 0), list[str]()
     for token in tokens:
         if token.level == 0 and token.nesting >= 0 and token.map:
-            begun, words = (token.map[0], token.map[1]), []
+            line_range, words = (token.map[0], token.map[1]), []
         words += _said(token)
         if token.level == 0 and token.nesting <= 0:
-            yield *begun, letters(_ASIDE.sub("", "".join(words)))
+            yield *line_range, letters(_ASIDE.sub("", "".join(words)))
 
 
 def _said(token: Token) -> Iterator[str]:
@@ -318,19 +322,25 @@ def _said(token: Token) -> Iterator[str]:
         before = child.content
 
 
-# --- Notes: Word has them where they are cited, Markdown below ---
+# --- Footnotes: inline in Word, defined below the text in Markdown ---
 
 
 def with_notes(text: str, body: str = "", pieces: Sequence[Piece] = ()) -> str:
-    """Give notes their labels, and drop those that nothing cites any more.
+    """Label inline footnotes, and drop those that are no longer cited.
 
-    ``body`` is the text before it was edited, and ``pieces`` what Word showed of it.
+    ``body`` is the text before editing, and ``pieces`` are its original Word blocks.
     """
-    there = {match["label"]: match for match in NOTE_TEXT.finditer(body)}
-    by_words = {_note_words(e["text"]): label for label, e in there.items() if label}
-    shown = (words for each in pieces for words in NOTE.findall(each.text))
-    labels = {e: by_words[key] for e in shown if (key := _note_words(e)) in by_words}
-    free = (e for number in count(1) if (e := f"{_NEW_NOTE}{number}") not in there)
+    definitions = {match["label"]: match for match in NOTE_TEXT.finditer(body)}
+    by_words = {
+        _note_words(e["text"]): label for label, e in definitions.items() if label
+    }
+    inline_notes = (words for each in pieces for words in NOTE.findall(each.text))
+    labels = {
+        e: by_words[key] for e in inline_notes if (key := _note_words(e)) in by_words
+    }
+    free = (
+        e for number in count(1) if (e := f"{_NEW_NOTE}{number}") not in definitions
+    )
     new = dict[str, str]()
 
     def cited(match: re.Match[str]) -> str:
@@ -341,8 +351,10 @@ def with_notes(text: str, body: str = "", pieces: Sequence[Piece] = ()) -> str:
 
     text = NOTE.sub(cited, text)
     before = {match["label"] for match in _CITED.finditer(body)}
-    gone = before - {match["label"] for match in _CITED.finditer(text)}
-    text = NOTE_TEXT.sub(lambda match: "" if match["label"] in gone else match[0], text)
+    uncited = before - {match["label"] for match in _CITED.finditer(text)}
+    text = NOTE_TEXT.sub(
+        lambda match: "" if match["label"] in uncited else match[0], text
+    )
     notes = "\n".join(f"[^{label}]: {words}" for label, words in new.items())
     return f"{text.rstrip()}\n\n{notes}\n" if notes else text
 

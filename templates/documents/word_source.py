@@ -1,6 +1,6 @@
-"""Rewrites what mammoth would drop or misread in a Word file into what it can read.
+"""Rewrites the parts of a Word file that mammoth would drop or misread.
 
-Whatever has no plain equivalent is reported as a loss, for the preview of the import.
+Anything without a plain equivalent is reported as a loss in the import preview.
 """
 
 import re
@@ -38,7 +38,7 @@ _FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
 # These fields store no result: Word draws them from their instruction.
 _SHOWS_INSTRUCTION = re.compile(r"\s*(?:EQ|SYMBOL|MACROBUTTON|GOTOBUTTON)\s")
 _SYMBOL_FONTS = {"Symbol", "Webdings", "Wingdings", "Wingdings 2", "Wingdings 3"}
-# Word adds a grid column wherever two rows' borders miss each other by a hair.
+# Word adds a grid column wherever the borders of two rows are slightly misaligned.
 _SLIVER_TWIPS = 200
 _MOST_COLUMNS = 63  # Word's own limit
 _CROPPED = 2000  # thousandths of a per cent
@@ -68,7 +68,7 @@ def simplify(package: Package, *, accept: bool) -> list[Loss]:
 
 
 def _choose_alternatives(story: Xml) -> None:
-    """Keep one of the forms in which Word stores a thing for old and new readers."""
+    """Keep one of the alternatives that Word stores for old and new readers."""
     for each in reversed([*story.iter(f"{_MC}AlternateContent")]):
         new, old = each.find(f"{_MC}Choice"), each.find(f"{_MC}Fallback")
         has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
@@ -77,15 +77,17 @@ def _choose_alternatives(story: Xml) -> None:
 
 
 def _resolve_changes(story: Xml, *, accept: bool) -> None:
-    gone, cell = (DELETED, "cellDel") if accept else (INSERTED, "cellIns")
+    dropped, cell = (DELETED, "cellDel") if accept else (INSERTED, "cellIns")
     for each in [*story.iter(f"{W}rPrChange", f"{W}pPrChange")]:
-        now = each.getparent()
-        marks = [*now.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
+        current = each.getparent()
+        marks = [*current.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
         before = [old for properties in each for old in properties]
-        now[:] = [e for e in now if e is not each] if accept else [*before, *marks]
+        current[:] = (
+            [e for e in current if e is not each] if accept else [*before, *marks]
+        )
     for each in [*story.iter(*INSERTED, *DELETED, W + cell)]:
         parent = each.getparent()
-        if each.tag not in {*gone, W + cell}:
+        if each.tag not in {*dropped, W + cell}:
             replace_by(each, *each)
         elif parent.tag in {f"{W}trPr", f"{W}tcPr"}:
             replace_by(parent.getparent())
@@ -110,9 +112,13 @@ def _join_next(paragraph: Xml) -> None:
 
 def _property(run: Xml, name: str, package: Package, style: str | None = None) -> Xml:
     """Return a run's property: its own, its style's or its paragraph style's."""
-    places = (run, *package.styles(value(run, "rPr", "rStyle")), *package.styles(style))
-    found = (child(each, "rPr", name) for each in places)
-    return next((each for each in found if each is not None), None)
+    sources = (
+        run,
+        *package.styles(value(run, "rPr", "rStyle")),
+        *package.styles(style),
+    )
+    candidates = (child(each, "rPr", name) for each in sources)
+    return next((each for each in candidates if each is not None), None)
 
 
 def _remove_hidden(story: Xml, package: Package) -> Iterator[Loss]:
@@ -128,17 +134,17 @@ def _remove_hidden(story: Xml, package: Package) -> Iterator[Loss]:
     ]
     for (_, hidden), group in groupby(runs, lambda each: each[:2]):
         if hidden:
-            taken = story.makeelement(f"{W}p")
+            removed = story.makeelement(f"{W}p")
             for *_, run in group:
                 # A field that is only partly hidden still has to begin and end.
-                taken.extend([e for e in run if e.tag != f"{W}fldChar"])
+                removed.extend([e for e in run if e.tag != f"{W}fldChar"])
             kinds = (f"{W}drawing", f"{W}footnoteReference", f"{W}endnoteReference")
-            if text_of(taken) or next(taken.iter(*kinds), None) is not None:
-                yield Loss(LossKind.HIDDEN, text_of(taken))
+            if text_of(removed) or next(removed.iter(*kinds), None) is not None:
+                yield Loss(LossKind.HIDDEN, text_of(removed))
 
 
 def _flatten_drawings(story: Xml, package: Package) -> Iterator[Loss]:
-    """Put the text of boxes and SmartArt below its paragraph; report charts."""
+    """Move the text of text boxes and SmartArt below its paragraph; report charts."""
     for drawing in reversed([*story.iter(f"{W}drawing", f"{W}pict", f"{W}object")]):
         paragraph = next(drawing.iterancestors(f"{W}p"), drawing)
         if drawing.find(f"*/{_FRAME}docPr[@hidden='1']") is not None:
@@ -176,19 +182,21 @@ def _is_cropped(margins: Xml) -> bool:
 
 
 def _paragraph(beside: Xml, text: str) -> Xml:
-    made = beside.makeelement(f"{W}p")
-    made.append(run_of(beside, text))
-    return made
+    paragraph = beside.makeelement(f"{W}p")
+    paragraph.append(run_of(beside, text))
+    return paragraph
 
 
 def _name(drawing: Xml) -> str:
-    found = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
+    elements = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
     keys = ("title", "descr", "name", "ProgID")
-    return next((each.get(key) for each in found for key in keys if each.get(key)), "")
+    return next(
+        (each.get(key) for each in elements for key in keys if each.get(key)), ""
+    )
 
 
 def _ungroup_pictures(drawing: Xml) -> None:
-    """Bring the pictures of a group or a canvas up to where mammoth looks for them."""
+    """Move grouped images up to where mammoth looks for them."""
     for data in drawing.findall(f"*/{A}graphic/{A}graphicData"):
         data[:] = [*data.iter(_PICTURE)] or [*data.iter(*_CHARTS)]
 
@@ -203,7 +211,7 @@ def _write_equations(story: Xml) -> Iterator[Loss]:
 
 
 def _rewrite_fields(story: Xml) -> Iterator[Loss]:
-    """Make every field a complex one, with a link's address in one piece."""
+    """Convert simple fields to complex ones, and join split hyperlink instructions."""
     for simple in [*story.iter(f"{W}fldSimple")]:
         begin, end = (story.makeelement(f"{W}r") for _ in range(2))
         add(begin, "fldChar").set(f"{W}fldCharType", "begin")
@@ -267,26 +275,30 @@ def _rewrite_runs(story: Xml, package: Package) -> None:
 
 
 def _apply_style(properties: Xml, package: Package) -> None:
-    """Give a run the marks of its character style: a raised 2 is no plain 2."""
+    """Apply a character style's formatting directly, so that superscripts survive."""
     run = properties.getparent()
     if child(run, "t") is not None:
         for name in ("vertAlign", "strike", "b", "i"):
-            found = _property(run, name, package)
-            if found is not None and found.getparent() is not properties:
-                properties.append(deepcopy(found))
+            inherited = _property(run, name, package)
+            if inherited is not None and inherited.getparent() is not properties:
+                properties.append(deepcopy(inherited))
 
 
 def _write_symbols(run: Xml, font: str) -> None:
-    """In these fonts "m" is µ; mammoth knows that of ``w:sym`` only."""
+    """Convert symbol-font text ("m" is µ) to ``w:sym``, which mammoth understands."""
     for text in run.findall(f"{W}t"):
-        signs = list[Xml]()
-        for sign in text.text or "":
-            code = ord(sign) - 0xF000 if "\uf000" <= sign <= "\uf0ff" else ord(sign)
-            told = {f"{W}font": font, f"{W}char": f"{code:04X}"}
+        elements = list[Xml]()
+        for character in text.text or "":
+            code = (
+                ord(character) - 0xF000
+                if "\uf000" <= character <= "\uf0ff"
+                else ord(character)
+            )
+            attributes = {f"{W}font": font, f"{W}char": f"{code:04X}"}
             is_symbol = " " < chr(code) <= "\xff"
-            signs += [run.makeelement(f"{W}sym", told)] * is_symbol
-            signs += [] if is_symbol else run_of(run, chr(code))
-        replace_by(text, *signs)
+            elements += [run.makeelement(f"{W}sym", attributes)] * is_symbol
+            elements += [] if is_symbol else run_of(run, chr(code))
+        replace_by(text, *elements)
 
 
 def _join_drop_caps(story: Xml) -> None:
@@ -313,20 +325,20 @@ def _square_tables(story: Xml) -> None:
 
 
 def _direct(parent: Xml, name: str) -> list[Xml]:
-    """Return the rows of a table or the cells of a row, out of content controls."""
-    found = list[Xml]()
+    """Return a table's rows or a row's cells, unwrapping content controls."""
+    children = list[Xml]()
     for each in parent:
         if each.tag == W + name:
-            found.append(each)
+            children.append(each)
         elif each.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
-            found += _direct(each, name)
-    return found
+            children += _direct(each, name)
+    return children
 
 
 def _square_row(
     row: Xml, widths: list[int], above: set[tuple[int, int]]
 ) -> set[tuple[int, int]]:
-    """Mend a row and return where its cells begin and end, like ``above``."""
+    """Repair a row, and return its cells' column ranges in the form of ``above``."""
 
     def columns(start: int, span: int) -> int:
         return span - sum(0 < w < _SLIVER_TWIPS for w in widths[start : start + span])

@@ -1,4 +1,7 @@
-"""Words of the paper for slugs, dates and numbers. Plain English, no escaping."""
+"""English wording for slugs, dates and numbers in the paper. Nothing is escaped.
+
+Groups' own templates see this module as ``words``, so its public names are fixed.
+"""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -26,7 +29,7 @@ MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
     *("August", "September", "October", "November", "December"),
 )
-NONE = "\u2013"  # an en dash: nothing to say in this cell
+NONE = "\u2013"  # an en dash marks an empty cell
 _NUMBERS = (
     *("no", "one", "two", "three", "four", "five", "six"),
     *("seven", "eight", "nine", "ten", "eleven", "twelve"),
@@ -35,10 +38,10 @@ _SENTENCE_ENDS = (".", "!", "?", "…")
 _WITH_ARTICLE = ("Netherlands", "United ", "Czech Republic", "Faroe", "Philippines")
 
 STATUSES: Mapping[str, str] = {
-    "collecting": "Draft, collecting contributions",
+    "collecting": "Draft, open for contributions",
     "drafting": "Draft",
     "consultation": "Draft for consultation",
-    "final_review": "Draft in final review",
+    "final_review": "Draft under final review",
     "adopted": "Adopted",
     "published": "Published",
     "superseded": "Superseded",
@@ -54,7 +57,7 @@ ADDRESSEES: Mapping[str, str] = {
     "industry": "Industry",
     "funder": "Funders",
     "research": "Research organisations",
-    "": "Without an addressee",
+    "": "No addressee",
 }
 HORIZONS: Mapping[str, str] = {
     "short": "short term",
@@ -66,13 +69,13 @@ TARGET_GROUPS: Mapping[str, str] = {
     "smes": "small and medium-sized enterprises",
 }
 TWINNING: Mapping[TwinningRole, str] = {
-    TwinningRole.OFFERS: "Offers its experience",
-    TwinningRole.SEEKS: "Looks for experience",
-    TwinningRole.BOTH: "Offers and looks for experience",
+    TwinningRole.OFFERS: "Offers expertise",
+    TwinningRole.SEEKS: "Seeks expertise",
+    TwinningRole.BOTH: "Offers and seeks expertise",
 }
 DECISION_KINDS: Mapping[str, str] = {
     "vote": "By vote",
-    "chair_ruling": "Decision of the chair",
+    "chair_ruling": "By decision of the chair",
     "written_procedure": "By written procedure",
 }
 EXTERNAL_KINDS: Mapping[str, str] = {
@@ -83,7 +86,7 @@ EXTERNAL_KINDS: Mapping[str, str] = {
 }
 RELATIONS: Mapping[str, str] = {
     "member_of": "Member",
-    "liaison": "Exchange",
+    "liaison": "Liaison",
 }
 WITHHELD: Mapping[str, str] = {each: each.word for each in Withheld}
 LICENCES: Mapping[str, tuple[str, str]] = {
@@ -101,7 +104,7 @@ LICENCES: Mapping[str, tuple[str, str]] = {
     ),
 }
 CREDIT_ROLES = {each: each.word for each in CreditRole}
-# ISO 639-1, the languages of Europe that people are likely to write in.
+# ISO 639-1 codes of the European languages that members are likely to use.
 _LANGUAGES: Mapping[str, str] = dict(
     re.findall(
         r"(\w+):(\w+)",
@@ -116,32 +119,32 @@ _LANGUAGES: Mapping[str, str] = dict(
 
 
 def plain_words(slug: str) -> str:
-    """Return a slug without its underscores: the words of last resort."""
+    """Return a slug with spaces for underscores, as a fallback label."""
     return slug.replace("_", " ")
 
 
 def sentence_case(words: str) -> str:
-    """Return the words with a capital at the beginning and nothing else changed."""
+    """Capitalise the first letter and leave the rest unchanged."""
     return words[:1].upper() + words[1:]
 
 
 def inside(words: str) -> str:
-    """Return the words for the middle of a sentence."""
+    """Lower-case the first letter, for use in the middle of a sentence."""
     return words[:1].lower() + words[1:]
 
 
 def look_up(table: Mapping[str, str], slug: str) -> str:
-    """Return the words for a slug, or the slug as words where there are none."""
+    """Return a slug's label, falling back to the slug itself in sentence case."""
     return table.get(slug) or sentence_case(plain_words(slug))
 
 
 def country(code: str | None) -> str:
-    """Return a country's English name, or its code where none is known."""
+    """Return a country's English name, or its code if unknown."""
     return COUNTRIES.get(code, code) if code else ""
 
 
 def language(code: str) -> str:
-    """Return a language's English name, or its code where none is known."""
+    """Return a language's English name, or its code if unknown."""
     return _LANGUAGES.get(code, code)
 
 
@@ -166,7 +169,7 @@ def count(number: int, one: str, many: str | None = None) -> str:
 
 
 def number(value: int) -> str:
-    """Return a number as running text has it: in words up to twelve."""
+    """Return a number for running text, spelt out up to twelve."""
     return _NUMBERS[value] if value < len(_NUMBERS) else str(value)
 
 
@@ -176,12 +179,12 @@ def spelled(value: int, one: str, many: str | None = None) -> str:
 
 
 def full_stop(text: str) -> str:
-    """Return a text that ends like a sentence."""
+    """Add a full stop unless the text already ends a sentence."""
     return text if text.rstrip('"\u201d)').endswith(_SENTENCE_ENDS) else f"{text}."
 
 
 def countries(codes: Iterable[str], *, most: int) -> str:
-    """Return countries as a sentence names them; only their number if many."""
+    """List countries for a sentence, or just count them if there are many."""
     names = sorted({country(code) for code in codes})
     if len(names) > most:
         return spelled(len(names), "country", "countries")
@@ -189,30 +192,30 @@ def countries(codes: Iterable[str], *, most: int) -> str:
 
 
 def series(words: list[str]) -> str:
-    """Return words as they are listed in a sentence: a, b and c."""
+    """Join words as in a sentence: a, b and c."""
     return f"{', '.join(words[:-1])} and {words[-1]}" if words[1:] else "".join(words)
 
 
 def first_of(names: Sequence[str], most: int) -> str:
-    """Return the first names as a series, and how many more there are."""
+    """List the first names, followed by the number of remaining ones."""
     more = len(names) - most
     return series([*names[:most], f"{more} more"] if more > 1 else [*names])
 
 
 def amount(money: int, currency: str | None) -> str:
-    """Return an amount of one currency, digits in groups of three."""
+    """Format an amount with its currency, and digits in groups of three."""
     digits = f"{money:,}".replace(",", " ")
     return f"{currency} {digits}" if currency else digits
 
 
 def funding(money: Funding) -> str:
-    """Return where the money of a practice came from; amounts are never added."""
+    """Describe a practice's funding; amounts are never added up."""
     parts = []
     if money.total is not None:
         parts.append(f"{amount(money.total, money.currency)} in total")
     if money.eu is not None:
-        of_it = " of it" if parts else ""
-        parts.append(f"{amount(money.eu, money.currency)}{of_it} from the EU")
+        prefix = "including " if parts else ""
+        parts.append(f"{prefix}{amount(money.eu, money.currency)} from the EU")
     amounts = ", ".join(parts)
     grant = f"grant {money.grant}" if money.grant else ""
     programme = ", ".join(part for part in (money.programme, grant) if part)
@@ -223,15 +226,15 @@ def funding(money: Funding) -> str:
 
 
 def twinning(content: PracticeContent) -> tuple[str, str]:
-    """Return what to call a practice's wish for partners, and what it says."""
+    """Return the heading and text of a practice's twinning offer or request."""
     role = TWINNING.get(content.twinning_role) if content.twinning_role else None
     if content.looking_for:
-        return role or "Looking for or offering", content.looking_for
+        return role or "Offers and requests", content.looking_for
     return "Twinning", f"{role}."
 
 
 def period(content: PracticeContent) -> str:
-    """Return when it ran: since 2010, 2016 to 2018, until 2020."""
+    """Return a practice's period: since 2010, 2016 to 2018, until 2020."""
     start = partial_date(content.start) if content.start else ""
     end = partial_date(content.end) if content.end else ""
     if start and end:
@@ -242,12 +245,12 @@ def period(content: PracticeContent) -> str:
 
 
 def place(content: PracticeContent) -> str:
-    """Return where a practice is: "Tartu, Estonia", or whichever part is known."""
+    """Return a practice's location: "Tartu, Estonia", or whichever part is known."""
     return _place(content.country, content.nuts, content.nuts_name)
 
 
 def cluster_place(cluster: Cluster) -> str:
-    """Return where a cluster is."""
+    """Return a cluster's location."""
     return _place(cluster.country, cluster.nuts, cluster.nuts_name or cluster.city)
 
 
@@ -255,14 +258,15 @@ def _place(code: str | None, nuts: str | None, region: str | None) -> str:
     if region and (name := country(code)):
         # People often write the country after their town.
         region = region.removesuffix(f", {name}").removesuffix(f" ({name})")
-    # NUTS codes of two letters, or with nothing but noughts, cover the whole country.
+    # A NUTS code with only zeros, or nothing, after the country covers the whole
+    # country.
     is_whole = (nuts and not nuts[2:].strip("0")) or region == country(code)
     return ", ".join(filter(None, ["" if is_whole else region, country(code)]))
 
 
 def facts(content: PracticeContent, accepted_as: Label | None = None) -> list[str]:
-    """Return the short facts of the line under a practice's title."""
-    found = [
+    """Return the key facts shown under a practice's title."""
+    items = [
         sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         content.organisation,
         place(content),
@@ -270,40 +274,40 @@ def facts(content: PracticeContent, accepted_as: Label | None = None) -> list[st
         f"{labels.SCOPES[content.scope]} scope" if content.scope else "",
         sentence_case(period(content)),
         f"TRL {content.trl}" if content.trl else "",
-        f"Facts as of {partial_date(content.valid_as_of)}"
+        f"Information as of {partial_date(content.valid_as_of)}"
         if content.valid_as_of
         else "",
     ]
-    return [fact for fact in found if fact]
+    return [fact for fact in items if fact]
 
 
 def cluster_facts(cluster: Cluster) -> list[str]:
-    """Return the short facts of the line under a cluster's name."""
+    """Return the key facts shown under a cluster's name."""
     members = ""
     if cluster.members_total is not None:
         members = count(cluster.members_total, "member")
     if cluster.members_companies is not None:
         companies = count(cluster.members_companies, "company", "companies")
-        members = f"{members}, of which {companies}" if members else companies
-    found = [
+        members = f"{members}, including {companies}" if members else companies
+    items = [
         cluster_place(cluster),
         sentence_case(f"{plain_words(cluster.scope)} scope") if cluster.scope else "",
         members,
     ]
-    return [fact for fact in found if fact]
+    return [fact for fact in items if fact]
 
 
 def cluster_countries(clusters: tuple[Cluster, ...]) -> str:
-    """Return where the clusters are, instead of their long names."""
+    """List the clusters' countries, which are shorter than their names."""
     names = dict.fromkeys(country(cluster.country) for cluster in clusters)
     return ", ".join(names) or NONE
 
 
 def addressees(slugs: tuple[str, ...]) -> str:
-    """Return whom a recommendation addresses."""
-    found = [inside(look_up(ADDRESSEES, slug)) for slug in slugs]
+    """List a recommendation's addressees."""
+    names = [inside(look_up(ADDRESSEES, slug)) for slug in slugs]
     return series(
-        [f"E{name[1:]}" if name == "european institutions" else name for name in found]
+        [f"E{name[1:]}" if name == "european institutions" else name for name in names]
     )
 
 
@@ -322,28 +326,28 @@ def subtitle(paper: Document) -> str:
 
 
 def blanks(numbers: tuple[int, ...]) -> list[str]:
-    """Return numbers for a wide table, where a blank reads better than a nought."""
+    """Format numbers for a wide table, leaving zeros blank."""
     return [str(number) if number else "" for number in numbers]
 
 
 def meeting_date(meeting: Meeting) -> str:
-    """Return when a meeting was or is, and what became of it."""
+    """Return a meeting's date, noting if it was rescheduled or not held."""
     text = long_date(meeting.starts_local.date())
     if meeting.moved_from:
-        text += f" (moved from {long_date(meeting.moved_from)})"
+        text += f" (rescheduled from {long_date(meeting.moved_from)})"
     if meeting.status is MeetingStatus.HELD:
         return text
     return f"{text}, {meeting.status.replace('_', ' ')}"
 
 
 def clusters_present(entry: MeetingEntry) -> str:
-    """Return how many clusters were at a meeting that was held."""
+    """Return how many clusters attended a meeting."""
     is_known = _was_held(entry) and entry.clusters_present
     return str(entry.clusters_present) if is_known else NONE
 
 
 def guests_present(entry: MeetingEntry) -> str:
-    """Return how many invited guests were at a meeting that was held."""
+    """Return how many guests attended a meeting."""
     is_known = _was_held(entry) and (entry.clusters_present or entry.externals_present)
     return str(entry.externals_present) if is_known else NONE
 
@@ -353,12 +357,12 @@ def _was_held(entry: MeetingEntry) -> bool:
 
 
 def decision_refs(numbers: tuple[int, ...]) -> str:
-    """Return the names of decisions."""
+    """List decisions by reference, such as D-5."""
     return ", ".join(label(Kind.DECISION, number) for number in numbers) or NONE
 
 
 def decision_place(entry: DecisionEntry) -> str:
-    """Return where it was decided: a meeting, or a day outside of meetings."""
+    """Return the meeting at which a decision was taken, or else its date."""
     if entry.meeting is not None:
         return label(Kind.MEETING, entry.meeting)
     day = entry.decision.decided_on
@@ -366,17 +370,17 @@ def decision_place(entry: DecisionEntry) -> str:
 
 
 def decision_text(entry: DecisionEntry) -> str:
-    """Return a decision's text with what it replaced and what replaced it."""
+    """Return a decision's text, noting any that it supersedes or is superseded by."""
     text = entry.decision.text
     if entry.decision.supersedes:
-        text += f" (Replaces {label(Kind.DECISION, entry.decision.supersedes)}.)"
+        text += f" (Supersedes {label(Kind.DECISION, entry.decision.supersedes)}.)"
     if entry.superseded_by:
         text += f" (Superseded by {label(Kind.DECISION, entry.superseded_by)}.)"
     return text
 
 
 def decision_kind(decision: Decision) -> str:
-    """Return how it was decided, with the votes of the clusters as totals."""
+    """Return how a decision was taken, with vote totals."""
     text = look_up(DECISION_KINDS, decision.kind)
     if decision.votes is None:
         return text
@@ -388,17 +392,17 @@ def decision_kind(decision: Decision) -> str:
 
 
 def offered(entry: OfferEntry) -> str:
-    """Return which cluster looks for something or offers it."""
-    verb = "looks for" if entry.kind is OfferKind.NEED else "offers"
+    """Return a cluster's name followed by "seeks" or "offers"."""
+    verb = "seeks" if entry.kind is OfferKind.NEED else "offers"
     return f"{entry.cluster} {verb}"
 
 
 def credit(entry: CreditEntry) -> str:
-    """Return the roles of one organisation."""
+    """List an organisation's CRediT roles."""
     return "; ".join(role.word for role in entry.roles)
 
 
 def target_groups(content: PracticeContent) -> str:
-    """Return whom a practice is for."""
-    found = [inside(look_up(TARGET_GROUPS, slug)) for slug in content.target_groups]
-    return sentence_case(series(found))
+    """List a practice's target groups."""
+    names = [inside(look_up(TARGET_GROUPS, slug)) for slug in content.target_groups]
+    return sentence_case(series(names))

@@ -1,8 +1,8 @@
-"""The Markdown: a document written out, every value escaped unless its type says not.
+"""Renders a document as Markdown, escaping every value not typed as Markdown.
 
-The templates in ``sections/`` hold the fixed prose, one file per section of the
-outline. Hand-written bodies never pass through a template: they are put between
-their markers byte for byte.
+The templates in ``sections/`` hold the fixed text, one file per section of the outline.
+Hand-written text never passes through a template: it is placed between its markers byte
+for byte.
 """
 
 import re
@@ -53,7 +53,8 @@ from templates.text import (
 from templates.text import yaml_string as quoted
 
 FOLDER = Path(__file__).parent / "sections"
-# Only these are given number and date, so that everything else is written once.
+# Only these templates receive the edition number and date, so the others are rendered
+# only once.
 _STAMPED = (TITLE_PAGE, "colophon", "methodology")
 _GENERATED = {
     *_STAMPED,
@@ -63,9 +64,9 @@ _GENERATED = {
 }
 _FEWEST_TO_CHART = 10
 _GAP = Markdown("**gap**")
-_BLANK_LINES = re.compile(r"\n\n\n+")  # with its beginning spelt out it is found fast
+_BLANK_LINES = re.compile(r"\n\n\n+")  # a literal prefix is faster to search
 _STAMP = re.compile(r"\bstamp\b")
-# Whatever an expression in a template can raise; memory and keyboard are not among it.
+# The errors that a template expression can raise, apart from MemoryError.
 _TROUBLE = (
     *(TemplateError, ArithmeticError, AttributeError, LookupError),
     *(RecursionError, TypeError, ValueError),
@@ -74,25 +75,30 @@ _ADDRESS = re.compile(r"(?<!\S)(https?://\S*[\w/])(?!\S)")
 
 
 def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
-    """Return what writes the paper under a stamp; most of it is written only once.
+    """Return a function that renders the paper with a given edition number and date.
 
-    That is UTF-8 text, NFC, LF, with one LF at the end.
+    Sections that use neither are rendered only once. The output is UTF-8, NFC, with LF
+    line endings and one final LF.
 
     Raises:
-        ConvenorError: a template of the group's own does not work with its data.
+        ConvenorError: A custom template fails on the group's data.
     """
     names = {TITLE_PAGE: TITLE_PAGE} | {
         section.key: section.template or section.key
         for section in document.sections
         if section.mode is not SectionMode.HANDWRITTEN
     }
-    own = dict(custom.sources)
+    custom_sources = dict(custom.sources)
     stamped = {
         key
         for key, name in names.items()
-        if (_STAMP.search(own[name]) if name in own else name in _STAMPED)
+        if (
+            _STAMP.search(custom_sources[name])
+            if name in custom_sources
+            else name in _STAMPED
+        )
     }
-    written = {
+    rendered = {
         key: _generated(name, custom, paper=document)
         for key, name in names.items()
         if key not in stamped
@@ -105,7 +111,7 @@ def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
             key: _generated(names[key], custom, paper=document, stamp=printed)
             for key in stamped
         }
-        body = layout.sections(document, written | parts, composed)
+        body = layout.sections(document, rendered | parts, composed)
         head = front_matter(document, printed, layout=Publication.REPORT)
         return "\n\n".join([head, *body]) + "\n"
 
@@ -113,7 +119,7 @@ def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
 
 
 def front_matter(document: Document, printed: Stamp, **more: str) -> str:
-    """Return the facts at the head of the Markdown."""
+    """Return the YAML front matter."""
     facts = {
         "title": document.title,
         "subtitle": words.subtitle(document),
@@ -140,12 +146,12 @@ def _generated(name: str, custom: Custom, **values: Document | Stamp) -> str:
 
 @cache
 def environment(custom: Custom = NONE) -> Environment:
-    """Return what renders templates; those of a group's own are run in a sandbox.
+    """Return the Jinja environment, sandboxed if the group has custom templates.
 
-    They see the same values with the same escaping, and nothing of the machine
+    Custom templates get the same values and escaping, but no access to the host
     (https://jinja.palletsprojects.com/en/stable/sandbox/).
     """
-    made = (ImmutableSandboxedEnvironment if custom.sources else Environment)(
+    env = (ImmutableSandboxedEnvironment if custom.sources else Environment)(
         loader=ChoiceLoader([FunctionLoader(custom.found), FileSystemLoader(FOLDER)]),
         # HTML escaping would be wrong here: finalize escapes for Markdown instead.
         autoescape=False,
@@ -156,7 +162,7 @@ def environment(custom: Custom = NONE) -> Environment:
         keep_trailing_newline=True,
         auto_reload=False,
     )
-    made.filters |= {
+    env.filters |= {
         "block": markdown_block,
         "text": _text,
         "link": markdown_link,
@@ -176,51 +182,51 @@ def environment(custom: Custom = NONE) -> Environment:
         "inside": words.inside,
         "lookup": lambda slug, table: words.look_up(table, slug),
     }
-    made.globals |= {"words": words, "labels": labels, "row": _row, "gap": _GAP}
-    made.globals["heading"] = lambda level: Markdown("#" * level)
-    made.tests |= {
+    env.globals |= {"words": words, "labels": labels, "row": _row, "gap": _GAP}
+    env.globals["heading"] = lambda level: Markdown("#" * level)
+    env.tests |= {
         "named_in": _is_named_in,
         "repeating": prose.repeats,
         "worth_charting": lambda paper: paper.counts.practices >= _FEWEST_TO_CHART,
     }
-    return made
+    return env
 
 
 def _text(content: PracticeContent, name: str) -> Markdown:
-    """Return a text of a practice, formatted where its author formatted it."""
+    """Return a text field of a practice, keeping its author's formatting."""
     text = getattr(content, name)
     return markdown_rich(text) if name in content.formatted else markdown_block(text)
 
 
 def _escape(value: object) -> str:
-    """Write one value: Markdown as it is, everything else escaped."""
+    """Format a value for output, escaping everything that is not Markdown."""
     if isinstance(value, str):
         return value if isinstance(value, Markdown) else markdown_inline(value)
     if isinstance(value, date):
         return words.long_date(value)
-    if isinstance(value, int | Undefined):  # that raises, and says what is lacking
+    if isinstance(value, int | Undefined):  # Undefined raises a helpful error
         return str(value)
-    message = f"A template may not print {type(value).__name__}."
+    message = f"A template can't print a value of type {type(value).__name__}."
     raise TypeError(message)
 
 
 def _row(*cells: object) -> Markdown:
-    """Return one row of a table; every row has the cells it is given, no more."""
+    """Return a table row, escaped so that no value can add cells."""
     return Markdown("".join(f"| {_escape(cell)} " for cell in cells) + "|")
 
 
 def _titles(items: Iterable[CaseBox | Recommendation]) -> Markdown:
-    """Return records by title, each with a link that shows its number."""
-    found = (
+    """List records by title, each followed by its linked reference."""
+    titles = (
         f"{markdown_inline((e.content if isinstance(e, CaseBox) else e).title)} "
         f"({_link(e.ref)})"
         for e in items
     )
-    return Markdown("; ".join(found))
+    return Markdown("; ".join(titles))
 
 
 def _addresses(text: str) -> Markdown:
-    """Return a line of text in which web addresses are links."""
+    """Return a line of text with its URLs turned into links."""
     parts = _ADDRESS.split(text)
     parts[::2], parts[1::2] = (
         [markdown_inline(each) for each in parts[::2]],
@@ -247,9 +253,9 @@ def _link(ref: str) -> str:
 
 
 def _picture(document: Document, name: str) -> Markdown:
-    """Return a picture of the paper, or nothing where it would show nothing."""
-    words_of = pictures.descriptions(document).get(name)
-    return Markdown(f"![{markdown_inline(words_of)}]({name})" if words_of else "")
+    """Return the Markdown for a chart, or nothing if it would be empty."""
+    alt = pictures.descriptions(document).get(name)
+    return Markdown(f"![{markdown_inline(alt)}]({name})" if alt else "")
 
 
 def _cited(numbers: Iterable[int | str]) -> Markdown:
@@ -260,21 +266,21 @@ def _cited(numbers: Iterable[int | str]) -> Markdown:
 
 @contextmanager
 def explained(custom: Custom) -> Iterator[None]:
-    """Turn what goes wrong in a template of the group's own into a sentence.
+    """Convert an error in a custom template into a readable message.
 
     Raises:
-        ConvenorError: something did, with the innermost such file and its line.
+        ConvenorError: With the innermost custom template and its line.
     """
     try:
         yield
     except _TROUBLE as error:
-        known = {custom.path_of(each): each for each in custom.names}
-        # Jinja makes the traceback speak of the template, with its lines.
+        names_by_path = {custom.path_of(each): each for each in custom.names}
+        # Jinja rewrites tracebacks to show template files and lines.
         frames = traceback.walk_tb(error.__traceback__)
-        places = [(frame.f_code.co_filename, line) for frame, line in frames]
+        locations = [(frame.f_code.co_filename, line) for frame, line in frames]
         if isinstance(error, TemplateSyntaxError):
-            places = [(error.filename or "", error.lineno)]
-        for path, line in reversed(places):
-            if path in known:
-                raise custom.mistake(known[path], line, str(error)) from None
+            locations = [(error.filename or "", error.lineno)]
+        for path, line in reversed(locations):
+            if path in names_by_path:
+                raise custom.mistake(names_by_path[path], line, str(error)) from None
         raise

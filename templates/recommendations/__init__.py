@@ -1,4 +1,4 @@
-"""Recommendations in Slack: the list, one of them, the question to the clusters."""
+"""Slack messages about recommendations: lists, cards and consultations."""
 
 from collections.abc import Iterator, Sequence
 
@@ -32,18 +32,22 @@ _SAID = {
     Stance.LIVE_WITH: "can live with it",
     Stance.OBJECT: "objects",
 }
-_RULES = "Each cluster has one voice, and silence is consent."
-_ANEW = "Nothing was noted. This is what your cluster is asked now:"
+_RULES = "Each cluster has one vote, and no reply counts as agreement."
+_ANEW = "Your reply hasn't been saved. Here's the current version:"
 _COUNT = Sure(
-    "Count now?", "Clusters that said nothing so far agree.", "Count", "Leave it open"
+    "Close consultation now?",
+    "Clusters that haven't replied will be counted as agreeing.",
+    "Close now",
+    "Keep open",
 )
 
 
 def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
-    """List the recommendations, those that are open first, a page at a time."""
+    """List the recommendations by page, open ones first."""
     if not found:
         return paragraph(
-            "There is no recommendation yet. Propose one: `/whitepaper recommend`"
+            "There are no recommendations yet. Propose one with `/whitepaper "
+            "recommend`."
         )
     page = pages.Page(found, offset)
     head = f"*{count(page.total, 'recommendation')}*{page.shown}"
@@ -56,7 +60,7 @@ def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
 
 
 def card(found: Standing) -> Post:
-    """Show one recommendation with what it rests on, and what the reader can do."""
+    """Show a recommendation with its evidence and the reader's available actions."""
     proposed, head = found.proposed, heading(found.proposed)
     return Post.of(
         "\n".join([head, *_facts(found)]),
@@ -68,47 +72,47 @@ def card(found: Standing) -> Post:
 
 
 def question(found: Standing) -> Post:
-    """Ask the group in its channel; who said what is not told there."""
+    """Ask the clusters in the channel, without revealing individual replies."""
     proposed = found.proposed
-    head = f"*What does your cluster say?* {heading(proposed)}"
+    head = f"*Does your cluster support this recommendation?* {heading(proposed)}"
     lines = [head, *gist(proposed), _until(found), _RULES]
     return Post.of("\n".join(lines), _answers(proposed), text=head)
 
 
 def reminder(found: Standing) -> Post:
-    """Remind the channel once before the end, without naming anybody."""
-    head = f"*Two days left:* {heading(found.proposed)}"
-    said = count(len(found.tally.said), "cluster")
-    text = f"{head}\n{said} answered so far. {_until(found)} {_RULES}"
+    """Remind the channel once before the deadline, without naming anyone."""
+    head = f"*Two days left to reply:* {heading(found.proposed)}"
+    replies = count(len(found.tally.said), "cluster")
+    text = f"{head}\nReplies so far: {replies}. {_until(found)} {_RULES}"
     return Post.of(text, _answers(found.proposed), text=head)
 
 
 def ended(found: Standing) -> Post:
-    """Tell that nobody objected, so that it is adopted."""
+    """Announce that a recommendation was adopted without objections."""
     proposed, tally = found.proposed, found.tally
     decision = proposed.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
-        f"{heading(proposed)}\nNobody objects, so it is *adopted*{by}: "
-        f"{count(len(tally.support), 'cluster')} in support, "
-        f"{len(tally.live_with)} can live with it, {len(tally.silent)} silent."
+        f"{heading(proposed)}\nThere were no objections, so it has been "
+        f"*adopted*{by}: {count(len(tally.support), 'cluster')} in favour, "
+        f"{len(tally.live_with)} can live with it, {len(tally.silent)} didn't reply."
     )
 
 
 def disputed(found: Standing) -> Post:
-    """Tell that there are objections; it is for the chair now."""
+    """Announce that there were objections, which leaves the next step to the chair."""
     proposed, tally = found.proposed, found.tally
     return paragraph(
-        f"{heading(proposed)}\nThe round is over, and "
-        f"{count(len(tally.against), 'cluster')} had objections. The chair looks "
-        f"for words that all can live with: `/whitepaper recommend {proposed.ref}`"
+        f"{heading(proposed)}\nThe consultation has closed and "
+        f"{count(len(tally.against), 'cluster')} objected. The chair will look for "
+        "wording that everyone can accept."
     )
 
 
 def ruled(found: Standing) -> Post:
-    """Tell what the chair decided, and why."""
+    """Announce the chair's decision and its reason."""
     proposed = found.proposed
-    text = f"{heading(proposed)}\nIt is now *{proposed.status}*"
+    text = f"{heading(proposed)}\nIt has been *{proposed.status}*"
     if proposed.other:
         into = "into" if proposed.status is RecommendationStatus.MERGED else "by"
         text += f" {into} R-{proposed.other}"
@@ -118,132 +122,139 @@ def ruled(found: Standing) -> Post:
 
 
 def answered(found: Outcome) -> Post:
-    """Confirm what somebody's cluster said; else ask about the words of today."""
-    now, mine = found.standing, found.standing.mine
+    """Confirm a cluster's reply, or ask again if the recommendation has changed."""
+    current, mine = found.standing, found.standing.mine
     if not found.is_done:
         text = f":warning: {changed(found, since='you were asked')} {_ANEW}"
-        return Post.of(text, card(now).blocks)
-    said = _SAID[mine.stance] if mine else "said nothing"
-    name = mrkdwn(now.names.get(mine.cluster, "Your cluster")) if mine else ""
-    text = f"Noted: {name} {said} ({now.proposed.ref}). {_until(now)}"
-    return paragraph(f"{text} Until then you can change it.")
+        return Post.of(text, card(current).blocks)
+    stance = _SAID[mine.stance] if mine else "hasn't replied"
+    name = mrkdwn(current.names.get(mine.cluster, "Your cluster")) if mine else ""
+    text = f"Thanks. {name} {stance} ({current.proposed.ref}). {_until(current)}"
+    return paragraph(f"{text} You can change yours until then.")
 
 
 def proposed(found: Standing) -> Post:
-    """Confirm a new or changed recommendation, and say what comes next."""
+    """Confirm a new or edited recommendation, and explain the next step."""
     head = f"Saved as *{found.proposed.ref}*."
     if not found.proposed.is_open:
         after = "The next draft will use it."
     elif found.may_rule:
-        after = "It will be in the paper once it is adopted."
+        after = "It will be in the paper once it's adopted."
     else:
-        after = "The chair will take it from here, and may ask the clusters about it."
+        after = "The chair will review it and may consult the clusters."
     return Post.of(f"{head} {after}", card(found).blocks, text=head)
 
 
 def news(found: Standing) -> Post:
-    """Tell a chair of a new recommendation, or the group of a reworded adopted one."""
+    """Notify a chair of a new recommendation, or the group of a reworded one."""
     item = found.proposed
     if item.status is RecommendationStatus.ADOPTED:
         head = f"An editor has reworded {heading(item)}"
     else:
         head = f"*New recommendation:* {heading(item)}"
-    label = "Decide" if item.is_open else "Show"
+    label = "Decide" if item.is_open else "View"
     return Post.of(head, "\n".join(gist(item)), button(label, OPEN, _value(item)))
 
 
 def open_button(proposed: Proposed) -> ButtonElement:
-    """Return a button that shows it, where no channel says which group it is of."""
-    return button("Answer", OPEN, _value(proposed))
+    """Return a button that opens a recommendation, for use outside the channel."""
+    return button("Reply", OPEN, _value(proposed))
 
 
 def read_button(value: str) -> tuple[int, int, str]:
-    """Read the recommendation of a button, its group, and the mark of its words."""
-    said = read_value(value)
-    return int(said.get("r", 0)), int(said.get("g", 0)), str(said.get("w") or "")
+    """Return a button's recommendation number, group id and content fingerprint."""
+    payload = read_value(value)
+    return (
+        int(payload.get("r", 0)),
+        int(payload.get("g", 0)),
+        str(payload.get("w") or ""),
+    )
 
 
-def _line(found: Standing) -> str:
-    proposed = found.proposed
+def _line(view: Standing) -> str:
+    proposed = view.proposed
     text = heading(proposed)
     if proposed.round is not None and proposed.round.is_open:
-        text += f" · {count(len(found.tally.said), 'answer')}"
-        text += f" · until {reader_time(proposed.round.closes_at)}"
-    if found.may_answer and found.mine is None:
-        text += " · *your cluster has not answered*"
+        text += f" · {count(len(view.tally.said), 'answer')}"
+        text += f" · closes {reader_time(proposed.round.closes_at)}"
+    if view.may_answer and view.mine is None:
+        text += " · *your cluster hasn't replied*"
     return text
 
 
-def _facts(found: Standing) -> Iterator[str]:
-    proposed, value = found.proposed, found.proposed.recommendation
+def _facts(view: Standing) -> Iterator[str]:
+    proposed, value = view.proposed, view.proposed.recommendation
     yield from gist(proposed)
     if value.horizon:
-        yield f"*Horizon:* {mrkdwn(words.HORIZONS.get(value.horizon, value.horizon))}"
+        yield f"*Time frame:* {mrkdwn(words.HORIZONS.get(value.horizon, value.horizon))}"
     if value.evidence:
         yield "*Evidence:* " + ", ".join(f"P-{each}" for each in value.evidence)
     else:
-        yield ":warning: No practice is named as evidence yet."
+        yield ":warning: No supporting practices yet."
     if value.decision:
-        where = f" in M-{found.meeting}" if found.meeting else ""
+        where = f" at meeting M-{view.meeting}" if view.meeting else ""
         yield f"*Decision:* D-{value.decision}{where}"
     if proposed.other:
-        yield f"*Now:* R-{proposed.other}"
+        yield f"*Replaced by:* R-{proposed.other}"
     if proposed.reason:
-        yield f"*Said by the chair:* {mrkdwn(cut(proposed.reason, TEXT))}"
+        yield f"*Chair's reason:* {mrkdwn(cut(proposed.reason, TEXT))}"
     if value.dissent:
-        yield f"*Dissenting opinion, printed:* {mrkdwn(cut(value.dissent, TEXT))}"
-    if found.author:
-        yield f"_Proposed by {mrkdwn(found.author)}_"
+        yield (
+            "*Dissenting opinion (included in the paper):* "
+            f"{mrkdwn(cut(value.dissent, TEXT))}"
+        )
+    if view.author:
+        yield f"_Proposed by {mrkdwn(view.author)}_"
 
 
-def _voices(found: Standing) -> Iterator[str]:
-    tally = found.tally
-    yield _until(found)
+def _voices(view: Standing) -> Iterator[str]:
+    tally = view.tally
+    yield _until(view)
     for stance in Stance:
-        named = [
-            mrkdwn(found.names.get(each.cluster, each.cluster))
+        clusters = [
+            mrkdwn(view.names.get(each.cluster, each.cluster))
             + (f" ({mrkdwn(cut(each.reason, LINE * 2))})" if each.reason else "")
             for each in tally.said
             if each.stance is stance
         ]
-        if named:
-            yield f"*{stance.word}:* {', '.join(named)}"
+        if clusters:
+            yield f"*{stance.word}:* {', '.join(clusters)}"
     if tally.silent:
-        yield f"_No answer yet: {count(len(tally.silent), 'cluster')}. {_RULES}_"
+        yield f"_No reply from {count(len(tally.silent), 'cluster')}. {_RULES}_"
 
 
-def _until(found: Standing) -> str:
-    asked = found.proposed.round
-    if asked is None:
-        return "The clusters were not asked yet."
-    if asked.is_open:
-        return f"Answers count until {reader_time(asked.closes_at)}."
-    return f"Round {asked.number} is over."
+def _until(view: Standing) -> str:
+    consultation = view.proposed.round
+    if consultation is None:
+        return "The clusters haven't been consulted yet."
+    if consultation.is_open:
+        return f"Replies are open until {reader_time(consultation.closes_at)}."
+    return f"Consultation round {consultation.number} has closed."
 
 
 def _answers(proposed: Proposed) -> list[Block]:
     value = _value(proposed, w=mark(proposed))
-    said = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
-    return row(*(button(word, SAY[each], value) for each, word in said.items()))
+    labels = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
+    return row(*(button(word, SAY[each], value) for each, word in labels.items()))
 
 
-def _steps(found: Standing) -> Iterator[ButtonElement]:
-    proposed, value = found.proposed, _value(found.proposed)
-    if found.may_edit:
+def _steps(view: Standing) -> Iterator[ButtonElement]:
+    proposed, value = view.proposed, _value(view.proposed)
+    if view.may_edit:
         yield button("Edit", EDIT, value)
-    if not found.may_rule:
+    if not view.may_rule:
         return
     if proposed.has_open_round:
-        yield button("Count now", END, value, sure=_COUNT)
+        yield button("Close consultation", END, value, sure=_COUNT)
     elif proposed.is_open:
-        yield button("Ask the clusters…", ASK, value, style="primary")
+        yield button("Consult clusters…", ASK, value, style="primary")
         yield button("Adopt…", ADOPT, value)
         yield button("Reject…", REJECT, value)
         yield button("Merge…", MERGE, value)
     elif proposed.status is RecommendationStatus.ADOPTED:
-        yield button("Replaced by another…", SUPERSEDE, value)
+        yield button("Replace…", SUPERSEDE, value)
     elif proposed.status is RecommendationStatus.REJECTED:
-        yield button("Open again", REOPEN, value)
+        yield button("Reopen", REOPEN, value)
 
 
 def _value(proposed: Proposed, **more: str) -> str:

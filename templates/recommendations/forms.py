@@ -1,4 +1,4 @@
-"""The forms about a recommendation: its words, a round, an objection, a ruling."""
+"""Modals for editing, consulting on, objecting to and deciding on a recommendation."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -37,63 +37,63 @@ _STATUS = {
 WORDS = "recommendation_form"
 ROUND = "recommendation_round"
 OBJECTION = "recommendation_objection"
-# The forms of the chair: what they are called, and how they ask why.
+# The title and the reason field's label for each of the chair's decisions.
 _TITLES = {
     RecommendationStatus.ADOPTED: (
         "Adopt",
-        "Why (for example: agreed at our last meeting)",
+        "Reason (for example, agreed at our last meeting)",
     ),
-    RecommendationStatus.REJECTED: ("Reject", "Why"),
-    RecommendationStatus.MERGED: ("Merge", "Why"),
-    RecommendationStatus.SUPERSEDED: ("Replace", "Why"),
+    RecommendationStatus.REJECTED: ("Reject", "Reason"),
+    RecommendationStatus.MERGED: ("Merge", "Reason"),
+    RecommendationStatus.SUPERSEDED: ("Replace", "Reason"),
 }
 RULING = {status: f"recommendation_rule_{status}" for status in _TITLES}
 RULED = {name: status for status, name in RULING.items()}
-# A form remembers whether it was opened on a recommendation that was adopted.
+# Metadata key: the modal was opened on an adopted recommendation.
 AMENDS = "adopted"
 PRINT = "is_printed"
-_PRINTED = {"yes": "Print it with the recommendation if it is adopted"}
+_PRINTED = {"yes": "Include our objection if the recommendation is adopted"}
 _ASKED = (
-    "All clusters are asked about *{}* in the channel: support, can live with it, or "
-    "object with a reason. Silence is consent: if nobody objects until the end of the "
-    "day, it is adopted. Its words stay as they are meanwhile."
+    "I'll ask all clusters in the channel whether they support *{}*, can live with it "
+    "or object. If no one objects by the end of the closing date, it will be adopted. "
+    "The wording can't be edited in the meantime."
 )
 _ADOPTED = (
     "The group has adopted this recommendation. If you change its title, its wording "
     "or its addressees, I'll announce that in the channel."
 )
 _OUTDATED = (
-    ":warning: {} Nothing was done, and what you typed is still here. Read it as it is "
-    "now, and send the form again if you mean it."
+    ":warning: {} Nothing has been saved, and your entries are still here. Please "
+    "check the current version and submit again."
 )
 
 
 def named(proposed: Proposed) -> str:
-    """Return its number and title in one line."""
+    """Return a recommendation's number and title."""
     title = mrkdwn(cut(proposed.recommendation.title, LINE))
     return f"*{proposed.ref}* {title}"
 
 
 def heading(proposed: Proposed) -> str:
-    """Return the same with where it stands."""
+    """Return a recommendation's number, title and status."""
     return f"{named(proposed)} · {_STATUS[proposed.status]}"
 
 
 def gist(proposed: Proposed) -> Iterator[str]:
-    """Yield what should be done, why, and by whom."""
+    """Yield a recommendation's statement, rationale and addressees."""
     value = proposed.recommendation
     yield mrkdwn(cut(value.statement, TEXT))
     if value.rationale:
-        yield f"*Why:* {mrkdwn(cut(value.rationale, TEXT))}"
+        yield f"*Rationale:* {mrkdwn(cut(value.rationale, TEXT))}"
     if value.addressees:
         yield f"*Addressed to:* {mrkdwn(words.addressees(value.addressees))}"
 
 
 def changed(found: Outcome, *, since: str = "you opened this form") -> str:
-    """Say what is different since somebody looked, and that nothing was stored."""
+    """Describe what has changed since the user last saw the recommendation."""
     ref = found.standing.proposed.ref
-    named = words.series([each.word for each in found.changed])
-    what = f": {named}" if named else ""
+    fields_changed = words.series([each.word for each in found.changed])
+    what = f": {fields_changed}" if fields_changed else ""
     return f"{ref} has changed since {since}{what}."
 
 
@@ -105,22 +105,22 @@ def words_form(
     sig_id: int,
     start: Recommendation = BLANK,
 ) -> View:
-    """Ask for a recommendation; a new one begins with ``start``."""
-    given = proposed.recommendation if proposed else start
+    """Return the recommendation modal; a new one is prefilled from ``start``."""
+    initial = proposed.recommendation if proposed else start
     practices = {ref: f"{ref} {title}" for ref, title in offered.practices.items()}
-    evidence = (f"P-{each}" for each in given.evidence)
+    evidence = (f"P-{each}" for each in initial.evidence)
     addressees = {slug: words.ADDRESSEES[slug] for slug in ADDRESSEES}
     themes = {each.slug: each.label for each in offered.themes}
-    is_adopted = given.status is RecommendationStatus.ADOPTED
+    is_adopted = initial.status is RecommendationStatus.ADOPTED
     blocks = (
         forms.note(_ADOPTED) if is_adopted else None,
-        fields.ask(FIELDS["statement"], given.statement),
-        fields.ask(FIELDS["title"], given.title, required=False),
-        fields.ask(FIELDS["rationale"], given.rationale, required=False),
-        forms.many("addressees", "Addressed to", addressees, given.addressees),
-        forms.many("evidence", "Practices that support it", practices, evidence),
-        forms.many("themes", "Themes", themes, given.themes),
-        fields.ask(FIELDS["horizon"], given.horizon, words=words.HORIZONS),
+        fields.ask(FIELDS["statement"], initial.statement),
+        fields.ask(FIELDS["title"], initial.title, required=False),
+        fields.ask(FIELDS["rationale"], initial.rationale, required=False),
+        forms.many("addressees", "Addressed to", addressees, initial.addressees),
+        forms.many("evidence", "Supporting practices", practices, evidence),
+        forms.many("themes", "Themes", themes, initial.themes),
+        fields.ask(FIELDS["horizon"], initial.horizon, words=words.HORIZONS),
     )
     meta = _meta(about, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(WORDS, meta, blocks, title="Recommendation")
@@ -128,14 +128,14 @@ def words_form(
 
 
 def words_again(view: Mapping[str, Any], found: Outcome) -> dict[str, Any]:
-    """Return the form with what was typed, after somebody else changed the words."""
+    """Return the submitted modal with a warning that someone else has edited it."""
     proposed = found.standing.proposed
     text = (
-        f"{changed(found)} What you typed is still here. Look at what it says now: "
-        f"/whitepaper recommend {proposed.ref}. To put yours in its place, save again."
+        f"{changed(found)} Your entries are still here. Check the current version "
+        f"with /whitepaper recommend {proposed.ref}, or save again to overwrite it."
     )
-    kept = forms.unpacked(view) | {"v": proposed.version, "m": mark(proposed)}
-    return with_problem(view, text) | {"private_metadata": forms.packed(kept)}
+    meta = forms.unpacked(view) | {"v": proposed.version, "m": mark(proposed)}
+    return with_problem(view, text) | {"private_metadata": forms.packed(meta)}
 
 
 def step_form(
@@ -146,21 +146,21 @@ def step_form(
     typed: Values = NOTHING,
     outdated: Outcome | None = None,
 ) -> View:
-    """Return the form of a round, an objection or a ruling, by its callback id.
+    """Return the consultation, objection or decision modal for a callback id.
 
-    It shows what it is about; above that what changed since it was opened.
+    It shows the recommendation, preceded by any changes since the modal was opened.
     """
     form = Typed(typed)
     blocks: list[Content] = ["\n".join((heading(proposed), *gist(proposed)))]
     if outdated is not None:
         blocks.insert(0, _OUTDATED.format(changed(outdated)))
     if name == ROUND:
-        title, submit, day = "Ask the clusters", "Ask", form.raw("closes_on")
+        title, submit, day = "Consult clusters", "Send", form.raw("closes_on")
         blocks.append(_ASKED.format(proposed.ref))
-        blocks.append(forms.day("closes_on", "Until the end of", day, required=True))
+        blocks.append(forms.day("closes_on", "Closing date", day, required=True))
     elif name == OBJECTION:
         title = submit = "Object"
-        blocks.append(_reason("What would have to change", form))
+        blocks.append(_reason("What would need to change?", form))
         blocks.append(
             forms.ticks(PRINT, "In the paper", _PRINTED, typed.get(PRINT) or ())
         )
@@ -169,7 +169,7 @@ def step_form(
         submit = title
         blocks.append(_reason(why, form))
         if RULED[name] in NEEDS_OTHER:
-            label, other = "Instead of it", form.raw("other")
+            label, other = "Replaced by", form.raw("other")
             blocks.append(
                 forms.text("other", label, other, limit=20, hint="R-4", required=True)
             )
@@ -178,22 +178,22 @@ def step_form(
 
 
 def _reason(label: str, form: Typed) -> Block:
-    said = form.raw("reason")
+    initial = form.raw("reason")
     return forms.text(
-        "reason", label, said, limit=REASON_LIMIT, lines=True, required=True
+        "reason", label, initial, limit=REASON_LIMIT, lines=True, required=True
     )
 
 
 def read_amends(view: Mapping[str, Any]) -> bool:
-    """Read whether the editor knew that the recommendation is adopted."""
+    """Whether the modal was opened on an adopted recommendation."""
     return AMENDS in forms.unpacked(view)
 
 
 def read_seen(view: Mapping[str, Any]) -> str:
-    """Read the mark of the recommendation that a form is about."""
+    """Return the fingerprint of the recommendation as the modal showed it."""
     return str(forms.unpacked(view).get("m") or "")
 
 
 def _meta(about: About, sig_id: int, proposed: Proposed | None) -> dict[str, Any]:
-    """Let a form remember its group, and what somebody reads while they fill it in."""
+    """Return the modal's metadata: its group and the fingerprint of what it shows."""
     return about.meta() | {"g": sig_id} | ({"m": mark(proposed)} if proposed else {})

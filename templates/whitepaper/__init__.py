@@ -1,1 +1,1 @@
-"""What people see of the white paper."""
+"""The white paper's Slack messages, modals and documents."""

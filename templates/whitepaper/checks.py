@@ -1,4 +1,4 @@
-"""The editor's check in Slack, and the form for the title of the paper."""
+"""The editor's check in Slack, and the modal for the paper's title."""
 
 from collections.abc import Iterator, Mapping
 
@@ -21,7 +21,7 @@ from templates.text import cut, mrkdwn
 TITLE = "paper_title"
 PREVIEW, WHOLE = 6, 25
 _NAME, _ENDING = 80, 40
-# What is said about each problem, and the label of the button that fixes it.
+# The message for each problem, and the label of the button that fixes it.
 _TEXTS: Mapping[Problem, tuple[str, str]] = {
     Problem.DEFAULT_TITLE: (
         "The paper still has its default title. What should it be called?",
@@ -30,36 +30,41 @@ _TEXTS: Mapping[Problem, tuple[str, str]] = {
     Problem.TITLE_IS_LINK: ("{name}: the title is a link or a file name.", "Edit"),
     Problem.TITLE_CUT_OFF: ("{name}: the title looks cut off.", "Edit"),
     Problem.OTHER_LANGUAGE: (
-        "{name}: the {field} seems to be in another language than the paper.",
+        "{name}: the {field} doesn't seem to be in the paper's language.",
         "Edit",
     ),
     Problem.UNFINISHED: ("{name}: the text ends mid-sentence (“…{ending}”).", "Edit"),
     Problem.NOTE_TO_SELF: ("{name} still says “{detail}”.", "Edit"),
-    Problem.NOT_PRINTED: ("{name} mentions {detail}, not in this paper.", "Edit"),
+    Problem.NOT_PRINTED: (
+        "{name} mentions {detail}, which readers won't find in this paper.",
+        "Edit",
+    ),
     Problem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
-    Problem.NO_EVIDENCE: ("{name} has no practice as evidence.", "Add evidence"),
+    Problem.NO_EVIDENCE: ("{name} has no supporting practices.", "Add evidence"),
     Problem.NO_SUMMARY: (
         (
-            "Nobody has written the summary yet. I've drafted one from the practices "
-            "and recommendations. Start from that, and add why the subject matters now."
+            "No one has written the summary yet, so I've drafted one from the "
+            "practices and recommendations. Use it as a starting point and add why "
+            "the subject matters now."
         ),
         "Write summary",
     ),
-    Problem.NO_RECOMMENDATION: ("The paper makes no recommendation yet.", "Add one"),
+    Problem.NO_RECOMMENDATION: ("The paper has no recommendations yet.", "Add one"),
     Problem.NO_CONTACT: ("The paper has no contact address.", "Add contact"),
-    Problem.NO_REASON: ("{name} gives no reason.", "Add reason"),
+    Problem.NO_REASON: ("{name} has no rationale.", "Add rationale"),
     Problem.TOO_LONG: ("{name} runs to more than two pages.", "Shorten"),
     Problem.UNWRITTEN: ("{name} is empty, so readers won't see it.", "Write"),
     Problem.INTERNAL_SECTIONS: (
         (
-            "Your outline includes internal matters such as the method or the meeting "
-            "log. The standard outline leaves them out and keeps all your text."
+            "Your outline includes internal sections, such as the methodology or the "
+            "meeting log. The standard outline leaves them out and keeps all your "
+            "text."
         ),
-        "See outlines",
+        "View outline",
     ),
 }
 _FIELDS = {"evidence": "result", "transfer": "advice for others", "": "text"}
-# What fixes a problem of the whole paper.
+# The command that fixes each paper-wide problem.
 _COMMANDS = {
     Problem.NO_RECOMMENDATION: "/whitepaper recommend",
     Problem.INTERNAL_SECTIONS: "/whitepaper outline",
@@ -73,7 +78,7 @@ def run(label: str, command: str, sig_id: int, *, main: bool = False) -> ButtonE
 
 
 def report(found: Readiness, *, most: int = WHOLE) -> Post:
-    """Return the check as a message of its own."""
+    """Return the editor's check as a message."""
     listed = blocks(found, most=most)
     if not listed:
         return paragraph("*Editor's check:* I found nothing to fix.")
@@ -83,7 +88,7 @@ def report(found: Readiness, *, most: int = WHOLE) -> Post:
 
 
 def blocks(found: Readiness, *, most: int) -> list[Block]:
-    """Return the first items, each with the button that fixes it."""
+    """Return the first findings, each with a button that fixes it."""
     items = [*_items(found)]
     shown = [section(text, fix) for text, fix in items[:most]]
     if len(items) <= most:
@@ -94,25 +99,28 @@ def blocks(found: Readiness, *, most: int) -> list[Block]:
     return blocks_of(shown, forms.note(more))
 
 
-def _items(found: Readiness) -> Iterator[tuple[str, ButtonElement | None]]:
-    """Yield what blocks publishing, then the findings; editors get the buttons."""
-    is_editor = Permission.DRAFT_WHITEPAPER in found.allowed
-    leads = Permission.OUTLINE_WHITEPAPER in found.allowed
-    for text, label, command in (*_blockers(found), *map(_finding, found.findings)):
-        may = leads if command == "/whitepaper title" else is_editor
-        yield text, run(label, command, found.sig_id) if may else None
+def _items(readiness: Readiness) -> Iterator[tuple[str, ButtonElement | None]]:
+    """Yield publishing blockers, then other findings; only editors get buttons."""
+    is_editor = Permission.DRAFT_WHITEPAPER in readiness.allowed
+    leads = Permission.OUTLINE_WHITEPAPER in readiness.allowed
+    for text, label, command in (
+        *_blockers(readiness),
+        *map(_finding, readiness.findings),
+    ):
+        is_allowed = leads if command == "/whitepaper title" else is_editor
+        yield text, run(label, command, readiness.sig_id) if is_allowed else None
 
 
-def _blockers(found: Readiness) -> Iterator[tuple[str, str, str]]:
-    if found.conflicts:
-        many = words.count(found.conflicts, "section has", "sections have")
-        text = f":warning: {many} two texts to choose from."
-        yield text, "Choose", "/whitepaper conflicts"
-    if found.unplaced:
-        text = ":warning: Some imported text has no place in the paper yet."
-        yield text, "Open it", "/whitepaper edit unplaced"
-    if not found.practices:
-        text = ":warning: The paper has no accepted practice yet."
+def _blockers(readiness: Readiness) -> Iterator[tuple[str, str, str]]:
+    if readiness.conflicts:
+        many = words.count(readiness.conflicts, "section has", "sections have")
+        text = f":warning: {many} conflicting versions."
+        yield text, "Resolve", "/whitepaper conflicts"
+    if readiness.unplaced:
+        text = ":warning: Some imported text hasn't been placed in a section yet."
+        yield text, "Open", "/whitepaper edit unplaced"
+    if not readiness.practices:
+        text = ":warning: The paper has no accepted practices yet."
         yield text, "Share a practice", "/practice new"
 
 
@@ -129,9 +137,9 @@ def _finding(finding: Finding) -> tuple[str, str, str]:
             name, command = "", _COMMANDS.get(problem, "/whitepaper title")
     text, label = _TEXTS[problem]
     ending = " ".join(detail[-_ENDING:].split()[-5:])
-    said = {"detail": cut(detail, _NAME), "ending": ending}
-    said["field"] = _FIELDS.get(detail, said["detail"])
-    escaped = {key: mrkdwn(value) for key, value in said.items()}
+    values = {"detail": cut(detail, _NAME), "ending": ending}
+    values["field"] = _FIELDS.get(detail, values["detail"])
+    escaped = {key: mrkdwn(value) for key, value in values.items()}
     return text.format(name=name, **escaped), label, command
 
 
@@ -140,12 +148,12 @@ def _name(title: str, ref: str = "") -> str:
 
 
 def title_form(about: About, paper: Document) -> View:
-    """Ask for the title, subtitle and contact, starting from what is printed now."""
+    """Return the modal for title, subtitle and contact, with their current values."""
     limit = PAPER_TITLE_LIMIT
     example = "For example: Bringing digital care to every region."
     contact = (
-        "Printed in the white paper and the position paper, for example an e-mail "
-        "address. Name a person only if they agree."
+        "Appears in the white paper and the position paper, for example an email "
+        "address. Only name a person with their consent."
     )
     inputs = (
         forms.text(
@@ -154,10 +162,10 @@ def title_form(about: About, paper: Document) -> View:
         forms.text("subtitle", "Subtitle", words.subtitle(paper), limit=limit),
         forms.text("contact", "Contact", paper.contact, limit=limit, hint=contact),
     )
-    return forms.modal(TITLE, about, inputs, title="Title of the paper")
+    return forms.modal(TITLE, about, inputs, title="White paper title")
 
 
 def retitled(title: str, sig_id: int) -> Post:
-    """Confirm the title, and offer a draft that has it."""
+    """Confirm the new title and offer to create a draft."""
     text = f"Saved. The next draft will be called *{mrkdwn(title)}*."
-    return paragraph(text, run("Draft again", "/whitepaper draft", sig_id, main=True))
+    return paragraph(text, run("Create draft", "/whitepaper draft", sig_id, main=True))

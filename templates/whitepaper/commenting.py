@@ -1,4 +1,4 @@
-"""Comments on sections: lists, forms, the time for them, and answers."""
+"""Messages and modals for section comments, cluster positions and comment periods."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -54,65 +54,66 @@ STATES = {
     CommentState.OPEN: ":speech_balloon: open",
     CommentState.ACCEPTED: ":white_check_mark: accepted",
     CommentState.DECLINED: ":no_entry_sign: declined",
-    CommentState.KEPT: ":arrow_right: kept for the next edition",
+    CommentState.KEPT: ":arrow_right: deferred to the next edition",
 }
 _CHOICES: Mapping[str, str] = {
     CommentState.ACCEPTED: "Accepted",
     CommentState.DECLINED: "Declined",
-    CommentState.KEPT: "Kept for the next edition",
-    CommentState.OPEN: "Open: not decided yet",
+    CommentState.KEPT: "Deferred to the next edition",
+    CommentState.OPEN: "Still open",
 }
 _LATE = (
-    ":hourglass: The time for comments on this section is over. What you write now is "
-    "kept for the next edition."
+    ":hourglass: The comment period for this section has ended. New comments will be "
+    "considered for the next edition."
 )
 _MEANWHILE = (
-    ":warning: A colleague of your cluster saved the position while you were writing. "
-    "Nothing is overwritten: theirs is here, yours is below. Put together what should "
-    "stay, and press *Save* again."
+    ":warning: A colleague saved your cluster's position while you were editing. "
+    "Their version is shown here and yours is below. Combine them and select *Save* "
+    "again."
 )
 _SHOWN = 1200
 
 
 def overview(found: Overview) -> Post:
-    """Show where comments are, and when the time for them ends."""
+    """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
     lines += [f"• {_open_until(each)}" for each in found.windows]
     if not found.windows:
-        lines.append("No time for comments is open. What you say is welcome anyway.")
+        lines.append("No comment period is open, but comments are welcome at any time.")
     ends = map(_end, found.windows[:1])
     rows = [
         pages.row(
-            f"{title_of(kept)}: {many}" + (f" ({left} open)" if left else ""),
+            f"{title_of(kept)}: {total}"
+            + (f" ({open_count} open)" if open_count else ""),
             COMMENTS,
             kept.id,
         )
-        for kept, many, left in found.sections
-        if many
+        for kept, total, open_count in found.sections
+        if total
     ]
     blocks = blocks_of(
         "\n".join(lines),
-        (button("Ask for comments", OPEN), ends) if found.may_open else None,
-        rows or "Nobody has commented yet: `/whitepaper comment SECTION`",
+        (button("Request comments", OPEN), ends) if found.may_open else None,
+        rows or "No comments yet. To add one, use `/whitepaper comment SECTION`.",
     )
     return Post(text=spoken(*lines), blocks=blocks[:50])
 
 
 def _end(window: Window) -> ButtonElement:
-    why = "Later comments wait for the next edition."
-    sure = Sure("End the time for comments?", why, "End it", "Leave it open")
-    return button("End it now", END, window.id, sure=sure)
+    why = "Later comments will be considered for the next edition."
+    sure = Sure("End the comment period?", why, "End now", "Keep open")
+    return button("End comment period", END, window.id, sure=sure)
 
 
 def _open_until(window: Window) -> str:
     what = "the whole paper"
     if window.sections:
         what = ", ".join(f"`{each}`" for each in window.sections)
-    return f"open for {what} until {reader_time(window.closes_at)}"
+    return f"Comments on {what} are open until {reader_time(window.closes_at)}."
 
 
 def board(found: Board, *, offset: int = 0) -> Post:
-    """Show the comments on one section that the reader may see, a page at a time."""
+    """Show one page of the comments on a section that the reader may see."""
     part = found.kept.section
     head = f"*Comments on {mrkdwn(part.title)}*"
     if found.window is not None and not found.is_late:
@@ -120,11 +121,11 @@ def board(found: Board, *, offset: int = 0) -> Post:
     if found.is_late:
         head += f"\n{_LATE}"
     page = pages.Page(found.said, offset)
-    shown: list[Content] = [] if found.said else ["There is none yet that you can see."]
+    shown: list[Content] = [] if found.said else ["There are no comments to show yet."]
     for each in page.entries:
         shown.append(_comment(each))
         if found.may_answer:
-            shown += row(button("Answer", ANSWER, each.comment.id))
+            shown += row(button("Reply", ANSWER, each.comment.id))
     shown += row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
     if found.may_comment:
         ours = button("Our cluster's position", POSITION, part.id)
@@ -132,26 +133,26 @@ def board(found: Board, *, offset: int = 0) -> Post:
     return Post.of(head, shown, text=spoken(head))
 
 
-def _comment(said: Said) -> str:
-    comment = said.comment
+def _comment(entry: Said) -> str:
+    comment = entry.comment
     kind = "Position of " if comment.is_position else ""
-    facts = [f"*{kind}{mrkdwn(said.by)}*", STATES[comment.state]]
+    facts = [f"*{kind}{mrkdwn(entry.by)}*", STATES[comment.state]]
     if comment.is_late:
         facts.append("late")
-    if said.taken_up:
-        facts.append("in the position of the cluster")
+    if entry.taken_up:
+        facts.append("included in the cluster's position")
     lines = [" · ".join(facts), cut(mrkdwn(comment.text), _SHOWN)]
     if comment.proposal:
-        lines.append(f"_Proposed text:_ {cut(mrkdwn(comment.proposal), _SHOWN)}")
+        lines.append(f"_Suggested wording:_ {cut(mrkdwn(comment.proposal), _SHOWN)}")
     if comment.consolidates:
-        lines.append(f"Takes up {count(len(comment.consolidates), 'comment')}.")
+        lines.append(f"Includes {count(len(comment.consolidates), 'comment')}.")
     if comment.answer:
-        lines.append(f"_Answer:_ {mrkdwn(comment.answer)}")
+        lines.append(f"_Reply:_ {mrkdwn(comment.answer)}")
     return "\n".join(filter(None, lines))
 
 
 def form(about: About, kept: Kept, *, is_late: bool) -> View:
-    """Return the form of a comment."""
+    """Return the modal for a new comment."""
     shown = title_of(kept), _LATE if is_late else "", _fields("", "")
     return forms.modal(NEW, about, shown, title="Comment", submit="Send")
 
@@ -160,30 +161,30 @@ def _fields(text: str, proposal: str) -> list[Block]:
     ask = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
     return [
         ask("text", "Comment", text),
-        ask("proposal", "Text you propose instead", proposal),
+        ask("proposal", "Suggested wording", proposal),
     ]
 
 
 def position(about: About, found: Position) -> View:
-    """Return the form of a cluster's one position, with its people's comments."""
-    theirs, shown = found.comment, found.refused or found.comment
+    """Return the modal for a cluster's position, with its members' comments."""
+    saved, shown = found.comment, found.refused or found.comment
     head = (
-        f"{title_of(found.kept)}\nThe position of {mrkdwn(found.cluster)}: everybody "
-        "of your cluster edits the same one."
+        f"{title_of(found.kept)}\nThis is the joint position of "
+        f"{mrkdwn(found.cluster)}. Anyone in your cluster can edit it."
     )
     texts = [head, _LATE] if found.is_late else [head]
     if found.refused:
-        both = "\n".join(filter(None, [theirs.text, theirs.proposal]))
+        both = "\n".join(filter(None, [saved.text, saved.proposal]))
         texts += [_MEANWHILE, mrkdwn(both)]
-    words = {
+    options = {
         str(each.comment.id): plain(f"{each.by}: {_gist(each.comment)}", 75)
         for each in found.colleagues[-90:]
     }
-    chosen = [str(each) for each in shown.consolidates if str(each) in words]
-    label = "Comments of your colleagues that it takes up"
-    asks = _fields(shown.text, shown.proposal)
-    taken_up = forms.many("consolidates", label, words, chosen)
-    return forms.modal(OURS, about, texts, asks, taken_up, title="Position")
+    chosen = [str(each) for each in shown.consolidates if str(each) in options]
+    label = "Colleagues' comments that it includes"
+    inputs = _fields(shown.text, shown.proposal)
+    taken_up = forms.many("consolidates", label, options, chosen)
+    return forms.modal(OURS, about, texts, inputs, taken_up, title="Cluster position")
 
 
 def _gist(comment: Comment) -> str:
@@ -191,82 +192,88 @@ def _gist(comment: Comment) -> str:
 
 
 def answer(about: About, kept: Kept, said: Said) -> View:
-    """Return the form that says what became of a comment."""
+    """Return the modal for replying to a comment."""
     comment = said.comment
     blocks = (
         title_of(kept),
         _comment(said),
-        forms.menu(
-            "state", "What became of it?", _CHOICES, comment.state, required=True
-        ),
+        forms.menu("state", "Status", _CHOICES, comment.state, required=True),
         forms.text(
             "answer",
-            "Short answer",
+            "Your reply",
             comment.answer,
             limit=ANSWER_LIMIT,
             lines=True,
-            hint="Whoever made the comment reads it, in private.",
+            hint="I'll send this privately to the comment's author.",
         ),
     )
-    return forms.modal(REPLY, about, blocks, title="Answer")
+    return forms.modal(REPLY, about, blocks, title="Reply")
 
 
 def window(about: About, sections: Sequence[Kept], *, until: date) -> View:
-    """Return the form that asks the group for comments."""
-    words = {each.section.key: each.section.title for each in sections[:100]}
+    """Return the modal that opens a comment period."""
+    options = {each.section.key: each.section.title for each in sections[:100]}
     blocks = (
         forms.day(
-            "until", "Last day", until, hint="Until midnight here.", required=True
+            "until",
+            "Closing date",
+            until,
+            hint="Comments close at midnight in the group's time zone.",
+            required=True,
         ),
         forms.many(
-            "sections", "Sections", words, [], hint="None chosen: the whole paper."
+            "sections", "Sections", options, [], hint="Leave empty for the whole paper."
         ),
-        forms.text(
-            "note", "Say something about it", None, limit=NOTE_LIMIT, lines=True
+        forms.text("note", "Message", None, limit=NOTE_LIMIT, lines=True),
+        forms.note(
+            "I'll announce this in the channel now and post a reminder two days "
+            "before it closes."
         ),
-        forms.note("The channel is told at once, and again two days before the end."),
     )
-    return forms.modal(WINDOW, about, blocks, title="Ask for comments", submit="Ask")
+    return forms.modal(WINDOW, about, blocks, title="Request comments", submit="Send")
 
 
 def said(comment: Comment, kept: Kept) -> Post:
     """Confirm a comment."""
-    text = f"Thank you. Your comment on {title_of(kept)} is noted."
+    text = f"Thanks. Your comment on {title_of(kept)} has been saved."
     return paragraph(f"{text}\n{_LATE}" if comment.is_late else text)
 
 
 def stated(found: Position) -> Post:
     """Confirm a position."""
     text = (
-        f"The position of {mrkdwn(found.cluster)} on {title_of(found.kept)} is saved."
+        f"The position of {mrkdwn(found.cluster)} on {title_of(found.kept)} has been "
+        "saved."
     )
     return paragraph(f"{text}\n{_LATE}" if found.is_late else text)
 
 
 def replied(comment: Comment) -> Post:
-    """Confirm an answer."""
-    text = f"Noted: {STATES[comment.state]}. Whoever made the comment is told."
+    """Confirm a reply to a comment."""
+    text = f"Marked as {STATES[comment.state]}. I'll let the author know."
     return paragraph(text)
 
 
 def asked(found: Window) -> Post:
-    """Confirm that the channel is asked."""
-    return paragraph(f"The channel is told. It is {_open_until(found)}.")
+    """Confirm that a comment period has opened."""
+    return paragraph(f"{_open_until(found)} I'll announce it in the channel.")
 
 
 def ended(found: Window) -> Post:
-    """Confirm the end of a time for comments."""
+    """Confirm that a comment period has ended."""
     when = reader_time(found.closes_at)
-    return paragraph(f"The time for comments ended {when}. Later ones are kept.")
+    return paragraph(
+        f"The comment period ended {when}. Later comments will be considered for the "
+        "next edition."
+    )
 
 
 def opened(found: Opened) -> Post:
-    """Ask the channel for comments."""
+    """Announce a comment period in the channel."""
     text = (
-        f":memo: *Your comments on {_about(found)}, please*: until "
-        f"{_until(found)}.\n"
-        "Say what you think with `/whitepaper comment SECTION`; each cluster can state "
-        "one position. What comes later is kept for the next edition."
+        f":memo: *Please comment on {_about(found)}* by {_until(found)}.\nEach "
+        "cluster can also submit one joint position. Later comments will be "
+        "considered for the next edition."
     )
     if found.window.note:
         text += f"\n{mrkdwn(found.window.note)}"
@@ -274,28 +281,28 @@ def opened(found: Opened) -> Post:
 
 
 def reminder(found: Opened) -> Post:
-    """Remind the channel before the time for comments ends."""
+    """Remind the channel before a comment period ends."""
     return paragraph(
-        f":hourglass: The time for comments on {_about(found)} ends on {_until(found)}"
-        f". So far: {count(found.comments, 'comment')}. `/whitepaper comment SECTION`"
+        f":hourglass: The comment period for {_about(found)} ends on {_until(found)}, "
+        f"with {count(found.comments, 'comment')} so far."
     )
 
 
-def _about(found: Opened) -> str:
-    if not found.titles:
+def _about(period: Opened) -> str:
+    if not period.titles:
         return "the white paper"
-    return f"the white paper ({mrkdwn(', '.join(found.titles))})"
+    return f"the white paper ({mrkdwn(', '.join(period.titles))})"
 
 
-def _until(found: Opened) -> str:
-    """Name the last day in the group's zone: midnight belongs to the day before."""
-    local = found.window.closes_at.astimezone(ZoneInfo(found.zone))
+def _until(period: Opened) -> str:
+    """Return the last day in the group's time zone; midnight ends the day before."""
+    local = period.window.closes_at.astimezone(ZoneInfo(period.zone))
     last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
-    return f"{long_date(last)} ({mrkdwn(found.zone)})"
+    return f"{long_date(last)} ({mrkdwn(period.zone)})"
 
 
 def answered(found: Answered) -> Post:
-    """Tell somebody what became of their comment."""
+    """Notify a comment's author of the reply."""
     comment = found.comment
     text = (
         f"Your comment on *{mrkdwn(found.section)}* in the white paper of "

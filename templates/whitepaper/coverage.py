@@ -1,4 +1,4 @@
-"""What the paper covers and who brought it: in words, as pictures, as roles."""
+"""Messages about the paper's coverage, and the modal for contributor roles."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -23,7 +23,7 @@ _NAME = 150
 _LINE = 400
 _TEXT = 4000
 _ALTERNATIVE = 1000
-# A section holds so many lines, so that none of them is cut.
+# Lines per Slack section, few enough that none is truncated.
 _TOGETHER = 7
 _TITLES = {COVERAGE: "Practices by theme and country"}
 _WARNINGS = {
@@ -32,21 +32,25 @@ _WARNINGS = {
 }
 
 SENDING = Sending(
-    making="Drawing what the paper covers…",
-    done="What the paper covers, as pictures.",
-    refused="I may not send files here, so there are no pictures. The words say the "
-    "same: `/whitepaper coverage`",
-    uncertain="Slack did not confirm the pictures. If they are not here, ask again: "
-    "`/whitepaper coverage`",
+    making="Creating the coverage charts…",
+    done="Here are the coverage charts.",
+    refused=(
+        "I'm not allowed to upload files here, so I can't send the charts. "
+        "`/whitepaper coverage` shows the same figures as text."
+    ),
+    uncertain=(
+        "Slack didn't confirm the upload. If the charts are missing, try `/whitepaper "
+        "coverage` again."
+    ),
 )
 
 
 def coverage(document: Document) -> Post:
-    """Say in words what the tables say: themes by country, then the clusters."""
+    """Summarise coverage as text: themes by country, then clusters."""
     counts = document.counts
     head = (
-        f"*What the paper covers today*: {count(counts.practices, 'practice')} from "
-        f"{count(counts.countries, 'country', 'countries')} on "
+        f"*Current coverage*: {count(counts.practices, 'practice')} from "
+        f"{count(counts.countries, 'country', 'countries')}, covering "
         f"{counts.themes - counts.themes_empty} of {count(counts.themes, 'theme')}."
     )
     warnings = missing_lines(gap for gap in document.missing if gap.kind in _WARNINGS)
@@ -54,16 +58,18 @@ def coverage(document: Document) -> Post:
         head,
         *_part("By theme", [*_themes(document.overview)]),
         *_part("By cluster", [*_clusters(document)]),
-        *_part("To look at", [f"• {mrkdwn(cut(line, _LINE))}" for line in warnings]),
-        "The pictures come to you as a direct message."
+        *_part(
+            "Needs attention", [f"• {mrkdwn(cut(line, _LINE))}" for line in warnings]
+        ),
+        "I'll send you the charts in a direct message."
         if descriptions(document)
-        else "There is nothing to draw yet. Share a practice: `/practice`",
+        else "There's nothing to chart yet. Share a practice with `/practice`.",
     ]
     return Post.of(*texts, text=spoken(*texts, limit=_TEXT))
 
 
 def files(pictures: tuple[Picture, ...]) -> list[File]:
-    """Return the pictures as files, each with what it shows in words."""
+    """Return the charts as files with alt text."""
     return [
         File(
             name=each.name,
@@ -85,8 +91,8 @@ def _part(title: str, lines: list[str]) -> Iterator[str]:
 def _themes(overview: Overview) -> Iterator[str]:
     for row in overview.rows:
         name = mrkdwn(cut(row.theme.label, _NAME))
-        found = zip(overview.countries, row.cells, strict=True)
-        shown = [f"{code} {cell}" if cell > 1 else code for code, cell in found if cell]
+        cells = zip(overview.countries, row.cells, strict=True)
+        shown = [f"{code} {cell}" if cell > 1 else code for code, cell in cells if cell]
         text = f"• {name}: {row.total} ({', '.join(shown) or 'no country given'})"
         yield cut(text, _LINE) if row.total else f"• {name}: *none yet*"
 
@@ -98,52 +104,53 @@ def _clusters(document: Document) -> Iterator[str]:
         if held:
             parts.append(f"{each.meetings} of {count(held, 'meeting')}")
         if each.recommendations:
-            parts.append(f"{count(each.recommendations, 'recommendation')} on them")
+            parts.append(f"cited in {count(each.recommendations, 'recommendation')}")
         yield f"• {mrkdwn(cut(each.name, _NAME))}: {', '.join(parts)}"
 
 
 CREDIT = "paper_credit"
 ROLES = "roles"
 _HOW = (
-    "The paper lists roles by organisation, never who had which. The words are those "
-    "of <https://credit.niso.org|CRediT>."
+    "The paper lists roles by organisation, never by person, using the "
+    "<https://credit.niso.org|CRediT> taxonomy."
 )
 _NEWER = (
-    ":warning: Somebody else changed these roles while you had the form open. They are "
-    "now: {}. What you chose is still below, and nothing of it is saved yet; press "
-    "*Save* again to put it in their place."
+    ":warning: Someone else has just changed these roles to: {}. Your selection is "
+    "still below and hasn't been saved. Select *Save* again to overwrite theirs."
 )
 
 
 def roles(about: About, found: Crediting) -> View:
-    """Return the form about somebody's roles.
+    """Return the modal for a contributor's roles.
 
-    Where others were chosen meanwhile it comes back with what was chosen, above it what
-    stands now.
+    After a concurrent edit it keeps the user's selection and shows the current roles
+    above it.
     """
-    counted = _listed(found.counted) if found.counted else "nothing yet"
-    who = "What you did" if found.is_own else f"What <@{found.user_id}> did"
-    words = {str(role): role.word for role in CreditRole}
+    counted = _listed(found.counted) if found.counted else "none yet"
+    who = "Your roles" if found.is_own else f"Roles of <@{found.user_id}>"
+    options = {str(role): role.word for role in CreditRole}
     chosen = found.roles if found.refused is None else found.refused
-    hint = "Leave it empty for none."
-    shown = (
+    hint = "Leave empty for no roles."
+    blocks = (
         ""
         if found.refused is None
-        else _NEWER.format(_listed(found.roles) or "no role"),
-        f"{who} in the group, as I count it: {counted}.\n{_HOW}",
-        forms.many(ROLES, "Roles", words, map(str, chosen), hint=hint),
+        else _NEWER.format(_listed(found.roles) or "no roles"),
+        f"{who}, based on activity in the group: {counted}.\n{_HOW}",
+        forms.many(ROLES, "Roles", options, map(str, chosen), hint=hint),
     )
-    # The version that a form remembers begins with 1.
+    # Modal versions start at 1.
     about = replace(about, version=found.version + 1)
-    return forms.modal(CREDIT, about, shown, title="Roles in the paper")
+    return forms.modal(CREDIT, about, blocks, title="Contributor roles")
 
 
 def credited(found: Crediting) -> Post:
-    """Confirm it."""
-    who = "You are" if found.is_own else f"<@{found.user_id}> is"
+    """Confirm a contributor's roles."""
+    who = "You" if found.is_own else f"<@{found.user_id}>"
     if not found.roles:
-        return paragraph(f"{who} credited with no role in the next draft.")
-    return paragraph(f"{who} credited in the next draft with: {_listed(found.roles)}.")
+        return paragraph(f"{who} won't be credited with any roles in the next draft.")
+    return paragraph(
+        f"{who} will be credited in the next draft with: {_listed(found.roles)}."
+    )
 
 
 def _listed(roles: Sequence[CreditRole]) -> str:

@@ -1,4 +1,4 @@
-"""Messages about the paper on its way: to the channel, or as a file to one person."""
+"""Progress and result messages for drafting, publishing and exporting the paper."""
 
 from collections.abc import Sequence
 
@@ -17,36 +17,40 @@ _SHOWN = 8
 
 
 def assembling(snapshot: Snapshot) -> Post:
-    """Say that the work has begun."""
+    """Report that work has started."""
     printable = sum(practice.is_printable for practice in snapshot.practices)
     return paragraph(
-        f"Assembling the white paper… {count(printable, 'practice')}, "
-        f"{count(len(snapshot.adopted), 'recommendation')}."
+        f"Creating a draft of the white paper with {count(printable, 'practice')} and "
+        f"{count(len(snapshot.adopted), 'recommendation')}…"
     )
 
 
 def comes_elsewhere(channel: str) -> Post:
-    """Say where the draft will be."""
+    """Tell the user which channel the draft will be posted in."""
     return paragraph(f"I'll post it in <#{channel}>, the group's channel.")
 
 
 def file_comment(edition: Edition) -> str:
-    """Return the line above the files, which is what a notification shows."""
+    """Return the comment above the files, which notifications also show."""
     state = "published" if edition.is_published else "drafted"
     day = long_date(edition.as_of)
     return f"Edition {edition.version} of the white paper, {state} on {day}."
 
 
 _AFTER_UPLOAD = {
-    Upload.REFUSED: "I'm not allowed to upload files here. The edition has been saved; "
-    "your Convenor administrator can get it with `convenor whitepaper draft`.",
-    Upload.UNCERTAIN: "Slack did not confirm the upload. If the files are missing, "
-    "type `/whitepaper draft` again: you'll get the same edition.",
+    Upload.REFUSED: (
+        "I'm not allowed to upload files here. The edition has been saved, and your "
+        "Convenor administrator can download it with `convenor whitepaper draft`."
+    ),
+    Upload.UNCERTAIN: (
+        "Slack didn't confirm the upload. If the files are missing, run `/whitepaper "
+        "draft` again to get the same edition."
+    ),
 }
 
 
 def drafted(draft: Draft, upload: Upload, changes: str, trouble: str = "") -> Post:
-    """Announce a draft: what is in it, what changed, and what to do with its files."""
+    """Announce a draft: its contents, its changes and how to use its files."""
     use = "Read the PDF. To make changes, edit the Word file and send it back to me."
     lines = [
         f"*Edition {draft.version}* of the white paper: {_contents(draft)}.",
@@ -57,11 +61,11 @@ def drafted(draft: Draft, upload: Upload, changes: str, trouble: str = "") -> Po
 
 
 def published(draft: Draft, upload: Upload, trouble: str = "") -> Post:
-    """Tell the group that the paper is out."""
+    """Announce a published edition."""
     use = "The PDF is ready to share."
     return paragraph(
-        f":page_facing_up: *Edition {draft.version} of the white paper is published:* "
-        f"{mrkdwn(draft.document.title)}\nIt has {_contents(draft)}. "
+        f":page_facing_up: *Edition {draft.version} of the white paper has been "
+        f"published:* {mrkdwn(draft.document.title)}\nIt contains {_contents(draft)}. "
         f"{_AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use}"
     )
 
@@ -76,69 +80,77 @@ def _contents(draft: Draft) -> str:
 
 
 def bullets(lines: Sequence[str]) -> list[str]:
-    """Return the first lines of mrkdwn as a list, and how many more there are."""
+    """Return the first mrkdwn lines as bullets, with a count of the rest."""
     return [f"• {line}" for line in some(lines, _SHOWN)]
 
 
 def not_drafted(sentence: str) -> Post:
-    """Tell that the draft did not come about, and why."""
-    return paragraph(f"The white paper could not be assembled. {mrkdwn(sentence)}")
+    """Report why a draft could not be created."""
+    return paragraph(f"I couldn't create the white paper. {mrkdwn(sentence)}")
 
 
 def interrupted() -> Post:
-    """Tell that the bot was stopped before the files were there."""
+    """Report that the bot was stopped before it could upload the files."""
     return paragraph(
-        "I was interrupted, so the files may be missing. No text is lost: "
-        "`/whitepaper draft` begins again, `/whitepaper export` brings you the newest "
-        "edition."
+        "I was interrupted, so the files may be missing, but no text has been lost. "
+        "Use `/whitepaper draft` to try again or `/whitepaper export` to get the "
+        "latest edition."
     )
 
 
 def excerpt(kind: Publication, draft: Draft, upload: Upload) -> Post:
-    """Say that a position paper, a booklet or slides are made, and where they are."""
-    said = {
-        Upload.DONE: "To change something, edit the white paper or the practice.",
-        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can type "
-        f"`convenor whitepaper draft --publication {kind}`.",
-        Upload.UNCERTAIN: "Slack did not confirm the files. If they are not here, "
-        "please ask again.",
+    """Announce a position paper, booklet or slide deck."""
+    hints = {
+        Upload.DONE: "To make changes, edit the white paper or the practice itself.",
+        Upload.REFUSED: (
+            "I'm not allowed to upload files here. Your Convenor administrator can "
+            f"get them with `convenor whitepaper draft --publication {kind}`."
+        ),
+        Upload.UNCERTAIN: (
+            "Slack didn't confirm the upload. If the files are missing, please try "
+            "again."
+        ),
     }
-    return paragraph(f"*{kind.word}*, from edition {draft.version}. {said[upload]}")
+    return paragraph(
+        f"*{kind.word}*, based on edition {draft.version}. {hints[upload]}"
+    )
 
 
 def comes_directly(edition: Edition, form: Format) -> Post:
-    """Say where it will be, to who asked in a channel."""
-    return paragraph(f"{_name(edition, form)} comes to you in our direct messages.")
+    """Tell a user who asked in a channel that the file will arrive by DM."""
+    return paragraph(
+        f"{_name(edition, form)} is on its way to you in a direct message."
+    )
 
 
 def making(edition: Edition, form: Format) -> Post:
-    """Say that the work has begun."""
-    return paragraph(f"{_name(edition, form)}: I am making it…")
+    """Report that work has started."""
+    return paragraph(f"{_name(edition, form)} is being prepared…")
 
 
 def sending(edition: Edition, form: Format) -> Post:
-    """Say that it is made and on its way."""
-    return paragraph(f"{_name(edition, form)} is made; sending it…")
+    """Report that the file is being uploaded."""
+    return paragraph(f"{_name(edition, form)} is ready. Uploading…")
 
 
 def no_canvas(edition: Edition) -> Post:
-    """Say what comes instead."""
+    """Report that HTML is sent because canvases are unavailable."""
     return paragraph(
-        f"This workspace has no canvas for edition {edition.version}, so you get it "
-        "as HTML. I am making it…"
+        "I can't create a canvas in this workspace, so I'll send you edition "
+        f"{edition.version} as HTML…"
     )
 
 
 def canvas_made(edition: Edition, *, is_shared: bool) -> Post:
-    """Say where the canvas is; ``is_shared``: it is that of the group's channel."""
-    where = "only you can read it. You find it under Files in Slack."
+    """Say where the canvas is; ``is_shared`` means it is the channel's canvas."""
+    where = "Only you can see it. You'll find it under Files in Slack."
     if is_shared:
-        where = "it is the one of the group's channel, where everybody can read it."
-    return paragraph(f"{_name(edition, Format.CANVAS)} is ready; {where}")
+        where = "It's the canvas of the group's channel, so everyone there can see it."
+    return paragraph(f"{_name(edition, Format.CANVAS)} is ready. {where}")
 
 
 def file_of(edition: Edition, form: Format, written: Written) -> File:
-    """Return the file for Slack."""
+    """Return the exported edition as a file to upload."""
     return File(
         name=file_name(edition.version, form),
         title=f"White paper, edition {edition.version}",
@@ -150,30 +162,34 @@ def file_of(edition: Edition, form: Format, written: Written) -> File:
 def delivered(
     edition: Edition, form: Format, *, upload: Upload, written: Written
 ) -> Post:
-    """Say how the sending went, and what could not be printed as it was written."""
-    said = {
-        Upload.DONE: f"{_name(edition, form)}, for you alone.",
-        Upload.REFUSED: "I may not send files here. The edition is kept; whoever runs "
-        f"Convenor gets it with `convenor whitepaper draft --format {form}`.",
-        Upload.UNCERTAIN: f"{_name(edition, form)} is made, but Slack did not confirm "
-        "the file. If it is not here, ask again: it is the same file.",
+    """Report the upload's result and any characters that had to be replaced."""
+    results = {
+        Upload.DONE: f"{_name(edition, form)}.",
+        Upload.REFUSED: (
+            "I'm not allowed to upload files here. Your Convenor administrator can "
+            f"get the edition with `convenor whitepaper draft --format {form}`."
+        ),
+        Upload.UNCERTAIN: (
+            f"{_name(edition, form)} is ready, but Slack didn't confirm the upload. "
+            "If it's missing, please try again."
+        ),
     }
-    return paragraph(said[upload] + _replaced(written.replaced))
+    return paragraph(results[upload] + _replaced(written.replaced))
 
 
 def not_made(edition: Edition, form: Format, sentence: str) -> Post:
-    """Say that the file did not come about, and why."""
+    """Report why the export failed."""
     return paragraph(
-        f"{_name(edition, form)} did not come about. {mrkdwn(sentence)}\n"
-        f"Edition {edition.version} is kept as it was."
+        f"{_name(edition, form)} couldn't be created. {mrkdwn(sentence)}\nEdition "
+        f"{edition.version} itself isn't affected."
     )
 
 
 def no_direct_message() -> Post:
-    """Say that a file for one person has no place to go."""
+    """Report that the file cannot be sent by DM."""
     return paragraph(
-        "I cannot write to you directly, and files are never private in a channel. "
-        "Please allow direct messages from Convenor, and ask again."
+        "I can't send you a direct message, and files in a channel aren't private. "
+        "Please allow direct messages from Convenor and try again."
     )
 
 
@@ -187,5 +203,5 @@ def _replaced(replaced: tuple[Replacement, ...]) -> str:
     if not replaced:
         return ""
     shown = some([f"{each.character} as {each.words}" for each in replaced], _SHOWN)
-    signs, listed = count(len(replaced), "sign"), mrkdwn("; ".join(shown))
-    return f"\nThe PDF's fonts do not have {signs}, printed in other words: {listed}."
+    characters, listed = count(len(replaced), "sign"), mrkdwn("; ".join(shown))
+    return f"\nThe PDF's fonts don't support {characters}, so I wrote {listed}."

@@ -1,4 +1,4 @@
-"""Editions as people see them: the list, what changed, how far the paper is."""
+"""Messages about editions: history, comparisons, status, publishing and withdrawal."""
 
 from collections.abc import Iterator, Sequence
 
@@ -34,53 +34,64 @@ _STATE = {
 
 
 def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
-    """List the editions, the newest first, a page at a time."""
+    """List the editions by page, newest first."""
     if not editions:
         who = inside(who_may(Permission.DRAFT_WHITEPAPER))
-        text = f"There is no edition yet. `/whitepaper draft` makes one: {who} can."
+        text = (
+            f"There are no editions yet. Only {who} can create one, with `/whitepaper "
+            "draft`."
+        )
         return paragraph(text)
     page = pages.Page(editions, offset)
-    head = f"*The white paper so far*: {count(page.total, 'edition')}{page.shown}"
+    head = f"*White paper history*: {count(page.total, 'edition')}{page.shown}"
     how = (
-        "What changed between two: `/whitepaper diff 0.1 0.2`. "
-        "As a file: `/whitepaper export pdf 0.2`."
+        "Compare two editions with `/whitepaper diff 0.1 0.2`, or download one with "
+        "`/whitepaper export pdf 0.2`."
     )
     return Post.of(head, map(_edition, page.entries), page.buttons(FEATURE), how)
 
 
 def comparison(changes: Changes, *, has_file: bool) -> Post:
-    """Tell what changed between two editions, the longest changes shortened."""
-    head = f"*From edition {changes.old} to {changes.new}*: {mrkdwn(changes.summary)}"
+    """Show the changes between two editions, truncating long ones."""
+    head = (
+        f"*Changes from edition {changes.old} to {changes.new}.* "
+        f"{mrkdwn(changes.summary)}"
+    )
     if has_file:
-        head += " The whole comparison comes to you as a page."
+        head += " I'll send you the full comparison in a direct message."
     more = len(changes.changes) - _SHOWN
-    rest = f"_and {count(more, 'more part')} in the page_" if more > 0 else ""
+    rest = (
+        f"_and {count(more, 'more change')} in the full comparison_" if more > 0 else ""
+    )
     return Post.of(head, map(_change, changes.changes[:_SHOWN]), rest)
 
 
 def comparison_file(changes: Changes, title: str) -> File:
-    """Return the page with every change."""
+    """Return the full comparison as an HTML file."""
     return File(
         name=f"changes-{changes.old}-{changes.new}.html",
-        title=f"What changed from {changes.old} to {changes.new}",
+        title=f"Changes from {changes.old} to {changes.new}",
         content=render_differences(changes, title=title),
         description=changes.summary,
     )
 
 
 def sending(changes: Changes) -> Sending:
-    """Say how far that page is."""
-    what = f"What changed from {changes.old} to {changes.new}"
+    """Return the progress messages for sending the comparison."""
+    what = f"Changes from {changes.old} to {changes.new}"
     return Sending(
-        making=f"{what} comes here…",
-        done=f"{what}, as a page.",
-        refused="I may not send files here, so there is no page.",
-        uncertain="Slack did not confirm the page. If it is not here, ask again.",
+        making=f"{what}: preparing the comparison…",
+        done=f"{what}: here's the full comparison.",
+        refused="I'm not allowed to upload files here, so I can't send the comparison.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the comparison is missing, please "
+            "try again."
+        ),
     )
 
 
 def status(found: Readiness) -> Post:
-    """Say how far the paper is: editions, sections, the check, what to do next."""
+    """Show the latest edition, the sections, the editor's check and the next step."""
     lines = [_newest(found.newest), *_comments(found)]
     rows = [_section(e, found) for e in found.sections if e.section.is_protected]
     return Post.of(
@@ -93,7 +104,7 @@ def status(found: Readiness) -> Post:
 
 
 def to_publish(found: Readiness, sig_id: int, waiting: Sequence[Block] = ()) -> Post:
-    """Show the check before publishing; ``waiting`` is what needs a decision."""
+    """Ask for confirmation to publish; ``waiting`` lists pending decisions."""
     head = f"*Publish edition {found.version}?*"
     lines = [*_comments(found)]
     if found.not_agreed:
@@ -101,47 +112,51 @@ def to_publish(found: Readiness, sig_id: int, waiting: Sequence[Block] = ()) -> 
         lines.append(f"Not marked as agreed yet: {cut(names, _WORDS)}")
     listed = [*checks.blocks(found, most=_SHOWN * 2), *waiting]
     if found.is_blocked:
-        after = "The paper can be published once the :warning: items are settled."
+        after = "You can publish once the :warning: items have been resolved."
         return Post.of(head, listed, "\n".join([*lines, after]))
     is_clean = not listed and not lines
     lines += ["The editor's check found nothing to fix."] if is_clean else []
-    lines.append("A published edition never changes, and copies cannot be recalled.")
+    lines.append("A published edition can't be changed, and copies can't be recalled.")
     title = f"Publish edition {found.version}?"
     sure = Sure(title, "I'll post it in the group's channel.", "Publish", "Not yet")
-    said = "Publish" if is_clean else "Publish anyway"
+    label = "Publish" if is_clean else "Publish anyway"
     value = forms.packed({"g": sig_id})
-    publish = button(said, PUBLISH, value, style="primary", sure=sure)
+    publish = button(label, PUBLISH, value, style="primary", sure=sure)
     return Post.of(head, listed, "\n".join(lines), publish)
 
 
 def assembling(version: str) -> Post:
-    """Say that the work has begun."""
-    return paragraph(f"Assembling edition {version} of the white paper…")
+    """Report that publishing has started."""
+    return paragraph(f"Publishing edition {version} of the white paper…")
 
 
 def withdraw_form(edition: Edition, *, channel: str | None) -> View:
-    """Ask why an edition is taken back."""
+    """Return the modal that asks why an edition is being withdrawn."""
     about = About(nonce=edition.version, channel=channel)
-    explained = (
-        f"Edition {edition.version} stays in the list as withdrawn, and the group is "
-        "told. Copies that people have cannot be recalled."
+    explanation = (
+        f"Edition {edition.version} will be marked as withdrawn and I'll notify the "
+        "group. Copies that have already been shared can't be recalled."
     )
-    why = forms.text("reason", "Why", None, limit=500, lines=True, required=True)
-    title = "Withdraw an edition"
-    return forms.modal(WITHDRAW, about, explained, why, title=title, submit="Withdraw")
+    reason = forms.text("reason", "Reason", None, limit=500, lines=True, required=True)
+    title = "Withdraw edition"
+    return forms.modal(
+        WITHDRAW, about, explanation, reason, title=title, submit="Withdraw"
+    )
 
 
 def withdrawn(edition: Edition) -> Post:
-    """Tell the group that an edition was taken back, and why."""
+    """Announce that an edition has been withdrawn, and why."""
     return paragraph(
-        f"*Edition {edition.version} of the white paper is withdrawn.* "
-        f"{mrkdwn(edition.said)}\nPlease do not pass it on any more."
+        f"*Edition {edition.version} of the white paper has been withdrawn.* "
+        f"{mrkdwn(edition.said)}\nPlease stop sharing it."
     )
 
 
 def is_withdrawn(edition: Edition) -> Post:
-    """Confirm it to whoever did it."""
-    return paragraph(f"Edition {edition.version} is withdrawn. The group is told.")
+    """Confirm a withdrawal to the user who made it."""
+    return paragraph(
+        f"Edition {edition.version} has been withdrawn. I'll notify the group."
+    )
 
 
 def _edition(edition: Edition) -> str:
@@ -160,12 +175,12 @@ def _change(change: Change) -> str:
         text = " ".join(change.after.split())
         return f"{title} is new: _{mrkdwn(cut(text, _WORDS))}_"
     if change.is_gone:
-        return f"{title} is gone."
+        return f"{title} has been removed."
     return f"{title}: {_marked(change)}"
 
 
 def _marked(change: Change) -> str:
-    """Show the first words that differ, struck out and bold, with some around them."""
+    """Show the first differences in context, struck through and bold."""
     pieces: list[str] = []
     length = 0
     for kind, words in marked(change.before, change.after):
@@ -195,55 +210,54 @@ def _middle(text: str, *, is_first: bool) -> str:
 
 def _newest(edition: Edition | None) -> str:
     if edition is None:
-        return "*There is no edition yet.*"
+        return "*There are no editions yet.*"
     return (
-        f"*Edition {edition.version}* ({_STATE[edition.state].strip('*')}) of "
+        f"*Edition {edition.version}* ({_STATE[edition.state].strip('*')}), "
         f"{long_date(edition.as_of)}. {mrkdwn(edition.summary)}"
     )
 
 
-def _comments(found: Readiness) -> Iterator[str]:
-    if found.comments:
-        many = count(found.comments, "comment")
-        yield f":speech_balloon: {many} without an answer: `/whitepaper comments`"
+def _comments(readiness: Readiness) -> Iterator[str]:
+    if readiness.comments:
+        many = count(readiness.comments, "comment")
+        yield f":speech_balloon: {many} waiting for a reply. See `/whitepaper comments`."
 
 
-def _section(kept: Kept, found: Readiness) -> str:
-    part = kept.section
+def _section(stored: Kept, readiness: Readiness) -> str:
+    part = stored.section
     text = f"{STATES[part.state]} *{mrkdwn(part.title)}*"
-    owner = part.owner_name or ("" if kept.needs_owner else part.owner or "")
-    text += f" · {mrkdwn(owner)}" if owner else " · needs an owner" * kept.needs_owner
+    owner = part.owner_name or ("" if stored.needs_owner else part.owner or "")
+    text += f" · {mrkdwn(owner)}" if owner else " · needs an owner" * stored.needs_owner
     if part.due_on:
-        mark = ":red_circle: was due" if found.is_overdue(kept) else "due"
+        mark = ":red_circle: was due" if readiness.is_overdue(stored) else "due"
         text += f" · {mark} {long_date(part.due_on)}"
     return text + (" · :lock:" if part.locked else "")
 
 
-def _next(found: Readiness) -> str:
-    """Name a step that the reader may take, else say who takes the next one."""
-    if found.is_blocked:
-        return _settling(found)
-    if found.empty and found.to_write:
-        example = f"`/whitepaper edit {found.to_write[0]}`"
-        return f"Next: write what is missing, for example {example}."
-    if found.empty:
+def _next(readiness: Readiness) -> str:
+    """Suggest the reader's next step, or say who can take it."""
+    if readiness.is_blocked:
+        return _settling(readiness)
+    if readiness.empty and readiness.to_write:
+        example = f"`/whitepaper edit {readiness.to_write[0]}`"
+        return f"Next: write the missing sections, for example with {example}."
+    if readiness.empty:
         return (
-            "Next: what is missing is written by those who have taken it and the "
-            "editors."
+            "Next: the section owners and editors need to write the missing sections."
         )
-    if Permission.PUBLISH_WHITEPAPER in found.allowed:
-        return "Next: `/whitepaper draft`, or publish it: `/whitepaper publish`."
+    if Permission.PUBLISH_WHITEPAPER in readiness.allowed:
+        return "Next: create a draft or publish the paper."
     publishers = who_may(Permission.PUBLISH_WHITEPAPER)
-    if Permission.DRAFT_WHITEPAPER in found.allowed:
-        return f"Next: `/whitepaper draft`. {publishers} can publish it."
-    return f"Next: {inside(publishers)} can publish it."
+    if Permission.DRAFT_WHITEPAPER in readiness.allowed:
+        return f"Next: create a draft. {publishers} can then publish it."
+    return f"Next: {inside(publishers)} can publish the paper."
 
 
-def _settling(found: Readiness) -> str:
-    if Permission.IMPORT_WHITEPAPER in found.allowed:
-        return "Next: settle what is marked above."
-    waits = found.conflicts or found.unplaced
-    if not waits and Permission.SUBMIT_PRACTICE in found.allowed:
-        return "Next: share a practice: `/practice`."
+def _settling(readiness: Readiness) -> str:
+    if Permission.IMPORT_WHITEPAPER in readiness.allowed:
+        return "Next: resolve the items marked above."
+    has_import_issues = readiness.conflicts or readiness.unplaced
+    if not has_import_issues and Permission.SUBMIT_PRACTICE in readiness.allowed:
+        return "Next: share a practice."
     who = inside(who_may(Permission.IMPORT_WHITEPAPER))
-    return f"Next: {who} settle what is marked above."
+    return f"Next: {who} can resolve the items marked above."

@@ -1,4 +1,4 @@
-"""What an import would change in the paper, as plain text for Slack and a terminal."""
+"""Describes an import's changes as plain text, for Slack and the command line."""
 
 from collections.abc import Iterator, Sequence
 
@@ -12,12 +12,12 @@ from templates.text import cut
 _EXCERPT = 120
 FATES = {
     Fate.CHANGED: "changes",
-    Fate.MERGED: "changes, merged with what was written in Slack meanwhile",
-    Fate.CONFLICT: "has a different text in Slack",
+    Fate.MERGED: "has changes, merged with recent edits in Slack",
+    Fate.CONFLICT: "has been edited differently in Slack",
     Fate.LOCKED: "is locked",
     Fate.GONE: "is no longer in the paper",
 }
-# What to edit instead of generated text, by the id of the heading above it.
+# Where to edit generated text instead, by the prefix of its heading's id.
 _INSTEAD = {
     "p": "`/practice edit {ref}`",
     "r": "`/whitepaper recommend {ref}`",
@@ -28,43 +28,43 @@ _INSTEAD = {
     "overview": "`/sig themes`",
 }
 _BY_SECTION = {"networks": "`/sig networks`", "annex_contributors": "`/sig members`"}
-_OTHERWISE = "the group's records, or titles and order in `/whitepaper outline`"
+_OTHERWISE = "the group's records, or `/whitepaper outline` for titles and order"
 
 
 def plain_text(name: str, plan: Plan) -> str:
-    """Return the whole preview for a terminal."""
+    """Return the full preview for the command line."""
     return "\n  ".join([f"{name}{summary(plan)}", *lines(plan)])
 
 
 def summary(plan: Plan) -> str:
-    """Return what follows the file's name in the first line."""
-    source = f", edited from edition {plan.version}" if plan.version else ""
+    """Return the summary that follows the file name."""
+    source = f", based on edition {plan.version}" if plan.version else ""
     return f"{source}: {counted(plan)}"
 
 
 def counted(plan: Plan) -> str:
-    """Say how much an import changes."""
+    """Count an import's changes by kind."""
     new = sum(each.is_new for each in plan.bodies)
     suggested = sum(bool(each.by) for each in plan.generated)
     counts = (
         (new, "new section", "new sections"),
-        (len(plan.taken) - new, "section changes", "sections change"),
+        (len(plan.taken) - new, "changed section", "changed sections"),
         (len(plan.conflicts), "conflict", "conflicts"),
         (bool(plan.title or plan.subtitle), "new title", ""),
         (bool(plan.unplaced), "piece of unplaced text", ""),
         (
             len(plan.generated) - suggested,
-            "edit to generated text, not imported",
-            "edits to generated text, not imported",
+            "edit to automatic text (not imported)",
+            "edits to automatic text (not imported)",
         ),
         (suggested, "suggestion", "suggestions"),
     )
     parts = [count(int(number), one, many) for number, one, many in counts if number]
-    return ", ".join(["no section changes", *parts] if plan.changes_nothing else parts)
+    return ", ".join(["no changed sections", *parts] if plan.changes_nothing else parts)
 
 
 def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
-    """Yield every change and every loss; of many of one kind, only ``most``."""
+    """Yield the changes and losses, at most ``most`` of each kind."""
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
     yield from (f"• {_section(each)}" for each in plan.bodies)
@@ -75,10 +75,10 @@ def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
     notes = [*map(_generated, plan.generated)]
     yield from (f"• {each}" for each in some(notes, most or len(notes)))
     if plan.losses:
-        yield "Not carried over as it is:"
+        yield "Not imported exactly as in the file:"
     for kind in LossKind:
-        if found := [each for each in plan.losses if each.kind == kind]:
-            yield f"• {_losses(found, most or len(found))}"
+        if losses := [each for each in plan.losses if each.kind == kind]:
+            yield f"• {_losses(losses, most or len(losses))}"
 
 
 def _section(edit: BodyEdit) -> str:
@@ -87,11 +87,9 @@ def _section(edit: BodyEdit) -> str:
     if edit.is_new:
         return f"New section “{edit.title}” ({_size(edit.edited)})"
     if edit.fate.is_clean:
-        place = "is added below the text of" if edit.current.strip() else "goes into"
-        return f"“{edit.chapter}” {place} {edit.title} ({_size(edit.edited)})"
-    return (
-        f"“{edit.chapter}” is kept for you to choose: {edit.title} {FATES[edit.fate]}"
-    )
+        verb = "will be added to the end of" if edit.current.strip() else "will go into"
+        return f"“{edit.chapter}” {verb} {edit.title} ({_size(edit.edited)})"
+    return f"“{edit.chapter}” needs your decision: {edit.title} {FATES[edit.fate]}"
 
 
 def _size(text: str) -> str:
@@ -106,14 +104,14 @@ def _size(text: str) -> str:
 
 
 def _first_change(edit: BodyEdit) -> str:
-    """Show the first line that reads differently, and how many others do."""
+    """Show the first changed line and count the others."""
     old, new = ([*map(str.strip, e.split("\n"))] for e in (edit.base, edit.edited))
     before, after = {*old, ""}, {*new, ""}
     added = [each for each in new if each not in before]
-    gone = [each for each in old if each not in after]
+    removed = [each for each in old if each not in after]
     if not added:
-        return f"deleted {_quoted(gone[0])}" if gone else "lines were moved"
-    others = max(len(added), len(gone)) - 1
+        return f"deleted {_quoted(removed[0])}" if removed else "lines were moved"
+    others = max(len(added), len(removed)) - 1
     return _quoted(added[0]) + (f" and {count(others, 'more line')}" if others else "")
 
 
@@ -121,13 +119,13 @@ def _generated(edit: GeneratedEdit) -> str:
     what = _quoted(edit.after) if edit.after else f"deleting {_quoted(edit.before)}"
     if edit.by:
         about = f" about {_quoted(edit.before)}" if edit.before else ""
-        said = _quoted(edit.said) + about if edit.said else what
+        suggestion = _quoted(edit.said) + about if edit.said else what
         section = edit.section.replace("_", " ")
-        return f"{cut(edit.by, _EXCERPT)} suggests in {section}: {said}"
+        return f"{cut(edit.by, _EXCERPT)} suggests in {section}: {suggestion}"
     where = f" in line {edit.line}" if edit.line else ""
     return (
-        f"Not imported, because the text{where} is generated: {what}. "
-        f"Edit instead: {_instead(edit.anchor)}"
+        f"Not imported, because the text{where} is filled in automatically: {what}. "
+        f"To change it, use {_instead(edit.anchor)}."
     )
 
 
@@ -135,8 +133,8 @@ def _instead(anchor: str) -> str:
     kind, _, name = anchor.partition("-")
     if kind == "sec":
         return _BY_SECTION.get(name, _OTHERWISE)
-    known = _INSTEAD.get(kind)
-    return known.format(ref=anchor.upper()) if known else _OTHERWISE
+    command = _INSTEAD.get(kind)
+    return command.format(ref=anchor.upper()) if command else _OTHERWISE
 
 
 def _losses(losses: Sequence[Loss], most: int) -> str:

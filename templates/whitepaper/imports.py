@@ -1,4 +1,4 @@
-"""Importing into the paper in Slack: the form, the preview, which text to choose."""
+"""Slack views for importing into the paper: upload, preview and conflicts."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -29,33 +29,33 @@ FILE = "file"
 CHOICE = "choice"
 BODY = "body"
 _CHANGED = (
-    ":warning: Somebody changed this section just now. Below is how it differs today; "
-    "what you typed is still there."
+    ":warning: Someone has just edited this section. The comparison below has been "
+    "updated, and your text is still there."
 )
 _SHOWN = 8
 _EXCERPT = 120
 _LONGEST = 2600
 _HOW = (
-    "Add a draft that you have edited, with comments and tracked changes if you like, "
-    "or a paper that your group has already begun. You'll see a preview first."
+    "Upload an edited draft (comments and tracked changes are fine) or a paper that "
+    "your group has already started. You'll see a preview first."
 )
-_AS_COMMENTS = "Keep as comments"
+_AS_COMMENTS = "Save as comments"
 _NOT_TAKEN = (
-    "Suggestions and edits to generated text haven't been imported. You can keep them "
+    "Suggestions and edits to automatic text haven't been imported. You can save them "
     "as comments on their sections."
 )
-_MOST_SECTIONS = 20  # of a message
+_MOST_SECTIONS = 20  # per message
 
 
 class Asked(NamedTuple):
-    """Which import or conflict of which group a button is about."""
+    """The import or conflict that a button refers to, and its group."""
 
     id: int
     sig_id: int
 
 
 def view(*, channel: str | None, sig_id: int) -> View:
-    """Explain how it goes and ask for the file."""
+    """Return the upload modal."""
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
     endings = ("docx", "md", "markdown", "txt")
     file = uploads.ask(FILE, "File", endings, hint=hint, required=True)
@@ -64,97 +64,110 @@ def view(*, channel: str | None, sig_id: int) -> View:
 
 
 def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
-    """Show what a file would change, with the buttons to import or discard it."""
+    """Show a file's changes, with buttons to import or discard them."""
     head = f"*{mrkdwn(cut(name, _EXCERPT))}*{previews.summary(plan)}."
     if is_again:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
     lines = [mrkdwn(each) for each in previews.lines(plan, most=_SHOWN)]
     if plan.changes_nothing:
-        lines.append("There is nothing to import.")
+        lines.append("There's nothing to import.")
     if plan.conflicts:
-        lines.append("_Nothing is overwritten: you choose the text after the import._")
+        lines.append(
+            "_Nothing will be overwritten. You can resolve conflicts after the import._"
+        )
     text = cut("\n".join([head, *lines]), _LONGEST)
     content = packed(lines)[:_MOST_SECTIONS]
     return Post.of(head, content, _steps(plan, asked), text=text)
 
 
-def _steps(plan: Plan, asked: Asked) -> Iterator[ButtonElement]:
+def _steps(plan: Plan, target: Asked) -> Iterator[ButtonElement]:
     if not plan.changes_nothing:
-        yield _button("Import", TAKE, asked, style="primary")
+        yield _button("Import", TAKE, target, style="primary")
     if plan.generated:
-        yield _button(_AS_COMMENTS, REMARK, asked)
+        yield _button(_AS_COMMENTS, REMARK, target)
     if not plan.changes_nothing:
-        yield _button("Discard", DISCARD, asked)
+        yield _button("Discard", DISCARD, target)
 
 
 def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
-    """Say what was imported, and let texts be chosen."""
+    """Report what was imported, with buttons to resolve any conflicts."""
     text = f"*Imported:* {previews.counted(plan)}."
     steps = []
     if plan.unplaced:
         text += (
-            " Text that belongs to no section is in *Unplaced text*. Move or delete it "
-            "before you publish."
+            " Text that doesn't belong to a section is in *Unplaced text*. Move or "
+            "delete it before you publish."
         )
         steps.append(_command("Edit unplaced text", "edit unplaced", 1, asked))
     if plan.taken or plan.unplaced or plan.title:
         text += " It will be in the next draft."
-        steps.insert(0, _command("Make a draft", "draft", 0, asked))
+        steps.insert(0, _command("Create draft", "draft", 0, asked))
     keep = (_NOT_TAKEN, _button(_AS_COMMENTS, REMARK, asked)) if plan.generated else ()
     return Post.of(text, steps, keep, _choices(conflicts, asked.sig_id))
 
 
 def remarked(titles: Sequence[str], left: int) -> Post:
-    """Say which sections have comments now."""
+    """Report which sections received comments."""
     if not titles:
-        return paragraph("There are no suggestions left to keep.")
+        return paragraph("There are no suggestions left to save.")
     shown = ", ".join(mrkdwn(cut(title, _EXCERPT)) for title in titles[:_SHOWN])
     if len(titles) > _SHOWN:
         shown += f" and {len(titles) - _SHOWN} more"
-    text = f"Kept as comments on: {shown}. See them: `/whitepaper comments`."
+    text = f"Saved as comments on {shown}. View them with `/whitepaper comments`."
     if left:
-        text += f" {left} more are in the file only: make them in the group's records."
+        text += (
+            f" Another {left} are only in the file. Please make those changes in the "
+            "group's records."
+        )
     return paragraph(text)
 
 
 def discarded(name: str) -> Post:
-    """Say that nothing was changed."""
-    return paragraph(f"*{mrkdwn(name)}* was discarded. Nothing was changed.")
+    """Confirm that an import was discarded."""
+    return paragraph(f"*{mrkdwn(name)}* has been discarded. Nothing was changed.")
 
 
 def waiting(conflicts: Sequence[Conflict], sig_id: int) -> Post:
-    """List the sections for which somebody has to choose a text."""
+    """List the sections with unresolved conflicts."""
     if not conflicts:
-        return paragraph("No section waits for a choice between two texts.")
-    text = f"*{count(len(conflicts), 'section waits', 'sections wait')} for a choice*"
+        return paragraph("There are no conflicts to resolve.")
+    text = (
+        f"*{count(len(conflicts), 'section has', 'sections have')} conflicting "
+        "versions*"
+    )
     return Post.of(text, _choices(conflicts, sig_id))
 
 
 def settle_form(
     choice: Choice, *, channel: str | None, sig_id: int, typed: str | None = None
 ) -> View:
-    """Show both texts and ask which it shall be.
+    """Return the modal that compares two versions and asks which to keep.
 
-    ``typed`` is what the person wrote before, if the form comes back because the
-    section was changed meanwhile.
+    ``typed`` is the user's own text, if the modal is shown again because the section
+    has changed.
     """
-    conflict, current, is_there = choice.conflict, choice.current, bool(choice.kept)
+    conflict, current, is_in_paper = choice.conflict, choice.current, bool(choice.kept)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
     blocks: list[Content] = ["" if typed is None else _CHANGED]
-    blocks.append(_why(conflict, is_there=is_there))
+    blocks.append(_why(conflict, is_there=is_in_paper))
     blocks.append(f"```{_difference(current, conflict.edited)}```")
-    words: dict[str, str] = {Pick.STORED: "What is in Slack (-)"}
-    if is_there:
-        words[Pick.FROM_FILE] = "What is in the file (+)"
-    if is_there and fits:
-        words[Pick.MINE] = "My own text, below"
-    chosen = Pick.STORED if typed is None else [*words][-1]
+    options: dict[str, str] = {Pick.STORED: "The version in Slack (-)"}
+    if is_in_paper:
+        options[Pick.FROM_FILE] = "The version in the file (+)"
+    if is_in_paper and fits:
+        options[Pick.MINE] = "My own text (below)"
+    chosen = Pick.STORED if typed is None else [*options][-1]
     blocks.append(
-        forms.radios(CHOICE, "The section shall say", words, chosen, required=True)
+        forms.radios(
+            CHOICE, "Which version do you want to keep?", options, chosen, required=True
+        )
     )
-    if Pick.MINE in words:
+    if Pick.MINE in options:
         text = conflict.edited if typed is None else typed
-        hint = "Taken if you chose “My own text”. It begins with the file's."
+        hint = (
+            "Used if you select “My own text”. It starts as a copy of the file's "
+            "version."
+        )
         blocks.append(
             forms.text(
                 BODY, "My own text", text, limit=FORM_LIMIT, hint=hint, lines=True
@@ -162,11 +175,11 @@ def settle_form(
         )
     about = About(channel=channel, record_id=conflict.id, version=choice.revision)
     meta = about.meta() | {"g": sig_id}
-    return forms.modal(SETTLE_FORM, meta, blocks, title="Which text?")
+    return forms.modal(SETTLE_FORM, meta, blocks, title="Resolve conflict")
 
 
 def read_chosen(view: Mapping[str, Any]) -> Chosen:
-    """Read which text somebody chose."""
+    """Parse the submitted conflict modal."""
     about, typed = About.read(view), forms.read_typed(view)
     return Chosen(
         conflict_id=about.record_id,
@@ -177,62 +190,62 @@ def read_chosen(view: Mapping[str, Any]) -> Chosen:
 
 
 def settled(title: str) -> Post:
-    """Say that the choice is made."""
-    return paragraph(f"Saved: {mrkdwn(title)} has its text.")
+    """Confirm that a conflict has been resolved."""
+    return paragraph(f"Saved. The conflict in {mrkdwn(title)} has been resolved.")
 
 
 def read_asked(value: str) -> Asked:
-    """Read what a button is about."""
-    said = read_value(value)
-    return Asked(int(said.get("i", 0)), int(said.get("g", 0)))
+    """Parse a button's value."""
+    payload = read_value(value)
+    return Asked(int(payload.get("i", 0)), int(payload.get("g", 0)))
 
 
 def _why(conflict: Conflict, *, is_there: bool) -> str:
     title = f"*{mrkdwn(conflict.title)}*"
     if not is_there:
         return (
-            f"{title} is out of the paper. Keep it so, or ask your chair to put the "
-            "section back (`/whitepaper outline`) and choose then."
+            f"{title} has been removed from the paper. Leave it out, or ask the chair "
+            "to restore it (`/whitepaper outline`) and then choose a version."
         )
     if conflict.fate is Fate.LOCKED:
         return (
-            f"{title} was locked when the edited draft came. To take its text, ask "
-            "your chair to unlock the section first."
+            f"{title} was locked when the draft was imported. To use the file's "
+            "version, ask the chair to unlock the section first."
         )
     if not conflict.base:
-        return f"{title} already has a text, and the file has another. Which one stays?"
+        return f"{title} already has text, and the file has a different version."
     return (
-        f"{title} was changed in Slack and in the file, in the same lines. Nothing was "
-        "overwritten: choose one of both, or put them together."
+        f"The same lines of {title} were edited in Slack and in the file. Nothing has "
+        "been overwritten. Choose one version or combine them."
     )
 
 
 def _difference(current: str, edited: str) -> str:
-    """Return the lines that differ, of what is stored (-) and of the file (+)."""
+    """Return the differing lines of the stored text (-) and the file (+)."""
     old, new = current.split("\n"), edited.split("\n")
     lines = list[str]()
     for start, end, new_start, new_end in changed(old, new):
         lines += [f"- {line}" for line in old[start:end] if line.strip()]
         lines += [f"+ {line}" for line in new[new_start:new_end] if line.strip()]
     shown = "\n".join(lines).replace("```", "'''")
-    return cut(mrkdwn(shown), _LONGEST) or "(only empty lines differ)"
+    return cut(mrkdwn(shown), _LONGEST) or "(only blank lines differ)"
 
 
 def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
     for conflict in conflicts[:_SHOWN]:
         yield f"*{mrkdwn(conflict.title)}* {previews.FATES[conflict.fate]}."
-        yield _button("Choose a text", SETTLE, Asked(conflict.id, sig_id))
+        yield _button("Resolve conflict", SETTLE, Asked(conflict.id, sig_id))
     if len(conflicts) > _SHOWN:
-        yield f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`"
+        yield f"and {len(conflicts) - _SHOWN} more (`/whitepaper conflicts`)"
 
 
-def _command(text: str, words: str, place: int, asked: Asked) -> ButtonElement:
+def _command(text: str, words: str, place: int, target: Asked) -> ButtonElement:
     about = f"/whitepaper {words}"
-    return buttons.button(text, buttons.WISHES[place], asked.sig_id, about=about)
+    return buttons.button(text, buttons.WISHES[place], target.sig_id, about=about)
 
 
 def _button(
-    text: str, action_id: str, asked: Asked, *, style: str | None = None
+    text: str, action_id: str, target: Asked, *, style: str | None = None
 ) -> ButtonElement:
-    value = forms.packed({"i": asked.id, "g": asked.sig_id})
+    value = forms.packed({"i": target.id, "g": target.sig_id})
     return button(text, action_id, value, style=style)

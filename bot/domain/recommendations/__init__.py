@@ -1,4 +1,4 @@
-"""Recommendations of the group, each with its addressees and its evidence."""
+"""The group's recommendations, each with its addressees and evidence."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -38,14 +38,14 @@ ADDRESSEES = (
     "funder",
     "research",
 )
-# Within about two years, within five, later.
+# Within about two years, within five years, or later.
 HORIZONS = ("short", "medium", "long")
-_TITLE = "The heading in the paper. If you leave it empty, I use the sentence above."
-_EXAMPLE = "For example: Regions should let vouchers be spent across borders."
+_TITLE = "The heading in the paper. If you leave it empty, I'll use the sentence above."
+_EXAMPLE = "For example: Regions should allow vouchers to be spent across borders."
 
 
 class RecommendationStatus(StrEnum):
-    """Where a recommendation stands."""
+    """The status of a recommendation."""
 
     PROPOSED = "proposed"
     DISCUSSED = "discussed"
@@ -57,16 +57,17 @@ class RecommendationStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recommendation:
-    """What the group asks of whom; ``evidence`` and ``decision`` are numbers.
+    """A recommendation; ``evidence`` and ``decision`` are record numbers.
 
-    ``endorsed_by`` are the keys of clusters that said yes aloud in its last round.
+    ``endorsed_by`` holds the keys of the clusters that explicitly supported it in its
+    last round.
     """
 
     number: Annotated[int, Numbered(Kind.RECOMMENDATION)]
     key: Annotated[str | None, KEY, Named("id")] = None
     title: Annotated[str, Line(200), Label("Short title", _TITLE)]
-    statement: Annotated[str, Words(3000), Label("What should be done", _EXAMPLE)]
-    rationale: Annotated[str, Words(3000), Label("Why"), Asks(first=True)]
+    statement: Annotated[str, Words(3000), Label("What should be done?", _EXAMPLE)]
+    rationale: Annotated[str, Words(3000), Label("Rationale"), Asks(first=True)]
     addressees: Annotated[tuple[str, ...], Choices(ADDRESSEES), Asks(first=True)] = ()
     evidence: Annotated[
         tuple[int, ...],
@@ -75,7 +76,7 @@ class Recommendation:
         Asks(first=True),
     ] = ()
     themes: Annotated[tuple[str, ...], RefersAll("theme"), Asks()] = ()
-    horizon: Annotated[str | None, SLUG, Label("Horizon")] = None
+    horizon: Annotated[str | None, SLUG, Label("Time frame")] = None
     status: Annotated[RecommendationStatus, Choice(RecommendationStatus)] = (
         RecommendationStatus.PROPOSED
     )
@@ -86,12 +87,12 @@ class Recommendation:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``R-3``."""
+        """The reference, for example ``R-3``."""
         return label(Kind.RECOMMENDATION, self.number)
 
 
 class Offered(NamedTuple):
-    """What the form offers: themes, and the titles of practices by their ``P-7``."""
+    """The modal's options: themes, and practice titles by reference."""
 
     themes: Sequence[Theme]
     practices: Mapping[str, str]

@@ -1,12 +1,12 @@
-"""Recommendations and their rounds: what each cluster says, read, and counted.
+"""Consultation rounds on recommendations: clusters' positions and their tally.
 
-- What a cluster said last counts, whoever of its people said it.
-- Clusters that became one have one voice. Until somebody speaks for it, what they had
-  said stands, and where they had said different things the most reserved: an objection
-  does not disappear because its cluster went up in another one.
-- Where one cluster became several, its word stands for each until that one speaks.
-- A round that is over keeps the clusters of its last moment: what becomes of them later
-  changes nothing in what was decided.
+- A cluster's latest reply counts, whichever of its members sent it.
+- Merged clusters have one vote. Until the new cluster replies, its predecessors'
+replies stand, and if they differ the most critical one counts: a merger does not erase
+an objection.
+- After a split, the old cluster's reply stands for each successor until it replies.
+- A closed round uses the clusters as they were when it closed, so later mergers cannot
+change the result.
 """
 
 from collections import defaultdict
@@ -26,7 +26,7 @@ OPEN = {RecommendationStatus.PROPOSED, RecommendationStatus.DISCUSSED}
 
 
 class Stance(Worded):
-    """What a cluster says to a recommendation; the most reserved comes last."""
+    """A cluster's reply to a recommendation, from most to least favourable."""
 
     SUPPORT = "support", "Support"
     LIVE_WITH = "live_with", "Can live with it"
@@ -35,9 +35,9 @@ class Stance(Worded):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Position:
-    """What one cluster (its key) said, and last when; an objection has a reason.
+    """A cluster's latest reply, by cluster key; an objection has a reason.
 
-    ``is_printed``: the cluster wants its objection to stand in the paper.
+    ``is_printed`` means the cluster wants its objection included in the paper.
     """
 
     cluster: str
@@ -49,7 +49,7 @@ class Position:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
-    """A time in which clusters are asked; ``ended_at`` is when it was counted."""
+    """A consultation round; ``ended_at`` is when it was tallied."""
 
     number: Annotated[int, Count(1, 10_000)]
     opened_at: Annotated[datetime, Moment()]
@@ -58,15 +58,15 @@ class Round:
 
     @property
     def is_open(self) -> bool:
-        """Whether it was not counted yet."""
+        """Whether the round has yet to be tallied."""
         return self.ended_at is None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposed:
-    """A recommendation as it is worked on; ``positions`` are those of its last round.
+    """A stored recommendation, with the ``positions`` from its last round.
 
-    ``other`` is the number of the one that it was merged into or superseded by.
+    ``other`` is the number of the recommendation it was merged into or superseded by.
     """
 
     id: int
@@ -82,26 +82,26 @@ class Proposed:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``R-3``."""
+        """The reference, for example ``R-3``."""
         return self.recommendation.ref
 
     @property
     def status(self) -> RecommendationStatus:
-        """Where it stands."""
+        """The recommendation's status."""
         return self.recommendation.status
 
     @property
     def is_open(self) -> bool:
-        """Whether nothing is decided about it yet."""
+        """Whether it is still undecided."""
         return self.status in OPEN
 
     @property
     def has_open_round(self) -> bool:
-        """Whether clusters are being asked."""
+        """Whether a consultation is in progress."""
         return self.round is not None and self.round.is_open
 
     def takes(self, now: datetime) -> bool:
-        """Whether clusters can still say something."""
+        """Whether clusters can still reply."""
         return (
             self.round is not None and self.round.is_open and now < self.round.closes_at
         )
@@ -109,7 +109,7 @@ class Proposed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tally:
-    """The voices of a round by what they said; ``silent`` ones agree."""
+    """A round's positions by stance; ``silent`` clusters count as agreeing."""
 
     support: tuple[Position, ...] = ()
     live_with: tuple[Position, ...] = ()
@@ -118,31 +118,31 @@ class Tally:
 
     @property
     def said(self) -> tuple[Position, ...]:
-        """Everything that was said, one position for each voice."""
+        """All replies, one per voting cluster."""
         return (*self.support, *self.live_with, *self.against)
 
     @property
     def is_consensus(self) -> bool:
-        """Whether nobody objects."""
+        """Whether there are no objections."""
         return not self.against
 
     @property
     def endorsed_by(self) -> tuple[str, ...]:
-        """The clusters that said yes aloud, by key."""
+        """The keys of the clusters that explicitly supported it."""
         return tuple(each.cluster for each in self.support)
 
     @property
     def dissent(self) -> str:
-        """The objections that are to be printed, a paragraph each."""
+        """The objections to be printed, one paragraph each."""
         return "\n\n".join(each.reason for each in self.against if each.is_printed)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Standing:
-    """A recommendation with its voices counted and named, as one reader sees it.
+    """A recommendation and its tally, as seen by one reader.
 
-    ``mine`` is what the reader's cluster said; ``meeting`` the number of the meeting
-    of the decision that adopted it. Who said what is told to people of the group only.
+    ``mine`` is the position of the reader's cluster. ``meeting`` is the number of the
+    meeting that adopted it. Individual positions are shown only to the group.
     """
 
     proposed: Proposed
@@ -158,7 +158,7 @@ class Standing:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answer:
-    """What somebody says for their cluster; ``seen`` is the mark of what they read."""
+    """A reply on behalf of a cluster; ``seen`` fingerprints the version replied to."""
 
     stance: Stance
     reason: str = ""
@@ -168,9 +168,9 @@ class Answer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ruling:
-    """What the chair decides; ``other`` is the number that takes its place.
+    """The chair's decision; ``other`` is the number of the replacement, if any.
 
-    ``version`` and ``seen`` are those of the recommendation that the chair looked at.
+    ``version`` and ``seen`` identify the recommendation as the chair saw it.
     """
 
     status: RecommendationStatus
@@ -181,25 +181,25 @@ class Ruling:
 
 
 class Facet(Worded):
-    """A part of a recommendation that may have changed since somebody looked."""
+    """A part of a recommendation that may have changed since a user saw it."""
 
     TITLE = "title", "its title"
-    STATEMENT = "statement", "what should be done"
-    RATIONALE = "rationale", "the reasons"
-    ADDRESSEES = "addressees", "whom it is addressed to"
-    EVIDENCE = "evidence", "the practices it rests on"
+    STATEMENT = "statement", "its wording"
+    RATIONALE = "rationale", "its rationale"
+    ADDRESSEES = "addressees", "its addressees"
+    EVIDENCE = "evidence", "its supporting practices"
     THEMES = "themes", "its themes"
-    HORIZON = "horizon", "its horizon"
-    STATUS = "status", "where it stands"
-    ROUND = "round", "the round of the clusters"
+    HORIZON = "horizon", "its time frame"
+    STATUS = "status", "its status"
+    ROUND = "round", "its consultation round"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """What became of something that somebody sent; ``standing`` is what is true now.
+    """The result of a command; ``standing`` is the recommendation's current state.
 
-    Not ``is_done``: it was about a recommendation that reads otherwise by now, and
-    nothing was stored. ``changed`` says what is different, as far as that is known.
+    If ``is_done`` is false, the recommendation had changed and nothing was saved.
+    ``changed`` then lists the differences, where known.
     """
 
     standing: Standing
@@ -208,82 +208,87 @@ class Outcome:
 
 
 def count(proposed: Proposed, voices: Iterable[str], lineage: Lineage) -> Tally:
-    """Count the last round; ``voices`` are the clusters of today, by key.
+    """Tally the last round; ``voices`` are the keys of today's voting clusters.
 
     The order of the positions does not matter.
     """
     ordered = sorted(proposed.positions, key=lambda each: (each.said_at, each.cluster))
-    words, then = {each.cluster: each for each in ordered}, lineage
+    latest, lineage_then = {each.cluster: each for each in ordered}, lineage
     if proposed.round and (ended := proposed.round.ended_at):
-        made = (each for each in lineage.successions if each.made_at <= ended)
-        then = Lineage(tuple(made), lineage.names)
-    found: defaultdict[str, list[Position]] = defaultdict(list)
-    for cluster, word in words.items():
-        for voice in _speakers(cluster, then):
-            found[voice].append(word)
-    said = [replace(_standing(found[e], then), cluster=e) for e in sorted(found)]
+        successions = (each for each in lineage.successions if each.made_at <= ended)
+        lineage_then = Lineage(tuple(successions), lineage.names)
+    by_voter: defaultdict[str, list[Position]] = defaultdict(list)
+    for cluster, position in latest.items():
+        for voter in _speakers(cluster, lineage_then):
+            by_voter[voter].append(position)
+    positions = [
+        replace(_standing(by_voter[e], lineage_then), cluster=e)
+        for e in sorted(by_voter)
+    ]
     support, live_with, against = (
-        tuple(each for each in said if each.stance is stance) for stance in Stance
+        tuple(each for each in positions if each.stance is stance) for stance in Stance
     )
-    heard = {voice for cluster in words for voice in _speakers(cluster, lineage)}
-    silent = tuple(sorted(set(voices) - heard))
+    replied = {voter for cluster in latest for voter in _speakers(cluster, lineage)}
+    silent = tuple(sorted(set(voices) - replied))
     return Tally(support=support, live_with=live_with, against=against, silent=silent)
 
 
 def _speakers(key: str, lineage: Lineage) -> frozenset[str]:
-    """Return whoever speaks for a cluster: several where it was split."""
-    voice = lineage.voice(key)
-    if voice is not None:
-        return frozenset({voice})
+    """Return the clusters that now vote for this one: several after a split."""
+    voter = lineage.voice(key)
+    if voter is not None:
+        return frozenset({voter})
     after = (_speakers(each, lineage) for each in lineage.followers(key))
     return frozenset().union(*after)
 
 
-def _standing(words: Sequence[Position], lineage: Lineage) -> Position:
-    """Return the word that stands of those that clusters of one line said."""
-    left = [
+def _standing(positions: Sequence[Position], lineage: Lineage) -> Position:
+    """Return the position that counts among those of a cluster and its predecessors."""
+    current = [
         each
-        for each in words
-        if not any(_is_replaced(each, other, lineage) for other in words)
+        for each in positions
+        if not any(_is_replaced(each, other, lineage) for other in positions)
     ]
-    return max(left, key=lambda each: ([*Stance].index(each.stance), each.said_at))
+    return max(current, key=lambda each: ([*Stance].index(each.stance), each.said_at))
 
 
-def _is_replaced(word: Position, other: Position, lineage: Lineage) -> bool:
-    """Whether a cluster that followed spoke since it did."""
-    change = lineage.end_of(word.cluster)
-    if change is None or other.cluster not in lineage.followers(word.cluster):
+def _is_replaced(position: Position, other: Position, lineage: Lineage) -> bool:
+    """Whether a successor of the cluster has replied since."""
+    change = lineage.end_of(position.cluster)
+    if change is None or other.cluster not in lineage.followers(position.cluster):
         return False
-    return other.said_at > max(word.said_at, change.made_at)
+    return other.said_at > max(position.said_at, change.made_at)
 
 
-# What the clusters answer to; where it stands may change while they do.
+# The facets that clusters reply to. Status and round may change in the meantime.
 WORDS = frozenset(Facet) - {Facet.STATUS, Facet.ROUND}
 _LENGTH = 6
 
 
 def mark(proposed: Proposed) -> str:
-    """Return what tells one state of a recommendation from another, part by part."""
+    """Return a fingerprint of a recommendation, with one hash per facet."""
     return "".join(_signs(proposed).values())
 
 
 def changed_since(proposed: Proposed, seen: str) -> tuple[Facet, ...]:
-    """Return what is different from what was read; ``seen`` is the mark of that.
+    """Return the facets that have changed since the fingerprint ``seen``.
 
-    Nothing where it is no mark: then nobody can tell.
+    A malformed fingerprint yields no facets.
     """
-    now = _signs(proposed)
+    current = _signs(proposed)
     before = [seen[at : at + _LENGTH] for at in range(0, len(seen), _LENGTH)]
-    if len(before) != len(now):
+    if len(before) != len(current):
         return ()
     return tuple(
-        each for each, old in zip(now, before, strict=True) if now[each] != old
+        each for each, old in zip(current, before, strict=True) if current[each] != old
     )
 
 
 def _signs(proposed: Proposed) -> dict[Facet, str]:
-    value, asked = proposed.recommendation, proposed.round
+    value, consultation = proposed.recommendation, proposed.round
     parts: dict[Facet, object] = {each: getattr(value, each) for each in WORDS}
     parts[Facet.STATUS] = value.status.value
-    parts[Facet.ROUND] = (asked.number, asked.is_open) if asked else None
+    parts[Facet.ROUND] = (
+        (consultation.number, consultation.is_open) if consultation else None
+    )
     return {e: digest(repr(parts[e]))[:_LENGTH] for e in Facet}

@@ -32,7 +32,7 @@ from bot.domain.recommendations.rounds import OPEN, Proposed, Round, Tally
 from bot.domain.text import normalise, normalise_line, shortened
 
 SHORTEST, LONGEST = timedelta(days=1), timedelta(days=60)
-_LATER = "Choose a day from tomorrow on, at most 60 days ahead."
+_LATER = "Choose a date between tomorrow and 60 days from now."
 _STEPS = {
     RecommendationStatus.PROPOSED: {RecommendationStatus.REJECTED},
     RecommendationStatus.DISCUSSED: {RecommendationStatus.DISCUSSED},
@@ -62,7 +62,7 @@ NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 
 
 def from_sentence(sentence: str) -> Recommendation:
-    """Return a recommendation to start from; its first words may name who acts."""
+    """Prefill a recommendation from a sentence, inferring addressees from its subject."""
     subject = _SHOULD.split(sentence[:_SUBJECT], maxsplit=1)
     named = (slug for slug, words in _WHO.items() if words.search(subject[0]))
     addressees = tuple(named) if subject[1:] else ()
@@ -70,41 +70,43 @@ def from_sentence(sentence: str) -> Recommendation:
 
 
 def title_from(statement: str) -> str:
-    """Return the title of a recommendation that was given none."""
+    """Derive a default title from a statement."""
     first = normalise_line(statement).removesuffix(".")
     return shortened(first, FIELDS["title"].kind.limit)
 
 
 def is_reworded(before: Recommendation, after: Recommendation) -> bool:
-    """Whether what is asked, or of whom, has changed."""
-    asked = attrgetter("title", "statement", "addressees")
-    return bool(asked(before) != asked(after))
+    """Whether the title, statement or addressees have changed."""
+    wording = attrgetter("title", "statement", "addressees")
+    return bool(wording(before) != wording(after))
 
 
 def require_editable(proposed: Proposed) -> None:
-    """Let a recommendation pass whose words can still be changed.
+    """Check that a recommendation can still be edited.
 
     Raises:
-        InvalidTransitionError: it is decided, or clusters are being asked about it.
+        InvalidTransitionError: It has been decided, or a round is open.
     """
     _require_undecided(proposed)
     if proposed.has_open_round:
         raise InvalidTransitionError(
-            f"The clusters are just being asked about {proposed.ref}, so its words "
-            "stay as they are until the round is over."
+            f"The clusters are being consulted on {proposed.ref}, so it can't be "
+            "edited until the consultation closes."
         )
 
 
 def open_round(proposed: Proposed, *, now: datetime, closes_at: datetime) -> Proposed:
-    """Ask the clusters until a moment.
+    """Open a consultation round.
 
     Raises:
-        InvalidInputError: the end is too near or too far.
-        InvalidTransitionError: it is decided, or they are being asked already.
+        InvalidInputError: The deadline is too soon or too far away.
+        InvalidTransitionError: It has been decided, or a round is already open.
     """
     _require_undecided(proposed)
     if proposed.has_open_round:
-        raise InvalidTransitionError(f"There is a round about {proposed.ref} already.")
+        raise InvalidTransitionError(
+            f"A consultation on {proposed.ref} is already open."
+        )
     if not now < closes_at <= now + LONGEST + SHORTEST:
         raise InvalidInputError({"closes_on": _LATER})
     number = proposed.round.number + 1 if proposed.round else 1
@@ -116,26 +118,26 @@ def open_round(proposed: Proposed, *, now: datetime, closes_at: datetime) -> Pro
 
 
 def require_answerable(proposed: Proposed, now: datetime) -> None:
-    """Let a recommendation pass to which clusters can say something.
+    """Check that clusters can reply to a recommendation.
 
     Raises:
-        InvalidTransitionError: nobody is asked, or the round is over.
+        InvalidTransitionError: No round is open.
     """
     if not proposed.takes(now):
         raise InvalidTransitionError(
-            f"Nobody is asked about {proposed.ref} at the moment. "
-            f"See /whitepaper recommend {proposed.ref}"
+            f"There's no open consultation on {proposed.ref}. Check its status with "
+            f"/whitepaper recommend {proposed.ref}"
         )
 
 
 def end_round(proposed: Proposed, counted: Tally, *, now: datetime) -> Proposed:
-    """Count a round: adopted if nobody objects, else it stays for the chair.
+    """Close a round: adopt if no one objects, otherwise leave it to the chair.
 
     Raises:
-        InvalidTransitionError: there is no round.
+        InvalidTransitionError: No round is open.
     """
     if proposed.round is None or not proposed.round.is_open:
-        raise InvalidTransitionError(f"There is no round about {proposed.ref}.")
+        raise InvalidTransitionError(f"There's no open consultation on {proposed.ref}.")
     ended = replace(proposed, round=replace(proposed.round, ended_at=now))
     return _with(ended, RecommendationStatus.ADOPTED) if counted.is_consensus else ended
 
@@ -149,38 +151,41 @@ def rule(
     other: int | None = None,
     now: datetime,
 ) -> Proposed:
-    """Decide as the chair; a round that is open ends with it.
+    """Apply the chair's decision, closing any open round.
 
-    ``dissent`` is what is printed of the objections, for the archive also of what is
-    rejected.
+    ``dissent`` holds the printable objections, and is archived for rejected
+    recommendations too.
 
     Raises:
-        InvalidTransitionError: the state does not allow this step.
+        InvalidTransitionError: The current status does not allow this decision.
     """
     _require_step(proposed, status)
     if other == proposed.recommendation.number:
-        raise InvalidTransitionError(f"{proposed.ref} cannot take its own place.")
+        raise InvalidTransitionError(f"{proposed.ref} can't replace itself.")
     ended = proposed.round
     if ended is not None and ended.is_open:
         ended = replace(ended, ended_at=now)
     before = proposed.recommendation
-    said = replace(before, status=status, dissent=dissent or before.dissent)
+    decided = replace(before, status=status, dissent=dissent or before.dissent)
     return replace(
-        proposed, recommendation=said, round=ended, other=other, reason=reason
+        proposed, recommendation=decided, round=ended, other=other, reason=reason
     )
 
 
 def _require_step(proposed: Proposed, status: RecommendationStatus) -> None:
     if proposed.status is status and status is not RecommendationStatus.DISCUSSED:
-        raise InvalidTransitionError(f"{proposed.ref} is {status} already.")
+        raise InvalidTransitionError(f"{proposed.ref} has already been {status}.")
     if proposed.status not in _STEPS[status]:
-        message = f"{proposed.ref} is {proposed.status}; it cannot become {status}."
+        message = (
+            f"{proposed.ref} has been {proposed.status}, so it can't be marked as "
+            f"{status}."
+        )
         raise InvalidTransitionError(message)
 
 
 def _require_undecided(proposed: Proposed) -> None:
     if not proposed.is_open:
-        message = f"{proposed.ref} is {proposed.status}, so this is decided."
+        message = f"{proposed.ref} has already been {proposed.status}."
         raise InvalidTransitionError(message)
 
 

@@ -1,4 +1,4 @@
-"""The white paper: what a snapshot holds and how a document is assembled from it."""
+"""The white paper's domain: snapshots, and the documents built from them."""
 
 from bot.domain.pictures import Picture
 from bot.domain.whitepaper.assembly import assemble

@@ -1,8 +1,8 @@
-"""Long texts compared, in time: what is the same, and both merged.
+"""Fast diff and three-way merge of long texts.
 
-`difflib` compares everything with everything: a draft with thousands of practices of
-which each was edited took minutes. So long lists are first parted at what stands in
-both just once (patience diff), and only the short pieces between are left to it.
+`difflib` is quadratic: a draft with thousands of edited practices took minutes. Long
+lists are therefore first split at items that occur exactly once in both (patience
+diff), and only the short runs in between go to `difflib`.
 """
 
 import re
@@ -14,15 +14,15 @@ from enum import StrEnum
 from typing import NamedTuple
 
 Items = Sequence[Hashable]
-# As many pairs are compared in well under a second; longer pieces without anything
-# that stands there once are told apart as a whole.
+# This many pairs are compared in well under a second. Longer runs with no unique item
+# are reported as one change.
 _PAIRS = 100_000
-_ALIKE = 50  # of 100: less is another paragraph, not an edited one
+_ALIKE = 50  # per cent; less means a different paragraph
 _MOST_COMPARED = 10_000
 
 
 class Span(NamedTuple):
-    """From ``start`` to ``end`` of the old list, ``new_start`` to ``new_end`` of it."""
+    """A range in the old list and the corresponding range in the new one."""
 
     start: int
     end: int
@@ -31,12 +31,12 @@ class Span(NamedTuple):
 
     @property
     def is_empty(self) -> bool:
-        """Whether one of both lists has nothing here."""
+        """Whether either range is empty."""
         return self.start == self.end or self.new_start == self.new_end
 
 
 def changed(old: Items, new: Items) -> Iterator[Span]:
-    """Yield where the lists differ, in their order; between is the same."""
+    """Yield the ranges in which the lists differ, in order."""
     at, new_at = 0, 0
     end = Span(len(old), len(old), len(new), len(new))
     for same in (*unchanged(old, new), end):
@@ -50,9 +50,9 @@ def paired(
     new: Sequence[str],
     words: tuple[Sequence[str], Sequence[str]] | None = None,
 ) -> Iterator[Span]:
-    """Yield which paragraphs became which, as small as they can be told apart.
+    """Yield the smallest ranges of old paragraphs and the new ones replacing them.
 
-    An edited paragraph is found by its likeness, or by that of its ``words``.
+    An edited paragraph is matched by similarity, using its ``words`` if given.
     """
     for span in changed(old, new):
         if span.is_empty:
@@ -71,9 +71,9 @@ def _alike(old: Sequence[str], new: Sequence[str], span: Span) -> Iterator[Span]
     at = span.new_start
     for here in range(span.start, span.end):
         last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
-        found = {there: ratio(old[here], new[there]) for there in range(at, last)}
-        best = max(found, key=found.__getitem__, default=at)
-        if found.get(best, 0) < _ALIKE:
+        scores = {there: ratio(old[here], new[there]) for there in range(at, last)}
+        best = max(scores, key=scores.__getitem__, default=at)
+        if scores.get(best, 0) < _ALIKE:
             yield Span(here, here + 1, at, at)
             continue
         if best > at:
@@ -85,24 +85,26 @@ def _alike(old: Sequence[str], new: Sequence[str], span: Span) -> Iterator[Span]
 
 
 def unchanged(old: Items, new: Items) -> list[Span]:
-    """Return where the lists are the same, in their order."""
-    found, left = list[Span](), [Span(0, len(old), 0, len(new))]
-    while left:
-        first, last, new_first, new_last = start, end, new_start, new_end = left.pop()
+    """Return the ranges in which the lists are equal, in order."""
+    matches, pending = list[Span](), [Span(0, len(old), 0, len(new))]
+    while pending:
+        first, last, new_first, new_last = start, end, new_start, new_end = (
+            pending.pop()
+        )
         while start < end and new_start < new_end and old[start] == new[new_start]:
             start, new_start = start + 1, new_start + 1
         while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
             end, new_end = end - 1, new_end - 1
-        found += [
+        matches += [
             Span(first, start, new_first, new_start),
             Span(end, last, new_end, new_last),
         ]
         span = Span(start, end, new_start, new_end)
         if (end - start) * (new_end - new_start) > _PAIRS:
-            left += _parted(old, new, span)
+            pending += _parted(old, new, span)
         elif not span.is_empty:
-            found += _compared(old, new, span)
-    return sorted(each for each in found if not each.is_empty)
+            matches += _compared(old, new, span)
+    return sorted(each for each in matches if not each.is_empty)
 
 
 def _compared(old: Items, new: Items, span: Span) -> Iterator[Span]:
@@ -113,7 +115,7 @@ def _compared(old: Items, new: Items, span: Span) -> Iterator[Span]:
 
 
 def _parted(old: Items, new: Items, span: Span) -> Iterator[Span]:
-    """Yield the pieces that begin with something that stands in both just once."""
+    """Split a range at the items that occur exactly once in both lists."""
     anchors = _rising(_pairs(old, new, span))
     ends = [*anchors[1:], (span.end, span.new_end)]
     if anchors:
@@ -123,7 +125,7 @@ def _parted(old: Items, new: Items, span: Span) -> Iterator[Span]:
 
 
 def _pairs(old: Items, new: Items, span: Span) -> list[tuple[int, int]]:
-    """Return the places of what both have once, in the order of the old list."""
+    """Return the index pairs of items unique to both ranges, in old-list order."""
     once = Counter(old[span.start : span.end])
     new_once = Counter(new[span.new_start : span.new_end])
     places = {new[at]: at for at in range(span.new_start, span.new_end)}
@@ -135,7 +137,7 @@ def _pairs(old: Items, new: Items, span: Span) -> list[tuple[int, int]]:
 
 
 def _rising(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
-    """Return the longest run of pairs that are in one order in both lists.
+    """Return the longest subsequence of pairs that is increasing in both lists.
 
     Patience sorting: M. L. Fredman, "On computing the length of longest increasing
     subsequences", Discrete Mathematics 11 (1975).
@@ -147,19 +149,19 @@ def _rising(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
         before.append(piles[pile - 1] if pile else None)
         tops[pile : pile + 1] = [new_at]
         piles[pile : pile + 1] = [index]
-    found, index_now = list[tuple[int, int]](), piles[-1] if piles else None
+    result, index_now = list[tuple[int, int]](), piles[-1] if piles else None
     while index_now is not None:
-        found.append(pairs[index_now])
+        result.append(pairs[index_now])
         index_now = before[index_now]
-    return found[::-1]
+    return result[::-1]
 
 
 def merge(base: str, ours: str, theirs: str) -> str | None:
-    """Return the base with the changes of both, or None where they collide.
+    """Merge two sets of changes to a base text, or return None on a conflict.
 
-    Compared line by line, as editors and version control do. Changes of lines next to
-    each other collide too: whether they still fit together only a person can tell.
-    The same change on both sides is made once.
+    Texts are compared line by line, as in version control. Changes to adjacent lines
+    also conflict, since only a person can tell whether they fit together. An identical
+    change on both sides is applied once.
     """
     if theirs in {ours, base}:
         return ours
@@ -181,17 +183,17 @@ def merge(base: str, ours: str, theirs: str) -> str | None:
 
 
 def _lines(text: str) -> list[str]:
-    # Not splitlines(): that would also part a line at U+2028 and a form feed.
+    # Not splitlines(), which also splits at U+2028 and form feeds.
     return text.replace("\n", "\n\0").split("\0")
 
 
 WORD = re.compile(r"\s+|\w+|[^\w\s]")
-# Longer texts are compared line by line: word by word would take minutes.
+# Longer texts are compared by line, since a word diff would take minutes.
 _MOST_WORDS = 6000
 
 
 class Change(StrEnum):
-    """What became of a piece of text."""
+    """The kind of a diff segment."""
 
     SAME = "same"
     ADDED = "added"
@@ -199,17 +201,17 @@ class Change(StrEnum):
 
 
 class Piece(NamedTuple):
-    """A piece of one of the two texts, and whether the other has it too."""
+    """A diff segment."""
 
     change: Change
     text: str
 
 
 def compared(before: str, after: str) -> tuple[Piece, ...]:
-    """Return both texts as one row of pieces.
+    """Return the diff of two texts.
 
-    Those that are not added are ``before``, those not removed ``after``, byte for
-    byte.
+    The segments that are not added reproduce ``before``, and those not removed
+    reproduce ``after``, byte for byte.
     """
     old, new = WORD.findall(before), WORD.findall(after)
     if len(old) + len(new) > _MOST_WORDS:
@@ -218,11 +220,11 @@ def compared(before: str, after: str) -> tuple[Piece, ...]:
 
 
 def pieces(old: Sequence[str], new: Sequence[str]) -> tuple[Piece, ...]:
-    """Return the same for texts that are taken apart already."""
-    found, at = [], 0
+    """Return the diff of two tokenised texts."""
+    segments, at = [], 0
     for start, end, new_start, new_end in changed(old, new):
-        found += [(Change.SAME, old[at:start]), (Change.REMOVED, old[start:end])]
-        found.append((Change.ADDED, new[new_start:new_end]))
+        segments += [(Change.SAME, old[at:start]), (Change.REMOVED, old[start:end])]
+        segments.append((Change.ADDED, new[new_start:new_end]))
         at = end
-    found.append((Change.SAME, old[at:]))
-    return tuple(Piece(change, "".join(words)) for change, words in found if words)
+    segments.append((Change.SAME, old[at:]))
+    return tuple(Piece(change, "".join(words)) for change, words in segments if words)

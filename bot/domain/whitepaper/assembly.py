@@ -1,4 +1,4 @@
-"""Assembly: from a snapshot to a document. Pure: the same data give the same paper."""
+"""Builds a document from a snapshot. Pure: the same data give the same paper."""
 
 import re
 from collections import defaultdict
@@ -47,7 +47,7 @@ _NOBODY = ""
 
 
 def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
-    """Return what the paper says. ``as_of`` is only the day printed on it."""
+    """Return the paper's content as of the date printed on it."""
     snapshot, paper = _until(snapshot, as_of), snapshot.paper
     printed = printable(snapshot.practices, paper.licence)
     named = [*with_remarks(snapshot, printed)]
@@ -94,7 +94,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
 
 
 def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
-    """Leave out what was held or decided only after the day the paper speaks of."""
+    """Omit meetings and decisions that took place after the paper's date."""
     return replace(
         snapshot,
         meetings=tuple(
@@ -110,7 +110,7 @@ def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
 
 
 def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
-    """Return the outline; an owner is named as recorded, else by role or cluster."""
+    """Return the outline, naming each owner as recorded, or by role or cluster."""
     names = _ROLES | {cluster.key: cluster.name for cluster in snapshot.clusters}
     names |= {external.key: external.role for external in snapshot.externals}
     return tuple(
@@ -153,16 +153,16 @@ def _counts(
 
 @dataclass(slots=True)
 class Numbering:
-    """Gives every link and every source one number, in the order of the paper."""
+    """Numbers each link and source once, in order of first citation."""
 
     sources: Mapping[str, Source]
-    # By link or source: its number, and what cites it.
+    # The number and the citing records, by link or source.
     cited: dict[tuple[str, str], tuple[int, set[str]]] = field(default_factory=dict)
 
     def cite(
         self, ref: str, links: Iterable[str], provenance: Iterable[Provenance]
     ) -> tuple[int, ...]:
-        """Return the numbers of what ``ref`` cites; new ones go to the end."""
+        """Return the numbers of the references that ``ref`` cites, adding new ones."""
         keys = [(link, "") for link in links if link and not is_slack_message(link)]
         keys += [("", e.source or "") for e in provenance if e.source in self.sources]
         for key in keys:
@@ -170,7 +170,7 @@ class Numbering:
         return tuple(sorted({self.cited[key][0] for key in keys}))
 
     def references(self) -> tuple[Reference, ...]:
-        """Return the list for the end of the paper."""
+        """Return the paper's reference list."""
         return tuple(
             Reference(
                 number=number,
@@ -191,41 +191,41 @@ def _by_number(ref: str) -> tuple[str, int]:
 def theme_groups(
     snapshot: Snapshot, printed: Iterable[Practice], numbering: Numbering
 ) -> tuple[ThemeGroup, ...]:
-    """Put every practice under its first known theme; the others only point to it."""
-    known = {e.slug: e for e in sorted(snapshot.themes, key=lambda e: e.position)}
+    """Group practices under their first known theme; other themes cross-refer."""
+    themes = {e.slug: e for e in sorted(snapshot.themes, key=lambda e: e.position)}
     names = {network.slug: network.name for network in snapshot.networks}
-    carried, homes = defaultdict(list), defaultdict(list)
+    citing, by_theme = defaultdict(list), defaultdict(list)
     for item in snapshot.adopted:
         for number in set(item.evidence):
-            carried[number].append(item)
+            citing[number].append(item)
     for practice in printed:
-        slugs = (slug for slug in practice.content.themes if slug in known)
-        homes[next(slugs, "")].append(practice)
+        slugs = (slug for slug in practice.content.themes if slug in themes)
+        by_theme[next(slugs, "")].append(practice)
 
     def box(practice: Practice) -> CaseBox:
         content, number = practice.content, practice.number or 0
         return CaseBox(
             number=number,
             content=replace(content, submitter_role="", provenance=()),
-            themes=tuple(known[slug] for slug in content.themes if slug in known),
+            themes=tuple(themes[slug] for slug in content.themes if slug in themes),
             networks=tuple(names[slug] for slug in content.networks if slug in names),
             submitted_by=submitted_by(practice),
             references=numbering.cite(practice.ref, content.links, content.provenance),
             cluster=cluster_remark(practice, snapshot),
             label=practice.label,
-            carries=tuple(carried[number]),
+            carries=tuple(citing[number]),
             accepted_at=practice.accepted_at,
         )
 
-    boxes = {slug: tuple(map(box, homes[slug])) for slug in (*known, "")}
-    every = _in_order(boxes.values())
+    boxes = {slug: tuple(map(box, by_theme[slug])) for slug in (*themes, "")}
+    all_boxes = _in_order(boxes.values())
     return tuple(
         ThemeGroup(
-            theme=known.get(slug),
+            theme=themes.get(slug),
             boxes=here,
             elsewhere=tuple(
                 box
-                for box in every
+                for box in all_boxes
                 if slug and slug in box.content.themes and box.themes[0].slug != slug
             ),
         )
@@ -239,14 +239,16 @@ def _in_order(groups: Iterable[Iterable[CaseBox]]) -> tuple[CaseBox, ...]:
 
 
 def overview(groups: Sequence[ThemeGroup]) -> Overview:
-    """Count practices per theme and country; a theme without any stays in."""
-    found = [[box.content.country for box in e.boxes + e.elsewhere] for e in groups]
-    countries = distinct(chain(*found))
+    """Count practices by theme and country, including themes with none."""
+    codes_by_theme = [
+        [box.content.country for box in e.boxes + e.elsewhere] for e in groups
+    ]
+    countries = distinct(chain(*codes_by_theme))
     rows = (
         OverviewRow(
             theme=each.theme, cells=tuple(map(codes.count, countries)), total=len(codes)
         )
-        for each, codes in zip(groups, found, strict=True)
+        for each, codes in zip(groups, codes_by_theme, strict=True)
         if each.theme
     )
     return Overview(countries=countries, rows=tuple(rows))
@@ -258,17 +260,17 @@ def addressee_groups(
     decisions: Iterable[DecisionEntry],
     numbering: Numbering,
 ) -> tuple[AddresseeGroup, ...]:
-    """Print each recommendation under its first addressee; others point to it."""
+    """Group recommendations under their first addressee; others cross-refer."""
     items = [(item, item.addressees or (_NOBODY,)) for item in snapshot.adopted]
     named = {slug for _, slugs in items for slug in slugs}
     order = [e for e in ADDRESSEES if e in named] + sorted(named - set(ADDRESSEES))
     meetings = {entry.decision.number: entry.meeting for entry in decisions}
     names = {each.key: each.name for each in snapshot.clusters}
-    made: dict[int, Advice] = {}
+    by_number: dict[int, Advice] = {}
 
     def advice(item: Recommendation) -> Advice:
         reason = item.rationale if is_answer(item.rationale) else ""
-        made[item.number] = Advice(
+        by_number[item.number] = Advice(
             recommendation=replace(item, rationale=reason),
             evidence=tuple(sorted(printed.intersection(item.evidence))),
             decision=item.decision if item.decision in meetings else None,
@@ -276,12 +278,14 @@ def addressee_groups(
             meeting=meetings.get(item.decision or 0),
             endorsed_by=tuple(sorted(names[e] for e in item.endorsed_by if e in names)),
         )
-        return made[item.number]
+        return by_number[item.number]
 
     def addressed(slug: str) -> AddresseeGroup:
         theirs = [item for item, slugs in items if slug in slugs]
-        above = tuple(made[item.number] for item in theirs if item.number in made)
-        here = tuple(advice(item) for item in theirs if item.number not in made)
+        above = tuple(
+            by_number[item.number] for item in theirs if item.number in by_number
+        )
+        here = tuple(advice(item) for item in theirs if item.number not in by_number)
         return AddresseeGroup(addressee=slug, advice=here, elsewhere=above)
 
     return tuple(map(addressed, order))
@@ -290,10 +294,10 @@ def addressee_groups(
 def offer_entries(
     snapshot: Snapshot, *, printed: set[int], as_of: date
 ) -> tuple[OfferEntry, ...]:
-    """Return what may be listed on the paper's day: needs first, then by theme.
+    """Return the printable requests and offers: requests first, then by theme.
 
-    The organisation is named as it was, with what became of it, never a person. A
-    practice is named only where the paper has it.
+    Each names its cluster as it was then, noting any later merger, and never a person.
+    A practice is referenced only if it is in the paper.
     """
     lineage = snapshot.lineage
     names = {
@@ -340,19 +344,19 @@ def offer_entries(
 def with_annex(
     sections: tuple[Section, ...], kind: str, title: str, entries: Sized
 ) -> tuple[Section, ...]:
-    """Return the outline with a place for entries of a kind, where there are any.
+    """Append an annex for these entries to the outline, if there are any.
 
-    It comes last, with the letter after those of the other annexes; an outline that
-    has the section already keeps it where it stands.
+    It gets the next free letter. If the outline already has the section, it stays where
+    it is.
     """
     key = f"annex_{kind}"
     if not entries or any(section.key == key for section in sections):
         return sections
-    letters = [found[1].upper() for e in sections if (found := _LETTER.match(e.title))]
+    letters = [match[1].upper() for e in sections if (match := _LETTER.match(e.title))]
     name = f"Annex {chr(ord(max(letters)) + 1)}" if letters else "Annex"
-    place = max((section.position for section in sections), default=0) + 1
-    made = SectionMode.GENERATED
+    position = max((section.position for section in sections), default=0) + 1
+    mode = SectionMode.GENERATED
     return (
         *sections,
-        Section(key=key, title=f"{name}: {title}", position=place, mode=made),
+        Section(key=key, title=f"{name}: {title}", position=position, mode=mode),
     )

@@ -1,8 +1,7 @@
-"""What changed from one edition to the next, read from their Markdown.
+"""Compares two editions by their Markdown.
 
-The Markdown is the truth, so nothing else has to be kept to compare two editions: every
-heading of the machine has an id that says what stands below it, and every body that
-people wrote has its marks.
+Nothing else needs to be stored: every generated heading has an id that identifies its
+content, and all hand-written text has markers.
 """
 
 import re
@@ -15,11 +14,11 @@ from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split
 from bot.domain.whitepaper.values import THEME_PREFIX
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
-# Number and date of the edition stand there: they differ always and say nothing.
+# These contain the edition number and date, so they always differ.
 _STAMPED = {"title-page", "sec-colophon"}
-# Where a reference came or went, the numbers of all that follow are others.
+# Adding or removing a reference renumbers all later ones.
 _CITED = re.compile(r"\[\d+\]\(#ref-\d+\)")
-# A new recommendation is told itself, not once more for each practice it rests on.
+# Report a new recommendation once, not again for each practice that it cites.
 _CARRIES = re.compile(
     r"^\*\*(?:Related recommendations?|Recommendations that rest on it):\*\* .*\n*",
     re.MULTILINE,
@@ -28,7 +27,7 @@ _NAMED = 6
 
 
 class PartKind(StrEnum):
-    """What a part of the paper is about."""
+    """The kind of content in a part."""
 
     PRACTICE = "practice"
     RECOMMENDATION = "recommendation"
@@ -38,7 +37,7 @@ class PartKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """What stands below one heading, or one body that people wrote."""
+    """The text under one heading, or one hand-written region."""
 
     id: str
     title: str
@@ -46,7 +45,7 @@ class Part:
 
     @property
     def kind(self) -> PartKind:
-        """What it is about, by its id."""
+        """The kind of content, derived from the id."""
         if self.id.startswith("body-"):
             return PartKind.WRITTEN
         if re.fullmatch(r"[pr]-\d+", self.id):
@@ -56,14 +55,14 @@ class Part:
 
     @property
     def name(self) -> str:
-        """How it is called in a sentence: P-7, or its title."""
+        """The part's name in a sentence: P-7, or its title."""
         is_numbered = self.kind in {PartKind.PRACTICE, PartKind.RECOMMENDATION}
         return self.id.upper() if is_numbered else self.title
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """One part that reads differently; without ``before`` it is new."""
+    """A changed part; without ``before`` it is new."""
 
     part: Part
     before: str = ""
@@ -71,18 +70,18 @@ class Change:
 
     @property
     def is_new(self) -> bool:
-        """Whether the older edition had nothing of it."""
+        """Whether the part is missing from the older edition."""
         return not self.before
 
     @property
     def is_gone(self) -> bool:
-        """Whether the newer edition has nothing of it."""
+        """Whether the part is missing from the newer edition."""
         return not self.after
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Changes:
-    """What changed from the edition ``old`` to ``new``, in the order of the paper."""
+    """The changes from edition ``old`` to ``new``, in document order."""
 
     old: str
     new: str
@@ -94,28 +93,30 @@ class Changes:
 
     @property
     def summary(self) -> str:
-        """Return them in a sentence or two, for the list of editions."""
+        """A short summary for the list of editions."""
         numbered = self.of(PartKind.PRACTICE, PartKind.RECOMMENDATION)
         written = self.of(PartKind.WRITTEN)
         lists = {
             "New": [each for each in numbered if each.is_new],
-            "Gone": [each for each in numbered if each.is_gone],
-            "Changed": [
+            "Removed": [each for each in numbered if each.is_gone],
+            "Updated": [
                 each for each in numbered if not each.is_new and not each.is_gone
             ],
-            "Written": [each for each in written if not each.is_gone],
-            "Taken out": [each for each in written if each.is_gone],
+            "Edited": [each for each in written if not each.is_gone],
+            "Text removed": [each for each in written if each.is_gone],
         }
-        said = [f"{word}: {_listed(found)}." for word, found in lists.items() if found]
-        if said:
-            return " ".join(said)
+        sentences = [
+            f"{word}: {_listed(changes)}." for word, changes in lists.items() if changes
+        ]
+        if sentences:
+            return " ".join(sentences)
         if self.changes:
-            return "Only lists and counts."
-        return "Nothing changed."
+            return "Only lists and figures changed."
+        return "No changes."
 
 
 def between(old: str, new: str, *, names: tuple[str, str] = ("", "")) -> Changes:
-    """Return what changed from one edition's Markdown to another's."""
+    """Compare the Markdown of two editions."""
     before, after = parts(old), parts(new)
     changes = []
     for part in _in_order(before, after):
@@ -130,29 +131,33 @@ def _compared(text: str) -> str:
 
 
 def parts(markdown: str) -> dict[str, Part]:
-    """Return the parts of an edition by id, in the order of the paper."""
-    found: dict[str, Part] = {}
+    """Return an edition's parts by id, in document order."""
+    by_id: dict[str, Part] = {}
     section = above = Part(id="top", title="", text="")
     for piece in split(FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
-            # Composed text follows from the records, whose changes are listed.
+            # Default text derives from the records, whose changes are listed anyway.
             text = "" if piece.sha == short_sha("") else piece.body.strip()
             title = above.title if piece.key.startswith(THEME_PREFIX) else section.title
-            found[key] = Part(id=key, title=title, text=text)
+            by_id[key] = Part(id=key, title=title, text=text)
             continue
         for part in _below_headings(piece, above):
-            known = found.get(part.id)
-            text = f"{known.text}\n\n{part.text}" if known and known.text else part.text
-            found[part.id] = above = replace(part, text=text)
+            existing = by_id.get(part.id)
+            text = (
+                f"{existing.text}\n\n{part.text}"
+                if existing and existing.text
+                else part.text
+            )
+            by_id[part.id] = above = replace(part, text=text)
             if part.id.startswith("sec-"):
                 section = above
-    found.pop("top", None)
-    return found
+    by_id.pop("top", None)
+    return by_id
 
 
 def _below_headings(text: str, above: Part) -> Iterator[Part]:
-    """Yield what stands below each heading; first what belongs to the one above."""
+    """Yield the text under each heading, starting with the rest of ``above``."""
     heading, lines = above, list[str]()
     for line in text.split("\n"):
         if match := _HEADING.match(line):
@@ -165,7 +170,7 @@ def _below_headings(text: str, above: Part) -> Iterator[Part]:
 
 
 def _in_order(before: Mapping[str, Part], after: Mapping[str, Part]) -> list[Part]:
-    """Return all parts in the order of the newer paper; what is gone stays near."""
+    """Return all parts in the newer order, with removed ones near their old place."""
     order = list(after)
     previous: str | None = None
     for key in before:

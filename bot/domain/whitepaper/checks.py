@@ -1,4 +1,4 @@
-"""The editor's check: what a careful reader would object to, most important first."""
+"""The editor's check: problems that a careful reader would notice."""
 
 import re
 from collections.abc import Iterator
@@ -24,7 +24,7 @@ _NOTE_TO_SELF = re.compile(
 
 
 class Problem(Enum):
-    """What is wrong, in the order of importance."""
+    """The kinds of problem, most important first."""
 
     DEFAULT_TITLE = auto()
     TITLE_IS_LINK = auto()
@@ -46,9 +46,9 @@ class Problem(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """A problem with a practice, a recommendation, a section, or the whole paper.
+    """A problem with a practice, recommendation, section or the whole paper.
 
-    ``detail`` is the field or the words in question.
+    ``detail`` is the field or text in question.
     """
 
     problem: Problem
@@ -57,21 +57,23 @@ class Finding:
 
 
 def check(paper: Document) -> tuple[Finding, ...]:
-    """Return what an editor should look at before the paper goes out."""
+    """Return the problems to review before publishing, most important first."""
     printed = {each.ref for each in paper.register} | {e.ref for e in advice(paper)}
-    found = [*_of_paper(paper)]
+    findings = [*_of_paper(paper)]
     for box in paper.register:
-        found += _of_practice(box, paper.language)
+        findings += _of_practice(box, paper.language)
     for item in advice(paper):
-        found += _of_recommendation(item, paper.language)
+        findings += _of_recommendation(item, paper.language)
     for section in (each for each in paper.sections if each.is_protected):
-        found += _of_section(section, paper, printed)
-    return tuple(sorted(found, key=lambda each: each.problem.value))
+        findings += _of_section(section, paper, printed)
+    return tuple(sorted(findings, key=lambda each: each.problem.value))
 
 
 def _of_paper(paper: Document) -> Iterator[Finding]:
     if paper.has_default_title and not paper.subtitle:
-        yield Finding(Problem.DEFAULT_TITLE)  # its form asks for the contact too
+        yield Finding(
+            Problem.DEFAULT_TITLE
+        )  # the title modal also asks for the contact
     elif not paper.contact and paper.has("about"):
         yield Finding(Problem.NO_CONTACT)
     counts = paper.counts
@@ -99,10 +101,10 @@ def _of_practice(box: CaseBox, language: str) -> Iterator[Finding]:
 
 
 def _is_truncated(title: str, description: str) -> bool:
-    """Whether a title trails off, or was cut at the limit of its field."""
+    """Whether a title trails off or was cut at the field's length limit."""
     is_full = len(title) >= FIELDS["title"].kind.limit
     after = description[len(title) : len(title) + 2]
-    # The first words of the description, in the middle of a word or sentence.
+    # The title is the start of the description, cut mid-word or mid-sentence.
     goes_on = description.startswith(title) and after.strip()[:1].islower()
     is_name = title.count(" ") < _WORDS_OF_A_NAME
     return is_full or (goes_on and not is_name) or prose.is_cut_off(title)
@@ -133,13 +135,13 @@ def _of_section(
         prose.is_foreign(e, paper.language) for e in body.split("\n\n")
     ):
         yield Finding(Problem.OTHER_LANGUAGE, section)
-    # A colon can lead to the generated part below it.
+    # A trailing colon may introduce the generated part below.
     if prose.is_cut_off(body.removesuffix(":")):
         yield Finding(Problem.UNFINISHED, section, body)
     if note := _NOTE_TO_SELF.search(body):
         yield Finding(Problem.NOTE_TO_SELF, section, note[0])
-    if gone := sorted(set(_REFERENCE.findall(body)) - printed):
-        yield Finding(Problem.NOT_PRINTED, section, ", ".join(gone))
+    if unprinted := sorted(set(_REFERENCE.findall(body)) - printed):
+        yield Finding(Problem.NOT_PRINTED, section, ", ".join(unprinted))
     for gap in paper.missing:
         if gap.kind is GapKind.CONTRADICTION and gap.subject == section.title:
             detail = f"“{gap.detail}”, but the paper has {gap.count}"

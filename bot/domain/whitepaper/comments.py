@@ -22,19 +22,19 @@ from bot.domain.whitepaper.sections import Kept
 COMMENT_LIMIT = 3000
 ANSWER_LIMIT = 500
 NOTE_LIMIT = 500
-# The channel is reminded this long before a window closes, if it is open that long.
+# The channel is reminded this long before a comment period ends, if it lasts that long.
 REMINDER = timedelta(days=2)
 
 
 class CommentKind(StrEnum):
-    """Who speaks: one person, or a cluster with one voice."""
+    """Whether a comment is a person's own or a cluster's joint position."""
 
     COMMENT = "comment"
     POSITION = "position"
 
 
 class CommentState(StrEnum):
-    """What became of a comment."""
+    """The status of a comment; ``KEPT`` means deferred to the next edition."""
 
     OPEN = "open"
     ACCEPTED = "accepted"
@@ -44,7 +44,7 @@ class CommentState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Window:
-    """A time to comment on some sections, by key; on all where none is named."""
+    """A comment period for the sections with these keys, or for all if none."""
 
     id: int = 0
     sig_id: int = 0
@@ -56,20 +56,20 @@ class Window:
     version: int = 1
 
     def is_open(self, now: datetime) -> bool:
-        """Whether it is not over yet."""
+        """Whether the period is running."""
         return self.opened_at <= now < self.closes_at
 
     def covers(self, key: str) -> bool:
-        """Whether this section may be commented on in it."""
+        """Whether the period applies to this section."""
         return not self.sections or key in self.sections
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Comment:
-    """What was said about a section; ``proposal`` is the text to put there instead.
+    """A comment on a section; ``proposal`` is suggested wording.
 
-    ``person_id`` and ``cluster_id`` are forgotten when those go. A position names the
-    comments it consolidates.
+    ``person_id`` and ``cluster_id`` are cleared when those are deleted. A position
+    lists the comments that it consolidates.
     """
 
     id: int = 0
@@ -90,11 +90,11 @@ class Comment:
 
     @property
     def is_position(self) -> bool:
-        """Whether a cluster says it with one voice."""
+        """Whether this is a cluster's joint position."""
         return self.kind is CommentKind.POSITION
 
     def said(self, *, is_late: bool) -> Self:
-        """Return it as it begins: a late one waits for the next edition."""
+        """Return the comment in its initial state; a late one is deferred."""
         state = CommentState.KEPT if is_late else CommentState.OPEN
         return replace(self, is_late=is_late, state=state)
 
@@ -102,28 +102,30 @@ class Comment:
 def window_for(
     windows: Iterable[Window], key: str, now: datetime
 ) -> tuple[Window | None, bool]:
-    """Return the window that a comment of now belongs to, and if it is too late.
+    """Return the period that a new comment belongs to, and whether it is late.
 
-    Without any window comments are welcome at any time: then none is late.
+    If there has been no period, comments are never late.
     """
-    fitting = [each for each in windows if each.covers(key) and each.opened_at <= now]
-    if not fitting:
+    applicable = [
+        each for each in windows if each.covers(key) and each.opened_at <= now
+    ]
+    if not applicable:
         return None, False
-    newest = max(fitting, key=lambda each: (each.closes_at, each.id))
+    newest = max(applicable, key=lambda each: (each.closes_at, each.id))
     return newest, not newest.is_open(now)
 
 
 def position_nonce(section_id: int, cluster_id: int, window: Window | None) -> str:
-    """Return what makes a cluster's position one: for each section and window."""
+    """Return the key that allows one position per cluster, section and period."""
     return f"position:{section_id}:{cluster_id}:{window.id if window else 0}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Said:
-    """A comment as a reader sees it: by whom in words, and what they may do.
+    """A comment as seen by one reader, with a label for its author.
 
-    ``is_mine``: the reader wrote it; ``is_ours``: it is of the reader's cluster.
-    ``taken_up``: the position of the cluster consolidates it.
+    ``is_mine``: the reader wrote it. ``is_ours``: it is from the reader's cluster.
+    ``taken_up``: the cluster's position includes it.
     """
 
     comment: Comment
@@ -135,7 +137,7 @@ class Said:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answered:
-    """A comment with its answer, as its author is told."""
+    """The data for notifying a comment's author of the reply."""
 
     comment: Comment
     section: str
@@ -144,7 +146,7 @@ class Answered:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Opened:
-    """A window as the channel is told of it: titles of the sections it is for."""
+    """The data for announcing a comment period, with its sections' titles."""
 
     window: Window
     titles: tuple[str, ...]
@@ -154,9 +156,9 @@ class Opened:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Board:
-    """The comments on a section that the reader may see, and what they may do.
+    """The comments on a section that the reader may see, and their permissions.
 
-    ``is_late``: what is said now comes too late for this edition.
+    ``is_late`` means new comments are too late for this edition.
     """
 
     kept: Kept
@@ -170,7 +172,7 @@ class Board:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Overview:
-    """How many comments each section has: all, and those that wait for an answer."""
+    """The total and unanswered comment counts of each section."""
 
     sections: tuple[tuple[Kept, int, int], ...]
     windows: tuple[Window, ...]
@@ -179,9 +181,9 @@ class Overview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Position:
-    """What a cluster says of a section, and the comments of its people.
+    """A cluster's position on a section, and its members' comments.
 
-    ``refused`` is a text that was not saved, because a colleague saved meanwhile.
+    ``refused`` is a version that was not saved because a colleague saved first.
     """
 
     kept: Kept

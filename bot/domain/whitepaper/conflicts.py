@@ -1,4 +1,4 @@
-"""What an edited draft leaves over: a wait for a yes, two texts, remarks."""
+"""Pending imports, their conflicts, and the suggestions that become comments."""
 
 import re
 from collections.abc import Sequence
@@ -15,13 +15,13 @@ from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import Kept
 
 _WOULD_BE_LOST = (
-    "You changed the text below, and it would be lost. Choose “My own text”, or empty "
-    "the field."
+    "You've edited the text below, and those changes would be lost. Select “My own "
+    "text” or clear the field."
 )
 
 
 class ImportState(StrEnum):
-    """Where an edited draft stands."""
+    """The status of an import."""
 
     PENDING = "pending"
     TAKEN = "taken"
@@ -29,7 +29,7 @@ class ImportState(StrEnum):
 
 
 class ConflictState(StrEnum):
-    """Whether somebody chose, and what."""
+    """Whether a conflict is open, or the stored text was kept or replaced."""
 
     OPEN = "open"
     KEPT = "kept"
@@ -38,10 +38,10 @@ class ConflictState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperImport:
-    """An edited draft as it came, with what its sender was shown of it.
+    """An uploaded draft, with a hash of the preview that its sender saw.
 
-    ``notes`` are what a Word file says beside its text: edits in assembled parts,
-    tracked changes and comments. Its losses are stored among them (``as_note``).
+    ``notes`` are a Word file's edits to generated text, tracked changes and comments.
+    Its losses are stored among them (``as_note``).
     """
 
     id: int = 0
@@ -54,22 +54,22 @@ class PaperImport:
 
 
 def as_note(loss: Loss) -> GeneratedEdit:
-    """Return a loss as it is stored: as a note that belongs to no section."""
+    """Encode a loss for storage, as a note without a section."""
     return GeneratedEdit(section="", said=loss.kind, before=loss.text)
 
 
 def parted(notes: Sequence[GeneratedEdit]) -> tuple[list[GeneratedEdit], list[Loss]]:
-    """Return the stored notes that are about sections, and those that are losses."""
+    """Split stored notes into real notes and losses."""
     losses = [Loss(each.said, each.before) for each in notes if not each.section]
     return [each for each in notes if each.section], losses
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conflict:
-    """Two texts of one section. ``section_id`` is None when it is not there any more.
+    """Two versions of a section; ``section_id`` is None if it no longer exists.
 
-    ``base`` is what both began with, ``edited`` what came in the file, ``current`` what
-    the section said then, as its ``revision``.
+    ``base`` is their common ancestor and ``edited`` is the file's version. ``current``
+    is the stored text at import time, at ``revision``.
     """
 
     id: int
@@ -85,22 +85,22 @@ class Conflict:
     version: int = 1
 
     def require_open(self) -> None:
-        """Let an open conflict pass.
+        """Check that the conflict is unresolved.
 
         Raises:
-            InvalidTransitionError: somebody chose already.
+            InvalidTransitionError: It has already been resolved.
         """
         if self.state is not ConflictState.OPEN:
             message = (
-                f"Somebody chose a text for {self.title} already. Look at it: "
-                f"/whitepaper section {self.key}"
+                f"Someone has already resolved the conflict in {self.title}. View the "
+                f"result with /whitepaper section {self.key}"
             )
             raise InvalidTransitionError(message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choice:
-    """Two texts, and what the section says today; None: it is out of the paper."""
+    """A conflict and its section as it is now, or None if that was removed."""
 
     conflict: Conflict
     kept: Kept | None
@@ -108,17 +108,17 @@ class Choice:
 
     @property
     def revision(self) -> int:
-        """The revision that a chosen text replaces."""
+        """The revision that the chosen text replaces."""
         return self.kept.section.revision if self.kept else 0
 
     @property
     def current(self) -> str:
-        """What the section says today."""
+        """The section's current text."""
         return self.kept.body if self.kept else self.conflict.current
 
 
 class Pick(StrEnum):
-    """Which text somebody chose."""
+    """The version chosen to resolve a conflict."""
 
     STORED = "stored"
     FROM_FILE = "file"
@@ -127,9 +127,9 @@ class Pick(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chosen:
-    """What somebody settled on, looking at revision ``base_revision``.
+    """A user's resolution of a conflict, based on ``base_revision``.
 
-    ``body`` is what stands in the field for a text of their own.
+    ``body`` is the content of the field for their own text.
     """
 
     conflict_id: int
@@ -138,10 +138,11 @@ class Chosen:
     body: str = ""
 
     def text_of(self, choice: Choice) -> str:
-        """Return the text that was chosen.
+        """Return the chosen text.
 
         Raises:
-            InvalidInputError: they wrote one and chose another; it would be lost.
+            InvalidInputError: The user wrote their own text but selected another, so
+                theirs would be lost.
         """
         texts = {Pick.STORED: choice.current, Pick.FROM_FILE: choice.conflict.edited}
         is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
@@ -151,25 +152,26 @@ class Chosen:
 
 
 def preview_of(plan: Plan) -> str:
-    """Return what identifies a plan: another one would change other things."""
-    said = [
+    """Return a hash of a plan, to detect whether a preview is still accurate."""
+    parts = [
         f"{edit.key} {edit.fate} {len(edit.result)} {edit.result} {edit.edited}"
         for edit in plan.bodies
     ]
     outline = [plan.title, plan.subtitle, *plan.order]
     outline += [edit.title for edit in plan.bodies if edit.chapter]
-    text = "\0".join([plan.version, *said, plan.unplaced, *filter(None, outline)])
+    text = "\0".join([plan.version, *parts, plan.unplaced, *filter(None, outline)])
     return digest(text)
 
 
-# More in one file is a search and replace; that is done in the records themselves.
+# More than this in one file suggests a search and replace, which belongs in the
+# records.
 MOST_REMARKS = 50
 _RECORD = re.compile(r"[PRDM]-\d+")
-_CUT = "\n… (the whole text is in the file)"
+_CUT = "\n… (see the file for the full text)"
 
 
 def remark(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
-    """Return what a comment says of an edit, and the text it proposes."""
+    """Return the comment text and the suggested wording for an edit."""
     if edit.said:
         about = f"\nAbout: {edit.before}" if edit.before else ""
         return _fitting(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{about}"), ""
@@ -178,19 +180,19 @@ def remark(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
     line = f", line {edit.line}" if edit.line else ""
     head = f"Edited in {file_name}{line}{about}."
     if edit.by:
-        head = f"{edit.by} suggests in “{file_name}”{about}."
+        head = f"{edit.by} suggested a change in “{file_name}”{about}."
     if not edit.after.strip():
-        head += " This was taken out:"
+        head += " Deleted text:"
     elif edit.before.strip():
-        head += " Instead of:"
+        head += " Original text:"
     return _fitting(f"{head}\n{edit.before}"), _fitting(edit.after)
 
 
 def nonce(edit: GeneratedEdit, *, version: str) -> str:
-    """Return what makes the same edit of the same edition one comment."""
-    said = [version, edit.section, edit.anchor, edit.before, edit.after]
-    said += filter(None, [edit.by, edit.said])
-    return f"edit:{digest(repr(tuple(said)))}"
+    """Return the idempotency key of the comment for an edit to an edition."""
+    parts = [version, edit.section, edit.anchor, edit.before, edit.after]
+    parts += filter(None, [edit.by, edit.said])
+    return f"edit:{digest(repr(tuple(parts)))}"
 
 
 def _fitting(text: str) -> str:

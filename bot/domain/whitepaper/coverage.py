@@ -1,4 +1,4 @@
-"""What the paper covers and lacks, and what stands in the way of publishing it."""
+"""The paper's gaps, and whether it is ready to publish."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -24,11 +24,11 @@ _TO_WRITE = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Readiness:
-    """Where the paper stands on a day, for one reader.
+    """The paper's status on a given day, for one reader.
 
-    ``conflicts`` and ``comments`` are how many wait for somebody; ``practices`` how
-    many would be printed. ``allowed`` is what the reader may do, ``to_write`` the keys
-    of sections without words that the reader may write.
+    ``conflicts`` and ``comments`` count the open ones, and ``practices`` those that
+    would be printed. ``allowed`` holds the reader's permissions, and ``to_write`` the
+    keys of the empty sections that the reader may write.
     """
 
     today: date
@@ -46,7 +46,7 @@ class Readiness:
 
     @property
     def empty(self) -> tuple[Gap, ...]:
-        """Sections that should still be written; others may stay empty."""
+        """The required sections that are still unwritten."""
         wanted = {
             each.section.title for each in self.sections if each.section.is_wanted
         }
@@ -56,7 +56,7 @@ class Readiness:
 
     @property
     def not_agreed(self) -> tuple[Kept, ...]:
-        """Sections with words of people to which the group has not agreed yet."""
+        """The written sections that the group has not agreed yet."""
         return tuple(
             each
             for each in self.sections
@@ -66,39 +66,39 @@ class Readiness:
 
     @property
     def unplaced(self) -> bool:
-        """Whether text of an import still waits to be put where it belongs."""
+        """Whether imported text still needs to be moved into a section."""
         return has_unplaced(self.sections)
 
     @property
     def is_blocked(self) -> bool:
-        """Whether it cannot be published: texts wait for a choice or a place."""
+        """Whether conflicts, unplaced text or a lack of practices prevent publishing."""
         return bool(self.conflicts) or self.unplaced or not self.practices
 
     def is_overdue(self, kept: Kept) -> bool:
-        """Whether a section is late on this day."""
+        """Whether a section is overdue."""
         return kept.section.is_overdue(self.today)
 
 
-# A recommendation should rest on so many practices, of so many countries.
+# The evidence that a recommendation should have.
 FEWEST_PRACTICES = 2
 FEWEST_COUNTRIES = 2
-# Facts are asked for again after so many years.
+# A practice's information counts as outdated after this many years.
 YEARS_OF_FACTS = 2
-# Keys without which something that should be printed has no place.
+# The sections without which practices or recommendations would not be printed.
 _NEEDED = ("practices", "recommendations")
 
 
 def missing(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...]:
-    """Return everything that is missing, the most pressing first.
+    """Return all gaps, most urgent first.
 
-    Where many have the same hole, it is one gap with their names.
+    Items with the same problem are combined into one gap.
     """
     empty = (each.theme.label for each in paper.themes if each.theme and each.is_gap)
     limit = paper.as_of - relativedelta(years=YEARS_OF_FACTS)
     old = (box.ref for box in paper.register if _is_old(box, limit))
-    # Before the first recommendation it would only be all of them.
+    # Without any recommendations, this would list every practice.
     never = (box.ref for box in paper.register if advice and not box.carries)
-    found = [
+    gaps = [
         *_of_sections(paper.sections, paper.counts),
         *_named(GapKind.THEME_EMPTY, empty),
         *_of_advice(advice, {box.number: box for box in paper.register}),
@@ -106,19 +106,19 @@ def missing(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...
         *_named(GapKind.NEVER_CITED, never),
     ]
     for reason, number in paper.counts.withheld:
-        found.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
+        gaps.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
     order = list(GapKind)
-    return tuple(sorted(found, key=lambda gap: order.index(gap.kind)))
+    return tuple(sorted(gaps, key=lambda gap: order.index(gap.kind)))
 
 
 def has_unplaced(sections: Iterable[Kept]) -> bool:
-    """Whether text of an import still waits to be put where it belongs."""
+    """Whether imported text still needs to be moved into a section."""
     return any(each.section.key == UNPLACED and each.body.strip() for each in sections)
 
 
 def _named(kind: GapKind, names: Iterable[str], *, count: int = 0) -> Iterator[Gap]:
-    if found := tuple(names):
-        yield Gap(kind=kind, names=found, count=count)
+    if items := tuple(names):
+        yield Gap(kind=kind, names=items, count=count)
 
 
 def _of_sections(sections: tuple[Section, ...], counts: Counts) -> Iterator[Gap]:
@@ -145,14 +145,14 @@ def _of_advice(
 ) -> Iterator[Gap]:
     none, few, narrow = [], [], []
     for item in advice:
-        found = [boxes[number] for number in set(item.evidence) if number in boxes]
-        if not found:
+        evidence = [boxes[number] for number in set(item.evidence) if number in boxes]
+        if not evidence:
             none.append(item.ref)
-        elif len(found) < FEWEST_PRACTICES:
+        elif len(evidence) < FEWEST_PRACTICES:
             few.append(item.ref)
-        elif len(distinct(box.content.country for box in found)) < FEWEST_COUNTRIES:
+        elif len(distinct(box.content.country for box in evidence)) < FEWEST_COUNTRIES:
             narrow.append(item.ref)
-        if unprinted := len(set(item.evidence)) - len(found):
+        if unprinted := len(set(item.evidence)) - len(evidence):
             yield Gap(kind=GapKind.EVIDENCE_WITHHELD, subject=item.ref, count=unprinted)
     yield from _named(GapKind.NO_EVIDENCE, none)
     yield from _named(GapKind.FEW_PRACTICES, few, count=FEWEST_PRACTICES)
@@ -161,13 +161,15 @@ def _of_advice(
 
 
 def _is_old(box: CaseBox, limit: date) -> bool:
-    """Whether its facts are, a month or a year to its end, from before a day."""
-    said = box.content.valid_as_of or ""
-    return bool(first_day(said)) and f"{said}-99-99"[:10] < limit.isoformat()
+    """Whether its information predates a day; partial dates count from their end."""
+    valid_as_of = box.content.valid_as_of or ""
+    return (
+        bool(first_day(valid_as_of)) and f"{valid_as_of}-99-99"[:10] < limit.isoformat()
+    )
 
 
 _FENCE = re.compile(r" {0,3}(?P<fence>`{3,}|~{3,})(?P<info>.*)")
-# Sections are headings of level two, so those inside must be lower.
+# Section headings are level two, so headings inside them must be lower.
 _HIGH_HEADING = re.compile(r" {0,3}#{1,2}(?:\s|$)")
 _UNDERLINE = re.compile(r" {0,3}(?:=+|-+)\s*")
 _PICTURE = re.compile(r"!\[(?P<words>[^\]\n]*)\](?:\(<?(?P<source>[^\s)>]+))?")
@@ -183,7 +185,7 @@ _NUMBERS |= {
     f"{ten}-{one}": _NUMBERS[ten] + _NUMBERS[one] for ten in _TENS for one in _ONES
 }
 _SPELLED = "|".join(sorted(_NUMBERS, key=len, reverse=True)).replace("-", "[- ]")
-# What may stand between the number and the word, as in "eleven online meetings".
+# Words allowed between the number and the noun, as in "eleven online meetings".
 _BETWEEN = (
     *("member", "good", "adopted", "accepted", "printed", "collected", "different"),
     *("online", "regular", "national", "plenary", "policy", "European"),
@@ -193,17 +195,17 @@ _CLAIM = (
     rf"(?<![\w.,\u2013-])(?<!\d[ \u00a0])(?P<number>\d{{1,4}}|{_SPELLED})\W{{1,4}}"
     rf"(?:(?:{'|'.join(_BETWEEN)})\W+){{0,2}}"
     r"(?P<what>times|meetings|clusters|practices|recommendations|countries|themes)\b"
-    # "three times more" speaks of no meeting.
+    # "three times more" is not about meetings.
     r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)"
 )
-# "one practice a year" or "two clusters merged" seldom speak of the whole paper.
+# "one practice a year" or "two clusters merged" rarely refer to the whole paper.
 _SMALLEST_CLAIM = 3
 
 
 def structure_remarks(section: Section) -> Iterator[Gap]:
-    """Yield what readers will not see as it is meant: headings, fences, pictures.
+    """Yield warnings about headings, code fences and images that will not render well.
 
-    Of hand-written text the machine only warns; it never rewrites.
+    Hand-written text is never rewritten, only warned about.
     """
     body, title = section.body or "", section.title
     is_too_high, before = False, ""
@@ -241,7 +243,7 @@ def _fence_after(line: str, fence: str | None) -> str | None:
 
 
 def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:
-    known = {
+    actual = {
         "times": counts.meetings_held,
         "meetings": counts.meetings_held,
         "clusters": counts.clusters,
@@ -250,16 +252,19 @@ def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:
         "countries": counts.countries,
         "themes": counts.themes,
     }
-    # The clusters and the practices come from countries; either may be meant.
-    also = {
+    # "Countries" may mean those of the clusters or those of the practices.
+    alternatives = {
         "countries": counts.cluster_countries,
         "practices": counts.practices_accepted,
     }
     for match in re.finditer(_CLAIM, body, re.IGNORECASE):
         word, what = match["number"].lower().replace(" ", "-"), match["what"].lower()
         number = _NUMBERS.get(word) or int(word)
-        counted = known[what]
-        if number >= _SMALLEST_CLAIM and number not in {counted, also.get(what)}:
+        counted = actual[what]
+        if number >= _SMALLEST_CLAIM and number not in {
+            counted,
+            alternatives.get(what),
+        }:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=title,

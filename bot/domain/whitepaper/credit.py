@@ -1,7 +1,7 @@
-"""Who did what for the paper, in the terms of CRediT (ANSI/NISO Z39.104-2022).
+"""Contributor roles for the paper, following CRediT (ANSI/NISO Z39.104-2022).
 
-The roles are counted from what people did and told by organisation: naming somebody
-needs that person's consent. See https://credit.niso.org.
+Roles are derived from people's activity and reported by organisation, because naming a
+person needs their consent. See https://credit.niso.org.
 """
 
 from collections.abc import Collection
@@ -12,7 +12,7 @@ from bot.domain.records import Worded
 
 
 class CreditRole(Worded):
-    """The fourteen roles, in the order of the standard and as it spells them."""
+    """The fourteen roles, in the standard's order and spelling."""
 
     CONCEPTUALIZATION = "conceptualization", "Conceptualization"
     DATA_CURATION = "data_curation", "Data curation"
@@ -30,7 +30,7 @@ class CreditRole(Worded):
     WRITING_EDITING = "writing_editing", "Writing \u2013 review & editing"
 
 
-# Whoever submits a practice found it worth telling, and found out about it.
+# Submitting a practice means having selected and researched it.
 OF_A_PRACTICE = frozenset({CreditRole.CONCEPTUALIZATION, CreditRole.INVESTIGATION})
 _OF_A_PLACE = {
     Role.CHAIR: CreditRole.SUPERVISION,
@@ -41,11 +41,10 @@ _OF_A_PLACE = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contributor:
-    """What one person of the group did; nothing that is printed tells who it is.
+    """One person's contributions; nothing printed identifies them.
 
-    ``practices`` are the numbers of what they submitted. ``corrected`` are the roles
-    that they, or an editor, chose instead of the counted ones; None: nobody did.
-    ``version`` is that of the correction, 0 for none.
+    ``practices`` are the numbers of those they submitted. ``corrected`` overrides the
+    derived roles, unless it is None. ``version`` is that of the override, or 0.
     """
 
     person_id: int
@@ -60,17 +59,17 @@ class Contributor:
     version: int = 0
 
     def counted(self, traced: Collection[int]) -> frozenset[CreditRole]:
-        """Return the roles that follow from what they did.
+        """Return the roles derived from the person's activity.
 
-        ``traced`` are the practices that the paper prints and says whose they are.
+        ``traced`` are the practices that are printed with attribution.
         """
-        found = {
+        activity = {
             CreditRole.WRITING_DRAFT: self.has_drafted,
             CreditRole.WRITING_EDITING: self.has_edited,
             CreditRole.VALIDATION: self.has_reviewed,
             CreditRole.PROJECT_ADMINISTRATION: self.has_kept_minutes,
         }
-        roles = {role for role, is_theirs in found.items() if is_theirs}
+        roles = {role for role, is_theirs in activity.items() if is_theirs}
         if self.role in _OF_A_PLACE:
             roles.add(_OF_A_PLACE[self.role])
         if not self.practices.isdisjoint(traced):
@@ -78,21 +77,21 @@ class Contributor:
         return frozenset(roles)
 
     def roles(self, traced: Collection[int]) -> frozenset[CreditRole]:
-        """Return the roles as they were corrected, else as they are counted."""
+        """Return the overridden roles if there are any, otherwise the derived ones."""
         return self.counted(traced) if self.corrected is None else self.corrected
 
 
 def in_order(roles: Collection[str]) -> tuple[CreditRole, ...]:
-    """Return roles in the order of the standard."""
+    """Sort roles into the standard's order."""
     return tuple(role for role in CreditRole if role in roles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Crediting:
-    """One person's roles: as they are counted, and as they stand now.
+    """One person's derived and effective roles.
 
-    ``refused`` are roles that were chosen and not kept, because somebody else had
-    chosen others meanwhile; ``version`` is that of the choice, 0 for none.
+    ``refused`` is a selection that was not saved because someone else saved first.
+    ``version`` is that of the override, or 0.
     """
 
     person_id: int

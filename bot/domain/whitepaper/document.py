@@ -1,6 +1,7 @@
-"""The document: what the paper says, decided and in order, before it is written.
+"""The document model: the paper's selected and ordered content, before rendering.
 
-Only what may be printed is in here. Whatever else there is appears as a number.
+It holds only what may be printed; everything else appears as a count. Groups' own
+templates see these classes' attributes, so their names are fixed.
 """
 
 from collections.abc import Iterable
@@ -21,23 +22,23 @@ from bot.domain.whitepaper.values import Section, SectionMode
 
 
 class Withheld(Worded):
-    """Why a practice is not printed, in the order in which it is told."""
+    """Why a practice is not printed, in reporting order."""
 
-    IN_REVIEW = "in_review", "still in review"
+    IN_REVIEW = "in_review", "still under review"
     REJECTED = "rejected", "not accepted"
     WITHDRAWN = "withdrawn", "withdrawn"
-    SUPERSEDED = "superseded", "replaced by a newer one"
-    GROUP_ONLY = "group_only", "for the group only"
-    NO_CONSENT = "no_consent", "without consent to publish"
+    SUPERSEDED = "superseded", "superseded"
+    GROUP_ONLY = "group_only", "internal to the group"
+    NO_CONSENT = "no_consent", "not cleared for publication"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Counts:
-    """What was counted; ``withheld`` has a reason and a number for each.
+    """The paper's statistics; ``withheld`` holds a count for each reason.
 
-    ``practices`` are the printed ones and ``countries`` theirs, ``recommendations``
-    the adopted ones. ``decisions_unprinted`` are
-    decisions that were not adopted or that speak of something not printed.
+    ``practices`` and ``countries`` refer to printed practices, ``recommendations`` to
+    adopted ones. ``decisions_unprinted`` were not adopted or mention something that is
+    not printed.
     """
 
     clusters: int
@@ -61,20 +62,18 @@ class Counts:
 
     @property
     def practices_withheld(self) -> int:
-        """How many were submitted and are not printed."""
+        """The number of practices submitted but not printed."""
         return sum(number for _, number in self.withheld)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CaseBox:
-    """One printed practice.
+    """A printed practice.
 
-    ``content`` no longer holds what only the group may know: the role of the
-    submitter and the record of sources. ``submitted_by`` is empty when the
-    contributor wants to stay anonymous. ``label`` is what its reviewers, or a chair,
-    accepted it as. ``cluster`` is the cluster it comes from with
-    what became of that, where the organisation does not say so. ``carries`` are the
-    printed recommendations that rest on it.
+    ``content`` is stripped of internal data: the submitter's role and the provenance.
+    ``submitted_by`` is empty for an anonymous contributor. ``label`` is the category it
+    was accepted as. ``cluster`` names its cluster and any later merger, unless the
+    organisation already does. ``carries`` are the printed recommendations that cite it.
     """
 
     number: int
@@ -90,7 +89,7 @@ class CaseBox:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``P-7``."""
+        """The reference, for example ``P-7``."""
         return label(Kind.PRACTICE, self.number)
 
 
@@ -107,13 +106,13 @@ class ThemeGroup:
 
     @property
     def is_gap(self) -> bool:
-        """Whether nobody has contributed anything to it."""
+        """Whether the theme has no practices."""
         return not self.boxes and not self.elsewhere
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OverviewRow:
-    """One theme: printed practices per country, and all of them."""
+    """One theme's printed practices, per country and in total."""
 
     theme: Theme
     cells: tuple[int, ...]
@@ -122,7 +121,7 @@ class OverviewRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Overview:
-    """Themes against countries (ISO 3166-1 codes, in alphabetical order)."""
+    """A table of themes by country (ISO 3166-1 codes, in alphabetical order)."""
 
     countries: tuple[str, ...]
     rows: tuple[OverviewRow, ...]
@@ -130,7 +129,7 @@ class Overview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterProfile:
-    """One cluster; ``practices`` are those that may be traced to it."""
+    """A cluster; ``practices`` are those that may be attributed to it."""
 
     cluster: Cluster
     networks: tuple[str, ...]
@@ -139,9 +138,9 @@ class ClusterProfile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contribution:
-    """What one cluster brought, as numbers; ``short`` is its name for a picture.
+    """A cluster's contribution counts; ``short`` is its name in charts.
 
-    ``recommendations`` are those that rest on a practice of the cluster.
+    ``recommendations`` counts those that cite one of the cluster's practices.
     """
 
     name: str
@@ -153,13 +152,13 @@ class Contribution:
 
     @property
     def is_empty(self) -> bool:
-        """Whether nothing can be shown yet."""
+        """Whether all counts are zero."""
         return not (self.practices or self.meetings or self.recommendations)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FormerCluster:
-    """A cluster that ended, by its name with what became of it, and its practices."""
+    """A cluster that no longer exists, named with its successor, and its practices."""
 
     name: str
     key: str
@@ -168,10 +167,10 @@ class FormerCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Advice:
-    """One adopted recommendation with the printed practices it rests on.
+    """An adopted recommendation with the printed practices that support it.
 
-    ``decision`` is the number of the decision that adopted it, if that is printed, and
-    ``meeting`` that of its meeting. ``endorsed_by`` are names of clusters.
+    ``decision`` and ``meeting`` are the numbers of the decision that adopted it, if
+    printed, and of its meeting. ``endorsed_by`` holds cluster names.
     """
 
     recommendation: Recommendation
@@ -183,13 +182,13 @@ class Advice:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``R-5``."""
+        """The reference, for example ``R-5``."""
         return self.recommendation.ref
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddresseeGroup:
-    """Recommendations to one addressee; ``elsewhere`` stand under an earlier one."""
+    """Recommendations to one addressee; ``elsewhere`` appear under an earlier one."""
 
     addressee: str
     advice: tuple[Advice, ...]
@@ -198,7 +197,7 @@ class AddresseeGroup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkEntry:
-    """A network with the clusters that belong to it and the practices that name it."""
+    """A network, its member clusters and the practices that mention it."""
 
     network: Network
     clusters: tuple[Cluster, ...]
@@ -207,7 +206,7 @@ class NetworkEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Organisation:
-    """Whom the paper thanks; ``names`` only of people who agreed to be named."""
+    """A contributing organisation; ``names`` lists only people who consented."""
 
     name: str
     countries: tuple[str, ...]
@@ -217,7 +216,7 @@ class Organisation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreditEntry:
-    """The CRediT roles of one organisation; nothing says who had which."""
+    """An organisation's CRediT roles, not broken down by person."""
 
     organisation: str
     roles: tuple[CreditRole, ...]
@@ -225,7 +224,7 @@ class CreditEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contributors:
-    """Contributors by organisation; kinds of external stakeholders as numbers."""
+    """Contributors by organisation, and external stakeholders counted by kind."""
 
     organisations: tuple[Organisation, ...]
     externals: tuple[tuple[str, int], ...]
@@ -234,7 +233,7 @@ class Contributors:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingEntry:
-    """One line of the meeting log: numbers of clusters and guests, never people."""
+    """A row of the meeting log; it counts clusters and guests but names no one."""
 
     meeting: Meeting
     clusters_present: int
@@ -244,9 +243,9 @@ class MeetingEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionEntry:
-    """One adopted decision; ``superseded_by`` is the number of the later one.
+    """An adopted decision; ``superseded_by`` is the number of its replacement.
 
-    ``meeting`` is None for what was decided outside of meetings.
+    ``meeting`` is None for a decision taken outside a meeting.
     """
 
     decision: Decision
@@ -256,7 +255,7 @@ class DecisionEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OfferEntry:
-    """What a cluster looks for or offers; ``practice`` only where it is printed."""
+    """A cluster's request or offer; ``practice`` is set only if that is printed."""
 
     kind: OfferKind
     cluster: str
@@ -278,7 +277,7 @@ class Reference:
 
 
 class GapKind(StrEnum):
-    """What is missing or doubtful, in the order in which people are told."""
+    """The kinds of gap, in reporting order."""
 
     NO_OWNER = "no_owner"
     UNWRITTEN = "unwritten"
@@ -300,11 +299,11 @@ class GapKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Gap:
-    """Something that is missing; which fields are set depends on ``kind``.
+    """Something missing or doubtful; which fields are set depends on ``kind``.
 
-    ``subject`` names it: a section's title, or a name such as ``R-5``; ``names`` are
-    several things with the same hole. ``detail`` is an owner, a reason or the words
-    in question; ``count`` what is counted, or asked for at least.
+    ``subject`` is a section title or a reference such as ``R-5``. ``names`` lists
+    several items with the same problem. ``detail`` is an owner, a reason or the text in
+    question. ``count`` is the actual number or the required minimum.
     """
 
     kind: GapKind
@@ -317,9 +316,9 @@ class Gap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Document:
-    """The whole paper as values: everything decided, nothing written yet.
+    """The whole paper as data, ready to render.
 
-    ``chair`` is the cluster that chairs the group: the contact until one is set.
+    ``chair`` is the cluster that chairs the group, which is the default contact.
     """
 
     title: str
@@ -359,5 +358,5 @@ class Document:
 
     def has(self, key: str) -> bool:
         """Whether the outline has this section with its generated part."""
-        made = (e for e in self.sections if e.mode is not SectionMode.HANDWRITTEN)
-        return any(each.key == key for each in made)
+        generated = (e for e in self.sections if e.mode is not SectionMode.HANDWRITTEN)
+        return any(each.key == key for each in generated)

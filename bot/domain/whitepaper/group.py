@@ -1,4 +1,4 @@
-"""What the group did: clusters, networks, meetings and decisions for the paper."""
+"""The paper's data on the group: clusters, networks, meetings and decisions."""
 
 import re
 from collections import Counter, defaultdict
@@ -24,10 +24,10 @@ from bot.domain.whitepaper.document import (
 from bot.domain.whitepaper.selection import cluster_of
 from bot.domain.whitepaper.values import Snapshot
 
-# The numbers of what is printed, by the letter of its kind.
+# The numbers of the printed records, by reference prefix.
 Shown = Mapping[str, Collection[int]]
-_EXTERNAL = "external stakeholders"  # with spaces, so never a cluster's key
-# However people write it: P-7, p 07, practice 7, and with hyphens that do not break.
+_EXTERNAL = "external stakeholders"  # the space rules out a cluster key
+# Matches P-7, p 07, practice 7, and variants with non-breaking hyphens.
 _NAMED = re.compile(
     r"\b(P|R)(?:ractice|ecommendation)?[-\u2010-\u2013\s]?(?:\d{4}-)?0*([1-9]\d*)\b",
     re.IGNORECASE,
@@ -37,14 +37,14 @@ _NAMED = re.compile(
 def cluster_profiles(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[ClusterProfile, ...]:
-    """Return the clusters by country.
+    """Return the clusters, sorted by country.
 
-    A practice of a cluster that ended counts for the one that speaks for it now.
+    A former cluster's practices count for its successor.
     """
     names = {network.slug: network.name for network in snapshot.networks}
     numbers = defaultdict[str | None, list[int]](list)
-    for key, found in _by_cluster(snapshot, printed).items():
-        numbers[snapshot.lineage.voice(key)] += found
+    for key, practices in _by_cluster(snapshot, printed).items():
+        numbers[snapshot.lineage.voice(key)] += practices
     return tuple(
         ClusterProfile(
             cluster=cluster,
@@ -67,7 +67,7 @@ def chairing_cluster(snapshot: Snapshot) -> Cluster | None:
 def former_clusters(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[FormerCluster, ...]:
-    """Return the clusters that ended, by name, with what became of each."""
+    """Return the former clusters by name, noting what happened to each."""
     lineage, numbers = snapshot.lineage, _by_cluster(snapshot, printed)
     ended = [each for each in snapshot.clusters if lineage.has_ended(each.key)]
     return tuple(
@@ -83,18 +83,18 @@ def former_clusters(
 def _by_cluster(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> dict[str, list[int]]:
-    """Return the numbers of the practices that may be traced to each cluster."""
-    found: dict[str, list[int]] = {}
+    """Return the numbers of the practices that may be attributed to each cluster."""
+    numbers: dict[str, list[int]] = {}
     for practice in printed:
         if cluster := cluster_of(practice, snapshot):
-            found.setdefault(cluster.key, []).append(practice.number or 0)
-    return found
+            numbers.setdefault(cluster.key, []).append(practice.number or 0)
+    return numbers
 
 
 def network_entries(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[NetworkEntry, ...]:
-    """Return the networks in the group's order, with who and what belongs to them."""
+    """Return the networks in the group's order, with their clusters and practices."""
     clusters = sorted(snapshot.current, key=lambda each: each.country)
     return tuple(
         NetworkEntry(
@@ -111,17 +111,17 @@ def network_entries(
 def meeting_log(
     snapshot: Snapshot, decisions: Sequence[DecisionEntry], shown: Shown
 ) -> Iterator[MeetingEntry]:
-    """Yield the meetings by number; people appear as numbers only.
+    """Yield the meetings by number, with attendance as counts only.
 
-    Clusters count as they were on that day. A title goes that tells of something the
-    paper does not print.
+    Clusters are counted as they were on the day. A title that mentions an unprinted
+    record is replaced.
     """
     for meeting in sorted(snapshot.meetings, key=lambda each: each.number):
         day, attendance = meeting.starts_local.date(), meeting.attendance
-        tells = _names_more_than(meeting.title, shown)
+        discloses = _names_more_than(meeting.title, shown)
         yield MeetingEntry(
             meeting=replace(meeting, title="Meeting of the group")
-            if tells
+            if discloses
             else meeting,
             clusters_present=len(snapshot.lineage.voices_on(attendance.present, day)),
             externals_present=len(attendance.external_present),
@@ -132,10 +132,9 @@ def meeting_log(
 
 
 def decision_log(snapshot: Snapshot, shown: Shown) -> tuple[DecisionEntry, ...]:
-    """Return the adopted decisions that speak of nothing unprinted.
+    """Return the adopted decisions that mention no unprinted record.
 
-    A decision such as "P-21 goes back to its author" would tell the public what the
-    group keeps to itself.
+    A decision such as "Return P-21 to its author" would disclose internal matters.
     """
     recorded: list[tuple[int | None, Decision]] = [
         (meeting.number, decision)
@@ -166,10 +165,10 @@ def _names_more_than(text: str, shown: Shown) -> bool:
 def contributions(
     snapshot: Snapshot, clusters: Iterable[ClusterProfile]
 ) -> tuple[Contribution, ...]:
-    """Count for each cluster, in the order of the clusters.
+    """Count each cluster's contributions, keeping the clusters' order.
 
-    A cluster that ended counts for the one that speaks for it now. What its members
-    want to leave anonymous is not in a profile, so it is not counted here either.
+    A former cluster counts for its successor. Anonymous practices are not in the
+    profiles, so they are not counted.
     """
     present = (snapshot.lineage.voices(e.attendance.present) for e in snapshot.held)
     attended = Counter(key for keys in present for key in keys)
@@ -190,25 +189,25 @@ def contributions(
 def credit_entries(
     snapshot: Snapshot, profiles: Sequence[ClusterProfile]
 ) -> tuple[CreditEntry, ...]:
-    """Return the roles by cluster, then of those who belong to none.
+    """Return the roles by cluster, then those of people without a cluster.
 
-    Practices of people who are not in the group any more count for their cluster.
+    Practices by former members count for their cluster.
     """
     traced = {number for profile in profiles for number in profile.practices}
     own = {number for each in snapshot.contributors for number in each.practices}
-    found: defaultdict[str | None, set[CreditRole]] = defaultdict(set)
+    roles: defaultdict[str | None, set[CreditRole]] = defaultdict(set)
     for profile in profiles:
         if set(profile.practices) - own:
-            found[profile.cluster.key] |= OF_A_PRACTICE
+            roles[profile.cluster.key] |= OF_A_PRACTICE
     for each in snapshot.contributors:
-        place = snapshot.lineage.voice(each.cluster) if each.cluster else None
+        organisation = snapshot.lineage.voice(each.cluster) if each.cluster else None
         if each.role is Role.EXTERNAL:
-            place = _EXTERNAL
-        found[place] |= each.roles(traced)
+            organisation = _EXTERNAL
+        roles[organisation] |= each.roles(traced)
     names = {profile.cluster.key: profile.cluster.name for profile in profiles}
     rest = {None: snapshot.group_name, _EXTERNAL: "External stakeholders"}
     return tuple(
-        CreditEntry(organisation=name, roles=in_order(found[key]))
+        CreditEntry(organisation=name, roles=in_order(roles[key]))
         for key, name in (*names.items(), *rest.items())
-        if found.get(key)
+        if roles.get(key)
     )

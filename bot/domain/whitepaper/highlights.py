@@ -1,4 +1,4 @@
-"""What a summary can say about practices: their results and shared difficulties."""
+"""Extracts quotable results and recurring difficulties for the summary."""
 
 import re
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from bot.domain.whitepaper.document import CaseBox
 
 LONGEST_QUOTE = 260
 _FEWEST_WORDS = 4
-# A number that is no year and no part of a name such as COVID-19 or M3, or in words.
+# A number in digits or words, but not a year or part of a name such as COVID-19 or M3.
 _FIGURE = re.compile(
     r"(?<![\w.,/-])(?!(?:19|20)\d\d\b)\d"
     r"|\b(?:two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|twenty|thirty"
@@ -61,13 +61,13 @@ class Result(NamedTuple):
 
 
 def ranked_results(boxes: Sequence[CaseBox]) -> list[Result]:
-    """Return the results that have figures, the best supported first."""
-    found = [Result(box, quote) for box in boxes if (quote := _quote(box))]
-    return sorted(found, key=_strength, reverse=True)
+    """Return the results that contain figures, best supported first."""
+    results = [Result(box, quote) for box in boxes if (quote := _quote(box))]
+    return sorted(results, key=_strength, reverse=True)
 
 
 def strongest(ranked: Sequence[Result], *, language: str, most: int) -> list[Result]:
-    """Return the first results in the paper's language, spread over countries."""
+    """Return the top results in the paper's language, from different countries first."""
     firsts = {each.box.content.country: each for each in reversed(ranked)}
     spread = sorted(ranked, key=lambda e: firsts[e.box.content.country] is not e)
     readable = (each for each in spread if not prose.is_foreign(each.quote, language))
@@ -75,9 +75,9 @@ def strongest(ranked: Sequence[Result], *, language: str, most: int) -> list[Res
 
 
 def _quote(box: CaseBox) -> str:
-    """Return the results of a practice if they can be quoted and have a figure.
+    """Return a practice's results if they are quotable and contain a figure.
 
-    Short results are quoted whole, so that they keep their caveats.
+    Short results are quoted in full, so that they keep their caveats.
     """
     if box.content.evidence_level is EvidenceLevel.NONE:
         return ""
@@ -112,7 +112,7 @@ def _strength(result: Result) -> tuple[bool, int, int, int]:
 
 
 def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
-    """Return topics that several practices name as difficulties, with how many do."""
+    """Return the topics that several practices list as difficulties, with counts."""
     texts = [text.lower() for box in boxes if (text := box.content.difficulties)]
     counted = [
         (topic, sum(bool(pattern.search(text)) for text in texts))
@@ -123,7 +123,7 @@ def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
 
 
 def lead(box: CaseBox) -> str:
-    """Return what a practice is in a sentence: its summary, else how it begins."""
+    """Return a practice's summary, or else the first sentence of its description."""
     if box.content.summary:
         return box.content.summary
     text = readable_text(box.content, "description")[: 4 * LONGEST_QUOTE]

@@ -1,11 +1,14 @@
-"""What an imported file has that the paper cannot show as it is."""
+"""Content of an imported file that the paper cannot reproduce."""
 
 from enum import StrEnum
 from typing import NamedTuple
 
 
 class LossKind(StrEnum):
-    """What happens to it, as the preview says it; the most serious come first."""
+    """The kinds of loss, most serious first.
+
+    The value is the preview's text, and is stored with pending imports.
+    """
 
     UNREAD = "Left out, because I couldn't read it"
     HIDDEN = "Hidden text is left out"
@@ -24,7 +27,7 @@ class LossKind(StrEnum):
     NUMBERING = "These list labels become numbers"
     HEADING_NUMBER = "Headings lose their numbers"
     LONG_TITLE = "Long titles are shortened"
-    COMPOSED = "The composed text stays until somebody writes their own in"
+    COMPOSED = "The automatic text will stay until someone writes their own for"
     NO_BASE = (
         "I no longer have the draft that this file was made from, so I may have missed "
         "edits outside the marked sections"
@@ -38,7 +41,7 @@ class LossKind(StrEnum):
 
 
 class Loss(NamedTuple):
-    """One thing that is left out or changed; ``text`` helps to find it in the file."""
+    """An item that is omitted or altered; ``text`` helps to find it in the file."""
 
     kind: str
     text: str = ""

@@ -1,4 +1,4 @@
-"""A paper that the group wrote elsewhere, and where its chapters go in the outline."""
+"""Maps the chapters of a paper written outside Convenor onto the outline."""
 
 import json
 import re
@@ -25,8 +25,8 @@ _ANNEX = re.compile(
     r"(?:annex|appendix)\s+\w{1,4}\b[\s:.\u2013-]*(?=\w)", re.IGNORECASE
 )
 _DEFINED = re.compile(r"^ {0,3}\[([^\[\]\n]+)\]:", re.MULTILINE)
-_SAME_PHRASES = 0.3  # of the pairs of words in the shorter text
-# Other usual titles of the standard sections, by key.
+_SAME_PHRASES = 0.3  # share of the shorter text's word pairs
+# Common alternative titles of the standard sections, by key.
 _SYNONYMS = {
     "foreword": "Preface, Vorwort, Avant-propos, Préface, Prefazione, Prólogo",
     "executive_summary": "Executive summary, Summary, Abstract, Management summary, "
@@ -41,15 +41,15 @@ _SYNONYMS = {
     "annex_references": "References, Bibliography, Sources, Literatur, Références",
 }
 _HEADING = re.compile(r"^#{1,3} [\d. ]{0,8}(?P<title>.{1,60})$", re.MULTILINE)
-# A project's description has a summary and an introduction too, but not these.
+# A project description also has a summary and an introduction, but not these.
 _TELLING = {"foreword", "recommendations", "outlook", "annex_glossary"}
-# A new section does not push these back, unless the file has them later.
+# New sections go after these, unless the file orders them differently.
 _OPENING = {TITLE_PAGE, "colophon", "foreword", "executive_summary", "introduction"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chapter:
-    """A chapter as Markdown with its own notes; it begins in ``line`` of the file."""
+    """A chapter as Markdown with its footnotes, starting at ``line`` of the file."""
 
     title: str
     body: str
@@ -58,7 +58,7 @@ class Chapter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Manuscript:
-    """A paper that Convenor did not write; ``preamble`` precedes its chapters."""
+    """A paper written outside Convenor; ``preamble`` precedes its chapters."""
 
     chapters: tuple[Chapter, ...]
     title: str = ""
@@ -66,12 +66,12 @@ class Manuscript:
     preamble: str = ""
 
     def stored(self) -> bytes:
-        """Return it in the form in which it waits for somebody's confirmation."""
+        """Serialise the manuscript for storage until the import is confirmed."""
         return json.dumps(asdict(self), ensure_ascii=False).encode()
 
     @classmethod
     def from_stored(cls, data: bytes) -> Self | None:
-        """Return what ``stored`` wrote, or None if this is an edited draft."""
+        """Deserialise a manuscript, or return None if the data is an edited draft."""
         if not data.startswith(_STORED.encode()):
             return None
         fields = json.loads(data)
@@ -80,7 +80,7 @@ class Manuscript:
 
 
 def looks_like_a_paper(text: str) -> bool:
-    """Whether a text has the chapters of a paper; its headings begin with "#"."""
+    """Whether a text's Markdown headings look like the chapters of a paper."""
     titles = (each["title"] for each in islice(_HEADING.finditer(text), 200))
     keys = {_standard_key(each) for each in titles} - {None}
     return len(keys) > 1 + ("recommendations" not in keys) and bool(keys & _TELLING)
@@ -93,21 +93,22 @@ def plan_chapters(
     *,
     has_title: bool,
 ) -> Plan:
-    """Return what importing a manuscript would change; no text is overwritten.
+    """Plan the import of a manuscript, without overwriting any text.
 
-    ``paper`` includes its removed sections. ``has_title``: somebody chose its title.
+    ``paper`` includes its removed sections. ``has_title`` means its title is not the
+    default.
     """
-    held = {each.key: each for each in paper.sections}
+    by_key = {each.key: each for each in paper.sections}
     present = [each for each in paper.sections if not each.is_removed]
     chapters = [_beside_locked(each, present) for each in manuscript.chapters]
     placed = _matches(chapters, present)
     for at, chapter in enumerate(chapters):
         if at not in placed:
-            placed[at] = _new_section(chapter, held, [e.key for e in placed.values()])
+            placed[at] = _new_section(chapter, by_key, [e.key for e in placed.values()])
     edits = [_edit(chapter, placed[at], present) for at, chapter in enumerate(chapters)]
     bodies = tuple(e for e in edits if e.is_new or not _has(e.current, e.edited))
     filled = {each.key for each in bodies if each.fate.is_clean}
-    waiting = held[UNPLACED].body or "" if UNPLACED in held else ""
+    unplaced_text = by_key[UNPLACED].body or "" if UNPLACED in by_key else ""
     title = "" if has_title or manuscript.title == paper.title else manuscript.title
     subtitle = "" if paper.subtitle else manuscript.subtitle
     used = {paper.title, paper.subtitle, title, subtitle}
@@ -116,7 +117,7 @@ def plan_chapters(
         version="",
         bodies=bodies,
         generated=tuple(_placed_note(each, chapters, placed) for each in notes),
-        unplaced="" if manuscript.preamble in waiting else manuscript.preamble,
+        unplaced="" if manuscript.preamble in unplaced_text else manuscript.preamble,
         losses=tuple(Loss(LossKind.TITLE, each) for each in unused if each),
         title=title,
         subtitle=subtitle,
@@ -130,12 +131,12 @@ def plan_chapters(
 
 
 def _has(text: str, chapter: str) -> bool:
-    """Whether a section's text is the chapter, or had it added at its end."""
+    """Whether a section's text already ends with the chapter."""
     return not chapter or f"\n\n{text.strip()}".endswith(f"\n\n{chapter.strip()}")
 
 
 def _beside_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
-    """Give a chapter another title if its section is locked, so it gets its own."""
+    """Rename a chapter whose section is locked, so that it gets a new section."""
     section = _matches([chapter], sections).get(0)
     if section is None or not section.locked or _has(section.body or "", chapter.body):
         return chapter
@@ -145,11 +146,11 @@ def _beside_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
 def _matches(
     chapters: Sequence[Chapter], sections: Sequence[Section]
 ) -> dict[int, Section]:
-    """Return the section of each chapter that has one; the same title comes first."""
+    """Match chapters to existing sections, preferring identical titles."""
     free = {
         each.key: each for each in sections if each.key not in {TITLE_PAGE, UNPLACED}
     }
-    found = dict[int, Section]()
+    matched = dict[int, Section]()
     for key_of in (
         lambda title: next((k for k, e in free.items() if e.title == title), None),
         lambda title: names.same_as(
@@ -158,9 +159,9 @@ def _matches(
         _standard_key,
     ):
         for at, chapter in enumerate(chapters):
-            if at not in found and (key := key_of(chapter.title)) in free:
-                found[at] = free.pop(key)
-    return found
+            if at not in matched and (key := key_of(chapter.title)) in free:
+                matched[at] = free.pop(key)
+    return matched
 
 
 def _bare(title: str) -> str:
@@ -168,11 +169,11 @@ def _bare(title: str) -> str:
 
 
 def _standard_key(title: str) -> str | None:
-    known = [
+    titles = [
         (each, key) for key, all_ in _SYNONYMS.items() for each in all_.split(", ")
     ]
-    known += [(section.title, key) for key, section in KNOWN.items()]
-    return names.same_as(_bare(title), known)
+    titles += [(section.title, key) for key, section in KNOWN.items()]
+    return names.same_as(_bare(title), titles)
 
 
 def _new_section(
@@ -191,7 +192,7 @@ def _new_section(
 
 
 def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> BodyEdit:
-    """Add a chapter to its section; between two versions of it somebody must choose."""
+    """Append a chapter to its section, or flag a conflict if it is another version."""
     current = section.body or ""
     fate = Fate.CHANGED if _can_follow(current, chapter.body) else Fate.CONFLICT
     fate = Fate.LOCKED if section.locked else fate
@@ -213,7 +214,7 @@ def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> Bod
 
 
 def _can_follow(text: str, chapter: str) -> bool:
-    """Whether two texts are not versions of each other, and share no note's label."""
+    """Whether two texts are distinct and share no footnote or link label."""
     old, new = ({*pairwise(each.casefold().split())} for each in (text, chapter))
     is_version = len(old & new) > _SAME_PHRASES * min(len(old), len(new))
     return not is_version and not {*_DEFINED.findall(text)} & {
@@ -224,7 +225,7 @@ def _can_follow(text: str, chapter: str) -> bool:
 def _order(
     outline: Sequence[str], chapters: Sequence[str], filled: set[str]
 ) -> tuple[str, ...]:
-    """Return the outline with the filled and the new sections in the file's order."""
+    """Return the outline with the filled and new sections in the file's order."""
     moving = iter([key for key in chapters if key in filled and key in outline])
     order = [next(moving) if key in filled else key for key in outline]
     at = 0

@@ -36,9 +36,9 @@ _MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*-->\s*$", re.MULTILINE)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Region:
-    """A protected region as it stands in a file; ``sha`` is that of the export.
+    """A protected region in a file; ``sha`` is the checksum at export time.
 
-    ``line`` is where it begins, in a file that came back.
+    ``line`` is where it starts in a re-imported file.
     """
 
     key: str
@@ -49,7 +49,7 @@ class Region:
 
     @property
     def is_composed(self) -> bool:
-        """Whether an exported region shows composed text, as nobody has written any."""
+        """Whether an exported region holds default text because the section is empty."""
         return bool(self.body) and self.sha == short_sha("")
 
     @property
@@ -60,7 +60,7 @@ class Region:
 
 
 def short_sha(body: str) -> str:
-    """Return the beginning of the SHA-256 of a body, as the marker shows it."""
+    """Return the SHA-256 prefix of a body, as used in its marker."""
     return digest(body)[:_SHOWN_DIGITS]
 
 
@@ -72,17 +72,17 @@ def protect(section: Section) -> str:
 
 
 def holds_marker(body: str) -> bool:
-    """Whether a body holds a line that would break the regions of the file."""
+    """Whether a body contains a line that would be mistaken for a marker."""
     return _MARKER.search(body) is not None
 
 
 def is_section_key(key: str) -> bool:
-    """Whether a key can stand in a marker."""
+    """Whether a key is valid in a marker."""
     return re.fullmatch(KEY, key, re.ASCII) is not None
 
 
 def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
-    """Return the file with other bodies in its regions, by key; the marks stay."""
+    """Replace region bodies by key, leaving the markers unchanged."""
 
     def region(match: re.Match[str]) -> str:
         start, end = (place - match.start() for place in match.span("body"))
@@ -102,18 +102,18 @@ def split(markdown: str) -> tuple[str | Region, ...]:
 
 
 def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
-    """Return a body with what its begin marker says."""
+    """Build a region from its begin marker and body."""
     revision = int(begin["revision"])
     return Region(
         key=begin["key"], revision=revision, sha=begin["sha"], body=body, line=line
     )
 
 
-# The sample paper of 21 practices has 70 kB; some two thousand practices fit.
+# The sample paper of 21 practices is 70 kB, so about 2,000 practices fit.
 MAX_BYTES = 8_000_000
 _REFUSED = "I can't import this file into the paper. Nothing was changed."
 _MOST_PROBLEMS = 20
-# A marker that an editor broke has two or three lines; what is longer is no marker.
+# An editor may wrap a marker over two or three lines; anything longer is not a marker.
 _ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<said>.{0,300}?)-->", re.DOTALL)
 _OPENED = re.compile(r"<!--\s*sig\s*:")
 _BEGIN = re.compile(
@@ -124,7 +124,7 @@ _FRONT = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
 
 
 class Text(NamedTuple):
-    """What stands outside of the regions, from line ``line`` of the file on."""
+    """Text outside the regions, starting at ``line`` of the file."""
 
     line: int
     text: str
@@ -132,7 +132,7 @@ class Text(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Incoming:
-    """An edited draft. There is one text more than there are bodies, around them."""
+    """A parsed draft; ``texts`` surround the ``bodies``, so there is one more of them."""
 
     version: str
     snapshot: str
@@ -141,7 +141,7 @@ class Incoming:
 
 
 class _Marker(NamedTuple):
-    """A marker at ``start``; the line after it begins at ``after``."""
+    """A marker at offset ``start``; the next line begins at ``after``."""
 
     said: str
     start: int
@@ -150,36 +150,36 @@ class _Marker(NamedTuple):
 
 
 def decoded(data: bytes) -> str:
-    """Return the file's text with one kind of line ending.
+    """Decode a file and normalise its line endings.
 
     Raises:
-        ImportRejectedError: it is too large, or no text.
+        ImportRejectedError: It is too large, or not text.
     """
     require_size(len(data))
     try:
-        text = text_of(data, "Please send a Word (.docx) or Markdown (UTF-8) file.")
+        text = text_of(data, "Please upload a Word (.docx) or Markdown (UTF-8) file.")
     except InvalidInputError as error:
         raise rejected(str(error)) from None
     if "\0" in text:
         raise rejected(
-            "It has no text. Please send a Word (.docx) or Markdown (.md) file."
+            "It isn't a text file. Please upload a Word (.docx) or Markdown (.md) file."
         )
     return text
 
 
 def require_size(size: int) -> None:
-    """Let pass what is not larger than a draft can be; ``size`` is in bytes.
+    """Check a file's size in bytes against the limit for drafts.
 
     Raises:
-        ImportRejectedError: it is.
+        ImportRejectedError: It is too large.
     """
     if size > MAX_BYTES:
-        has, most = math.ceil(size / 100_000) / 10, MAX_BYTES // 1_000_000
-        raise rejected(f"The file has {has:g} MB; up to {most} MB can be read.")
+        size_mb, limit_mb = math.ceil(size / 100_000) / 10, MAX_BYTES // 1_000_000
+        raise rejected(f"The file is {size_mb:g} MB, and the limit is {limit_mb} MB.")
 
 
 def rejected(*problems: str) -> ImportRejectedError:
-    """Return the refusal of a whole file, with the reasons."""
+    """Return the error that rejects a whole file, with the reasons."""
     shown = problems[:_MOST_PROBLEMS]
     if more := len(problems) - len(shown):
         shown = (*shown, f"and {more} more")
@@ -187,26 +187,26 @@ def rejected(*problems: str) -> ImportRejectedError:
 
 
 def looks_like_a_draft(data: bytes) -> bool:
-    """Whether a file holds a marker of a paper, so that it is none of other forms."""
+    """Whether a file contains a section marker, which sets it apart from other uploads."""
     return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
 
 
 def read(data: bytes) -> Incoming:
-    """Return the parts of an edited draft.
+    """Parse an edited draft.
 
     Raises:
-        ImportRejectedError: a marker is missing, doubled, changed or out of its place;
-            each reason names the line.
+        ImportRejectedError: A marker is missing, duplicated, altered or misplaced. Each
+            reason names the line.
     """
     text = decoded(data)
     front = FRONT_MATTER.match(text.lstrip("\n"))
     facts = dict(_FRONT.findall(front["facts"])) if front else {}
     texts, bodies, at, line = [], [], 0, 1
-    for begin, said, end in _pairs(_markers(text)):
+    for begin, match, end in _pairs(_markers(text)):
         texts.append(Text(line, text[at : begin.start]))
-        # Without the line breaks that part it from its markers.
+        # Exclude the line breaks next to the markers.
         stop = max(begin.after, text.rfind("\n", begin.after, end.start))
-        bodies.append(region_of(said, text[begin.after : stop], begin.line))
+        bodies.append(region_of(match, text[begin.after : stop], begin.line))
         at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
     return Incoming(
         version=facts.get("version", ""),
@@ -217,19 +217,19 @@ def read(data: bytes) -> Incoming:
 
 
 def _markers(text: str) -> list[_Marker]:
-    whole = {match.start(): match for match in _ANY_MARKER.finditer(text)}
+    complete = {match.start(): match for match in _ANY_MARKER.finditer(text)}
     problems, markers, line, seen = [], [], 1, 0
     for opened in _OPENED.finditer(text):
         start = opened.start()
         line, seen = line + text.count("\n", seen, start), start
-        match = whole.get(start)
+        match = complete.get(start)
         if match is None:
-            problems.append(f"Line {line}: a marker has no end (-->).")
+            problems.append(f"Line {line}: a marker is missing its closing -->.")
             continue
         after = text.find("\n", match.end()) + 1 or len(text)
         before = text[text.rfind("\n", 0, start) + 1 : start]
         if before.strip() or text[match.end() : after].strip():
-            problems.append(f"Line {line}: a marker needs a line of its own.")
+            problems.append(f"Line {line}: a marker must be on a line of its own.")
         markers.append(_Marker(" ".join(match["said"].split()), start, after, line))
     if problems:
         raise rejected(*problems)
@@ -237,32 +237,34 @@ def _markers(text: str) -> list[_Marker]:
 
 
 def _pairs(markers: Sequence[_Marker]) -> list[tuple[_Marker, re.Match[str], _Marker]]:
-    """Return each begin, what it says, and its end; or tell all that is wrong."""
+    """Pair each begin marker with its end marker, or report all errors."""
     problems, pairs = [], list[tuple[_Marker, re.Match[str], _Marker]]()
     opened: tuple[_Marker, re.Match[str]] | None = None
     for marker in markers:
         begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
-        where, said = f"Line {marker.line}:", f"“{marker.said[:60]}”"
+        where, content = f"Line {marker.line}:", f"“{marker.said[:60]}”"
         if not begin and not end:
-            problems.append(f"{where} the marker was changed: {said}.")
+            problems.append(f"{where} this marker has been changed: {content}.")
             continue
         if opened and end and opened[1]["key"] == end["key"]:
             pairs.append((*opened, marker))
         elif opened:
             problems.append(
-                f"{where} {said} stands inside of the section {opened[1]['key']} that "
-                f"begins in line {opened[0].line}."
+                f"{where} {content} is inside the section {opened[1]['key']}, which "
+                f"starts on line {opened[0].line}."
             )
         elif end:
-            problems.append(f"{where} the begin marker of {end['key']} is missing.")
-        # After a mistake it goes on as if it were meant so: then each is told once.
+            problems.append(f"{where} the begin marker for {end['key']} is missing.")
+        # Recover after an error, so that each one is reported only once.
         opened = (marker, begin) if begin else None
     if opened:
-        lacking = f"its end marker (sig:end {opened[1]['key']}) is missing"
-        problems.append(f"Line {opened[0].line}: {lacking}.")
+        problem = f"the end marker (sig:end {opened[1]['key']}) is missing"
+        problems.append(f"Line {opened[0].line}: {problem}.")
     if not markers:
-        problems.append("It has no markers (<!-- sig:begin ...). Is it another file?")
-    problems += _doubled((said["key"], begin.line) for begin, said, _ in pairs)
+        problems.append(
+            "It has no section markers (<!-- sig:begin ...). Is it the right file?"
+        )
+    problems += _doubled((content["key"], begin.line) for begin, content, _ in pairs)
     if problems:
         raise rejected(*problems)
     return pairs
@@ -272,5 +274,5 @@ def _doubled(begins: Iterable[tuple[str, int]]) -> Iterator[str]:
     first: dict[str, int] = {}
     for key, line in begins:
         if first.setdefault(key, line) != line:
-            said = f"the section {key} is there twice, first in line {first[key]}"
-            yield f"Line {line}: {said}."
+            problem = f"the section {key} already appears on line {first[key]}"
+            yield f"Line {line}: {problem}."

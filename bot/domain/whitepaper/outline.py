@@ -1,4 +1,4 @@
-"""Outlines to start from, and how a paper takes one without losing a word."""
+"""Outline templates, and how to switch between them without losing text."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -21,7 +21,7 @@ _BY_HAND, _BOTH, _MADE = (
 
 
 class Template(StrEnum):
-    """An outline to start from."""
+    """An outline template."""
 
     STANDARD = "standard"
     LONG = "long"
@@ -29,7 +29,7 @@ class Template(StrEnum):
 
 
 _Entry = tuple[str, str, SectionMode, str | None]
-# What readers outside the group need, the most important first.
+# The sections that outside readers need, most important first.
 _FRONT: tuple[_Entry, ...] = (
     ("title_page", "Title page", _MADE, _SECRETARIAT),
     ("foreword", "Foreword", _BY_HAND, _CHAIR),
@@ -46,7 +46,7 @@ _BACK: tuple[_Entry, ...] = (
     ("colophon", "About this paper", _BOTH, _SECRETARIAT),
 )
 _STANDARD = (*_FRONT, _OUTLOOK, _ABOUT, *_BACK)
-# A full report: the same, with an account of how the group worked.
+# A full report: the standard outline plus an account of the group's work.
 _LONG = (
     *_FRONT,
     _OUTLOOK,
@@ -67,7 +67,7 @@ _LONG = (
     ("annex_glossary", "Annex E: glossary", _BY_HAND, None),
     *_BACK,
 )
-# Issues, practices and propositions, as position papers of a few pages have them.
+# Issues, practices and propositions, as in a short position paper.
 _SHORT = (
     ("title_page", "Title page", _MADE, _SECRETARIAT),
     ("colophon", "About this paper", _BOTH, _SECRETARIAT),
@@ -77,8 +77,8 @@ _SHORT = (
     ("annex_contributors", "Annex A: contributors", _MADE, _SECRETARIAT),
     ("annex_references", "Annex B: references", _BOTH, _SECRETARIAT),
 )
-# The default of earlier releases. No template equals it, so a paper that has exactly
-# these sections never chose its outline.
+# The default of earlier releases. No template equals it, so a paper with exactly these
+# sections has never had its outline chosen.
 _FORMER = (
     ("title_page", "Title page", _MADE, _SECRETARIAT),
     ("colophon", "About this paper", _BOTH, _SECRETARIAT),
@@ -95,7 +95,7 @@ _FORMER = (
     *(each for each in _LONG if each[1].startswith("Annex ")),
     ("annex_references", "Annex F: references", _BOTH, _SECRETARIAT),
 )
-# Sections about how the group works, which outside readers seldom want.
+# Sections on how the group works, which outside readers rarely need.
 INTERNAL = frozenset({"methodology", "state_of_play", "annex_meetings"})
 _KEY_LIMIT = 40
 PAPER_TITLE_LIMIT = 200
@@ -121,7 +121,7 @@ TEMPLATES: Mapping[Template, tuple[Section, ...]] = {
     Template.SHORT: _outline(_SHORT),
 }
 _OUTLINES = (*TEMPLATES.values(), FORMER_SECTIONS)
-# Sections that a chair may add by choosing them, those of all templates.
+# The standard sections that a chair can add: those of all templates.
 KNOWN: Mapping[str, Section] = {
     section.key: section for outline in reversed(_OUTLINES) for section in outline
 }
@@ -129,18 +129,18 @@ _GIVEN_TITLES = {(e.key, e.title) for outline in _OUTLINES for e in outline}
 
 
 def is_former_default(sections: Sequence[Section]) -> bool:
-    """Whether this is the default outline of earlier releases, never changed.
+    """Whether this is the unmodified default outline of earlier releases.
 
-    Writing a text does not change the outline; a deadline or a lock does.
+    Writing text does not count as a modification; a due date or a lock does.
     """
     if any(each.locked or each.due_on for each in sections):
         return False
-    found = [(e.key, e.title, e.mode) for e in sections if e.key != UNPLACED]
-    return found == [entry[:3] for entry in _FORMER]
+    entries = [(e.key, e.title, e.mode) for e in sections if e.key != UNPLACED]
+    return entries == [entry[:3] for entry in _FORMER]
 
 
 def current(sections: Sequence[Section]) -> Sequence[Section]:
-    """Return the outline in order: the group's own if it chose one, else standard."""
+    """Return the sorted outline: the group's own if it chose one, else the standard."""
     ordered = sorted(sections, key=lambda each: (each.position, each.id))
     if not ordered or is_former_default(ordered):
         return arranged(Template.STANDARD, ordered)[0]
@@ -152,25 +152,25 @@ def arranged(
 ) -> tuple[tuple[Section, ...], tuple[Section, ...]]:
     """Return the outline after switching to a template, and the sections it drops.
 
-    ``sections`` are all that the paper has, including removed ones. A section with the
-    same key keeps its text, owner, date and any title that somebody gave it. Other
-    sections stay if they have text; the dropped ones can be put back.
+    ``sections`` includes removed ones. A section with the same key keeps its text,
+    owner, due date and any custom title. Other sections stay if they have text, and
+    dropped ones can be restored.
     """
-    held = {section.key: section for section in sections}
+    by_key = {section.key: section for section in sections}
     wanted = TEMPLATES[template]
     keys = {section.key for section in wanted}
-    ours = [_taken(section, held.get(section.key)) for section in wanted]
+    result = [_taken(section, by_key.get(section.key)) for section in wanted]
     rest = [each for each in sections if each.key not in keys and not each.is_removed]
     extra = [each for each in rest if each.has_words or each.locked or each.is_opening]
     for each in extra:
-        before = (at for at, e in enumerate(ours) if e.key == _successor(each))
-        ours.insert(next(before, len(ours)), _text_only(each, template))
-    numbered = tuple(replace(e, position=at) for at, e in enumerate(ours, start=1))
+        before = (at for at, e in enumerate(result) if e.key == _successor(each))
+        result.insert(next(before, len(result)), _text_only(each, template))
+    numbered = tuple(replace(e, position=at) for at, e in enumerate(result, start=1))
     return numbered, tuple(each for each in rest if each not in extra)
 
 
 def _successor(extra: Section) -> str | None:
-    """Return the key of the section that this one goes before; None is the end."""
+    """Return the key of the section that this one goes before, or None for the end."""
     if extra.key.startswith("annex_") or extra.key == UNPLACED:
         return None
     return "outlook" if extra.key != "key_issues" else "introduction"
@@ -183,24 +183,24 @@ def _text_only(extra: Section, template: Template) -> Section:
     return extra
 
 
-def _taken(wanted: Section, held: Section | None) -> Section:
-    if held is None:
+def _taken(wanted: Section, existing: Section | None) -> Section:
+    if existing is None:
         return wanted
-    is_ours = (held.key, held.title) in _GIVEN_TITLES
+    has_standard_title = (existing.key, existing.title) in _GIVEN_TITLES
     mode = wanted.mode
-    if mode is SectionMode.GENERATED and held.has_words:
+    if mode is SectionMode.GENERATED and existing.has_words:
         mode = SectionMode.MIXED
-    title = wanted.title if is_ours else held.title
-    return replace(held, title=title, mode=mode, is_removed=False)
+    title = wanted.title if has_standard_title else existing.title
+    return replace(existing, title=title, mode=mode, is_removed=False)
 
 
 def new_key(title: str, taken: Sequence[str]) -> str:
-    """Return a key for a new section, for ever."""
+    """Return a unique, permanent key for a new section."""
     return names.unused(names.slug(title, _KEY_LIMIT, "_") or "section", taken, "_")
 
 
 def moved(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
-    """Return the order with one section further up (-1) or down (1), if it can."""
+    """Return the order with one section moved up (-1) or down (1), if possible."""
     place = order.index(section_id)
     other = min(max(0, place + step), len(order) - 1)
     changed = list(order)
@@ -210,9 +210,9 @@ def moved(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Card:
-    """A section in the outline: who writes it, in words, and what the reader may do.
+    """A section in the outline, with its owner's label and the reader's permission.
 
-    ``is_overdue``: its day is over and it is not agreed.
+    ``is_overdue`` means it is past its due date and not agreed.
     """
 
     kept: Kept
@@ -223,7 +223,7 @@ class Card:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outline:
-    """The sections in order, those taken out, and whether the reader may change it."""
+    """The ordered and the removed sections, and whether the reader may change them."""
 
     cards: tuple[Card, ...]
     removed: tuple[Kept, ...]
@@ -232,7 +232,7 @@ class Outline:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """A section with what the form about it offers; ``user_id`` is its owner's."""
+    """The data for a section's settings modal; ``user_id`` is its owner's."""
 
     kept: Kept
     clusters: tuple[Cluster, ...]
@@ -241,7 +241,7 @@ class Settings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Additions:
-    """What the form of a new section offers: known ones, and places."""
+    """The options for a new section: standard sections, and positions."""
 
     known: tuple[Section, ...]
     sections: tuple[Kept, ...]
@@ -262,12 +262,12 @@ def default_title(group_name: str, kind: str = "White paper") -> str:
 
 
 def has_default_title(paper: Paper, group_name: str) -> bool:
-    """Whether nobody has chosen a title yet; earlier releases had two more defaults."""
+    """Whether the title is a default, including those of earlier releases."""
     defaults = {default_title(group_name), f"White paper of the {group_name}"}
     return paper.title in defaults or bool(_NUMBERED_TITLE.fullmatch(paper.title))
 
 
 def first_paper(sig: Sig) -> Paper:
-    """Return the paper of a group that has not said anything about it yet."""
+    """Return the initial paper for a group."""
     title = default_title(sig.name)
     return Paper(title=title, licence=sig.licence, language=sig.language)

@@ -1,9 +1,8 @@
-"""Text as people paste it from other programs, as the Markdown that they mean.
+"""Converts text pasted from other programs into the Markdown that was intended.
 
-Word's bullets, lists that are nested by two spaces or by another sign, cells parted by
-tabs, paragraphs that begin with a tab: GitHub shows them as one long line, or as code.
-What is Markdown already says the same afterwards. Only what readers are shown passes
-through here; the text itself stays as it was written.
+CommonMark would show Word bullets, loosely nested lists, tab-separated cells and
+tab-indented paragraphs as one long line or as code. Valid Markdown keeps its meaning.
+This applies only when rendering; the stored text is unchanged.
 """
 
 import itertools
@@ -13,23 +12,23 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 _TAB = 4
-_CODE = 4  # columns from which on a line is code, where no list is open
-_DEEPER = 2  # columns that make an item one of the item above
+_CODE = 4  # indent that makes a line code, outside a list
+_DEEPER = 2  # extra indent that nests a list item
 _DEEPEST_QUOTE = 20
-# Beyond so many letters a program may have wrapped the line.
+# A longer line may have been hard-wrapped.
 _LONG = 60
 
 _SPACE = r"[ \t\u00a0]"
 _RULE = re.compile(r"(?:\*[ \t]*){3,}|(?:-[ \t]*){3,}|(?:_[ \t]*){3,}|=+[ \t]*")
 _FENCE = re.compile(r"(?P<fence>`{3,}(?!.*`)|~{3,})(?P<info>.*)")
 _BLOCK = re.compile(r"#{1,6}(?:\s|$)|[>|]|<!--")
-# A sign of Markdown; one of other programs; letters that Word shows as a sign.
+# Markdown bullets, other programs' bullets, and letters that Word shows as bullets.
 _ITEM = re.compile(
     rf"(?:(?P<ours>[-*+]){_SPACE}+|(?P<theirs>[•‣◦▪▫■□●○❖❑◻➢∙\u2043・·]){_SPACE}*"
     rf"|(?P<letter>[o§Øüvq])(?:\t|[ \u00a0]{{3}}){_SPACE}*"
     rf"|(?P<number>\d{{1,9}})(?P<dot>[.)]){_SPACE}+)(?=\S)"
 )
-# These are items only beside others of their kind.
+# These only count as list items next to others of the same kind.
 _DOUBTFUL = re.compile(
     rf"(?:(?P<theirs>[\u2012-\u2015\u2212]){_SPACE}+|(?P<ours>-)(?=[^\W\d_])"
     r"|(?P<number>\d{1,3})(?P<dot>[.)])(?=[^\W\d_]))(?=\S)"
@@ -41,23 +40,23 @@ _LABEL = re.compile(
 # The cells of a table.
 Rows = list[list[str]]
 _GRID = re.compile(r"\+(?:[-=:]+\+)+")
-# Pandoc's simple tables: the dashes say how wide each column is.
+# Pandoc's simple tables, in which the dashes give the column widths.
 _COLUMNS = re.compile(r" {0,3}-{2,}(?: +-{2,})+ *")
 _PIPES = re.compile(r"\|.*\|")
 _DELIMITER = re.compile(r"\|[\s:|-]+\|")
-# What stands in code and seldom in a sentence; and what ends one.
+# Characters typical of code, and patterns typical of sentences.
 _PROGRAM = re.compile(r"[{}<>=$\\|]|;$|\w\(|^\W*[-/.#]", re.MULTILINE)
 _SENTENCE = re.compile(r"[.!?…:,;»”\u2019\"]$|(?:\S+\s+){6}", re.MULTILINE)
 
 
 def as_markdown(text: str) -> str:
-    """Return the text as Markdown in which every reader sees what was pasted."""
+    """Return pasted text as Markdown that renders as it looked."""
     return "\n".join(_Reading(text.split("\n")).lines())
 
 
 @dataclass(frozen=True, slots=True)
 class _Item:
-    """An open item: where it and its text began, and where its text begins now."""
+    """An open list item: its source columns, and its text's column in the output."""
 
     column: int
     text: int
@@ -81,7 +80,7 @@ class _Reading:
         return self.made
 
     def _read(self, at: int) -> int:
-        """Read what begins in a line, and return the line after it."""
+        """Convert the block that starts at a line, and return the next line's index."""
         line = self.source[at].expandtabs(_TAB)
         text, column = self.source[at].strip(), len(line) - len(line.lstrip(" "))
         if not text:
@@ -124,7 +123,7 @@ class _Reading:
             if is_code or (is_wrapped and not self._has_sibling(at, match)):
                 return False
         if match["number"] not in {None, "1"} and self._runs_on() and not self.items:
-            self.made.append("")  # or it would belong to the sentence above
+            self.made.append("")  # or it would continue the paragraph above
         words = text[match.end() :]
         start = column + len(text) - len(words)
         before = self._opened(match, column, start, is_pasted=is_pasted)
@@ -134,7 +133,7 @@ class _Reading:
     def _opened(
         self, match: re.Match[str], column: int, start: int, *, is_pasted: bool
     ) -> str:
-        """Open an item, and return what stands before its words."""
+        """Open a list item and return its indented marker."""
         sign = match["dot"] or match[0].strip()[:1]
         sibling = self._sibling(column, sign, is_pasted=is_pasted)
         marker = f"{int(match['number'])}{match['dot']}" if match["number"] else sign
@@ -148,11 +147,11 @@ class _Reading:
         return f"{' ' * margin}{marker} "
 
     def _sibling(self, column: int, sign: str, *, is_pasted: bool) -> _Item | None:
-        """Close the items that end here, and return the one that this one follows."""
+        """Close the items that end here, and return the previous sibling."""
         last: _Item | None = None
         while self.items and column < self.items[-1].column + _DEEPER:
             above = self.items[-1]
-            # Word nests by the sign alone: •, then o, then ▪.
+            # Word nests by bullet alone: •, then o, then ▪.
             is_other = above.sign != sign and (is_pasted or above.is_pasted)
             if is_other and column >= above.column and not self._is_open(sign, column):
                 return None
@@ -171,7 +170,7 @@ class _Reading:
             self.items.pop()
 
     def _has_sibling(self, at: int, match: re.Match[str]) -> bool:
-        """Whether a line beside this one is an item of the same kind."""
+        """Whether an adjacent line is an item of the same kind."""
         for beside in (at - 1, at + 1):
             if 0 <= beside < len(self.source):
                 other = match.re.match(self.source[beside].strip())
@@ -182,9 +181,9 @@ class _Reading:
     # --- Text ---
 
     def _text(self, at: int, text: str, column: int) -> None:
-        """Add a line of a paragraph, where it belongs."""
+        """Add a paragraph line at the right indent."""
         if self._runs_on() and self.made[-1].lstrip()[:1] == "|" and "|" not in text:
-            self.made.append("")  # or it would be the next row
+            self.made.append("")  # or it would become a table row
         is_new = not self._runs_on() or _BLOCK.match(text)
         if self.items and not is_new and self._ends_list(text, column):
             self.made.append("")
@@ -199,40 +198,40 @@ class _Reading:
             margin = last.inside + (max(0, column - last.text) if is_new else 0)
         elif is_new:
             margin = min(column, _CODE - 1)
-        # Two spaces make the line end where it does.
+        # Two trailing spaces are a hard line break.
         end = "  " if self.source[at].endswith("  ") else ""
         self.made.append(" " * margin + text + end)
 
     def _ends_list(self, text: str, column: int) -> bool:
-        """Whether a line is the next paragraph: in other programs each has one line."""
+        """Whether a line starts a new paragraph, as each line does in other programs."""
         last, before = self.items[-1], self.made[-1].strip()
         is_next = not text[0].islower() and len(before) < _LONG
         return last.is_pasted and is_next and column <= self.items[0].column
 
     def _is_labelled(self, at: int) -> bool:
-        """Whether it is one of several lines that begin with a), 1.1 or a tick."""
-        mine = _label(self.source[at].strip())
-        beside = [at - 1, at + 1] if at + 1 < len(self.source) else [at - 1]
-        return bool(mine) and any(
-            _label(self.source[each].strip()) == mine for each in beside
+        """Whether this is one of several lines that start with a), 1.1 or a tick."""
+        kind = _label(self.source[at].strip())
+        neighbours = [at - 1, at + 1] if at + 1 < len(self.source) else [at - 1]
+        return bool(kind) and any(
+            _label(self.source[each].strip()) == kind for each in neighbours
         )
 
     def _runs_on(self) -> bool:
         return bool(self.made and self.made[-1].strip())
 
     def _is_apart(self, at: int, text: str) -> bool:
-        """Whether a line begins with a tab because it begins a paragraph."""
+        """Whether a line's leading tab is a paragraph indent."""
         is_indented = self.source[at][0] == "\t" and not self.items
         return is_indented and _is_prose(text)
 
     def _is_code(self, line: str, column: int) -> bool:
-        """Whether an indented line is code; a sentence of a mail is none."""
+        """Whether an indented line is code rather than prose, as in a quoted email."""
         if self.items or column < _CODE:
             return False
         before = self.made[-1] if self.made else ""
         return (not before.strip() and not _is_prose(line)) or before[:_CODE].isspace()
 
-    # --- Blocks of several lines ---
+    # --- Multi-line blocks ---
 
     def _fenced(self, at: int, column: int) -> int:
         self._close(column)
@@ -256,7 +255,7 @@ class _Reading:
         return end
 
     def _table(self, rows: Rows) -> None:
-        """Add a table in the way that every reader of Markdown knows."""
+        """Add a table in standard pipe syntax."""
         self.items.clear()
         if self._runs_on():
             self.made.append("")
@@ -274,7 +273,7 @@ def _follow(one: re.Match[str], other: re.Match[str], step: int) -> bool:
 
 
 def _label(text: str) -> str:
-    """Return what kind of label a line begins with, or nothing."""
+    """Return the kind of label that a line starts with, if any."""
     if _LABEL.match(text):
         return "label"
     is_sign = text > "\x7f" and unicodedata.category(text[0]) in {"So", "Sm", "No"}
@@ -286,17 +285,17 @@ def _is_prose(text: str) -> bool:
 
 
 def _is_text(text: str) -> bool:
-    """Whether a line with tabs is an item, and no row of a table."""
+    """Whether a line with tabs is a list item or heading rather than a table row."""
     return any(kind.match(text) for kind in (_ITEM, _LABEL, _BLOCK))
 
 
-# --- Tables that other programs write into plain text ---
+# --- Plain-text tables from other programs ---
 
 
 def _table_at(lines: Sequence[str], at: int) -> tuple[Rows, int]:
-    """Return the rows of a table that begins in a line, and the line after it."""
-    found = (read(lines, at) for read in (_grid, _simple, _piped, _tabbed))
-    return next((each for each in found if each[0]), ([], at))
+    """Return the rows of a table starting at a line, and the next line's index."""
+    candidates = (read(lines, at) for read in (_grid, _simple, _piped, _tabbed))
+    return next((each for each in candidates if each[0]), ([], at))
 
 
 def _while(lines: Sequence[str], at: int, holds: Callable[[str], object]) -> int:
@@ -310,7 +309,7 @@ def _tabbed(lines: Sequence[str], at: int) -> tuple[Rows, int]:
         return "\t" in line.strip(" ").lstrip("\t") and not _is_text(line.strip())
 
     if at and is_row(lines[at - 1]):
-        return [], at  # what it is was found out at its first line
+        return [], at  # already examined at its first line
     end = _while(lines, at, is_row)
     rows = [line.split("\t") for line in lines[at:end]]
     widest = max(map(len, rows), default=0)
@@ -319,7 +318,7 @@ def _tabbed(lines: Sequence[str], at: int) -> tuple[Rows, int]:
 
 
 def _piped(lines: Sequence[str], at: int) -> tuple[Rows, int]:
-    """Read rows between pipes that lack the line of dashes below their head."""
+    """Parse pipe-separated rows that lack the delimiter row."""
 
     def is_row(line: str) -> bool:
         return _PIPES.fullmatch(line.strip()) is not None
@@ -335,7 +334,7 @@ def _piped(lines: Sequence[str], at: int) -> tuple[Rows, int]:
 
 
 def _grid(lines: Sequence[str], at: int) -> tuple[Rows, int]:
-    """Read a table drawn with + and -; a cell may go over several lines."""
+    """Parse a grid table drawn with + and -; cells may span several lines."""
     if not _GRID.fullmatch(lines[at].strip()):
         return [], at
     end = _while(lines, at, lambda line: line.strip()[:1] in {"+", "|"})
@@ -356,7 +355,7 @@ def _grid(lines: Sequence[str], at: int) -> tuple[Rows, int]:
 
 
 def _simple(lines: Sequence[str], at: int) -> tuple[Rows, int]:
-    """Read a table whose columns stand below each other."""
+    """Parse a table whose columns are aligned with spaces."""
     ruled = lines[at + 1] if at + 1 < len(lines) else ""
     if not _COLUMNS.fullmatch(ruled) or not lines[at].strip():
         return [], at

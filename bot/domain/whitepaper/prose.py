@@ -1,4 +1,4 @@
-"""Judging short texts: non-answers, sentences, truncation and language."""
+"""Heuristics for short texts: non-answers, sentences, truncation and language."""
 
 import re
 from collections import Counter
@@ -94,7 +94,7 @@ _LAST_LATIN = "\u024f"
 
 
 def is_answer(text: str) -> bool:
-    """Whether a field says something; "n/a", "no idea" and "?" do not."""
+    """Whether a field has real content, unlike "n/a", "no idea" or "?"."""
     if len(text) > _LONGEST_NON_ANSWER:
         return True
     words = _SIGNS.sub(" ", text.translate(_APOSTROPHES)).casefold()
@@ -102,44 +102,44 @@ def is_answer(text: str) -> bool:
 
 
 def repeats(short: str, long: str) -> bool:
-    """Whether a text is only the beginning of another one, perhaps cut off."""
+    """Whether a text is just the start of another, possibly truncated."""
     start = " ".join(short.rstrip(". …").casefold().split())
     return " ".join(long[: 2 * len(short)].casefold().split()).startswith(start)
 
 
 def sentences(text: str) -> list[str]:
-    """Split a text into sentences; where in doubt, two stay together."""
-    text, found, start = " ".join(text.split()), [], 0
+    """Split a text into sentences, keeping doubtful cases together."""
+    text, result, start = " ".join(text.split()), [], 0
     for end in _END.finditer(text):
         before = text[max(start, end.start() - 12) : end.start()]
         is_short_form = end[0][0] == "." and _ABBREVIATION.search(before)
         if not is_short_form and not text[end.end()].islower():
-            found.append(text[start : end.end() - 1])
+            result.append(text[start : end.end() - 1])
             start = end.end()
-    return [*found, text[start:]] if text else []
+    return [*result, text[start:]] if text else []
 
 
 def is_cut_off(text: str) -> bool:
-    """Whether a text stops mid-sentence; a missing full stop alone is no sign of it."""
+    """Whether a text stops mid-sentence; a missing full stop is not enough."""
     text = text.rstrip()
     last = text[-20:].rpartition(" ")[2]
     return text.endswith(("…", "...", ",", ";", ":", "(", " -")) or last in _DANGLING
 
 
 def is_link(title: str) -> bool:
-    """Whether a title is, or contains, a web address or the name of a file."""
+    """Whether a title contains a URL or is a file name."""
     return bool(_LINK.search(title) or _FILE_NAME.search(title))
 
 
 def is_foreign(text: str, language: str) -> bool:
-    """Whether a text is clearly in another language; False where that is unsure."""
+    """Whether a text is clearly in another language; False if unsure."""
     language = language.partition("-")[0].lower()
     words = _WORD.findall(text[:_SAMPLE])
     if language not in _FREQUENT or not words:
         return False
     if sum(word[0] > _LAST_LATIN for word in words) > len(words) / 2:
         return True
-    # Names such as "La Paz" and acronyms have capitals, so only the first may.
+    # Skip capitalised words after the first: they are names ("La Paz") or acronyms.
     common = [words[0].lower(), *(word for word in words[1:] if word.islower())]
     hits = Counter(code for word in common for code in _LANGUAGES_OF.get(word, ()))
     own = hits.pop(language, 0)

@@ -1,7 +1,7 @@
-"""What an edited draft would change, before anything is changed.
+"""Plans the import of an edited draft, without changing anything.
 
-Pure: the same file, edition and sections give the same plan. The bodies of the edition
-are the common ancestor of what stands in the file and of what is stored today.
+Pure: the same file, edition and sections give the same plan. The edition's text is the
+common ancestor of the file's text and the stored text.
 """
 
 import re
@@ -26,11 +26,11 @@ _SPACE_AT_END = re.compile(r"[ \t]$", re.MULTILINE)
 
 
 class Fate(StrEnum):
-    """What becomes of an edited body.
+    """The outcome of importing an edited section.
 
-    ``changed``: it becomes the text; ``merged``: together with what others wrote
-    meanwhile; ``conflict``: others changed the same lines; ``locked`` and ``gone``: the
-    section does not take any text. Of the last three both texts are kept.
+    ``changed``: it replaces the text. ``merged``: it is merged with concurrent edits.
+    ``conflict``: others changed the same lines. ``locked`` and ``gone``: the section
+    accepts no text. In the last three cases both versions are kept.
     """
 
     CHANGED = "changed"
@@ -41,17 +41,17 @@ class Fate(StrEnum):
 
     @property
     def is_clean(self) -> bool:
-        """Whether the text can be taken without asking anybody."""
+        """Whether the text can be imported without a user's decision."""
         return self in {Fate.CHANGED, Fate.MERGED}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BodyEdit:
-    """One edited body: ``base`` as exported, ``current`` as stored, ``edited``.
+    """An edited section: ``base`` as exported, ``current`` as stored, ``edited``.
 
-    ``result`` is what the section says afterwards; ``revision`` is the one that
-    ``current`` has. ``chapter`` is its heading in a paper that the group wrote
-    elsewhere; ``is_new`` if the outline has no such section yet.
+    ``result`` is the text after the import, and ``revision`` is that of ``current``.
+    ``chapter`` is its heading in a paper written outside Convenor. ``is_new`` means the
+    outline has no such section yet.
     """
 
     key: str
@@ -68,12 +68,12 @@ class BodyEdit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GeneratedEdit:
-    """Words changed where the paper is assembled: told, not taken.
+    """An edit to generated text, or a suggestion: reported but not imported.
 
-    ``anchor`` is the id of the heading above them, for example ``p-7`` or
-    ``sec-methodology``: from it follows what to edit instead. ``section`` is the key of
-    the section they stand in. A Word file has no lines, but names: ``by`` is who
-    tracked the change or wrote the comment ``said``, in any part of the paper.
+    ``anchor`` is the id of the heading above it, such as ``p-7`` or
+    ``sec-methodology``, and determines what to edit instead. ``section`` is its
+    section's key. Word files have authors instead of line numbers: ``by`` made the
+    tracked change or wrote the comment ``said``, in any part of the paper.
     """
 
     line: int = 0
@@ -85,7 +85,7 @@ class GeneratedEdit:
     said: str = ""
 
     def below(self, anchors: Iterable[str]) -> Self:
-        """Return the same further down, after headings with these ids."""
+        """Return this location advanced past the headings with these ids."""
         anchor, section = self.anchor, self.section
         for anchor in anchors:
             if anchor.startswith(_SECTION):
@@ -95,10 +95,10 @@ class GeneratedEdit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """What an import does; ``unplaced`` is text that stood outside of all regions.
+    """The changes that an import makes; ``unplaced`` is text outside all regions.
 
-    A paper that the group wrote elsewhere may also give the paper its ``title`` and
-    ``subtitle``, add ``sections`` or make them writable, and change their ``order``.
+    A paper written outside Convenor may also set ``title`` and ``subtitle``, add
+    ``sections`` or make them writable, and change their ``order``.
     """
 
     version: str
@@ -113,12 +113,12 @@ class Plan:
 
     @property
     def taken(self) -> tuple[BodyEdit, ...]:
-        """The sections that change."""
+        """The edits that apply cleanly."""
         return tuple(each for each in self.bodies if each.fate.is_clean)
 
     @property
     def conflicts(self) -> tuple[BodyEdit, ...]:
-        """The sections for which somebody has to choose."""
+        """The edits that need a user's decision."""
         return tuple(each for each in self.bodies if not each.fate.is_clean)
 
     @property
@@ -129,13 +129,13 @@ class Plan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Habits:
-    """What the program did to all lines without anybody wanting it."""
+    """Side effects that the user's text editor had on every line."""
 
     strips: bool
     wraps: bool
 
     def same(self, before: str, after: str) -> bool:
-        """Whether two texts differ by nothing but these habits."""
+        """Whether two texts differ only by these side effects."""
         if before == after:
             return True
         if self.wraps:
@@ -143,9 +143,9 @@ class _Habits:
         return self.strips and _stripped(before) == _stripped(after)
 
     def undone(self, before: str, after: str) -> str:
-        """Give lines that nobody changed the spaces at their ends back.
+        """Restore the trailing spaces of unedited lines.
 
-        Two of them are a line break in Markdown, so they would be missed.
+        Two trailing spaces are a line break in Markdown, so they matter.
         """
         if not self.strips:
             return after
@@ -163,13 +163,13 @@ def plan(
     *,
     is_exact: bool = True,
 ) -> Plan:
-    """Return what the import of a file would change; ``sections`` are today's.
+    """Plan the import of a file against the current ``sections``.
 
-    Where the edition is not the very one that went out (``is_exact``), a paragraph
-    that it does not have may be an old record: it is told, and not taken as new text.
+    Unless ``is_exact``, the edition only approximates the exported one. An extra
+    paragraph may then be an old record, so it is reported rather than imported.
 
     Raises:
-        ImportRejectedError: its regions are not those of the edition.
+        ImportRejectedError: The file's regions do not match the edition's.
     """
     parts = split(edition.markdown)
     regions = [part for part in parts if isinstance(part, Region)]
@@ -177,23 +177,23 @@ def plan(
     _require_same_regions(incoming, regions)
     incoming = _with_prompts_answered(incoming, regions, texts)
     habits = _habits(incoming, edition.markdown, texts)
-    today = {section.key: section for section in sections}
+    by_key = {section.key: section for section in sections}
     pairs = zip(incoming.bodies, regions, strict=True)
     edits = [
-        _body_edit(region, habits.undone(region.body, body.body), today.get(body.key))
+        _body_edit(region, habits.undone(region.body, body.body), by_key.get(body.key))
         for body, region in pairs
         if not habits.same(region.body, body.body)
     ]
     generated, added = [], []
-    known = (today[UNPLACED].body or "") if UNPLACED in today else ""
+    unplaced_text = (by_key[UNPLACED].body or "") if UNPLACED in by_key else ""
     for each in _outside(incoming.texts, texts, habits):
         if isinstance(each, GeneratedEdit):
             generated.append(each)
         elif not is_exact:
             generated.append(GeneratedEdit(line=each.line, after=each.text))
-        elif each.text not in known:
+        elif each.text not in unplaced_text:
             added.append(each.text)
-    # A section without text of its own always shows the composed one.
+    # An empty section always shows its default text.
     composed = {each.key for each in regions if each.is_composed}
     emptied = [e for e in edits if e.key in composed and not e.edited.strip()]
     losses = [Loss(LossKind.COMPOSED, each.title) for each in emptied]
@@ -207,7 +207,7 @@ def plan(
 
 
 def is_prompt(block: str) -> bool:
-    """Whether a paragraph is the prompt that stands before an empty region."""
+    """Whether a paragraph is the prompt that precedes an empty region."""
     return block.startswith("*To be written") and block.endswith("*")
 
 
@@ -226,32 +226,34 @@ def without_prompt(text: str, prompt: str) -> str:
 def _with_prompts_answered(
     incoming: Incoming, regions: Sequence[Region], exported: Sequence[str]
 ) -> Incoming:
-    """Move what stands in a prompt's place into the region that it is about."""
+    """Move text typed in place of a prompt into the prompt's region."""
     texts, bodies = [*incoming.texts], [*incoming.bodies]
     for at, region in enumerate(regions):
         prompt = exported[at].rstrip().rpartition("\n")[2]
         anchor = f"{{#{_SECTION}{region.key}}}"
-        above, found, below = texts[at].text.partition(anchor)
-        if found and is_prompt(prompt) and below.split() != prompt.split():
+        above, separator, below = texts[at].text.partition(anchor)
+        if separator and is_prompt(prompt) and below.split() != prompt.split():
             typed = [without_prompt(below.strip(), prompt), bodies[at].body]
             bodies[at] = replace(bodies[at], body="\n\n".join(filter(None, typed)))
-            texts[at] = Text(texts[at].line, f"{above}{found}\n\n{prompt}\n\n")
+            texts[at] = Text(texts[at].line, f"{above}{separator}\n\n{prompt}\n\n")
     return replace(incoming, texts=tuple(texts), bodies=tuple(bodies))
 
 
 def _require_same_regions(incoming: Incoming, regions: Sequence[Region]) -> None:
     expected = {region.key: region for region in regions}
     problems = list(_unknown(incoming, expected))
-    there = {body.key for body in incoming.bodies}
-    before = "at the beginning"
+    present = {body.key for body in incoming.bodies}
+    before = "at the start"
     for region in regions:
-        if region.key not in there:
-            problems.append(f"The section {region.key} is missing, {before}.")
+        if region.key not in present:
+            problems.append(
+                f"The section {region.key} is missing. It should be {before}."
+            )
         before = f"after the section {region.key}"
     if not problems and [body.key for body in incoming.bodies] != list(expected):
         problems.append(
-            "The sections are not in the order of the edition. "
-            "Use /whitepaper outline to move them."
+            "The sections have been reordered. Please keep the original order in the "
+            "file, and use /whitepaper outline to move them."
         )
     if problems:
         raise rejected(*problems)
@@ -262,18 +264,18 @@ def _unknown(incoming: Incoming, expected: Mapping[str, Region]) -> Iterator[str
         region = expected.get(body.key)
         if region is None:
             yield (
-                f"Line {body.line}: there is no section {body.key} in edition "
-                f"{incoming.version}."
+                f"Line {body.line}: edition {incoming.version} has no section "
+                f"{body.key}."
             )
         elif (body.revision, body.sha) != (region.revision, region.sha):
             yield (
-                f"Line {body.line}: rev or sha of {body.key} is not the one that was "
-                "exported."
+                f"Line {body.line}: the rev or sha value in the marker for {body.key} "
+                "has been changed."
             )
 
 
 def _habits(incoming: Incoming, markdown: str, texts: Sequence[str]) -> _Habits:
-    """Tell from the parts that nobody means to edit what the program does to lines."""
+    """Infer the text editor's side effects from the generated parts."""
     now = [text.text for text in incoming.texts]
     everything = [*now, *(body.body for body in incoming.bodies)]
     had_spaces = _SPACE_AT_END.search(markdown) is not None
@@ -292,7 +294,7 @@ def _stripped(text: str) -> str:
 
 
 def _words(text: str) -> list[list[str]]:
-    """Return the words of each paragraph: what is left when lines break elsewhere."""
+    """Return the words of each paragraph, to compare regardless of line wrapping."""
     return [block.split() for block in _BLANK.split(text.strip())]
 
 
@@ -325,19 +327,19 @@ def _fate(base: str, current: str, merged: str | None, section: Section | None) 
 
 
 def _blocks(text: str, line: int) -> list[Text]:
-    """Return the lines between blank ones."""
-    found = []
+    """Split a text into blocks at blank lines."""
+    blocks = []
     for is_text, group in groupby(text.split("\n"), lambda each: bool(each.strip())):
         lines = [*group]
-        found += [Text(line, "\n".join(lines))] if is_text else []
+        blocks += [Text(line, "\n".join(lines))] if is_text else []
         line += len(lines)
-    return found
+    return blocks
 
 
 def _outside(
     now: Sequence[Text], before: Sequence[str], habits: _Habits
 ) -> Iterator[GeneratedEdit | Text]:
-    """Yield what was changed, and blocks that were added, where nobody writes."""
+    """Yield the edits and added blocks outside the editable regions."""
     place = GeneratedEdit()
     for text, exported in zip(now, before, strict=True):
         if not habits.same(exported, text.text):
@@ -357,7 +359,7 @@ def _changes(
             continue
         place = place.below(_ANCHOR.findall("\n".join(_lines(old[seen : start + 1]))))
         seen = start + 1
-        # Without the lines that stayed at both ends.
+        # Trim the unchanged lines at both ends.
         before, after = _lines(old[start:end]), _lines(new[new_start:new_end])
         for edge in (0, -1):
             while before and after and before[edge] == after[edge]:

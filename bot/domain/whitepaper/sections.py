@@ -32,17 +32,17 @@ from bot.domain.whitepaper.document import Gap
 from bot.domain.whitepaper.markers import holds_marker
 from bot.domain.whitepaper.values import Section, SectionMode, SectionState
 
-# What a form of Slack takes; a longer text goes through the file.
+# Slack's limit for an input field; longer texts are edited as a file.
 FORM_LIMIT = 3000
 REASON_LIMIT = 200
 TITLE_LIMIT = 150
-MARKED = "A line looks like the marks that protect a section; change it."
-_UNSTORABLE = "This holds a character that cannot be stored. Type it again without it."
-_OUT = "was taken out of the paper. {} /whitepaper outline"
-_LOCKED = "is locked, and nothing was changed. {} /whitepaper outline"
+MARKED = "One line looks like a section marker (<!-- sig:…). Please change it."
+_UNSTORABLE = "The text contains a character that can't be saved. Please remove it."
+_OUT = "has been removed from the paper. {} with /whitepaper outline."
+_LOCKED = "is locked, so nothing was changed. {} with /whitepaper outline."
 _GENERATED = (
-    "is made from the group's records, there is nothing to write. Change the records, "
-    "or {} the section mixed: /whitepaper outline"
+    "is filled in automatically from the group's records. Edit the records, or {} the "
+    "section's settings in /whitepaper outline to add your own text."
 )
 _NEXT = {
     SectionState.EMPTY: (),
@@ -53,21 +53,21 @@ _NEXT = {
 
 
 class StaleTextError(StaleVersionError):
-    """A section was written by somebody else since."""
+    """Someone else has saved the section since it was loaded."""
 
     def __init__(self, title: str) -> None:
         super().__init__(
-            f"Somebody else saved {title} while you were writing. Nothing is "
-            "overwritten: both texts are kept. Put them together and save again."
+            f"Someone else saved {title} while you were editing. Both versions have "
+            "been kept. Please combine them and save again."
         )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
-    """A section as it is kept, with what only its editors need.
+    """A stored section, with the data that only its editors need.
 
-    ``has_lost_owner``: whoever should write it is not in the group any more.
-    ``version`` counts changes of the outline, ``section.revision`` those of the text.
+    ``has_lost_owner`` means its owner has left the group. ``version`` counts changes to
+    its settings, and ``section.revision`` changes to its text.
     """
 
     section: Section
@@ -78,22 +78,22 @@ class Kept:
 
     @property
     def id(self) -> int:
-        """The id of the section."""
+        """The section's id."""
         return self.section.id
 
     @property
     def body(self) -> str:
-        """What people wrote so far."""
+        """The hand-written text."""
         return self.section.body or ""
 
     @property
     def needs_owner(self) -> bool:
-        """Whether people should write it and nobody is asked to."""
+        """Whether the section is hand-written and has no owner."""
         has_owner = self.section.owner is not None
         return self.section.is_protected and not (has_owner or self.section.is_opening)
 
     def is_owned_by(self, actor: Actor) -> bool:
-        """Whether it is this person's, or their cluster's, to write."""
+        """Whether this person, or their cluster, owns the section."""
         if self.owner_person_id is not None:
             return self.owner_person_id == actor.person_id
         cluster = self.owner_cluster_id
@@ -102,7 +102,7 @@ class Kept:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Revision:
-    """One text of a section, byte for byte, and why it was written."""
+    """A version of a section's text, byte for byte, with the reason for the change."""
 
     section_id: int
     number: Annotated[int, Column("revision")]
@@ -114,7 +114,7 @@ class Revision:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unsaved:
-    """A text that was refused, kept for its author until it is saved or dropped."""
+    """A text that could not be saved, kept until its author saves or discards it."""
 
     body: str
     reason: str = ""
@@ -127,7 +127,7 @@ def may_write(actor: Actor, kept: Kept) -> bool:
 
 
 def state_after(state: SectionState, body: str) -> SectionState:
-    """Return where a section stands once this text is its newest."""
+    """Return a section's state after saving this text."""
     if not body.strip():
         return SectionState.EMPTY
     if state is SectionState.EMPTY:
@@ -136,14 +136,14 @@ def state_after(state: SectionState, body: str) -> SectionState:
 
 
 def first_state(body: str | None) -> SectionState:
-    """Return the state of a section that nothing is known of but its text."""
+    """Return a section's initial state, given only its text."""
     return state_after(SectionState.EMPTY, body or "")
 
 
 def next_states(kept: Kept) -> tuple[SectionState, ...]:
-    """Return the states that people may put a section into; nobody agrees to nothing.
+    """Return the states that a section can be moved to.
 
-    What only the program writes can be agreed to as well.
+    An empty section cannot be agreed, unless it is generated.
     """
     state = kept.section.state
     if state is SectionState.EMPTY and not kept.section.is_protected:
@@ -152,51 +152,55 @@ def next_states(kept: Kept) -> tuple[SectionState, ...]:
 
 
 def require_step(kept: Kept, state: SectionState) -> None:
-    """Let a step from one state to another pass.
+    """Check that a state transition is allowed.
 
     Raises:
-        InvalidTransitionError: there is no such step.
+        InvalidTransitionError: It is not.
     """
     part = kept.section
     if state in next_states(kept):
         return
-    said = f"is {part.state}; it cannot become {state} from there.".replace("_", " ")
+    problem = f"can't be changed from “{part.state}” to “{state}”.".replace("_", " ")
     if part.state is SectionState.EMPTY:
-        said = f"has no text yet: /whitepaper edit {part.key}"
-    raise InvalidTransitionError(f"{part.title} {said}")
+        problem = f"has no text yet. Write it with /whitepaper edit {part.key}"
+    raise InvalidTransitionError(f"{part.title} {problem}")
 
 
 def is_storable(body: str) -> bool:
-    """Whether both a database and UTF-8 can keep a text."""
-    return not any(sign == "\x00" or "\ud800" <= sign <= "\udfff" for sign in body)
+    """Whether a text can be encoded as UTF-8 and stored in a database."""
+    return not any(
+        character == "\x00" or "\ud800" <= character <= "\udfff" for character in body
+    )
 
 
 def require_writable(section: Section, *, leads: bool = False) -> None:
-    """Let a section pass that takes a new text.
+    """Check that a section accepts new text.
 
-    ``leads``: whoever hears the answer can change the outline themselves.
+    ``leads`` means the user can change the outline, which affects the message.
 
     Raises:
-        InvalidTransitionError: it is locked, out of the paper, or has no such part.
+        InvalidTransitionError: It is locked, removed or generated.
     """
-    said = None
+    problem = None
     if section.is_removed:
-        said = _OUT.format("Put it back:" if leads else "A chair can put it back:")
+        problem = _OUT.format(
+            "You can restore it" if leads else "The chair can restore it"
+        )
     elif section.locked:
-        who = "Unlock it there:" if leads else "The chair or the secretariat unlock it:"
-        said = _LOCKED.format(who)
+        who = "You can unlock it" if leads else "The chair or secretariat can unlock it"
+        problem = _LOCKED.format(who)
     elif section.mode is SectionMode.GENERATED:
-        said = _GENERATED.format("make" if leads else "ask your chair to make")
-    if said is not None:
-        raise InvalidTransitionError(f"{section.title} {said}")
+        problem = _GENERATED.format("make" if leads else "ask the chair to change")
+    if problem is not None:
+        raise InvalidTransitionError(f"{section.title} {problem}")
 
 
 def require_storable(body: str) -> None:
-    """Let a text pass that can stand in the paper as it is.
+    """Check that a text can be stored and exported unchanged.
 
     Raises:
-        InvalidInputError: it holds what neither a database nor UTF-8 can keep, or a
-            line that would break the regions of the exported file.
+        InvalidInputError: It has an unstorable character, or a line that looks like a
+            marker.
     """
     if not is_storable(body):
         raise InvalidInputError({"body": _UNSTORABLE})
@@ -205,35 +209,35 @@ def require_storable(body: str) -> None:
 
 
 def named(typed: str, sections: Sequence[Kept]) -> Kept:
-    """Return the section that is called this: by key, place in the paper or title.
+    """Find a section by key, position or title.
 
     Raises:
-        InvalidInputError: nothing was typed, or several begin like that.
-        NotFoundError: none is; the message offers those that are nearly called so.
+        InvalidInputError: The input is empty or ambiguous.
+        NotFoundError: Nothing matches; the message suggests similar names.
     """
-    wanted = " ".join(typed[:TITLE_LIMIT].split())
-    if not wanted:
-        message = "Which section? Write its key, number or title: /whitepaper outline"
+    query = " ".join(typed[:TITLE_LIMIT].split())
+    if not query:
+        message = "Which section? Add its title or number from /whitepaper outline."
         raise InvalidInputError({"section": message})
     keys = {each.section.key: each for each in sections}
     places = {str(place): each for place, each in enumerate(sections, start=1)}
-    if exact := keys.get(wanted) or places.get(wanted.rstrip(".").lstrip("0")):
+    if exact := keys.get(query) or places.get(query.rstrip(".").lstrip("0")):
         return exact
-    known = [*keys.items(), *((each.section.title, each) for each in sections)]
-    found = names.matches(wanted, known)
-    if len(found) > 1:
-        message = f"Several sections are called that: {_listed(found)}."
+    candidates = [*keys.items(), *((each.section.title, each) for each in sections)]
+    matches = names.matches(query, candidates)
+    if len(matches) > 1:
+        message = f"That matches several sections: {_listed(matches)}."
         raise InvalidInputError({"section": message})
-    if found:
-        return found[0]
-    by_name = dict(known)
-    close = [*dict.fromkeys(by_name[name] for name in names.close(wanted, by_name))]
+    if matches:
+        return matches[0]
+    by_name = dict(candidates)
+    close = [*dict.fromkeys(by_name[name] for name in names.close(query, by_name))]
     hint = (
         f"Did you mean {_listed(close)}?"
         if close
-        else "All of them: /whitepaper outline"
+        else "See /whitepaper outline for the full list."
     )
-    raise NotFoundError(f"There is no section {wanted} in this paper. {hint}")
+    raise NotFoundError(f"There's no section called “{query}”. {hint}")
 
 
 def _listed(sections: Sequence[Kept]) -> str:
@@ -243,7 +247,7 @@ def _listed(sections: Sequence[Kept]) -> str:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Editing:
-    """A section to write: its text, or the reader's own that was not saved yet."""
+    """A section to edit, with any unsaved text of the user's."""
 
     kept: Kept
     unsaved: Unsaved | None = None
@@ -251,10 +255,10 @@ class Editing:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Saved:
-    """What became of a text; ``refused`` is set where a newer one was there.
+    """The result of saving a text; ``refused`` is set if a newer one existed.
 
-    ``was_agreed``: the group had agreed to the text before. ``remarks`` are what an
-    editor should look at.
+    ``was_agreed`` means the previous text had been agreed. ``remarks`` are warnings for
+    the editor.
     """
 
     kept: Kept
@@ -265,9 +269,9 @@ class Saved:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class History:
-    """A section with its texts, the newest first, and who wrote them, by role.
+    """A section with its revisions, newest first, and their authors by role.
 
-    ``unsaved`` is a text of the reader that waits to be saved.
+    ``unsaved`` is the reader's own unsaved text.
     """
 
     kept: Kept
@@ -280,7 +284,7 @@ class History:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """What is different between a text and the one before it."""
+    """The diff between a revision and the previous one."""
 
     kept: Kept
     revision: Revision

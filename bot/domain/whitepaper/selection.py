@@ -1,4 +1,4 @@
-"""Which practices are printed, why others are not, and whom the paper names."""
+"""Selects the practices to print, and decides how they are attributed."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -31,14 +31,14 @@ _REASONS = {
 
 
 def is_accepted(practice: Practice) -> bool:
-    """Whether the group took it up, printable or not."""
+    """Whether the group has accepted the practice, printable or not."""
     return practice.status in DECIDED
 
 
 def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ...]:
-    """Return what a paper under this licence may contain, by number.
+    """Return the practices that may be printed under this licence, by number.
 
-    Consent is given for one licence; under another the author would have to be asked.
+    Consent applies to one licence only; any other would need new consent.
     """
     allowed = (each for each in practices if each.is_printable and each.number)
     chosen = (e for e in allowed if e.consent and e.consent.licence == licence)
@@ -48,7 +48,7 @@ def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ..
 def withheld(
     practices: Iterable[Practice], printed: Collection[Practice]
 ) -> tuple[tuple[Withheld, int], ...]:
-    """Count what is not printed, by reason, without naming anything."""
+    """Count the unprinted practices by reason, without identifying them."""
     shown = {item.number for item in printed}
     numbers = Counter(_reason(item) for item in practices if item.number not in shown)
     return tuple((reason, numbers[reason]) for reason in Withheld if numbers[reason])
@@ -63,7 +63,7 @@ def _reason(practice: Practice) -> Withheld:
 
 
 def attribution(practice: Practice) -> Attribution:
-    """Return the more careful of what the author chose and what they consented to."""
+    """Return the stricter of the author's chosen and consented attribution."""
     chosen = {practice.content.attribution}
     if practice.consent:
         chosen.add(practice.consent.attribution)
@@ -75,14 +75,14 @@ def attribution(practice: Practice) -> Attribution:
 
 
 def person_named(practice: Practice) -> str:
-    """Return the person's name, or role, if the person agreed to it; else nothing."""
+    """Return the author's name or role, if they have agreed to be named."""
     if attribution(practice) is not Attribution.NAME_AND_ORGANISATION:
         return ""
     return practice.author_name or practice.content.submitter_role
 
 
 def submitted_by(practice: Practice) -> tuple[str, ...]:
-    """Return what stands behind "Submitted by", nothing for an anonymous one."""
+    """Return the names to credit, or none for an anonymous practice."""
     if attribution(practice) is Attribution.ANONYMOUS:
         return ()
     names = (person_named(practice), practice.content.organisation)
@@ -90,19 +90,19 @@ def submitted_by(practice: Practice) -> tuple[str, ...]:
 
 
 def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributors:
-    """Group the printed practices by the organisation that is named for them."""
+    """Group the printed practices by their credited organisation."""
     named = [each for each in printed if submitted_by(each)]
-    known = defaultdict(list)
+    by_organisation = defaultdict(list)
     for practice in named:
-        known[practice.content.organisation].append(practice)
+        by_organisation[practice.content.organisation].append(practice)
     organisations = (
         Organisation(
             name=name,
-            countries=distinct(each.content.country for each in known[name]),
-            names=distinct(map(person_named, known[name])),
-            practices=tuple(each.number or 0 for each in known[name]),
+            countries=distinct(each.content.country for each in by_organisation[name]),
+            names=distinct(map(person_named, by_organisation[name])),
+            practices=tuple(each.number or 0 for each in by_organisation[name]),
         )
-        for name in sorted(known, key=lambda name: (name.casefold(), name))
+        for name in sorted(by_organisation, key=lambda name: (name.casefold(), name))
     )
     kinds = Counter(external.kind for external in snapshot.externals)
     return Contributors(
@@ -113,10 +113,10 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
 
 
 def printed_content(practice: Practice, snapshot: Snapshot) -> PracticeContent:
-    """Return what readers see of a practice.
+    """Return a practice's content as readers see it.
 
-    Non-answers and a summary that repeats the description go. The organisation
-    defaults to the cluster, unless the contributor wants to stay anonymous.
+    Non-answers and repeated text are dropped. The organisation defaults to the cluster,
+    unless the contributor is anonymous.
     """
     content = practice.content
     changes: dict[str, Any] = {
@@ -139,34 +139,37 @@ def printed_content(practice: Practice, snapshot: Snapshot) -> PracticeContent:
 
 
 def distinct(names: Iterable[str | None]) -> tuple[str, ...]:
-    """Return those that are given, each once, in alphabetical order."""
+    """Return the distinct non-empty names, sorted."""
     return tuple(sorted({name for name in names if name}))
 
 
 def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
-    """Return the cluster a practice was submitted for, whatever became of it.
+    """Return the cluster that a practice was submitted for, even if it has ended.
 
-    An anonymous practice is never traced to one.
+    An anonymous practice is never linked to a cluster.
     """
     if attribution(practice) is Attribution.ANONYMOUS:
         return None
-    key, known = practice.cluster_key, snapshot.clusters
-    found = (e for e in known if (e.key == key if key else e.id == practice.cluster_id))
-    return next(found, None)
+    key, clusters = practice.cluster_key, snapshot.clusters
+    matches = (
+        e for e in clusters if (e.key == key if key else e.id == practice.cluster_id)
+    )
+    return next(matches, None)
 
 
 def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:
-    """Yield practices as printed; an organisation says what became of it since.
+    """Yield practices as printed, noting any merger after the organisation's name.
 
-    Only where the organisation is a cluster that ended: other texts are the author's.
+    This applies only if the organisation is a former cluster; other text is the
+    author's own.
     """
     remarks = {
-        known.casefold(): snapshot.lineage.remark(cluster.key)
+        name.casefold(): snapshot.lineage.remark(cluster.key)
         for cluster in snapshot.clusters
-        for known in (cluster.name, cluster.name_original, cluster.acronym)
-        if known and snapshot.lineage.has_ended(cluster.key)
+        for name in (cluster.name, cluster.name_original, cluster.acronym)
+        if name and snapshot.lineage.has_ended(cluster.key)
     }
-    # A name that is in use again speaks of the cluster that has it now.
+    # A reused name refers to the cluster that has it now.
     for cluster in snapshot.current:
         remarks.pop(cluster.name.casefold(), None)
     for practice in printed:
@@ -178,9 +181,9 @@ def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Pr
 
 
 def cluster_remark(practice: Practice, snapshot: Snapshot) -> str:
-    """Return the name of a practice's cluster with what became of it, or nothing.
+    """Return a practice's former cluster with a note on its successor.
 
-    Nothing while the cluster goes on, and where the organisation says it already.
+    Return nothing if the cluster still exists or the organisation names the successor.
     """
     lineage, cluster = snapshot.lineage, cluster_of(practice, snapshot)
     if cluster is None or not lineage.has_ended(cluster.key):

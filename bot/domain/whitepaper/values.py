@@ -1,4 +1,4 @@
-"""The paper's own records, and the snapshot a document is assembled from."""
+"""The paper's own records, and the snapshot that a document is built from."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -42,7 +42,7 @@ from bot.domain.whitepaper.credit import Contributor
 
 
 class SectionMode(StrEnum):
-    """Who writes a section."""
+    """Whether a section is generated, hand-written or both."""
 
     GENERATED = "generated"
     HANDWRITTEN = "handwritten"
@@ -50,7 +50,7 @@ class SectionMode(StrEnum):
 
 
 class SectionState(StrEnum):
-    """How far a section is; ``sections.py`` says what follows what."""
+    """A section's progress; ``sections.py`` defines the transitions."""
 
     EMPTY = "empty"
     DRAFT = "draft"
@@ -58,33 +58,32 @@ class SectionState(StrEnum):
     AGREED = "agreed"
 
 
-# What a paper's status says where the program looks at it; the others are the chair's.
+# The paper statuses that the code acts on; the others are only labels.
 DRAFTING, PUBLISHED = "drafting", "published"
 TITLE_PAGE = "title_page"
 SUMMARY = "executive_summary"
-# The key of a theme's opening text begins with this; no other key has a hyphen there.
+# The key prefix of a theme's introduction; no other key has a hyphen there.
 THEME_PREFIX = "theme-"
 _KEY_LIMIT = 80
 # Drafts prompt for these, but a paper is complete without them.
 _SUGGESTED = {"introduction", "analysis", "outlook", "annex_glossary"}
-# These are in the paper once somebody has written them.
+# These appear in the paper only once they have been written.
 _OPTIONAL = {"foreword", "annex_instruments"}
 
 
 def opening_key(theme: Theme) -> str:
-    """Return the key of the section that holds the opening text of a theme."""
+    """Return the key of the section that holds a theme's introduction."""
     return f"{THEME_PREFIX}{theme.slug}"[:_KEY_LIMIT]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Section:
-    """One section of the paper.
+    """A section of the paper.
 
-    ``body`` is what editors wrote by hand: Markdown, byte for byte. ``revision``
-    counts its versions. ``owner`` is a key of a person or cluster, ``owner_name``
-    what is printed; ``due_on`` is when it should be written. ``template`` writes the
-    generated part where the key does not say it. A removed section is out of the
-    paper, its texts are kept.
+    ``body`` is the hand-written Markdown, byte for byte, and ``revision`` counts its
+    versions. ``owner`` is a person's or cluster's key, and ``owner_name`` its printed
+    form. ``template`` renders the generated part, and defaults to the key. A removed
+    section is left out of the paper but keeps its text.
     """
 
     id: int = 0
@@ -104,52 +103,52 @@ class Section:
 
     @property
     def is_protected(self) -> bool:
-        """Whether it has a part that only people write."""
+        """Whether the section has a hand-written part."""
         return self.mode is not SectionMode.GENERATED
 
     @property
     def has_words(self) -> bool:
-        """Whether people wrote something in it."""
+        """Whether the section has hand-written text."""
         return bool((self.body or "").strip())
 
     @property
     def is_unwritten(self) -> bool:
-        """Whether people should write it and have not begun."""
-        is_theirs = self.mode is SectionMode.HANDWRITTEN or (
+        """Whether the section should be written by hand and is still empty."""
+        needs_text = self.mode is SectionMode.HANDWRITTEN or (
             self.mode is SectionMode.MIXED and self.key == SUMMARY
         )
-        return is_theirs and not self.has_words and not self.is_optional
+        return needs_text and not self.has_words and not self.is_optional
 
     @property
     def is_wanted(self) -> bool:
-        """Whether it is unwritten and would be missed; a mere suggestion is not."""
+        """Whether the section is unwritten and required rather than just suggested."""
         return self.is_unwritten and (bool(self.due_on) or self.key not in _SUGGESTED)
 
     @property
     def is_opening(self) -> bool:
-        """Whether it is the opening text of a theme, printed among the practices."""
+        """Whether this is a theme's introduction, printed among the practices."""
         return self.key.startswith(THEME_PREFIX)
 
     @property
     def is_optional(self) -> bool:
-        """Whether nobody is prompted to write it."""
+        """Whether drafts show no prompt for the section."""
         return self.key in _OPTIONAL or self.is_opening
 
     @property
     def is_left_out(self) -> bool:
-        """Whether the paper goes without it: taken out, or optional and not begun."""
+        """Whether the section is omitted: removed, or optional and empty."""
         is_begun = self.mode is not SectionMode.HANDWRITTEN or self.has_words
         return self.is_removed or (self.is_optional and not is_begun)
 
     def is_overdue(self, today: date) -> bool:
-        """Whether its day is over and the group has not agreed to it."""
+        """Whether the section is past its due date and not agreed."""
         is_late = self.due_on is not None and self.due_on < today
         return is_late and self.state is not SectionState.AGREED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Paper:
-    """The paper's own record: title page facts and its sections in order."""
+    """The paper's title page details and its ordered sections."""
 
     id: int = 0
     key: Annotated[str | None, KEY, Named("id")] = None
@@ -164,12 +163,12 @@ class Paper:
 
     @property
     def is_published(self) -> bool:
-        """Whether the newest edition is the paper itself, and nothing came after it."""
+        """Whether the latest edition is published, with no draft since."""
         return self.status == PUBLISHED
 
 
 class EditionState(StrEnum):
-    """Whether an edition is a draft, the paper itself, or was taken back."""
+    """The status of an edition."""
 
     DRAFT = "draft"
     PUBLISHED = "published"
@@ -178,11 +177,11 @@ class EditionState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Edition:
-    """One assembled draft, kept as it was; ``sha256`` is of the Markdown bytes.
+    """An immutable edition; ``sha256`` is the checksum of its Markdown.
 
-    ``fingerprint`` identifies the content without edition number and date, so that
-    drafting again without a change is the same edition. ``said`` is why it was
-    withdrawn; ``settled_at`` when it was published or withdrawn.
+    ``fingerprint`` identifies the content without number and date, so that redrafting
+    unchanged content gives the same edition. ``said`` is the reason for withdrawal.
+    ``settled_at`` is when it was published or withdrawn.
     """
 
     id: int = 0
@@ -198,18 +197,17 @@ class Edition:
 
     @property
     def is_published(self) -> bool:
-        """Whether it is the paper itself and no draft of it."""
+        """Whether the edition is published, as opposed to a draft or withdrawn."""
         return self.state is EditionState.PUBLISHED
 
 
 @dataclass(frozen=True, kw_only=True)
 class Snapshot:
-    """Everything the paper is made of, read in one transaction.
+    """All the data for the paper, read in one transaction.
 
-    ``practices`` holds all practices that have a number, printable or not; the
-    assembly selects and counts. Lists are in stable order (number, position).
-    ``decisions`` are those outside of meetings, the others are in theirs.
-    ``pictures`` are those that hand-written texts show.
+    ``practices`` holds every numbered practice, printable or not; the assembly selects
+    and counts. Lists have a stable order (number, position). ``decisions`` are those
+    taken outside meetings. ``pictures`` are the images in hand-written text.
     """
 
     group_name: str
@@ -233,12 +231,12 @@ class Snapshot:
 
     @cached_property
     def lineage(self) -> Lineage:
-        """Who follows whom, with the names as the group has them now."""
+        """The clusters' mergers and splits, with their current names."""
         return Lineage(self.successions, {e.key: e.name for e in self.clusters})
 
     @cached_property
     def current(self) -> Sequence[Cluster]:
-        """The clusters of the group as it is now; five that became one are one."""
+        """The group's current clusters; merged clusters count as one."""
         active = (e for e in self.clusters if e.status is OrganisationStatus.ACTIVE)
         return [each for each in active if not self.lineage.has_ended(each.key)]
 
@@ -250,10 +248,12 @@ class Snapshot:
     @property
     def adopted(self) -> Sequence[Recommendation]:
         """The adopted recommendations by number."""
-        known = sorted(self.recommendations, key=lambda each: each.number)
-        return [each for each in known if each.status is RecommendationStatus.ADOPTED]
+        by_number = sorted(self.recommendations, key=lambda each: each.number)
+        return [
+            each for each in by_number if each.status is RecommendationStatus.ADOPTED
+        ]
 
     @property
     def newest(self) -> Edition | None:
-        """The last edition so far."""
+        """The latest edition."""
         return self.editions[-1] if self.editions else None

@@ -1,4 +1,4 @@
-"""Recommendations: how one stands for its reader, proposing one, changing its words."""
+"""Use cases for viewing, proposing and editing recommendations."""
 
 import re
 from dataclasses import replace
@@ -36,33 +36,33 @@ from storage import themes as theme_rows
 
 
 def standing(work: Work, proposed: Proposed) -> Standing:
-    """Return a recommendation as whoever asked may see it; a message has no reader."""
+    """Return a recommendation's view for the caller, or a neutral one for messages."""
     seats, number = seats_of(work), proposed.recommendation.decision
     decided = decision_rows.find(work.session, work.sig.id, number) if number else None
-    found = Standing(
+    view = Standing(
         proposed=proposed,
         tally=count(proposed, seats.voting, seats.lineage),
         names=seats.names,
         meeting=decided.meeting if decided else None,
     )
     if not isinstance(work, Asked):
-        return found
-    mine = seats.key_of(work.caller.actor.cluster_id)
-    voice = seats.lineage.voice(mine) if mine else None
+        return view
+    own_key = seats.key_of(work.caller.actor.cluster_id)
+    voter = seats.lineage.voice(own_key) if own_key else None
     is_edited = proposed.is_open and not proposed.has_open_round
-    has_voice = voice is not None and work.may(Permission.VOTE)
+    can_vote = voter is not None and work.may(Permission.VOTE)
     return replace(
-        found,
-        author=found.names.get(seats.key_of(proposed.author_cluster_id), ""),
-        mine=next((each for each in found.tally.said if each.cluster == voice), None),
+        view,
+        author=view.names.get(seats.key_of(proposed.author_cluster_id), ""),
+        mine=next((each for each in view.tally.said if each.cluster == voter), None),
         may_edit=may_amend(work, proposed) or (is_edited and is_theirs(work, proposed)),
         may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
-        may_answer=proposed.takes(work.now) and has_voice,
+        may_answer=proposed.takes(work.now) and can_vote,
     )
 
 
 def is_theirs(work: Asked, proposed: Proposed) -> bool:
-    """Whether the caller is its author or an editor, who alone change its words."""
+    """Whether the caller is its author or an editor, and so may edit it."""
     return proposed.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
 
 
@@ -73,12 +73,12 @@ def may_amend(work: Asked, proposed: Proposed) -> bool:
 
 
 def done(work: Asked, proposed: Proposed) -> Outcome:
-    """Say that it is stored, and how the recommendation stands now."""
+    """Return a successful result with the recommendation's current state."""
     return Outcome(standing=standing(work, proposed))
 
 
 def outdated(work: Asked, proposed: Proposed, *, seen: str) -> Outcome:
-    """Say that something was decided about what reads otherwise by now."""
+    """Return the result for a command that was based on an outdated version."""
     changed = changed_since(proposed, seen)
     return Outcome(standing=standing(work, proposed), is_done=False, changed=changed)
 
@@ -89,57 +89,59 @@ _OVER = {
     RecommendationStatus.MERGED,
     RecommendationStatus.SUPERSEDED,
 }
-_NOT_YOURS = "Only its author and the editors change its words."
+_NOT_YOURS = "Only the author and the editors can edit this recommendation."
 
 
 @reads(Permission.READ_WHITEPAPER)
 def listed(work: Asked) -> tuple[Standing, ...]:
-    """Return the group's recommendations, those that are still open first."""
-    found = [standing(work, each) for each in rows.listed(work.session, work.sig.id)]
-    return tuple(sorted(found, key=lambda each: not each.proposed.is_open))
+    """Return the group's recommendations, open ones first."""
+    views = [standing(work, each) for each in rows.listed(work.session, work.sig.id)]
+    return tuple(sorted(views, key=lambda each: not each.proposed.is_open))
 
 
 @reads(Permission.READ_WHITEPAPER)
 def shown(work: Asked, *, text: str | int) -> Standing:
-    """Return one recommendation as the caller may see it, by its name or number."""
+    """Return the caller's view of a recommendation, by reference or number."""
     number = text if isinstance(text, int) else parse(text, Kind.RECOMMENDATION)
     return standing(work, rows.find(work.session, work.sig.id, number))
 
 
 @reads(None)
 def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ...]:
-    """Return the recommendations that rest on the practice with this number.
+    """Return the recommendations that cite the practice with this number.
 
-    Not those that were rejected, merged or replaced. Nothing for externals:
-    what is proposed is for members of the group.
+    Rejected, merged and superseded ones are omitted. Guests get none, because proposals
+    are internal to the group.
     """
     if not work.may(Permission.READ_WHITEPAPER):
         return ()
-    known = rows.all_recommendations(work.session, work.sig.id)
+    recommendations = rows.all_recommendations(work.session, work.sig.id)
     return tuple(
-        each for each in known if practice in each.evidence and each.status not in _OVER
+        each
+        for each in recommendations
+        if practice in each.evidence and each.status not in _OVER
     )
 
 
 @reads(Permission.PROPOSE_RECOMMENDATION)
 def form(work: Asked, *, number: int | None = None) -> tuple[Offered, Proposed | None]:
-    """Return what the form offers; with a number, also the one to change."""
-    found = None if number is None else _editable(work, number, amends=True)
-    cited = found.recommendation.evidence if found else ()
+    """Return the modal's options and, given a number, the recommendation to edit."""
+    proposal = None if number is None else _editable(work, number, amends=True)
+    cited = proposal.recommendation.evidence if proposal else ()
     practices = {
         each.ref: each.content.title
         for each in practice_rows.numbered(work.session, work.sig.id)
         if each.status in DECIDED | IN_REVIEW or each.number in cited
     }
-    return Offered(theme_rows.themes(work.session, work.sig.id), practices), found
+    return Offered(theme_rows.themes(work.session, work.sig.id), practices), proposal
 
 
 @saves(Permission.PROPOSE_RECOMMENDATION)
 def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
-    """Store a new recommendation and tell the chairs; the same form twice is one."""
-    found = rows.by_source(work.session, work.sig.id, nonce)
-    if found is None:
-        found = rows.add(
+    """Save a new recommendation and notify the chairs; idempotent by nonce."""
+    proposal = rows.by_source(work.session, work.sig.id, nonce)
+    if proposal is None:
+        proposal = rows.add(
             work.session,
             work.sig.id,
             _read(work, typed, BLANK),
@@ -147,12 +149,14 @@ def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
             author_id=work.caller.person.id,
             cluster_id=work.caller.actor.cluster_id,
         )
-        work.log("proposed", "recommendation", found.id)
+        work.log("proposed", "recommendation", proposal.id)
         for chair in work.people_with(LEADERS):
             if chair.id != work.actor_id and chair.user_id:
-                key = f"recommendation:{found.id}:proposed:{chair.id}"
-                work.tell(chair, MessageKind.RECOMMENDATION_PROPOSED, found.id, key=key)
-    return standing(work, found)
+                key = f"recommendation:{proposal.id}:proposed:{chair.id}"
+                work.tell(
+                    chair, MessageKind.RECOMMENDATION_PROPOSED, proposal.id, key=key
+                )
+    return standing(work, proposal)
 
 
 @saves(Permission.PROPOSE_RECOMMENDATION)
@@ -165,46 +169,48 @@ def edit(
     seen: str = "",
     amends: bool = False,
 ) -> Outcome:
-    """Change the words of a recommendation that nobody decided yet.
+    """Edit an undecided recommendation.
 
-    With ``amends`` an editor corrects an adopted one; the group is told of new words.
-    Where somebody else changed it since ``version`` nothing is saved: ``seen`` is the
-    mark of what the caller read, to say what is different.
+    With ``amends`` an editor corrects an adopted one, and any rewording is announced.
+    Nothing is saved if someone else has changed it since ``version``; the fingerprint
+    ``seen`` is then used to report the differences.
     """
     rows.lock(work.session, work.sig.id, number)
-    found = _editable(work, number, amends=amends)
-    words = _read(work, typed, found.recommendation)
-    if words == found.recommendation:
-        return done(work, found)
-    if found.version != version:
-        return outdated(work, found, seen=seen)
-    saved = rows.store(work.session, replace(found, recommendation=words))
+    proposal = _editable(work, number, amends=amends)
+    edited = _read(work, typed, proposal.recommendation)
+    if edited == proposal.recommendation:
+        return done(work, proposal)
+    if proposal.version != version:
+        return outdated(work, proposal, seen=seen)
+    saved = rows.store(work.session, replace(proposal, recommendation=edited))
     work.log("edited", "recommendation", saved.id)
-    if may_amend(work, found) and rules.is_reworded(found.recommendation, words):
+    if may_amend(work, proposal) and rules.is_reworded(proposal.recommendation, edited):
         key = f"recommendation:{saved.id}:v{saved.version}:amended"
         work.say(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
     return done(work, saved)
 
 
 def _editable(work: Asked, number: int, *, amends: bool) -> Proposed:
-    found = rows.find(work.session, work.sig.id, number)
-    if not is_theirs(work, found):
-        raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
-    if not (amends and may_amend(work, found)):
-        rules.require_editable(found)
-    return found
+    proposal = rows.find(work.session, work.sig.id, number)
+    if not is_theirs(work, proposal):
+        raise NotAllowedError(
+            f"{_NOT_YOURS} You can view it with /whitepaper recommend {proposal.ref}"
+        )
+    if not (amends and may_amend(work, proposal)):
+        rules.require_editable(proposal)
+    return proposal
 
 
-def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
-    """Return a recommendation with what its form says."""
+def _read(work: Asked, typed: Values, current: Recommendation) -> Recommendation:
+    """Validate the modal's values and apply them to a recommendation."""
     form = Typed(typed)
     themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
-    missing = "Say in a sentence what should be done, and by whom."
+    missing = "Describe in one sentence what should be done and by whom."
     limit = FIELDS["statement"].kind.limit
     statement = form.text("statement", limit, missing=missing) or ""
     title = form.line("title", FIELDS["title"].kind.limit)
-    wanted = replace(
-        known,
+    edited = replace(
+        current,
         title=title or rules.title_from(statement),
         statement=statement,
         rationale=form.text("rationale", limit) or "",
@@ -213,26 +219,28 @@ def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
         themes=form.choices("themes", themes),
         horizon=form.choice("horizon", HORIZONS),
     )
-    if not wanted.addressees:
-        form.complain("addressees", "Choose who should do it.")
+    if not edited.addressees:
+        form.complain("addressees", "Select at least one addressee.")
     form.require()
-    return wanted
+    return edited
 
 
 def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
-    """Read the chosen practices; forms of earlier releases send their numbers typed."""
-    given = form.values.get("evidence") or ()
-    typed = given if isinstance(given, str) else " ".join(given)
-    written = [e for e in re.split(r"[\s,;&+]+", typed) if e.lower() not in {"", "and"}]
+    """Parse the selected practices; modals of earlier releases send typed numbers."""
+    selected = form.values.get("evidence") or ()
+    typed = selected if isinstance(selected, str) else " ".join(selected)
+    references = [
+        e for e in re.split(r"[\s,;&+]+", typed) if e.lower() not in {"", "and"}
+    ]
     numbered = practice_rows.numbered(work.session, work.sig.id)
-    known = {each.number for each in numbered}
-    found: list[int] = []
-    for name in written[:_PRACTICES]:
+    existing = {each.number for each in numbered}
+    numbers: list[int] = []
+    for name in references[:_PRACTICES]:
         is_name = name.isdecimal() or is_reference(name, Kind.PRACTICE)
         number = parse(name, Kind.PRACTICE) if is_name else 0
-        if number not in known:
-            form.complain("evidence", f"There is no practice {name[:20]}.")
-        found.append(number)
-    if len(written) > _PRACTICES:
-        form.complain("evidence", f"Up to {_PRACTICES} practices fit here.")
-    return tuple(dict.fromkeys(found))
+        if number not in existing:
+            form.complain("evidence", f"There's no practice {name[:20]}.")
+        numbers.append(number)
+    if len(references) > _PRACTICES:
+        form.complain("evidence", f"You can select up to {_PRACTICES} practices.")
+    return tuple(dict.fromkeys(numbers))

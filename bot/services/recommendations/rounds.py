@@ -1,4 +1,4 @@
-"""Deciding on a recommendation: by a round of the clusters, or as the chair."""
+"""Use cases for deciding on a recommendation, by consultation or by the chair."""
 
 from dataclasses import replace
 
@@ -36,28 +36,28 @@ from storage import sigs as sig_rows
 from storage.database import Database
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
-_WHY = "Say what you object to, so that the words can be changed."
+_WHY = "Please explain your objection, so that the wording can be improved."
 
 
 @saves(Permission.RULE_RECOMMENDATIONS)
 def open_round(
     work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
 ) -> Outcome:
-    """Ask every cluster until the end of a day; the channel is told once.
+    """Open a round until the end of a day, and announce it once.
 
-    Nobody is asked about words that changed since the caller looked: ``version`` and
-    ``seen`` are those of then.
+    No round is opened if the recommendation has changed since the caller saw it
+    (``version`` and ``seen``).
     """
     form = Typed(typed)
     day = form.day("closes_on")
     if day is None:
-        form.complain("closes_on", "Choose until when the clusters can answer.")
+        form.complain("closes_on", "Please select a closing date.")
         raise InvalidInputError(form.problems)
-    found = rows.lock(work.session, work.sig.id, number)
-    asked = rules.open_round(found, now=work.now, closes_at=work.sig.end_of(day))
-    if found.version != version:
-        return outdated(work, found, seen=seen)
-    saved = rows.store(work.session, asked)
+    proposal = rows.lock(work.session, work.sig.id, number)
+    opened = rules.open_round(proposal, now=work.now, closes_at=work.sig.end_of(day))
+    if proposal.version != version:
+        return outdated(work, proposal, seen=seen)
+    saved = rows.store(work.session, opened)
     _announce(work, saved)
     work.log("asked", "recommendation", saved.id)
     return done(work, saved)
@@ -65,19 +65,18 @@ def open_round(
 
 @saves(Permission.VOTE)
 def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
-    """Store what the caller's cluster says; its latest word counts, whoever says it.
+    """Save the reply of the caller's cluster, replacing any earlier one.
 
-    What was said to other words than those of today, by the button of an earlier
-    round, is not stored.
+    A reply to outdated wording, from an earlier round's button, is not saved.
     """
     is_objection = answer.stance is Stance.OBJECT
     empty = _WHY if is_objection else ""
     reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
-    found = rows.lock(work.session, work.sig.id, number)
-    rules.require_answerable(found, work.now)
+    proposal = rows.lock(work.session, work.sig.id, number)
+    rules.require_answerable(proposal, work.now)
     cluster = voting_cluster_of(work)
-    if not WORDS.isdisjoint(changed_since(found, answer.seen)):
-        return outdated(work, found, seen=answer.seen)
+    if not WORDS.isdisjoint(changed_since(proposal, answer.seen)):
+        return outdated(work, proposal, seen=answer.seen)
     position = Position(
         cluster=cluster.key,
         stance=answer.stance,
@@ -86,72 +85,74 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
         said_at=work.now,
     )
     person_id = work.caller.person.id
-    rows.say(work.session, found, position, cluster_id=cluster.id, person_id=person_id)
-    work.log("answered", "recommendation", found.id)
+    rows.say(
+        work.session, proposal, position, cluster_id=cluster.id, person_id=person_id
+    )
+    work.log("answered", "recommendation", proposal.id)
     return done(work, rows.find(work.session, work.sig.id, number))
 
 
 @saves(Permission.RULE_RECOMMENDATIONS)
 def end(work: Asked, *, number: int) -> Standing:
-    """Count a round before its time; ended twice is once."""
-    found = rows.lock(work.session, work.sig.id, number)
-    if found.has_open_round:
-        found = _counted(work, found)
-    return standing(work, found)
+    """Close and tally a round early; idempotent."""
+    proposal = rows.lock(work.session, work.sig.id, number)
+    if proposal.has_open_round:
+        proposal = _counted(work, proposal)
+    return standing(work, proposal)
 
 
 def count_what_is_over(db: Database, clock: Clock) -> int:
-    """Count every round whose time is over; return how many."""
+    """Close and tally all rounds that are past their deadline; return how many."""
     counted, now = 0, clock()
     with db.read() as session:
         due = rows.overdue(session, now)
     for sig_id, number in due:
         with db.begin() as session:
             sig = sig_rows.get(session, sig_id)
-            found = rows.lock(session, sig_id, number)
-            if rules.is_overdue(found, now):
-                _counted(Work(session=session, sig=sig, now=now), found)
+            proposal = rows.lock(session, sig_id, number)
+            if rules.is_overdue(proposal, now):
+                _counted(Work(session=session, sig=sig, now=now), proposal)
                 counted += 1
     return counted
 
 
 @tells
 def for_message(work: Work, message: Message) -> Standing | None:
-    """Return the recommendation that a message is about; None: nothing to ask now."""
-    found = rows.first(work.session, work.sig.id, id=message.object_id)
-    if found is None or (message.kind in _QUESTIONS and not found.has_open_round):
+    """Load a message's recommendation; None if it asks about a closed round."""
+    proposal = rows.first(work.session, work.sig.id, id=message.object_id)
+    if proposal is None or (message.kind in _QUESTIONS and not proposal.has_open_round):
         return None
-    return standing(work, found)
+    return standing(work, proposal)
 
 
 def for_cluster(work: Work, cluster_id: int) -> tuple[Proposed, ...]:
-    """Return what a cluster is asked and has not answered, the first to end first.
+    """Return the open rounds that a cluster has not replied to, by deadline.
 
-    What was said by clusters that went up in it is its word too. As many statements
-    for many rounds as for one.
+    Replies from its predecessors count as its own. The number of queries does not
+    depend on the number of rounds.
     """
     if not (rounds := rows.open_rounds(work.session, work.sig.id)):
         return ()
     seats = seats_of(work)
-    mine = seats.voice_of(cluster_id)
+    voter = seats.voice_of(cluster_id)
     waiting = {
         (each.round.closes_at, each.id): each
         for each in rounds
         if each.round and each.takes(work.now)
-        if mine in count(each, seats.voting, seats.lineage).silent
+        if voter in count(each, seats.voting, seats.lineage).silent
     }
     return tuple(waiting[order] for order in sorted(waiting))
 
 
-def _counted(work: Work, found: Proposed) -> Proposed:
-    ended = rules.end_round(found, standing(work, found).tally, now=work.now)
+def _counted(work: Work, proposal: Proposed) -> Proposed:
+    ended = rules.end_round(proposal, standing(work, proposal).tally, now=work.now)
     is_adopted = ended.status is RecommendationStatus.ADOPTED
     kind = MessageKind.ROUND_ENDED if is_adopted else MessageKind.ROUND_DISPUTED
     return decide(work, ended, kind, "counted")
 
 
 def decide(work: Work, decided: Proposed, kind: MessageKind, verb: str) -> Proposed:
-    """Store what became of a recommendation, and tell the channel."""
+    """Save a decision on a recommendation and announce it."""
     saved = rows.store(work.session, decided)
     if saved.status is RecommendationStatus.ADOPTED:
         saved = _adopted(work, saved)
@@ -162,9 +163,9 @@ def decide(work: Work, decided: Proposed, kind: MessageKind, verb: str) -> Propo
 
 
 def _adopted(work: Work, proposed: Proposed) -> Proposed:
-    """Give what was adopted its decision, so that it can be traced.
+    """Record a decision for an adopted recommendation, so that it can be traced.
 
-    The decision of the chair is a ruling, that of a round a written procedure.
+    It is a chair's ruling, or a written procedure if it came from a round.
     """
     if proposed.recommendation.decision is not None:
         return proposed
@@ -181,16 +182,19 @@ def _adopted(work: Work, proposed: Proposed) -> Proposed:
     recorded = decision_rows.first(session, sig_id, source=source) or decision_rows.add(
         session, sig_id, decision, meeting_id=None, source=source
     )
-    words = replace(proposed.recommendation, decision=recorded.decision.number)
-    return rows.store(session, replace(proposed, recommendation=words))
+    linked = replace(proposed.recommendation, decision=recorded.decision.number)
+    return rows.store(session, replace(proposed, recommendation=linked))
 
 
 def _announce(work: Work, proposed: Proposed) -> None:
-    """Ask the group in its channel, and once more before the end."""
-    found, sig = proposed.round, work.sig
-    if found is None:
+    """Enqueue a round's announcement and its reminder."""
+    consultation, sig = proposed.round, work.sig
+    if consultation is None:
         return
-    key, end = f"recommendation:{proposed.id}:round:{found.number}", found.closes_at
+    key, end = (
+        f"recommendation:{proposed.id}:round:{consultation.number}",
+        consultation.closes_at,
+    )
     work.announce(MessageKind.ROUND_OPENED, proposed.id, key=key, until=end)
     due = sig.when_awake(end - REMINDER, sig.zone)
     if work.now < due < end:
@@ -200,29 +204,35 @@ def _announce(work: Work, proposed: Proposed) -> None:
 
 @saves(Permission.RULE_RECOMMENDATIONS)
 def rule(work: Asked, *, number: int, ruling: Ruling) -> Outcome:
-    """Decide; objections that want to be printed become its dissent. Told to all.
+    """Apply and announce the chair's decision; printable objections become dissent.
 
-    Nothing is decided about words, or a round, that changed since the chair looked.
+    Nothing is saved if the wording or round has changed since the chair saw it.
     """
-    empty = "" if ruling.status in OPEN else "Say why: the group reads it."
+    empty = (
+        ""
+        if ruling.status in OPEN
+        else "Please give a reason. It will be shared with the group."
+    )
     reason = tidy("reason", ruling.reason, REASON_LIMIT, empty=empty)
     if ruling.status in rules.NEEDS_OTHER and ruling.other is None:
-        raise InvalidInputError({"other": "Write its number, for example R-4."})
-    found = rows.lock(work.session, work.sig.id, number)
+        raise InvalidInputError(
+            {"other": "Enter the recommendation's number, for example R-4."}
+        )
+    proposal = rows.lock(work.session, work.sig.id, number)
     wanted = ruling.status, reason, ruling.other
-    if (found.status, found.reason, found.other) == wanted:
-        return done(work, found)  # the form was sent twice
+    if (proposal.status, proposal.reason, proposal.other) == wanted:
+        return done(work, proposal)  # duplicate submission
     if ruling.other is not None:
         rows.find(work.session, work.sig.id, ruling.other)
     decided = rules.rule(
-        found,
+        proposal,
         ruling.status,
         reason=reason,
-        dissent=standing(work, found).tally.dissent or None,
+        dissent=standing(work, proposal).tally.dissent or None,
         other=ruling.other,
         now=work.now,
     )
-    if found.version != ruling.version:
-        return outdated(work, found, seen=ruling.seen)
+    if proposal.version != ruling.version:
+        return outdated(work, proposal, seen=ruling.seen)
     kind = MessageKind.RECOMMENDATION_RULED
     return done(work, decide(work, decided, kind, ruling.status.value))

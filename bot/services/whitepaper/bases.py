@@ -1,4 +1,4 @@
-"""What an edited draft was made from: an edition, a file's own draft, or sections."""
+"""Finds the base of an edited file: an edition, an exported draft or sections."""
 
 from dataclasses import replace
 from datetime import date
@@ -16,54 +16,54 @@ from storage.whitepaper import editions, sections
 
 _RECENT = 30
 _UNKNOWN = (
-    "It is a draft of another group, or of an edition that this group does not have. "
-    "Export the newest one and put your changes into it: /whitepaper export md"
+    "It's a draft from another group, or from an edition that I don't have. Get the "
+    "latest one with /whitepaper export md and copy your changes into it."
 )
 
 
 def find(session: Session, sig_id: int, incoming: Incoming) -> tuple[Edition, bool]:
-    """Return what the file was made from, and if its assembled parts are the same.
+    """Return a file's base, and whether its generated parts are exact.
 
     Raises:
-        ImportRejectedError: nobody knows.
+        ImportRejectedError: The base is unknown.
     """
     version, snapshot = incoming.version, incoming.snapshot
-    if snapshot and (found := _known(session, sig_id, snapshot, version)):
-        return found
-    # Of a whole draft without its number nobody can tell what was edited in it.
+    if snapshot and (base := _known(session, sig_id, snapshot, version)):
+        return base
+    # Without its snapshot id, the edits in a whole draft cannot be determined.
     is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
-    if not is_whole and (then := _sections(session, sig_id, incoming)):
-        return _edition("\n".join(map(protect, then))), True
+    if not is_whole and (exported := _sections(session, sig_id, incoming)):
+        return _edition("\n".join(map(protect, exported))), True
     raise rejected(_UNKNOWN)
 
 
 def went_out(db: Database, sig_id: int, snapshot: str) -> str:
-    """Return the draft that a Word file was made from.
+    """Return the draft that a Word file was exported from.
 
     Raises:
-        ImportRejectedError: the group has none with this snapshot.
+        ImportRejectedError: The group has no draft with this snapshot id.
     """
     with db.read() as session:
-        if found := _known(session, sig_id, snapshot):
-            return found[0].markdown
+        if base := _known(session, sig_id, snapshot):
+            return base[0].markdown
     raise rejected(_UNKNOWN)
 
 
 def writable(session: Session, sig_id: int) -> list[Section]:
-    """Return the sections that an edited draft may have text for.
+    """Return the sections that an edited draft may contain text for.
 
-    Beside the outline, these are those that ``ensure`` adds when they get a text.
+    These are the outline's, plus those that ``ensure`` adds when they get text.
     """
-    found = _all(session, sig_id).values()
+    all_sections = _all(session, sig_id).values()
     return [
         replace(e, is_removed=False)
-        for e in found
+        for e in all_sections
         if not e.is_removed or e.body is None
     ]
 
 
 def _all(session: Session, sig_id: int) -> dict[str, Section]:
-    """Return all sections by key, with the themes' openings that have no row yet."""
+    """Return all sections by key, including theme introductions without a row."""
     by_hand = SectionMode.HANDWRITTEN
     openings = (
         Section(key=opening_key(each), title=each.label, position=0, mode=by_hand)
@@ -74,7 +74,7 @@ def _all(session: Session, sig_id: int) -> dict[str, Section]:
 
 
 def drafts(db: Database, sig_id: int) -> list[str]:
-    """Return the recent drafts that may have gone out as files, oldest first."""
+    """Return the recent drafts that may have been exported, oldest first."""
     with db.read() as session:
         stored = [each.markdown for each in editions.all_editions(session, sig_id)]
         return stored[-_RECENT:] + editions.bases(session, sig_id)[-_RECENT:]
@@ -83,10 +83,10 @@ def drafts(db: Database, sig_id: int) -> list[str]:
 def keep(
     db: Database, sig_id: int, markdown: str, *, of: Incoming, is_exact: bool = True
 ) -> None:
-    """Keep what a file was made from that is no edition of the group.
+    """Store a file's base that is not one of the group's editions.
 
     Raises:
-        NotSavedError: the database takes nothing now.
+        NotSavedError: The database is not accepting writes.
     """
     with db.begin() as session:
         if _known(session, sig_id, of.snapshot, of.version) is None:
@@ -96,33 +96,33 @@ def keep(
 def lacking(
     db: Database, sig_id: int, incoming: Incoming
 ) -> tuple[Snapshot, dict[str, str]] | None:
-    """Return what to draft again, because nothing is kept that the file was made from.
+    """Return the data for rebuilding a file's base, if none is stored.
 
-    That is today's records with the texts that people had written when the file was
-    made, and those texts by key. None: the base is known, or it is another group's.
+    This is today's snapshot with the section texts as of the export, and those texts by
+    key. None means the base is known or belongs to another group.
     """
     version, snapshot = incoming.version, incoming.snapshot
     with db.read() as session:
         if not snapshot or _known(session, sig_id, snapshot, version):
             return None
-        if (found := _sections(session, sig_id, incoming)) is None:
+        if (exported := _sections(session, sig_id, incoming)) is None:
             return None
         today = papers.snapshot(session, sig_id)
-    then = {each.key: each for each in found}
-    written = tuple(then.get(each.key, each) for each in today.paper.sections)
+    by_key = {each.key: each for each in exported}
+    written = tuple(by_key.get(each.key, each) for each in today.paper.sections)
     paper = replace(today.paper, sections=written)
-    material = replace(today, paper=paper, editions=before(today.editions, version))
-    return material, {key: each.body or "" for key, each in then.items()}
+    rebuilt = replace(today, paper=paper, editions=before(today.editions, version))
+    return rebuilt, {key: each.body or "" for key, each in by_key.items()}
 
 
 def _known(
     session: Session, sig_id: int, snapshot: str, version: str = ""
 ) -> tuple[Edition, bool] | None:
-    found = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
-    if found:
-        return found, True
-    kept = editions.base(session, sig_id, version=version, snapshot=snapshot)
-    return (_edition(kept[0], version), kept[1]) if kept else None
+    edition = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
+    if edition:
+        return edition, True
+    stored = editions.base(session, sig_id, version=version, snapshot=snapshot)
+    return (_edition(stored[0], version), stored[1]) if stored else None
 
 
 def _edition(markdown: str, version: str = "") -> Edition:
@@ -134,19 +134,19 @@ def _edition(markdown: str, version: str = "") -> Edition:
 def _sections(
     session: Session, sig_id: int, incoming: Incoming
 ) -> list[Section] | None:
-    """Return the file's sections with their texts of that time, if they are ours."""
-    there = _all(session, sig_id)
-    found = []
+    """Return the file's sections with their text at export time, if they are ours."""
+    by_key = _all(session, sig_id)
+    result = []
     for body in incoming.bodies:
-        if (part := there.get(body.key)) is None:
+        if (part := by_key.get(body.key)) is None:
             return None
         texts = {
             each.number: each.body for each in sections.revisions(session, part.id)
         }
-        # Before anybody wrote in it, it had no revision.
+        # A section has no revision until it is first written.
         is_early = body.revision <= min(texts, default=body.revision)
         text = texts.get(body.revision, "" if is_early else None)
         if text is None or short_sha(text) != body.sha:
             return None
-        found.append(replace(part, revision=body.revision, body=text))
-    return found
+        result.append(replace(part, revision=body.revision, body=text))
+    return result

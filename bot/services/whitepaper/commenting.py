@@ -1,4 +1,4 @@
-"""What the group says about sections: comments, positions of clusters, answers."""
+"""Use cases for section comments, cluster positions and replies."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -29,40 +29,41 @@ from storage.whitepaper import comments as rows
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def overview(work: Asked) -> Overview:
-    """Return where comments are, and the times for comments that are open."""
+    """Return the comment counts by section, and the open comment periods."""
     counted = []
-    for kept in listed(work):
-        states = [each.comment.state for each in seen(work, kept)]
-        counted.append((kept, len(states), states.count(CommentState.OPEN)))
-    found = rows.windows(work.session, work.sig.id)
+    for stored in listed(work):
+        states = [each.comment.state for each in seen(work, stored)]
+        counted.append((stored, len(states), states.count(CommentState.OPEN)))
+    periods = rows.windows(work.session, work.sig.id)
     return Overview(
         sections=tuple(counted),
-        windows=tuple(each for each in found if each.is_open(work.now)),
+        windows=tuple(each for each in periods if each.is_open(work.now)),
         may_open=work.may(Permission.OUTLINE_WHITEPAPER),
     )
 
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def board(work: Asked, *, name: str | int) -> Board:
-    """Return the comments on a section: to its writers all of them.
+    """Return the comments on a section that the caller may see.
 
-    Others see their own, those of their cluster, and the positions of clusters.
+    Its writers see all. Others see their own, their cluster's and all cluster
+    positions.
     """
     return _board(work, name)
 
 
 @reads_outline(Permission.COMMENT_WHITEPAPER)
 def to_comment(work: Asked, *, name: str | int) -> Board:
-    """Return what the form of a comment is about."""
+    """Return the data for the comment modal."""
     return _board(work, name)
 
 
 def _board(work: Asked, name: str | int) -> Board:
-    kept = find(work, name)
-    window, is_late = window_of(work, kept)
+    stored = find(work, name)
+    window, is_late = window_of(work, stored)
     return Board(
-        kept=kept,
-        said=seen(work, kept),
+        kept=stored,
+        said=seen(work, stored),
         window=window,
         is_late=is_late,
         may_comment=work.may(Permission.COMMENT_WHITEPAPER),
@@ -73,72 +74,69 @@ def _board(work: Asked, name: str | int) -> Board:
 
 @reads(Permission.READ_WHITEPAPER)
 def waiting(work: Asked, *, section_id: int) -> int:
-    """Return how many comments on a section wait for an answer."""
+    """Count the unanswered comments on a section."""
     return rows.open_counts(work.session, work.sig.id).get(section_id, 0)
 
 
 def window_of(work: Asked, kept: Kept) -> tuple[Window | None, bool]:
-    """Return the time for comments that one of now belongs to, and if it is over."""
-    known = rows.windows(work.session, work.sig.id)
-    return rules.window_for(known, kept.section.key, work.now)
+    """Return the period that a new comment belongs to, and whether it has ended."""
+    periods = rows.windows(work.session, work.sig.id)
+    return rules.window_for(periods, kept.section.key, work.now)
 
 
 def seen(work: Asked, kept: Kept) -> tuple[Said, ...]:
     """Return the comments on a section that the caller may see."""
-    found = rows.listed(work.session, work.sig.id, section_id=kept.id)
+    comments = rows.listed(work.session, work.sig.id, section_id=kept.id)
     actor = work.caller.actor
     sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, kept)
     return tuple(
         each
-        for each in (_said(work, found) if found else ())
+        for each in (_said(work, comments) if comments else ())
         if sees_all or each.is_mine or each.is_ours or each.comment.is_position
     )
 
 
-def _said(work: Asked, found: Sequence[Comment]) -> Iterator[Said]:
+def _said(work: Asked, comments: Sequence[Comment]) -> Iterator[Said]:
     """Yield comments as the caller sees them."""
     clusters = {e.id: e.name for e in work.clusters()}
-    persons, ours = people(work), work.caller.actor.cluster_id
-    taken_up = {number for e in found if e.is_position for number in e.consolidates}
-    for each in found:
+    persons, own_cluster = people(work), work.caller.actor.cluster_id
+    taken_up = {number for e in comments if e.is_position for number in e.consolidates}
+    for each in comments:
         by = persons.get(each.person_id or 0, SOMEBODY)
         yield Said(
             comment=each,
             by=clusters.get(each.cluster_id or 0, SOMEBODY) if each.is_position else by,
             is_mine=not each.is_position and each.person_id == work.actor_id,
-            is_ours=ours is not None and each.cluster_id == ours,
+            is_ours=own_cluster is not None and each.cluster_id == own_cluster,
             taken_up=each.id in taken_up,
         )
 
 
 @reads(Permission.ANSWER_COMMENTS)
 def to_answer(work: Asked, *, comment_id: int) -> tuple[Kept, Said]:
-    """Return a comment with its section, for the form that answers it."""
-    found = rows.find(work.session, work.sig.id, comment_id)
-    return find(work, found.section_id), next(_said(work, [found]))
+    """Return a comment and its section, for the reply modal."""
+    comment = rows.find(work.session, work.sig.id, comment_id)
+    return find(work, comment.section_id), next(_said(work, [comment]))
 
 
 _NO_CLUSTER = (
-    "You speak for no cluster in this group, so there is no position to write. You "
-    "can comment yourself: /whitepaper comment"
+    "You don't represent a cluster in this group, so you can't submit a position. You "
+    "can still comment with /whitepaper comment."
 )
-# A form that was opened before there was a position speaks of version 1.
+# Stored positions start at version 2, because a modal for a new one has version 1.
 _FIRST = 2
-_MISSING = "Please write what you think, or the text you propose."
+_MISSING = "Please enter a comment or suggest new wording."
 
 
 @saves(Permission.COMMENT_WHITEPAPER)
 def comment(work: Asked, *, section_id: int, nonce: str, typed: Values) -> Comment:
-    """Say something about a section; too late it is kept for the next edition.
-
-    The same nonce is the same comment.
-    """
-    said = _read(Typed(typed))
-    return say(work, find(work, section_id), said=said, nonce=nonce)
+    """Add a comment, deferred to the next edition if late; idempotent by nonce."""
+    content = _read(Typed(typed))
+    return say(work, find(work, section_id), said=content, nonce=nonce)
 
 
 def say(work: Asked, kept: Kept, *, said: tuple[str, str], nonce: str) -> Comment:
-    """Store a comment on a section: its text and what it proposes."""
+    """Store a comment; ``said`` is its text and suggested wording."""
     window, is_late = window_of(work, kept)
     new = Comment(
         section_id=kept.id,
@@ -170,13 +168,13 @@ def _read(form: Typed) -> tuple[str, str]:
 
 @reads_outline(Permission.COMMENT_WHITEPAPER)
 def position(work: Asked, *, name: str | int) -> Position:
-    """Return what the caller's cluster says of a section so far, for the form."""
+    """Return the current position of the caller's cluster, for the modal."""
     cluster_id = _cluster_of(work)
     return _position(work, find(work, name), cluster_id)[0]
 
 
 def _position(work: Asked, kept: Kept, cluster_id: int) -> tuple[Position, str]:
-    """Return the position of a cluster, and what makes it one."""
+    """Return a cluster's position and its idempotency key."""
     window, is_late = window_of(work, kept)
     nonce = rules.position_nonce(kept.id, cluster_id, window)
     blank = Comment(
@@ -186,7 +184,7 @@ def _position(work: Asked, kept: Kept, cluster_id: int) -> tuple[Position, str]:
         cluster_id=cluster_id,
         text="",
     )
-    found = Position(
+    view = Position(
         kept=kept,
         cluster=next(each.name for each in work.clusters() if each.id == cluster_id),
         comment=rows.first(work.session, work.sig.id, nonce=nonce) or blank,
@@ -195,56 +193,59 @@ def _position(work: Asked, kept: Kept, cluster_id: int) -> tuple[Position, str]:
         ),
         is_late=is_late,
     )
-    return found, nonce
+    return view, nonce
 
 
 @saves(Permission.COMMENT_WHITEPAPER)
 def save_position(
     work: Asked, *, section_id: int, version: int, typed: Values
 ) -> Position:
-    """Save the one position of the caller's cluster; ``version`` 1 is a new one.
+    """Save the position of the caller's cluster; ``version`` 1 means a new one.
 
-    Where a colleague saved meanwhile nothing is overwritten: the answer has both.
+    If a colleague has saved since, nothing is overwritten and the result has both
+    versions.
     """
     cluster_id, form = _cluster_of(work), Typed(typed)
     text, proposal = _read(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
-    known, nonce = _position(work, find(work, section_id), cluster_id)
-    taken = {str(each.comment.id) for each in known.colleagues}
-    chosen = form.choices("consolidates", taken)
+    current, nonce = _position(work, find(work, section_id), cluster_id)
+    allowed = {str(each.comment.id) for each in current.colleagues}
+    chosen = form.choices("consolidates", allowed)
     form.require()
     numbers = tuple(map(int, chosen))
-    wanted = replace(known.comment, text=text, proposal=proposal, consolidates=numbers)
-    if wanted == known.comment:
-        return known
-    wanted = replace(wanted.said(is_late=known.is_late), person_id=work.actor_id)
-    if known.comment.version != version:
-        return replace(known, refused=wanted)
-    if wanted.id:
-        saved = rows.save(work.session, wanted)
+    edited = replace(
+        current.comment, text=text, proposal=proposal, consolidates=numbers
+    )
+    if edited == current.comment:
+        return current
+    edited = replace(edited.said(is_late=current.is_late), person_id=work.actor_id)
+    if current.comment.version != version:
+        return replace(current, refused=edited)
+    if edited.id:
+        saved = rows.save(work.session, edited)
     else:
-        new = replace(wanted, version=_FIRST)
+        new = replace(edited, version=_FIRST)
         saved = rows.add(work.session, work.sig.id, new, nonce=nonce)
     work.log("stated", "comment", saved.id)
-    return replace(known, comment=saved)
+    return replace(current, comment=saved)
 
 
 @saves(Permission.ANSWER_COMMENTS)
 def answer(work: Asked, *, comment_id: int, version: int, typed: Values) -> Comment:
-    """Say what became of a comment; whoever made it is told privately."""
+    """Reply to a comment, and notify its author privately."""
     form = Typed(typed)
     state = form.choice("state", list(CommentState))
     if state is None:
-        form.complain("state", "Please say what became of it.")
-    said = form.text("answer", ANSWER_LIMIT) or ""
+        form.complain("state", "Please select a status.")
+    reply = form.text("answer", ANSWER_LIMIT) or ""
     form.require()
-    found = rows.find(work.session, work.sig.id, comment_id)
-    if (found.state, found.answer) == (state, said):
-        return found  # nothing new, or the same save twice
+    comment = rows.find(work.session, work.sig.id, comment_id)
+    if (comment.state, comment.answer) == (state, reply):
+        return comment  # unchanged, or a duplicate submission
     changed = replace(
-        found,
-        state=CommentState(state or found.state),
-        answer=said,
+        comment,
+        state=CommentState(state or comment.state),
+        answer=reply,
         answered_by=work.actor_id,
         version=version,
     )

@@ -1,4 +1,4 @@
-"""What all steps of writing the paper share: its sections, and who is who."""
+"""Helpers shared by the white paper use cases: sections, owners and permissions."""
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
@@ -22,40 +22,41 @@ from storage import whitepaper as paper_rows
 from storage.database import Database
 from storage.whitepaper import sections as rows
 
-SOMEBODY = "somebody who left"
+SOMEBODY = "a former member"
 
 
 def ensure(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
-    """Return the id of the group's paper, with the standard outline unless it chose.
+    """Return the id of the group's paper, creating the standard outline if needed.
 
-    Nobody else changes the outline until the commit. ``written`` are the keys of
-    sections that are about to get a text: the opening of a theme is added, and an empty
-    section that was dropped from the outline comes back.
+    The outline is locked until the commit. ``written`` are the keys of sections about
+    to get text: a theme introduction is added, and a dropped empty section is restored.
     """
     sigs.lock_gently(session, sig.id)
-    known = paper_rows.paper(session, sig.id)
-    if known is None:
+    paper = paper_rows.paper(session, sig.id)
+    if paper is None:
         new = replace(first_paper(sig), sections=DEFAULT_SECTIONS)
-        known = paper_rows.add_paper(session, sig.id, new)
-    elif not known.sections or outline.is_former_default(known.sections):
-        rearrange(session, sig, known.id, Template.STANDARD)
+        paper = paper_rows.add_paper(session, sig.id, new)
+    elif not paper.sections or outline.is_former_default(paper.sections):
+        rearrange(session, sig, paper.id, Template.STANDARD)
     if written:
-        _make_room(session, sig, known.id, written)
-    return known.id
+        _make_room(session, sig, paper.id, written)
+    return paper.id
 
 
 def rearrange(session: Session, sig: Sig, paper_id: int, template: Template) -> None:
-    """Switch to a template: no text is lost, and what is dropped can be put back."""
-    held = {each.id: each for each in _all(session, sig)}
-    wanted, gone = outline.arranged(template, [each.section for each in held.values()])
+    """Switch to a template; no text is lost, and dropped sections can be restored."""
+    by_id = {each.id: each for each in _all(session, sig)}
+    wanted, dropped = outline.arranged(
+        template, [each.section for each in by_id.values()]
+    )
     for each in wanted:
         if not each.id:
             rows.add(session, paper_id, each)
-        elif each != held[each.id].section:
+        elif each != by_id[each.id].section:
             values = {"title": each.title, "mode": each.mode, "position": each.position}
-            rows.change(session, held[each.id], removed_at=None, **values)
-    for each in gone:
-        rows.remove(session, held[each.id])
+            rows.change(session, by_id[each.id], removed_at=None, **values)
+    for each in dropped:
+        rows.remove(session, by_id[each.id])
 
 
 def _all(session: Session, sig: Sig) -> tuple[Kept, ...]:
@@ -65,23 +66,23 @@ def _all(session: Session, sig: Sig) -> tuple[Kept, ...]:
 def _make_room(
     session: Session, sig: Sig, paper_id: int, keys: Collection[str]
 ) -> None:
-    held = {each.section.key: each for each in _all(session, sig)}
-    here = [each.section for each in held.values() if not each.section.is_removed]
+    by_key = {each.section.key: each for each in _all(session, sig)}
+    present = [each.section for each in by_key.values() if not each.section.is_removed]
     new = [
         Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
         for theme in themes.themes(session, sig.id)
-        if (key := opening_key(theme)) in keys and key not in held
+        if (key := opening_key(theme)) in keys and key not in by_key
     ]
     added = [rows.add(session, paper_id, each) for each in new]
-    for kept in (held[key] for key in keys if key in held):
+    for kept in (by_key[key] for key in keys if key in by_key):
         if kept.section.is_removed and kept.section.body is None:
             rows.change(session, kept, removed_at=None)
             added.append(kept.id)
     if added:
-        order = [each.id for each in here]
+        order = [each.id for each in present]
         near = (
             place
-            for place, each in enumerate(here, start=1)
+            for place, each in enumerate(present, start=1)
             if each.key == "practices" or each.is_opening
         )
         place = max(near, default=len(order))
@@ -91,15 +92,15 @@ def _make_room(
 def set_title(work: Work, title: str, subtitle: str, **more: str | None) -> None:
     """Store the paper's title and subtitle, and any other of its fields."""
     ensure(work.session, work.sig)
-    known = paper_rows.paper(work.session, work.sig.id) or first_paper(work.sig)
+    paper = paper_rows.paper(work.session, work.sig.id) or first_paper(work.sig)
     facts: dict[str, Any] = {"title": title, "subtitle": subtitle, **more}
     paper_rows.update_paper(
-        work.session, work.sig.id, replace(known, sections=(), **facts)
+        work.session, work.sig.id, replace(paper, sections=(), **facts)
     )
 
 
 def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T]]:
-    """Do as ``reads``; a group that has no outline yet gets the default one first."""
+    """Like ``reads``, but first creates the default outline if there is none."""
 
     def make(does: Does[P, T]) -> UseCase[P, T]:
         read = reads(permission)(does)
@@ -113,8 +114,10 @@ def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T
         ) -> T:
             require_permission(clock, caller, permission)
             with db.read() as session:
-                here = [each.section for each in rows.listed(session, caller.sig.id)]
-            if not here or outline.is_former_default(here):
+                sections = [
+                    each.section for each in rows.listed(session, caller.sig.id)
+                ]
+            if not sections or outline.is_former_default(sections):
                 with db.begin() as session:
                     ensure(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)
@@ -125,11 +128,11 @@ def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T
 
 
 def find(work: Asked, name: str | int) -> Kept:
-    """Return a section by its id, or by what somebody typed.
+    """Find a section by id or by user input.
 
     Raises:
-        InvalidInputError: several are called that.
-        NotFoundError: there is none.
+        InvalidInputError: The input is ambiguous.
+        NotFoundError: Nothing matches.
     """
     if isinstance(name, int):
         return rows.find(work.session, work.sig.id, name)
@@ -137,12 +140,12 @@ def find(work: Asked, name: str | int) -> Kept:
 
 
 def listed(work: Work, *, is_removed: bool = False) -> tuple[Kept, ...]:
-    """Return the sections of the paper in order, or those taken out of it."""
+    """Return the paper's sections in order, or the removed ones."""
     return rows.listed(work.session, work.sig.id, is_removed=is_removed)
 
 
 def write(work: Work, kept: Kept, body: str, base: int, reason: str) -> int:
-    """Store a text that was made from the revision ``base``, and return its number."""
+    """Save a text based on revision ``base``, and return the new revision number."""
     return rows.write(
         work.session,
         kept.id,
@@ -155,38 +158,38 @@ def write(work: Work, kept: Kept, body: str, base: int, reason: str) -> int:
 
 
 def is_writer(work: Asked, kept: Kept) -> bool:
-    """Whether the caller may write this section today."""
+    """Whether the caller may write this section."""
     return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, kept)
 
 
 def require_writer(work: Asked, kept: Kept) -> None:
-    """Let editors pass, and whoever the section is given to.
+    """Check that the caller is an editor or the section's owner.
 
     Raises:
-        NotAllowedError: it is somebody else's.
+        NotAllowedError: They are neither.
     """
     if may_write(work.caller.actor, kept):
         return
     who = owner_words(kept, people(work))
     raise NotAllowedError(
-        f"{kept.section.title} is written by {who} and the editors. You can say what "
-        f"you think of it: /whitepaper comment {kept.section.key}"
+        f"Only the editors and the owner ({who}) can edit {kept.section.title}. You "
+        f"can comment with /whitepaper comment {kept.section.key}"
     )
 
 
 def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
-    """Return who should write a section, by role or cluster and never by name."""
+    """Describe a section's owner by role or cluster, never by name."""
     if kept.owner_person_id is not None and not kept.has_lost_owner:
         return known.get(kept.owner_person_id, SOMEBODY)
-    return kept.section.owner_name or "nobody yet"
+    return kept.section.owner_name or "unassigned"
 
 
 def people(work: Asked) -> Mapping[int, str]:
-    """Return what everybody of the group is, by cluster and role."""
+    """Return a label of cluster and role for each member, by person id."""
     names = {e.id: e.name for e in work.clusters()}
-    found = {}
+    labels = {}
     for each in work.roster():
         role = each.place.role.replace("_", " ")
         name = names.get(each.place.cluster_id or 0)
-        found[each.person.id] = f"{name} ({role})" if name else f"the {role}"
-    return found
+        labels[each.person.id] = f"{name} ({role})" if name else f"the {role}"
+    return labels

@@ -1,4 +1,4 @@
-"""Importing an edited draft or a group's own paper: preview, then all or nothing."""
+"""Imports an edited draft or an existing paper: preview, then apply atomically."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -41,13 +41,13 @@ from storage.database import Database
 from storage.whitepaper import editions as rows
 from storage.whitepaper import sections
 
-# Long enough for a holiday; what nobody wanted then is not kept any longer.
+# The retention period for unconfirmed imports: long enough for a holiday.
 _KEPT = timedelta(days=60)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Looked:
-    """What an edited draft would change; ``is_taken`` when that is done already."""
+    """An import and its plan; ``is_taken`` means it has been applied."""
 
     import_id: int
     name: str
@@ -64,13 +64,13 @@ def look(
     data: bytes,
     notes: Sequence[GeneratedEdit] = (),
 ) -> Looked:
-    """Read an edited draft and keep it until somebody says yes to what it changes.
+    """Plan an import and store it until it is confirmed.
 
-    ``notes`` are what it says beside its text, if it was a Word file.
+    ``notes`` are a Word file's suggestions and losses.
 
     Raises:
-        ImportRejectedError: it is no draft of this group, or its markers are broken.
-        NotAllowedError: the caller may not.
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
+        NotAllowedError: The caller lacks permission.
     """
     require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
     by = caller.person.id
@@ -86,38 +86,38 @@ def look_for(
     notes: Sequence[GeneratedEdit] = (),
     by: int | None = None,
 ) -> Looked:
-    """Read an edited draft; without a person it is the operator who brings it.
+    """Plan and store an import; without ``by`` it comes from the operator.
 
     Raises:
-        ImportRejectedError: it is no draft of this group, or its markers are broken.
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
     with db.begin() as session:
-        ensure(session, sig)  # a first draft is made before an outline is stored
-    # Nobody waits for a large draft to be compared: that is before the writing begins.
+        ensure(session, sig)  # the first draft may predate the stored outline
+    # Compare outside the write transaction, so that a large draft blocks no one.
     with db.read() as session:
-        found = planned(session, sig.id, data, notes)
+        import_plan = planned(session, sig.id, data, notes)
     new = PaperImport(
         person_id=by,
         name=file_name,
         text=decoded(data),
-        preview=preview_of(found),
+        preview=preview_of(import_plan),
         notes=tuple(notes),
     )
     with db.begin() as session:
         import_id = rows.add_import(session, sig.id, new)
-    return Looked(import_id=import_id, name=file_name, plan=found)
+    return Looked(import_id=import_id, name=file_name, plan=import_plan)
 
 
 def take(db: Database, clock: Clock, caller: Caller, *, import_id: int) -> Looked:
-    """Change what the preview said, all of it or nothing; twice is once.
+    """Apply a previewed import, atomically and idempotently.
 
-    If the paper was changed since, nothing is done and the result is a new preview:
-    ``is_taken`` is False.
+    If the paper has changed since the preview, nothing is applied and the result is a
+    new preview with ``is_taken`` False.
 
     Raises:
-        InvalidTransitionError: it was discarded.
-        NotAllowedError: the caller may not.
-        NotFoundError: it is not kept any more.
+        InvalidTransitionError: The import was discarded.
+        NotAllowedError: The caller lacks permission.
+        NotFoundError: The import has expired.
     """
     require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
     return take_for(db, clock, caller.sig, import_id=import_id, by=caller.person.id)
@@ -126,7 +126,7 @@ def take(db: Database, clock: Clock, caller: Caller, *, import_id: int) -> Looke
 def take_for(
     db: Database, clock: Clock, sig: Sig, *, import_id: int, by: int | None = None
 ) -> Looked:
-    """Change what the preview said; without a person it is the operator who does."""
+    """Apply a previewed import; without ``by`` the operator does so."""
 
     def once() -> Looked:
         with db.begin() as session:
@@ -136,22 +136,22 @@ def take_for(
     try:
         return once()
     except StaleTextError:
-        # Somebody saved a text just then: the second look finds it.
+        # Someone saved a text concurrently; the retry takes it into account.
         return once()
 
 
 @saves(Permission.IMPORT_WHITEPAPER)
 def discard(work: Asked, *, import_id: int) -> str:
-    """Say no to an edited draft, unless it was taken already; return its name."""
-    kept = rows.lock(work.session, work.sig.id, import_id)
-    if kept.state is ImportState.TAKEN:
-        raise InvalidTransitionError(f"{kept.name} is in the paper already.")
-    rows.change(work.session, kept, state=ImportState.DISCARDED)
-    return kept.name
+    """Discard an import that has not been applied, and return its file name."""
+    stored = rows.lock(work.session, work.sig.id, import_id)
+    if stored.state is ImportState.TAKEN:
+        raise InvalidTransitionError(f"{stored.name} has already been imported.")
+    rows.change(work.session, stored, state=ImportState.DISCARDED)
+    return stored.name
 
 
 def forget_old(db: Database, clock: Clock) -> int:
-    """Delete files that nobody said yes to for a long time; return how many."""
+    """Delete expired unconfirmed imports, and return how many."""
     with db.begin() as session:
         return rows.forget_before(session, clock() - _KEPT)
 
@@ -159,98 +159,117 @@ def forget_old(db: Database, clock: Clock) -> int:
 def planned(
     session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit] = ()
 ) -> Plan:
-    """Return what an edited draft would change in the paper of today.
+    """Plan a file's import against the current paper.
 
     Raises:
-        ImportRejectedError: it is no draft of this group, or its markers are broken.
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
     notes, losses = parted(notes)
     if manuscript := Manuscript.from_stored(data):
         sig = sigs.get(session, sig_id)
         paper = papers.paper(session, sig_id, with_removed=True) or first_paper(sig)
         has_title = not has_default_title(paper, sig.name)
-        found = plan_chapters(manuscript, paper, notes, has_title=has_title)
-        return replace(found, losses=(*losses, *found.losses))
+        import_plan = plan_chapters(manuscript, paper, notes, has_title=has_title)
+        return replace(import_plan, losses=(*losses, *import_plan.losses))
     incoming = read(data)
     edition, is_exact = bases.find(session, sig_id, incoming)
-    found = plan(incoming, edition, bases.writable(session, sig_id), is_exact=is_exact)
-    generated = (*found.generated, *notes)
-    return replace(found, generated=generated, losses=(*losses, *found.losses))
+    import_plan = plan(
+        incoming, edition, bases.writable(session, sig_id), is_exact=is_exact
+    )
+    generated = (*import_plan.generated, *notes)
+    return replace(
+        import_plan, generated=generated, losses=(*losses, *import_plan.losses)
+    )
 
 
 def kept_file(work: Work, import_id: int) -> tuple[PaperImport, Plan]:
-    """Return an edited draft that nobody else takes or discards, and what it changes.
+    """Lock a stored import and return it with its current plan.
 
     Raises:
-        InvalidTransitionError: it was discarded.
-        NotFoundError: it is not kept any more.
+        InvalidTransitionError: The import was discarded.
+        NotFoundError: The import has expired.
     """
-    kept = rows.lock(work.session, work.sig.id, import_id)
-    if kept.state is ImportState.DISCARDED:
-        message = f"{kept.name} was discarded. Add it again: /whitepaper import"
+    stored = rows.lock(work.session, work.sig.id, import_id)
+    if stored.state is ImportState.DISCARDED:
+        message = (
+            f"{stored.name} has been discarded. Upload it again with /whitepaper "
+            "import."
+        )
         raise InvalidTransitionError(message)
-    return kept, planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
+    return stored, planned(
+        work.session, work.sig.id, stored.text.encode(), stored.notes
+    )
 
 
 def _take(work: Work, import_id: int) -> Looked:
-    kept, found = kept_file(work, import_id)
-    looked = Looked(import_id=kept.id, name=kept.name, plan=found)
-    if kept.state is not ImportState.TAKEN:
-        if preview_of(found) != kept.preview:
-            rows.change(work.session, kept, preview=preview_of(found))
-            return looked
-        _store(work, kept, found)
-    return replace(looked, is_taken=True)
+    stored, import_plan = kept_file(work, import_id)
+    result = Looked(import_id=stored.id, name=stored.name, plan=import_plan)
+    if stored.state is not ImportState.TAKEN:
+        if preview_of(import_plan) != stored.preview:
+            rows.change(work.session, stored, preview=preview_of(import_plan))
+            return result
+        _store(work, stored, import_plan)
+    return replace(result, is_taken=True)
 
 
-def _store(work: Work, kept: PaperImport, found: Plan) -> None:
-    edited = [each.key for each in found.taken if not each.chapter]
+def _store(work: Work, kept: PaperImport, import_plan: Plan) -> None:
+    edited = [each.key for each in import_plan.taken if not each.chapter]
     paper_id = ensure(work.session, work.sig, written=edited)
-    _change_outline(work, paper_id, found)
-    there = {each.section.key: each for each in listed(work)}
-    source = f"Edited draft {found.version}:" if found.version else "Imported from"
+    _change_outline(work, paper_id, import_plan)
+    by_key = {each.section.key: each for each in listed(work)}
+    source = (
+        f"Edited draft {import_plan.version}:"
+        if import_plan.version
+        else "Imported from"
+    )
     reason = f"{source} {kept.name}"[:REASON_LIMIT]
-    for edit in found.taken:
-        write(work, there[edit.key], edit.result, edit.revision, reason)
-    waiting = rows.conflicts(work.session, work.sig.id) if found.conflicts else ()
-    for edit in found.conflicts:
-        if any((e.key, e.edited) == (edit.key, edit.edited) for e in waiting):
-            continue  # the same file once more
-        section_id = there[edit.key].id if edit.key in there else None
+    for edit in import_plan.taken:
+        write(work, by_key[edit.key], edit.result, edit.revision, reason)
+    open_conflicts = (
+        rows.conflicts(work.session, work.sig.id) if import_plan.conflicts else ()
+    )
+    for edit in import_plan.conflicts:
+        if any((e.key, e.edited) == (edit.key, edit.edited) for e in open_conflicts):
+            continue  # the same file again
+        section_id = by_key[edit.key].id if edit.key in by_key else None
         rows.add_conflict(work.session, work.sig.id, kept.id, edit, section_id)
-    if found.unplaced:
-        room = there.get(UNPLACED) or _make_room(work, paper_id)
-        text = "\n\n".join(filter(None, [room.body, found.unplaced]))
-        write(work, room, text, room.section.revision, reason)
+    if import_plan.unplaced:
+        unplaced = by_key.get(UNPLACED) or _make_room(work, paper_id)
+        text = "\n\n".join(filter(None, [unplaced.body, import_plan.unplaced]))
+        write(work, unplaced, text, unplaced.section.revision, reason)
     rows.change(work.session, kept, state=ImportState.TAKEN)
     work.log("imported", "paper_import", kept.id)
 
 
-def _change_outline(work: Work, paper_id: int, found: Plan) -> None:
-    """Make room for the chapters of a paper that the group wrote elsewhere."""
-    if (found.title or found.subtitle) and (
+def _change_outline(work: Work, paper_id: int, import_plan: Plan) -> None:
+    """Apply the title and outline changes from a paper written outside Convenor."""
+    if (import_plan.title or import_plan.subtitle) and (
         paper := papers.paper(work.session, work.sig.id)
     ):
-        set_title(work, found.title or paper.title, found.subtitle or paper.subtitle)
-    if not found.sections:
+        set_title(
+            work,
+            import_plan.title or paper.title,
+            import_plan.subtitle or paper.subtitle,
+        )
+    if not import_plan.sections:
         return
-    held = {e.section.key: e for e in listed(work) + listed(work, is_removed=True)}
-    ids = {key: each.id for key, each in held.items()}
-    for new in found.sections:
-        if (old := held.get(new.key)) is None:
+    by_key = {e.section.key: e for e in listed(work) + listed(work, is_removed=True)}
+    ids = {key: each.id for key, each in by_key.items()}
+    for new in import_plan.sections:
+        if (old := by_key.get(new.key)) is None:
             ids[new.key] = sections.add(work.session, paper_id, new)
         elif old.section.is_removed or old.section.mode is not new.mode:
             values = {"title": new.title, "mode": new.mode, "removed_at": None}
             sections.change(work.session, old, **values)
-    sections.reorder(work.session, [ids[key] for key in found.order])
+    sections.reorder(work.session, [ids[key] for key in import_plan.order])
 
 
 def _make_room(work: Work, paper_id: int) -> Kept:
-    """Return the section for text that stood nowhere, last in the outline."""
-    for kept in listed(work, is_removed=True):
-        if kept.section.key == UNPLACED:
-            sections.change(work.session, kept, removed_at=None)
-            return kept
+    """Create or restore the section for unplaced text, at the end of the outline."""
+    for stored in listed(work, is_removed=True):
+        if stored.section.key == UNPLACED:
+            sections.change(work.session, stored, removed_at=None)
+            return stored
     last = max((each.section.position for each in listed(work)), default=0)
     by_hand = SectionMode.HANDWRITTEN
     new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
@@ -259,30 +278,32 @@ def _make_room(work: Work, paper_id: int) -> Kept:
 
 @reads(Permission.IMPORT_WHITEPAPER)
 def waiting(work: Asked) -> tuple[Conflict, ...]:
-    """Return the sections for which nobody has chosen a text yet."""
+    """Return the unresolved conflicts."""
     return rows.conflicts(work.session, work.sig.id)
 
 
 @reads(Permission.IMPORT_WHITEPAPER)
 def to_settle(work: Asked, *, conflict_id: int) -> Choice:
-    """Return both texts, for the form, unless somebody chose already."""
+    """Return an unresolved conflict, for its modal."""
     return _choice(work, conflict_id)
 
 
 def _choice(work: Asked, conflict_id: int) -> Choice:
-    found = rows.conflict(work.session, work.sig.id, conflict_id)
-    found.require_open()
-    kept = next((each for each in listed(work) if each.section.key == found.key), None)
-    return Choice(conflict=found, kept=kept)
+    conflict = rows.conflict(work.session, work.sig.id, conflict_id)
+    conflict.require_open()
+    stored = next(
+        (each for each in listed(work) if each.section.key == conflict.key), None
+    )
+    return Choice(conflict=conflict, kept=stored)
 
 
 @saves(Permission.IMPORT_WHITEPAPER)
 def settle(work: Asked, *, chosen: Chosen) -> Choice:
-    """Make a text the section's newest and close the conflict.
+    """Resolve a conflict by saving the chosen text.
 
-    What the section says already is kept without a new revision, also where it takes
-    none because it is locked or out of the paper. If the section has a newer text than
-    the person looked at, nothing is done and the result is not settled.
+    Keeping the current text creates no revision, so it also works for a locked or
+    removed section. If the section has changed since the user saw it, nothing is saved
+    and the conflict stays open.
     """
     choice = _choice(work, chosen.conflict_id)
     if choice.revision != chosen.base_revision:
@@ -290,7 +311,7 @@ def settle(work: Asked, *, chosen: Chosen) -> Choice:
     body, state = chosen.text_of(choice), ConflictState.KEPT
     if choice.kept is not None and body != choice.current:
         state = ConflictState.TAKEN
-        write(work, choice.kept, body, choice.revision, "Chosen between two texts")
+        write(work, choice.kept, body, choice.revision, "Import conflict resolved")
     rows.choose(
         work.session, choice.conflict, state=state, person_id=work.caller.person.id
     )
@@ -300,7 +321,7 @@ def settle(work: Asked, *, chosen: Chosen) -> Choice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remarked:
-    """The sections that have comments now, and how many edits were too many."""
+    """The sections that received comments, and the number of edits over the limit."""
 
     titles: tuple[str, ...]
     left: int
@@ -310,18 +331,20 @@ class Remarked:
 def keep_as_comments(
     work: Asked, *, import_id: int, most: int = MOST_REMARKS
 ) -> Remarked:
-    """Make a comment of each edit that an import does not take; twice is once."""
-    kept, found = kept_file(work, import_id)
+    """Save the edits that an import does not apply as comments; idempotent."""
+    stored, import_plan = kept_file(work, import_id)
     ensure(work.session, work.sig)
-    here, titles = listed(work), []
-    there = {each.section.key: each for each in here}
-    for edit in found.generated[:most]:
-        # A section that was taken out since has no comments any more.
+    present, titles = listed(work), []
+    by_key = {each.section.key: each for each in present}
+    for edit in import_plan.generated[:most]:
+        # A section that has since been removed cannot take comments.
         parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
-        about = there.get(edit.section) or there.get(parent) or here[0]
-        said = remark(edit, file_name=kept.name)
-        made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
-        windows.pass_on(work, made, anchor=edit.anchor)
-        titles.append(about.section.title)
-    left = max(0, len(found.generated) - most)
+        target = by_key.get(edit.section) or by_key.get(parent) or present[0]
+        content = remark(edit, file_name=stored.name)
+        comment = say(
+            work, target, said=content, nonce=nonce(edit, version=import_plan.version)
+        )
+        windows.pass_on(work, comment, anchor=edit.anchor)
+        titles.append(target.section.title)
+    left = max(0, len(import_plan.generated) - most)
     return Remarked(titles=tuple(dict.fromkeys(titles)), left=left)

@@ -1,4 +1,4 @@
-"""The outline of the paper: its sections, whose they are, and how far."""
+"""Use cases for the outline: its sections, their owners and their states."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace
@@ -36,14 +36,14 @@ from storage.whitepaper import sections as rows
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def outline(work: Asked) -> Outline:
-    """Return the outline; a group without a paper gets the default one now."""
+    """Return the outline, creating the default one if there is none."""
     return _outline(work)
 
 
 def _outline(work: Asked) -> Outline:
-    known, here = people(work), listed(work)
+    labels, present = people(work), listed(work)
     return Outline(
-        cards=tuple(_card(work, kept, known) for kept in here),
+        cards=tuple(_card(work, stored, labels) for stored in present),
         removed=listed(work, is_removed=True),
         may_change=work.may(Permission.OUTLINE_WHITEPAPER),
     )
@@ -66,7 +66,7 @@ def _card(work: Asked, kept: Kept, known: Mapping[int, str]) -> Card:
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def start(work: Asked, *, template: Template) -> Outline:
-    """Start from a template: no text is lost, and what is taken out can come back."""
+    """Switch to a template; no text is lost, and dropped sections can be restored."""
     paper_id = ensure(work.session, work.sig)
     rearrange(work.session, work.sig, paper_id, template)
     work.log("started", "outline", paper_id)
@@ -75,26 +75,26 @@ def start(work: Asked, *, template: Template) -> Outline:
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def move(work: Asked, *, section_id: int, place: int, step: int) -> Outline:
-    """Move a section one place up (-1) or down (1) from where the reader saw it.
+    """Move a section up (-1) or down (1) from the position that the user saw.
 
-    The same click twice moves it once.
+    A repeated click moves it only once.
     """
-    kept = _found(work, section_id)
+    stored = _found(work, section_id)
     order = [each.id for each in listed(work)]
-    if kept.id in order and order.index(kept.id) + 1 == place:
-        rows.reorder(work.session, outlines.moved(order, kept.id, step))
-        work.log("moved", "section", kept.id)
+    if stored.id in order and order.index(stored.id) + 1 == place:
+        rows.reorder(work.session, outlines.moved(order, stored.id, step))
+        work.log("moved", "section", stored.id)
     return _outline(work)
 
 
 def _found(work: Asked, section_id: int) -> Kept:
-    """Return a section while nobody else changes the outline."""
+    """Lock the outline and return a section."""
     ensure(work.session, work.sig)
     return find(work, section_id)
 
 
 def _changed(work: Asked, kept: Kept, verb: str, **values: object) -> Kept:
-    """Store facts of a section, and return it as it is then."""
+    """Update a section and return the result."""
     rows.change(work.session, kept, **values)
     work.log(verb, "section", kept.id)
     return find(work, kept.id)
@@ -102,27 +102,27 @@ def _changed(work: Asked, kept: Kept, verb: str, **values: object) -> Kept:
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def remove(work: Asked, *, section_id: int) -> Kept:
-    """Take a section out of the paper; its texts and comments are kept."""
-    kept = _found(work, section_id)
-    if kept.section.key == TITLE_PAGE:
-        raise InvalidTransitionError("Every paper has its title page; it stays.")
-    if kept.section.locked:
-        message = f"{kept.section.title} is locked. Unlock it first."
+    """Remove a section from the paper, keeping its text and comments."""
+    stored = _found(work, section_id)
+    if stored.section.key == TITLE_PAGE:
+        raise InvalidTransitionError("The title page can't be removed.")
+    if stored.section.locked:
+        message = f"{stored.section.title} is locked. Unlock it first."
         raise InvalidTransitionError(message)
-    if kept.section.is_removed:
-        return kept
-    return _changed(work, kept, "removed", removed_at=work.now)
+    if stored.section.is_removed:
+        return stored
+    return _changed(work, stored, "removed", removed_at=work.now)
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def put_back(work: Asked, *, section_id: int) -> Kept:
-    """Put a section back that was taken out, with its texts, at its place."""
-    kept = _found(work, section_id)
-    if kept.section.is_removed:
-        rows.change(work.session, kept, removed_at=None)
+    """Restore a removed section, with its text, to its former position."""
+    stored = _found(work, section_id)
+    if stored.section.is_removed:
+        rows.change(work.session, stored, removed_at=None)
         order = [each.id for each in listed(work)]
         rows.reorder(work.session, order)
-        work.log("put back", "section", kept.id)
+        work.log("put back", "section", stored.id)
     return find(work, section_id)
 
 
@@ -138,46 +138,46 @@ def retitle(work: Asked, *, typed: Values) -> str:
     return title
 
 
-_SENT = "This form was sent already: look at /whitepaper outline."
+_SENT = "This form has already been submitted. See /whitepaper outline."
 
 
 @reads(Permission.OUTLINE_WHITEPAPER)
 def additions(work: Asked) -> Additions:
-    """Return what the form of a new section offers."""
-    here = listed(work)
-    keys = {each.section.key for each in here}
-    known = tuple(each for key, each in outlines.KNOWN.items() if key not in keys)
-    return Additions(known=known, sections=here)
+    """Return the options for the new section modal."""
+    present = listed(work)
+    keys = {each.section.key for each in present}
+    available = tuple(each for key, each in outlines.KNOWN.items() if key not in keys)
+    return Additions(known=available, sections=present)
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def add(work: Asked, *, nonce: str, typed: Values) -> Kept:
-    """Add a section, a known one or one with a new title; the same nonce adds one."""
+    """Add a standard or custom section; idempotent by nonce."""
     paper_id, form = ensure(work.session, work.sig), Typed(typed)
-    here, known = listed(work), outlines.KNOWN.get(form.raw("known"))
-    title = form.line("title", TITLE_LIMIT) or (known.title if known else "")
+    present, standard = listed(work), outlines.KNOWN.get(form.raw("known"))
+    title = form.line("title", TITLE_LIMIT) or (standard.title if standard else "")
     if not work.is_first("section", nonce):
-        if added := _called(title, here):
+        if added := _called(title, present):
             return added
         raise InvalidInputError({"title": _SENT})
     if not names.keys(title):
-        form.complain("title", "Please give the section a title, or choose one above.")
-    _check_title(form, title, here)
+        form.complain("title", "Please enter a title or select a standard section.")
+    _check_title(form, title, present)
     mode = form.choice("mode", list(SectionMode)) or SectionMode.HANDWRITTEN
     form.require()
-    held = {e.section.key: e for e in here + listed(work, is_removed=True)}
+    by_key = {e.section.key: e for e in present + listed(work, is_removed=True)}
     new = Section(
-        key=known.key if known else outlines.new_key(title, [*held]),
+        key=standard.key if standard else outlines.new_key(title, [*by_key]),
         title=title,
-        position=len(held) + 1,
-        mode=known.mode if known else SectionMode(mode),
-        template=None if known else form.raw("template") or None,
+        position=len(by_key) + 1,
+        mode=standard.mode if standard else SectionMode(mode),
+        template=None if standard else form.raw("template") or None,
     )
-    if before := held.get(new.key):  # it was taken out, and comes back
+    if before := by_key.get(new.key):  # restore a removed section
         rows.change(work.session, before, title=title, removed_at=None)
     section_id = before.id if before else rows.add(work.session, paper_id, new)
-    order = [each.id for each in here]
-    places = {str(each.id): place for place, each in enumerate(here, start=1)}
+    order = [each.id for each in present]
+    places = {str(each.id): place for place, each in enumerate(present, start=1)}
     order.insert(places.get(form.raw("after"), len(order)), section_id)
     rows.reorder(work.session, order)
     work.log("added", "section", section_id)
@@ -189,32 +189,36 @@ def _called(title: str, sections: Iterable[Kept]) -> Kept | None:
 
 
 def _check_title(form: Typed, title: str, others: Iterable[Kept]) -> None:
-    if found := _called(title, others):
-        said = f"This reads the same as {found.section.title}; choose another title."
-        form.complain("title", said)
+    if duplicate := _called(title, others):
+        message = (
+            f"There's already a section called {duplicate.section.title}. Please "
+            "choose another title."
+        )
+        form.complain("title", message)
 
 
 _ASIDE = (
-    "People have written in this section. If it is only generated, their text is not "
-    "printed. Choose below to keep it aside, or leave the section mixed."
+    "This section has text of its own, which won't appear if you switch to automatic. "
+    "Confirm below that it should be hidden, or select “Automatic, plus your own "
+    "text”."
 )
 _REWRITTEN = (
-    "{} was written anew since you looked at it, so nothing was changed. Please read "
-    "it first."
+    "{} has been edited since you opened it, so nothing was changed. Please read the "
+    "new version first."
 )
-_NOT_HERE = "Please choose a member of this group: /sig members shows who is in it."
+_NOT_HERE = "Please select a member of this group (see /sig members)."
 
 
 @reads(Permission.OUTLINE_WHITEPAPER)
 def settings(work: Asked, *, section_id: int) -> Settings:
-    """Return what the form about a section shows."""
-    kept = find(work, section_id)
+    """Return the data for a section's settings modal."""
+    stored = find(work, section_id)
     clusters = work.active_clusters()
-    return Settings(kept=kept, clusters=clusters, user_id=_account(work, kept))
+    return Settings(kept=stored, clusters=clusters, user_id=_account(work, stored))
 
 
 def _account(work: Asked, kept: Kept) -> str | None:
-    """Return the account of whoever should write it, if they have one."""
+    """Return the Slack user id of a section's owner, if there is one."""
     if kept.owner_person_id is None or kept.has_lost_owner:
         return None
     return member_rows.person(work.session, kept.owner_person_id).user_id
@@ -222,19 +226,19 @@ def _account(work: Asked, kept: Kept) -> str | None:
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def change(work: Asked, *, section_id: int, version: int, typed: Values) -> Kept:
-    """Store title, mode, owner and due date; the key stays for ever.
+    """Update a section's title, mode, owner and due date; its key never changes.
 
-    It asks whether a text should be kept aside that would not be printed any more.
+    A mode that would hide existing text needs confirmation.
     """
     ensure(work.session, work.sig)
-    kept, form = rows.lock(work.session, work.sig.id, section_id), Typed(typed)
-    part, title = kept.section, form.title("title", TITLE_LIMIT)
-    _check_title(form, title, (each for each in listed(work) if each.id != kept.id))
+    stored, form = rows.lock(work.session, work.sig.id, section_id), Typed(typed)
+    part, title = stored.section, form.title("title", TITLE_LIMIT)
+    _check_title(form, title, (each for each in listed(work) if each.id != stored.id))
     mode = SectionMode(form.choice("mode", list(SectionMode)) or part.mode)
     is_lost = mode is SectionMode.GENERATED and part.is_protected and part.has_words
     if is_lost and form.raw("aside") != "yes":
         form.complain("mode", _ASIDE)
-    person, cluster = _owner(work, form, kept)
+    person, cluster = _owner(work, form, stored)
     values: dict[str, object] = {
         "title": title,
         "mode": mode,
@@ -242,56 +246,56 @@ def change(work: Asked, *, section_id: int, version: int, typed: Values) -> Kept
     }
     values |= {"owner_person_id": person, "owner_cluster_id": cluster}
     form.require()
-    held = asdict(part) | asdict(kept)
-    if all(held[name] == value for name, value in values.items()):
-        return kept  # nothing new, or the same save twice
-    return _changed(work, replace(kept, version=version), "changed", **values)
+    current = asdict(part) | asdict(stored)
+    if all(current[name] == value for name, value in values.items()):
+        return stored  # unchanged, or a duplicate submission
+    return _changed(work, replace(stored, version=version), "changed", **values)
 
 
 def _owner(work: Asked, form: Typed, kept: Kept) -> tuple[int | None, int | None]:
-    """Read who should write it: somebody of the group, or a cluster."""
+    """Parse the selected owner: a member or a cluster."""
     user_id, chosen = form.raw("person"), form.raw("cluster")
     if user_id and chosen:
-        form.complain("cluster", "Choose a person or a cluster, not both.")
+        form.complain("cluster", "Select either a person or a cluster, not both.")
     if chosen:
         active = work.active_clusters()
-        known = {str(each.id): each.id for each in active}
-        if chosen not in known:
-            form.complain("cluster", "Choose one of the list.")
-        return None, known.get(chosen)
+        cluster_ids = {str(each.id): each.id for each in active}
+        if chosen not in cluster_ids:
+            form.complain("cluster", "Please select a cluster from the list.")
+        return None, cluster_ids.get(chosen)
     if not user_id:
-        # An owner known by role only stays: no menu of accounts could show them.
+        # Keep an owner who has no Slack account, as the user menu cannot show them.
         stays = not kept.has_lost_owner and not _account(work, kept)
         return kept.owner_person_id if stays else None, None
-    place = place_of(work, user_id)
-    if place is None or place.role is Role.EXTERNAL:
+    membership = place_of(work, user_id)
+    if membership is None or membership.role is Role.EXTERNAL:
         form.complain("person", _NOT_HERE)
         return None, None
-    return place.person_id, None
+    return membership.person_id, None
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def lock(work: Asked, *, section_id: int, locked: bool) -> Kept:
-    """Lock a section against changes of its text, or unlock it."""
-    kept = rows.lock(work.session, work.sig.id, section_id)
-    if kept.section.locked is locked:
-        return kept
-    return _changed(work, kept, "locked" if locked else "unlocked", locked=locked)
+    """Lock or unlock a section's text."""
+    stored = rows.lock(work.session, work.sig.id, section_id)
+    if stored.section.locked is locked:
+        return stored
+    return _changed(work, stored, "locked" if locked else "unlocked", locked=locked)
 
 
 @saves(Permission.WRITE_SECTION)
 def step(work: Asked, *, section_id: int, revision: int, state: SectionState) -> Kept:
-    """Say how far a section is; that it is agreed only those who lead the group.
+    """Change a section's state; only the chair or secretariat can mark it agreed.
 
-    ``revision`` is the text that the reader has seen: nobody agrees to another one.
+    ``revision`` is the one the user saw, so that no one agrees to a text unseen.
     """
     if state is SectionState.AGREED:
         work.require(Permission.OUTLINE_WHITEPAPER)
-    kept = rows.lock(work.session, work.sig.id, section_id)
-    require_writer(work, kept)
-    if kept.section.state is state:
-        return kept
-    if kept.section.revision != revision:
-        raise StaleVersionError(_REWRITTEN.format(kept.section.title))
-    require_step(kept, state)
-    return _changed(work, kept, state, state=state)
+    stored = rows.lock(work.session, work.sig.id, section_id)
+    require_writer(work, stored)
+    if stored.section.state is state:
+        return stored
+    if stored.section.revision != revision:
+        raise StaleVersionError(_REWRITTEN.format(stored.section.title))
+    require_step(stored, state)
+    return _changed(work, stored, state, state=state)

@@ -1,4 +1,4 @@
-"""Publishing the paper, withdrawing it, and what stands in the way."""
+"""Use cases for publishing and withdrawing editions, and checking readiness."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -30,16 +30,16 @@ from storage import whitepaper as rows
 from storage.whitepaper import comments, editions
 
 REASON_LIMIT = 500
-_BLOCKED = "The paper cannot be published yet. What is in the way: /whitepaper status"
+_BLOCKED = "The paper can't be published yet. See /whitepaper status for what's needed."
 _CHANGED = (
-    "A practice was changed or withdrawn while the paper was assembled. Nothing was "
-    "published; please try again."
+    "A practice was edited or withdrawn while I was preparing the paper. Nothing has "
+    "been published. Please try again."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Publication:
-    """What is assembled to be published: the edition and what it prints."""
+    """An edition to publish, with the practices and images that it contains."""
 
     edition: Edition
     practices: Collection[int]
@@ -48,87 +48,93 @@ class Publication:
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def status(work: Asked) -> Readiness:
-    """Return how far the paper is, for everybody who may read it."""
+    """Return the paper's status."""
     return _readiness(work, rows.snapshot(work.session, work.sig.id))
 
 
 @reads(Permission.PUBLISH_WHITEPAPER)
 def to_publish(work: Asked) -> tuple[Snapshot, date, Readiness]:
-    """Return what would be published, the day it speaks of, and what is in the way."""
+    """Return the snapshot to publish, today's date and the paper's readiness."""
     snapshot = rows.snapshot(work.session, work.sig.id)
-    found = _readiness(work, snapshot)
+    readiness = _readiness(work, snapshot)
     newest = snapshot.newest
     if not (newest and newest.is_published and snapshot.paper.is_published):
-        paper = replace(snapshot.paper, status=PUBLISHED, version=found.version)
+        paper = replace(snapshot.paper, status=PUBLISHED, version=readiness.version)
         snapshot = replace(snapshot, paper=paper)
-    return snapshot, work.today, found
+    return snapshot, work.today, readiness
 
 
 @saves(Permission.PUBLISH_WHITEPAPER)
 def publish(work: Asked, *, publication: Publication) -> Edition:
-    """Keep an edition as the paper itself; the same one twice is one.
+    """Publish an edition; idempotent.
 
-    Authors of the practices that it prints hear of it. It is refused where texts wait
-    for a choice or a place, and where what may be printed changed meanwhile.
+    The authors of its practices are notified. It fails if there are conflicts or
+    unplaced text, or if the set of printable practices has changed.
     """
     session, sig, edition = work.session, work.sig, publication.edition
-    for known in editions.all_editions(session, sig.id):
-        if known.is_published and known.sha256 == edition.sha256:
-            return known
+    for existing in editions.all_editions(session, sig.id):
+        if existing.is_published and existing.sha256 == edition.sha256:
+            return existing
     printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
     if not printed or editions.conflicts(session, sig.id) or has_unplaced(listed(work)):
         raise InvalidTransitionError(_BLOCKED)
     if {each.number for each in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
-    settled = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
-    kept = editions.add(session, sig.id, settled, pictures=publication.pictures)
+    published = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
+    stored = editions.add(session, sig.id, published, pictures=publication.pictures)
     for practice in printed:
         practices.publish(work, practice.id)
-    _set_status(work, PUBLISHED, kept.version)
-    work.log("published", "edition", kept.id)
-    return kept
+    _set_status(work, PUBLISHED, stored.version)
+    work.log("published", "edition", stored.id)
+    return stored
 
 
 @reads(Permission.PUBLISH_WHITEPAPER)
 def to_withdraw(work: Asked, *, version: str) -> Edition:
-    """Return a published edition, for the form; "" is the newest."""
+    """Return a published edition for the withdrawal modal; "" means the latest."""
     return _withdrawable(work, version)
 
 
 @saves(Permission.PUBLISH_WHITEPAPER)
 def withdraw(work: Asked, *, version: str, reason: str) -> Edition:
-    """Take a published edition back; the group is told why.
+    """Withdraw a published edition and announce the reason.
 
-    Copies that people have cannot be recalled.
+    Copies that have been shared cannot be recalled.
     """
     form = Typed({"reason": reason})
-    said = form.text("reason", REASON_LIMIT, missing="Say why: the group reads it.")
+    explanation = form.text(
+        "reason",
+        REASON_LIMIT,
+        missing="Please give a reason. It will be shared with the group.",
+    )
     form.require()
-    found, state = _withdrawable(work, version), EditionState.WITHDRAWN
-    gone = replace(found, state=state, said=said or "", settled_at=work.now)
-    editions.settle(work.session, found, gone)
+    edition, state = _withdrawable(work, version), EditionState.WITHDRAWN
+    withdrawn = replace(
+        edition, state=state, said=explanation or "", settled_at=work.now
+    )
+    editions.settle(work.session, edition, withdrawn)
     _set_status(work, DRAFTING)
-    work.log("withdrew", "edition", found.id)
-    key = f"edition:{found.id}:withdrawn"
-    work.announce(MessageKind.EDITION_WITHDRAWN, found.id, key=key)
-    return gone
+    work.log("withdrew", "edition", edition.id)
+    key = f"edition:{edition.id}:withdrawn"
+    work.announce(MessageKind.EDITION_WITHDRAWN, edition.id, key=key)
+    return withdrawn
 
 
 @tells
 def for_message(work: Work, message: Message) -> Edition | None:
-    """Return the edition that a message speaks of."""
-    known = editions.all_editions(work.session, work.sig.id)
-    return next((each for each in known if each.id == message.object_id), None)
+    """Load the edition that a message is about."""
+    stored = editions.all_editions(work.session, work.sig.id)
+    return next((each for each in stored if each.id == message.object_id), None)
 
 
 def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
-    document, here = assemble(snapshot, as_of=work.today), listed(work)
-    unwritten = (e for e in here if e.section.is_wanted and not e.section.locked)
+    document, sections = assemble(snapshot, as_of=work.today), listed(work)
+    unwritten = (e for e in sections if e.section.is_wanted and not e.section.locked)
     return Readiness(
         today=work.today,
         version=next_publication(snapshot.editions),
         newest=snapshot.newest,
-        sections=here,
+        sections=sections,
         gaps=document.missing,
         practices=document.counts.practices,
         conflicts=len(editions.conflicts(work.session, work.sig.id)),
@@ -141,19 +147,19 @@ def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
 
 
 def _withdrawable(work: Work, version: str) -> Edition:
-    known = () if version else editions.all_editions(work.session, work.sig.id)
-    published = [each for each in known if each.is_published]
-    found = (
+    stored = () if version else editions.all_editions(work.session, work.sig.id)
+    published = [each for each in stored if each.is_published]
+    edition = (
         published[-1]
         if published
         else editions.find(work.session, work.sig.id, version)
     )
-    require_withdrawable(found)
-    return found
+    require_withdrawable(edition)
+    return edition
 
 
 def _set_status(work: Work, status: str, version: str | None = None) -> None:
     ensure(work.session, work.sig)
-    known = rows.paper(work.session, work.sig.id) or first_paper(work.sig)
-    changed = replace(known, status=status, version=version or known.version)
+    paper = rows.paper(work.session, work.sig.id) or first_paper(work.sig)
+    changed = replace(paper, status=status, version=version or paper.version)
     rows.update_paper(work.session, work.sig.id, replace(changed, sections=()))

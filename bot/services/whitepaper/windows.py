@@ -1,4 +1,4 @@
-"""Times for comments, and what the channel and authors are told about comments."""
+"""Comment periods, and notifications about comments."""
 
 from contextlib import suppress
 from datetime import datetime, timedelta
@@ -29,20 +29,20 @@ _USEFUL = timedelta(days=14)
 
 @reads_outline(Permission.OUTLINE_WHITEPAPER)
 def to_open(work: Asked) -> tuple[Kept, ...]:
-    """Return the sections that a time for comments may be about."""
+    """Return the sections that a comment period can cover."""
     return listed(work)
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def open_window(work: Asked, *, nonce: str, typed: Values) -> Window:
-    """Ask for comments until the end of a day; the channel is told once.
+    """Open a comment period until the end of a day, and announce it once.
 
-    What came too late for the last edition, and has no answer yet, is open again.
+    Unanswered late comments from the previous period are reopened.
     """
-    here = listed(work)
-    known = {each.section.key for each in here}
-    window = _read(work, Typed(typed), known, nonce=nonce)
-    covered = [each.id for each in here if window.covers(each.section.key)]
+    sections = listed(work)
+    keys = {each.section.key for each in sections}
+    window = _read(work, Typed(typed), keys, nonce=nonce)
+    covered = [each.id for each in sections if window.covers(each.section.key)]
     rows.take_up_late(work.session, work.sig.id, covered)
     added = rows.add_window(work.session, work.sig.id, window, by=work.actor_id)
     _tell(work, MessageKind.COMMENTS_OPENED, added, due=work.now)
@@ -53,16 +53,18 @@ def open_window(work: Asked, *, nonce: str, typed: Values) -> Window:
     return added
 
 
-def _read(work: Asked, form: Typed, known: set[str], *, nonce: str) -> Window:
+def _read(work: Asked, form: Typed, keys: set[str], *, nonce: str) -> Window:
     until = form.day("until")
     if until is None:
-        form.complain("until", "Please choose the last day for comments.")
-    sections = form.choices("sections", known)
+        form.complain("until", "Please select a closing date.")
+    sections = form.choices("sections", keys)
     note = form.text("note", NOTE_LIMIT) or ""
     form.require()
     closes_at = work.sig.end_of(until or work.now.date())
     if closes_at <= work.now:
-        raise InvalidInputError({"until": "This day is over. Choose a later one."})
+        raise InvalidInputError(
+            {"until": "That date has passed. Please select a later one."}
+        )
     return Window(
         nonce=nonce,
         sections=sections,
@@ -83,30 +85,30 @@ def _tell(work: Asked, kind: MessageKind, window: Window, *, due: datetime) -> N
 
 @saves(Permission.OUTLINE_WHITEPAPER)
 def end_window(work: Asked, *, window_id: int) -> Window:
-    """End a time for comments now; what is said later waits for the next edition."""
-    found = rows.window(work.session, work.sig.id, window_id)
-    if found.is_open(work.now):
-        rows.close_window(work.session, found, at=work.now)
-        reminder = _key(MessageKind.COMMENTS_REMINDER, found)
+    """End a comment period now; later comments are deferred to the next edition."""
+    period = rows.window(work.session, work.sig.id, window_id)
+    if period.is_open(work.now):
+        rows.close_window(work.session, period, at=work.now)
+        reminder = _key(MessageKind.COMMENTS_REMINDER, period)
         outbox.cancel(work.session, reminder, reason="ended early")
-        work.log("ended", "comments", found.id)
+        work.log("ended", "comments", period.id)
     return rows.window(work.session, work.sig.id, window_id)
 
 
 @tells
 def opened_for_message(work: Work, message: Message) -> Opened | None:
-    """Return the time for comments that a message tells of; None once it is over."""
-    found = rows.window(work.session, work.sig.id, message.object_id)
-    if not found.is_open(work.now):
+    """Load the comment period that a message is about; None once it has ended."""
+    period = rows.window(work.session, work.sig.id, message.object_id)
+    if not period.is_open(work.now):
         return None
-    about = (e.section for e in listed(work) if e.section.key in found.sections)
+    about = (e.section for e in listed(work) if e.section.key in period.sections)
     titles = tuple(each.title for each in about)
-    count = len(rows.listed(work.session, work.sig.id, window_id=found.id))
-    return Opened(window=found, titles=titles, zone=work.sig.zone, comments=count)
+    count = len(rows.listed(work.session, work.sig.id, window_id=period.id))
+    return Opened(window=period, titles=titles, zone=work.sig.zone, comments=count)
 
 
 def tell_answer(work: Asked, comment: Comment) -> None:
-    """Tell whoever made a comment what became of it, when they are awake."""
+    """Notify a comment's author of the reply, outside their quiet hours."""
     if comment.person_id in {None, work.actor_id} or comment.state is CommentState.OPEN:
         return
     person = members.person(work.session, comment.person_id or 0)
@@ -116,18 +118,18 @@ def tell_answer(work: Asked, comment: Comment) -> None:
 
 @tells
 def answer_for_message(work: Work, message: Message) -> Answered | None:
-    """Return the comment that a message tells its author of; None if it is open."""
-    found = rows.find(work.session, work.sig.id, message.object_id)
-    if found.state is CommentState.OPEN or found.person_id is None:
+    """Load the comment for a reply notification; None if it is open again."""
+    comment = rows.find(work.session, work.sig.id, message.object_id)
+    if comment.state is CommentState.OPEN or comment.person_id is None:
         return None
-    if members.membership(work.session, work.sig.id, found.person_id) is None:
+    if members.membership(work.session, work.sig.id, comment.person_id) is None:
         return None
-    kept = section_rows.find(work.session, work.sig.id, found.section_id)
-    return Answered(comment=found, section=kept.section.title, group=work.sig.name)
+    stored = section_rows.find(work.session, work.sig.id, comment.section_id)
+    return Answered(comment=comment, section=stored.section.title, group=work.sig.name)
 
 
 def pass_on(work: Work, comment: Comment, *, anchor: str) -> None:
-    """Tell the author of a comment that stood below the heading of their practice."""
+    """Forward a comment made on a practice's box to the practice's author."""
     kind, _, number = anchor.partition("-")
     if kind != "p" or not number.isdecimal():
         return
@@ -141,7 +143,7 @@ def pass_on(work: Work, comment: Comment, *, anchor: str) -> None:
 
 @tells
 def for_message(work: Work, message: Message) -> tuple[Practice, Comment] | None:
-    """Return the practice, and what is proposed for it."""
+    """Load a practice and the change suggested for it."""
     about = subject_of(message.key)
     comment = rows.find(work.session, work.sig.id, message.object_id)
     return practices.by_id(work.session, about.id if about else 0), comment

@@ -1,4 +1,4 @@
-"""Writing a section: reading it, saving a text, its history, taking an old one back."""
+"""Use cases for a section's text: editing, history, diffs and restoring."""
 
 from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError, InvalidTransitionError, NotFoundError
@@ -33,21 +33,21 @@ from bot.services.work import Asked, reads, saves
 from storage.database import Database
 from storage.whitepaper import sections as rows
 
-_TOO_LONG = "A reason may have {} characters; this one has {}."
+_TOO_LONG = "Please shorten the reason to {} characters. It has {}."
 
 
 @reads_outline(Permission.WRITE_SECTION)
 def to_edit(work: Asked, *, name: str | int) -> Editing:
-    """Return a section for the form; ``name`` is its id, key, place or title."""
-    kept = find(work, name)
-    _require_writable(work, kept)
-    unsaved = rows.unsaved(work.session, kept.id, work.caller.person.id)
-    return Editing(kept=kept, unsaved=unsaved)
+    """Return a section for editing; ``name`` is its id, key, position or title."""
+    stored = find(work, name)
+    _require_writable(work, stored)
+    unsaved = rows.unsaved(work.session, stored.id, work.caller.person.id)
+    return Editing(kept=stored, unsaved=unsaved)
 
 
 def _require_writable(work: Asked, kept: Kept) -> None:
     require_writer(work, kept)
-    # Whoever leads can unlock a section, and put it back, themselves.
+    # The chair and secretariat can unlock or restore a section themselves.
     leads = work.may(Permission.OUTLINE_WHITEPAPER)
     require_writable(kept.section, leads=leads)
 
@@ -62,15 +62,16 @@ def save(
     body: str,
     reason: str = "",
 ) -> Saved:
-    """Save a text as the newest; what is refused is kept for its author.
+    """Save a new revision; a rejected text is kept for its author.
 
-    Where somebody else saved meanwhile nothing is overwritten: the answer has both.
+    If someone else has saved since, nothing is overwritten and the result has both
+    versions.
 
     Raises:
-        InvalidInputError: the text cannot stand in a paper.
-        InvalidTransitionError: the section was locked, taken out or made generated.
-        NotAllowedError: it is somebody else's to write.
-        NotFoundError: there is no such section.
+        InvalidInputError: The text cannot be stored.
+        InvalidTransitionError: The section is locked, removed or generated.
+        NotAllowedError: The caller may not write this section.
+        NotFoundError: There is no such section.
     """
     reason = normalise_line(reason)
     if len(reason) > REASON_LIMIT:
@@ -79,10 +80,10 @@ def save(
     try:
         return _save(db, clock, caller, section_id, typed)
     except (InvalidTransitionError, InvalidInputError, StaleTextError) as error:
-        kept = _keep(db, clock, caller, section_id, typed)
+        stored = _keep(db, clock, caller, section_id, typed)
         if not isinstance(error, StaleTextError):
             raise
-        return Saved(kept=kept, refused=typed)
+        return Saved(kept=stored, refused=typed)
 
 
 def _write(work: Asked, section_id: int, typed: Unsaved) -> Saved:
@@ -90,13 +91,13 @@ def _write(work: Asked, section_id: int, typed: Unsaved) -> Saved:
     _require_writable(work, before)
     number = write(work, before, typed.body, typed.base_revision, typed.reason)
     rows.drop_unsaved(work.session, section_id, work.caller.person.id)
-    kept = find(work, section_id)
+    stored = find(work, section_id)
     is_new = number != before.section.revision
     if is_new:
-        work.log("wrote", "section", kept.id)
+        work.log("wrote", "section", stored.id)
     was_agreed = is_new and before.section.state is SectionState.AGREED
-    remarks = tuple(structure_remarks(kept.section))
-    return Saved(kept=kept, was_agreed=was_agreed, remarks=remarks)
+    remarks = tuple(structure_remarks(stored.section))
+    return Saved(kept=stored, was_agreed=was_agreed, remarks=remarks)
 
 
 _save = saves(Permission.WRITE_SECTION)(_write)
@@ -104,52 +105,52 @@ _save = saves(Permission.WRITE_SECTION)(_write)
 
 @saves(Permission.WRITE_SECTION)
 def _keep(work: Asked, section_id: int, typed: Unsaved) -> Kept:
-    """Keep a text that was refused, and return the section as it is now."""
-    kept = find(work, section_id)
+    """Keep a rejected text for its author, and return the current section."""
+    stored = find(work, section_id)
     if is_storable(typed.body):
-        rows.keep_unsaved(work.session, kept.id, work.caller.person.id, unsaved=typed)
-    return kept
+        rows.keep_unsaved(work.session, stored.id, work.caller.person.id, unsaved=typed)
+    return stored
 
 
 @saves(Permission.WRITE_SECTION)
 def discard(work: Asked, *, section_id: int) -> Kept:
-    """Forget the caller's own text that was not saved; the section stays as it is."""
-    kept = find(work, section_id)
+    """Discard the caller's unsaved text, leaving the section unchanged."""
+    stored = find(work, section_id)
     rows.drop_unsaved(work.session, section_id, work.caller.person.id)
-    return kept
+    return stored
 
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def history(work: Asked, *, name: str | int) -> History:
-    """Return a section with all its texts."""
-    kept, authors = find(work, name), people(work)
+    """Return a section with all its revisions."""
+    stored, authors = find(work, name), people(work)
     return History(
-        kept=kept,
-        owner=owner_words(kept, authors),
-        revisions=rows.revisions(work.session, kept.id),
+        kept=stored,
+        owner=owner_words(stored, authors),
+        revisions=rows.revisions(work.session, stored.id),
         authors=authors,
-        may_write=is_writer(work, kept),
-        unsaved=rows.unsaved(work.session, kept.id, work.caller.person.id),
+        may_write=is_writer(work, stored),
+        unsaved=rows.unsaved(work.session, stored.id, work.caller.person.id),
     )
 
 
 @reads(Permission.READ_WHITEPAPER)
 def difference(work: Asked, *, section_id: int, number: int) -> Difference:
-    """Return what a revision changed in the one before it."""
-    kept = find(work, section_id)
+    """Return the diff between a revision and the previous one."""
+    stored = find(work, section_id)
     texts = rows.revisions(work.session, section_id)
     later = next((each for each in texts if each.number == number), None)
     if later is None:
-        raise NotFoundError(f"{kept.section.title} has no revision {number}.")
+        raise NotFoundError(f"{stored.section.title} has no revision {number}.")
     earlier = next((each.body for each in texts if each.number < number), "")
-    return Difference(kept=kept, revision=later, pieces=compared(earlier, later.body))
+    return Difference(kept=stored, revision=later, pieces=compared(earlier, later.body))
 
 
 @saves(Permission.WRITE_SECTION)
 def restore(work: Asked, *, section_id: int, number: int, base_revision: int) -> Saved:
-    """Make an older text the newest again, as a revision of its own.
+    """Restore an older text as a new revision.
 
-    It is refused where somebody saved another text since the list was shown.
+    It fails if someone has saved since the history was shown.
     """
     find(work, section_id)
     old = rows.revision(work.session, section_id, number)
@@ -160,5 +161,5 @@ def restore(work: Asked, *, section_id: int, number: int, base_revision: int) ->
 
 @reads(Permission.READ_WHITEPAPER)
 def text(work: Asked, *, section_id: int) -> Kept:
-    """Return a section whose text goes out as a file."""
+    """Return a section for download."""
     return find(work, section_id)
