@@ -185,7 +185,7 @@ def _reopen(ask: Ask) -> None:
 
 
 def _pressed(ask: Ask) -> tuple[Ask, Standing]:
-    """Return the request scoped to a button's group, and the button's recommendation."""
+    """Return the request scoped to a button's group, and its recommendation."""
     number, sig_id, _ = cards.read_button(ask.value)
     group_request = ask.of(sig_id)
     return group_request, group_request.read(recommendations.shown, text=number)

@@ -1,5 +1,5 @@
-// Pictures of figures. What they say comes as data in chart.json, so none of it is ever
-// read as Typst; this program alone decides how they look.
+// Chart layouts. All text and figures arrive as data in chart.json, so none of it is
+// ever parsed as Typst.
 #let data = json("chart.json")
 
 #let ink = rgb("#1a1a1a")
@@ -15,7 +15,7 @@
 #set par(leading: 0.45em)
 #set block(spacing: 0pt)
 
-// The second series of a panel is told apart without any colour too.
+// The second series of a panel is distinguishable without colour.
 #let striped(colour) = tiling(size: (5pt, 5pt))[
   #place(rect(width: 100%, height: 100%, fill: colour))
   #place(line(start: (0%, 100%), end: (100%, 0%), stroke: 0.9pt + white))

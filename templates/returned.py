@@ -59,4 +59,4 @@ def _said(change: Change) -> str:
 
 
 def _short(text: str) -> str:
-    return cut(" ".join(text.split()), _CELL) or "nothing"
+    return cut(" ".join(text.split()), _CELL) or "(empty)"

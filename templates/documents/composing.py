@@ -158,7 +158,7 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
     (first, most), *others = topics
     rest = [f"{topic} in {words.number(number)}" for topic, number in others]
     listed = words.series([f"{first} in {words.spelled(most, 'practice')}", *rest])
-    opening = "Several challenges recur" if others else "One challenge recurs"
+    opening = "Several difficulties recur" if others else "One difficulty recurs"
     return f"{opening}: contributors mention {listed}."
 
 

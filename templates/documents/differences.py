@@ -34,7 +34,7 @@ style-src 'unsafe-inline'">
 <main>
 <h1>$title</h1>
 <p>$summary</p>
-<p>What is new is <ins>underlined</ins>, what is gone is <del>struck out</del>.</p>
+<p>Additions are <ins>underlined</ins> and deletions <del>struck through</del>.</p>
 $parts
 </main>
 </body>

@@ -76,7 +76,7 @@ _ATTRIBUTES = {
 
 
 class Page(NamedTuple):
-    """The paper's HTML for readers and for editors, and the headings that readers see."""
+    """The paper's HTML for readers and for editors, and the readers' headings."""
 
     html: str
     editable: str

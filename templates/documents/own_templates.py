@@ -26,7 +26,7 @@ class Custom:
         return str(Path(self.folder) / f"{name}{SUFFIX}")
 
     def found(self, file_name: str) -> tuple[str, str, None] | None:
-        """Return a template's source and path in the form that Jinja's loader expects."""
+        """Return a template's source and path as Jinja's loader expects them."""
         name = file_name.removesuffix(SUFFIX)
         source = dict(self.sources).get(name)
         return None if source is None else (source, self.path_of(name), None)

@@ -1,5 +1,5 @@
-// The paper in print. Everything that people wrote comes as data in paper.json, so
-// none of it is ever read as Typst; this program alone decides how it looks.
+// The PDF layout. All user text arrives as data in paper.json, so none of it is ever
+// parsed as Typst.
 #let paper = json("paper.json")
 #let is-short = paper.layout == "position"
 // Editions of earlier releases have no layout, and keep their look.
@@ -51,7 +51,7 @@
 #show heading.where(level: 5): set text(size: 10.5pt, fill: ink, style: "italic")
 #show heading.where(level: 5): set block(above: 1.2em, below: 0.6em, sticky: true)
 
-// Notes are read where they are cited; which ones were, Python has worked out.
+// Footnotes are placed where they are cited; Python has resolved the citations.
 #let walk(nodes) = {
   for node in nodes {
     if type(node) == str { node } else {
@@ -70,7 +70,7 @@
       else if kind == "anchor" [#metadata(none)#label(rest.at(0))]
       else if kind == "note" {
         let (anchor, body) = rest
-        // The number stands before the first words, not in a line of its own.
+        // Keep the number on the same line as the first words.
         let is-text = body.len() > 0 and body.at(0).at(0) == "par"
         let words = if is-text { walk(body.at(0).at(1)) + walk(body.slice(1)) }
           else { walk(body) }
@@ -114,7 +114,7 @@
             show heading: set block(above: 0pt)
             show heading: set text(size: 12pt) if paper.layout != ""
             if is-report and look == "case" and body.len() > 1 {
-              // The line below the title says who and where.
+              // The line below the title holds the key facts.
               walk(body.slice(0, 1))
               block(sticky: true, text(size: 9.5pt, fill: quiet, walk(body.slice(1, 2))))
               walk(body.slice(2))
@@ -174,10 +174,10 @@
     set text(size: 8.5pt, fill: quiet)
     let page = here().page()
     if page == 1 { return }
-    // A booklet has a section a page: to ask for all on each would take gigabytes.
+    // A booklet has one section per page: querying all on each would take gigabytes.
     let sections = if paper.layout != "" and not is-report { () }
       else { query(heading.where(level: 1, outlined: true)) }
-    // The first one that begins here, else the one that goes on here.
+    // The first section that starts on this page, or else the one that continues.
     let here-first = sections.find(it => it.location().page() == page)
     let before = sections.filter(it => it.location().page() < page)
     let section = if here-first != none { here-first.body }

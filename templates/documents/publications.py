@@ -31,6 +31,7 @@ from bot.domain.whitepaper.editions import (
 from bot.domain.whitepaper.highlights import lead, ranked_results, strongest
 from bot.domain.whitepaper.markers import protect
 from bot.domain.whitepaper.outline import default_title
+from bot.domain.whitepaper.prose import is_covered
 from templates.documents import Draft, composing, pdf, word, words
 from templates.documents.exporting import export, file_name
 from templates.documents.extensions import render_by_hand, render_generated, sanitised
@@ -116,7 +117,9 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
         },
         "picture": lambda number: Markdown(images.get(name_of(number), "")),
         "told": lambda box: told(
-            box, _BELOW_PICTURE if name_of(box.number) in images else _PAGE
+            box,
+            _BELOW_PICTURE if name_of(box.number) in images else _PAGE,
+            box.content.summary,
         ),
         "public_links": public_links,
     }
@@ -139,18 +142,24 @@ def _gist(box: CaseBox, paper: Document) -> str:
     """Summarise a practice in a line or two, with a result if the list is short."""
     ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
     results = strongest(ranked, language=paper.language, most=1)
-    parts = [lead(box), *(each.quote for each in results)]
+    first = lead(box)
+    parts = [first, *(e.quote for e in results if not is_covered(e.quote, first))]
     return " ".join(words.full_stop(part) for part in parts if part)
 
 
-def told(box: CaseBox, room: int) -> Mapping[str, str]:
-    """Return a practice's main texts by heading, cut to ``room`` characters in all."""
+def told(box: CaseBox, room: int, beside: str = "") -> Mapping[str, str]:
+    """Return a practice's main texts by heading, cut to ``room`` characters in all.
+
+    A result that only repeats the description or the text ``beside`` it is omitted.
+    """
     texts = {
         name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
     }
     for place, name in enumerate(sorted(texts, key=lambda each: len(texts[each]))):
         texts[name] = _beginning(texts[name], room // (len(texts) - place))
         room -= len(texts[name])
+    if is_covered(texts["evidence"], texts["description"], beside):
+        del texts["evidence"]
     return {FIELDS[name].label.heading: text for name, text in texts.items() if text}
 
 

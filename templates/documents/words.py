@@ -318,11 +318,14 @@ def group(paper: Document) -> str:
 
 
 def subtitle(paper: Document) -> str:
-    """Return the subtitle; until the chair sets a title it says what is inside."""
+    """Return the subtitle; until a title is set, it describes the contents."""
     if paper.subtitle or not paper.has_default_title:
         return paper.subtitle
-    contents = {"practices": paper.register, "recommendations": paper.addressees}
-    return sentence_case(series([name for name, found in contents.items() if found]))
+    if paper.register and paper.addressees:
+        return "Good practices and policy recommendations"
+    if paper.register:
+        return "Good practices from the member clusters"
+    return "Policy recommendations" if paper.addressees else ""
 
 
 def blanks(numbers: tuple[int, ...]) -> list[str]:

@@ -105,7 +105,8 @@ def disputed(found: Standing) -> Post:
     return paragraph(
         f"{heading(proposed)}\nThe consultation has closed and "
         f"{count(len(tally.against), 'cluster')} objected. The chair will look for "
-        "wording that everyone can accept."
+        "wording that everyone can accept.",
+        button("View recommendation", OPEN, _value(proposed)),
     )
 
 
@@ -186,7 +187,8 @@ def _facts(view: Standing) -> Iterator[str]:
     proposed, value = view.proposed, view.proposed.recommendation
     yield from gist(proposed)
     if value.horizon:
-        yield f"*Time frame:* {mrkdwn(words.HORIZONS.get(value.horizon, value.horizon))}"
+        horizon = words.HORIZONS.get(value.horizon, value.horizon)
+        yield f"*Time frame:* {mrkdwn(horizon)}"
     if value.evidence:
         yield "*Evidence:* " + ", ".join(f"P-{each}" for each in value.evidence)
     else:

@@ -38,6 +38,7 @@ from templates.messages import (
 )
 from templates.text import cut, mrkdwn, plain
 from templates.times import reader_time
+from templates.whitepaper.checks import run
 from templates.whitepaper.outlining import COMMENTS, title_of
 
 FEATURE = "comments"
@@ -277,14 +278,19 @@ def opened(found: Opened) -> Post:
     )
     if found.window.note:
         text += f"\n{mrkdwn(found.window.note)}"
-    return paragraph(text)
+    return paragraph(text, _choose_section(found))
+
+
+def _choose_section(period: Opened) -> ButtonElement:
+    return run("Choose a section", "/whitepaper outline", period.window.sig_id)
 
 
 def reminder(found: Opened) -> Post:
     """Remind the channel before a comment period ends."""
     return paragraph(
         f":hourglass: The comment period for {_about(found)} ends on {_until(found)}, "
-        f"with {count(found.comments, 'comment')} so far."
+        f"with {count(found.comments, 'comment')} so far.",
+        _choose_section(found),
     )
 
 

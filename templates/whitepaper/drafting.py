@@ -203,5 +203,5 @@ def _replaced(replaced: tuple[Replacement, ...]) -> str:
     if not replaced:
         return ""
     shown = some([f"{each.character} as {each.words}" for each in replaced], _SHOWN)
-    characters, listed = count(len(replaced), "sign"), mrkdwn("; ".join(shown))
+    characters, listed = count(len(replaced), "character"), mrkdwn("; ".join(shown))
     return f"\nThe PDF's fonts don't support {characters}, so I wrote {listed}."

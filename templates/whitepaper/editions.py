@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from slack_sdk.models.blocks import Block
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission, who_may
@@ -15,6 +15,8 @@ from templates.documents.differences import marked, render_differences
 from templates.documents.words import count, inside, long_date
 from templates.files import File, Sending
 from templates.forms import About
+from templates.home.buttons import WISHES
+from templates.home.buttons import button as home_button
 from templates.messages import Post, Sure, button, packed, paragraph
 from templates.text import cut, mrkdwn
 from templates.whitepaper import checks
@@ -99,6 +101,7 @@ def status(found: Readiness) -> Post:
         packed(rows),
         checks.blocks(found, most=checks.PREVIEW),
         _next(found),
+        _next_buttons(found),
         text=lines[0],
     )
 
@@ -220,7 +223,7 @@ def _newest(edition: Edition | None) -> str:
 def _comments(readiness: Readiness) -> Iterator[str]:
     if readiness.comments:
         many = count(readiness.comments, "comment")
-        yield f":speech_balloon: {many} waiting for a reply. See `/whitepaper comments`."
+        yield f":speech_balloon: {many} awaiting a reply (`/whitepaper comments`)"
 
 
 def _section(stored: Kept, readiness: Readiness) -> str:
@@ -251,6 +254,18 @@ def _next(readiness: Readiness) -> str:
     if Permission.DRAFT_WHITEPAPER in readiness.allowed:
         return f"Next: create a draft. {publishers} can then publish it."
     return f"Next: {inside(publishers)} can publish the paper."
+
+
+def _next_buttons(readiness: Readiness) -> Iterator[ButtonElement]:
+    if readiness.is_blocked:
+        return
+    steps = (
+        (Permission.DRAFT_WHITEPAPER, "Create draft", "/whitepaper draft"),
+        (Permission.PUBLISH_WHITEPAPER, "Publish…", "/whitepaper publish"),
+    )
+    for (permission, label, command), action_id in zip(steps, WISHES, strict=True):
+        if permission in readiness.allowed:
+            yield home_button(label, action_id, readiness.sig_id, about=command)
 
 
 def _settling(readiness: Readiness) -> str:

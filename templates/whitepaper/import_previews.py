@@ -11,7 +11,7 @@ from templates.text import cut
 
 _EXCERPT = 120
 FATES = {
-    Fate.CHANGED: "changes",
+    Fate.CHANGED: "has changes",
     Fate.MERGED: "has changes, merged with recent edits in Slack",
     Fate.CONFLICT: "has been edited differently in Slack",
     Fate.LOCKED: "is locked",

@@ -43,9 +43,9 @@ MODES: Mapping[str, str] = {
     SectionMode.MIXED: "Automatic, plus your own text",
 }
 _MODE = {
-    SectionMode.GENERATED: "generated",
+    SectionMode.GENERATED: "automatic",
     SectionMode.HANDWRITTEN: "written by the group",
-    SectionMode.MIXED: "mixed",
+    SectionMode.MIXED: "automatic plus own text",
 }
 STATES = {
     SectionState.EMPTY: ":white_circle: empty",

@@ -1,19 +1,19 @@
-"""The steps of a recommendation: asking about it, counting, what the chair decides.
+"""A recommendation's state transitions: consultation, tally and chair's decision.
 
 ::
 
     stateDiagram-v2
         [*] --> proposed
         proposed --> discussed: a round is opened
-        discussed --> adopted: nobody objects until its end, or the chair rules
-        discussed --> rejected: the chair rules
+        discussed --> adopted: no objection by the deadline, or the chair decides
+        discussed --> rejected: the chair decides
         proposed --> merged: into another one
         discussed --> merged
         adopted --> superseded: by a newer one
-        rejected --> proposed: opened again
+        rejected --> proposed: reopened
 
-Silence is consent: a cluster that says nothing until the end of a round agrees, as in
-the written procedures of the groups this is made for. Each cluster has one voice.
+A cluster that has not replied by the deadline counts as agreeing, as is usual in
+written procedures. Each cluster has one vote.
 """
 
 import re
@@ -62,7 +62,7 @@ NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 
 
 def from_sentence(sentence: str) -> Recommendation:
-    """Prefill a recommendation from a sentence, inferring addressees from its subject."""
+    """Prefill a recommendation from a sentence, inferring its addressees."""
     subject = _SHOULD.split(sentence[:_SUBJECT], maxsplit=1)
     named = (slug for slug, words in _WHO.items() if words.search(subject[0]))
     addressees = tuple(named) if subject[1:] else ()

@@ -23,6 +23,18 @@ _CARRIES = re.compile(
     r"^\*\*(?:Related recommendations?|Recommendations that rest on it):\*\* .*\n*",
     re.MULTILINE,
 )
+# Labels of earlier releases: rewording them does not change a record.
+_FORMER_LABELS = {
+    "**Who takes part.**": "**Stakeholders.**",
+    "**For whom.**": "**Target groups.**",
+    "**Why.**": "**Rationale.**",
+    "**Offers its experience.**": "**Offers expertise.**",
+    "**Looks for experience.**": "**Seeks expertise.**",
+    "**Offers and looks for experience.**": "**Offers and seeks expertise.**",
+    "**Looking for or offering.**": "**Offers and requests.**",
+    "Facts as of": "Information as of",
+    ", in meeting M-": ", at meeting M-",
+}
 _NAMED = 6
 
 
@@ -127,6 +139,8 @@ def between(old: str, new: str, *, names: tuple[str, str] = ("", "")) -> Changes
 
 
 def _compared(text: str) -> str:
+    for former, label in _FORMER_LABELS.items():
+        text = text.replace(former, label)
     return _CARRIES.sub("", _CITED.sub("[cited]", text)).strip()
 
 

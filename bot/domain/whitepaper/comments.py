@@ -1,14 +1,14 @@
-"""Comments on sections: windows, positions of clusters, what became of each.
+"""Section comments, cluster positions and comment periods.
 
 ::
 
     stateDiagram-v2
-        [*] --> open: said in time
-        [*] --> kept: said too late
+        [*] --> open: made in time
+        [*] --> kept: made too late
         open --> accepted
         open --> declined
-        open --> kept: for the next edition
-        kept --> open: the next time for comments, or an editor
+        open --> kept: deferred to the next edition
+        kept --> open: by the next comment period or an editor
 """
 
 from collections.abc import Iterable

@@ -71,7 +71,7 @@ class Readiness:
 
     @property
     def is_blocked(self) -> bool:
-        """Whether conflicts, unplaced text or a lack of practices prevent publishing."""
+        """Whether conflicts, unplaced text or having no practices block publishing."""
         return bool(self.conflicts) or self.unplaced or not self.practices
 
     def is_overdue(self, kept: Kept) -> bool:

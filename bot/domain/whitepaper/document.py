@@ -13,12 +13,17 @@ from bot.domain.clusters import Cluster, Network, Theme
 from bot.domain.matching import OfferKind
 from bot.domain.meetings import Decision, Meeting
 from bot.domain.practices import Label, PracticeContent
+from bot.domain.practices.texts import readable_text
 from bot.domain.recommendations import Recommendation
 from bot.domain.records import Worded
 from bot.domain.references import Kind, label
 from bot.domain.schemes import Scheme
 from bot.domain.whitepaper.credit import CreditRole
+from bot.domain.whitepaper.prose import is_covered
 from bot.domain.whitepaper.values import Section, SectionMode
+
+# In a longer description a result is easy to miss, so it is worth repeating.
+_SHORT_DESCRIPTION = 1000
 
 
 class Withheld(Worded):
@@ -91,6 +96,14 @@ class CaseBox:
     def ref(self) -> str:
         """The reference, for example ``P-7``."""
         return label(Kind.PRACTICE, self.number)
+
+    @property
+    def repeats_result(self) -> bool:
+        """Whether the result only repeats the summary or a short description."""
+        description = readable_text(self.content, "description")
+        short = description if len(description) <= _SHORT_DESCRIPTION else ""
+        result = readable_text(self.content, "evidence")
+        return is_covered(result, self.content.summary, *short.split("\n"))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -67,7 +67,7 @@ def ranked_results(boxes: Sequence[CaseBox]) -> list[Result]:
 
 
 def strongest(ranked: Sequence[Result], *, language: str, most: int) -> list[Result]:
-    """Return the top results in the paper's language, from different countries first."""
+    """Return the top results in the paper's language, spread across countries."""
     firsts = {each.box.content.country: each for each in reversed(ranked)}
     spread = sorted(ranked, key=lambda e: firsts[e.box.content.country] is not e)
     readable = (each for each in spread if not prose.is_foreign(each.quote, language))

@@ -1,4 +1,4 @@
-"""Protected regions: the marks around what only people write, and a returned draft.
+"""Protected regions: the markers around hand-written text, and their parser.
 
 ::
 
@@ -6,9 +6,9 @@
     the body, byte for byte
     <!-- sig:end KEY -->
 
-Strict where a mistake could lose a sentence (the markers), lenient where programs
-differ without anybody meaning it: line endings, a byte order mark, markers broken over
-two lines.
+The parser is strict about the markers, where an error could lose text. It tolerates
+what text editors change by themselves: line endings, a byte order mark and markers
+wrapped over two lines.
 """
 
 import math
@@ -49,7 +49,7 @@ class Region:
 
     @property
     def is_composed(self) -> bool:
-        """Whether an exported region holds default text because the section is empty."""
+        """Whether an exported region holds the default text of an empty section."""
         return bool(self.body) and self.sha == short_sha("")
 
     @property
@@ -132,7 +132,7 @@ class Text(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Incoming:
-    """A parsed draft; ``texts`` surround the ``bodies``, so there is one more of them."""
+    """A parsed draft; ``texts`` come before, between and after the ``bodies``."""
 
     version: str
     snapshot: str
@@ -187,7 +187,7 @@ def rejected(*problems: str) -> ImportRejectedError:
 
 
 def looks_like_a_draft(data: bytes) -> bool:
-    """Whether a file contains a section marker, which sets it apart from other uploads."""
+    """Whether a file contains a section marker, unlike any other upload."""
     return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
 
 

@@ -203,7 +203,7 @@ class _Reading:
         self.made.append(" " * margin + text + end)
 
     def _ends_list(self, text: str, column: int) -> bool:
-        """Whether a line starts a new paragraph, as each line does in other programs."""
+        """Whether a line starts a new paragraph, as in word processors."""
         last, before = self.items[-1], self.made[-1].strip()
         is_next = not text[0].islower() and len(before) < _LONG
         return last.is_pasted and is_next and column <= self.items[0].column

@@ -107,6 +107,12 @@ def repeats(short: str, long: str) -> bool:
     return " ".join(long[: 2 * len(short)].casefold().split()).startswith(start)
 
 
+def is_covered(text: str, *others: str) -> bool:
+    """Whether every sentence of a text is also a sentence of one of the others."""
+    present = {each.rstrip(".") for other in others for each in sentences(other)}
+    return all(each.rstrip(".") in present for each in sentences(text))
+
+
 def sentences(text: str) -> list[str]:
     """Split a text into sentences, keeping doubtful cases together."""
     text, result, start = " ".join(text.split()), [], 0

@@ -1,16 +1,16 @@
-"""Sections as people write them: states, texts, who may write, finding one by name.
+"""Rules for sections: states, text validation, permissions and lookup by name.
 
 ::
 
     stateDiagram-v2
         [*] --> empty
-        empty --> draft: somebody writes
-        draft --> in_review: ready to be read
+        empty --> draft: someone writes
+        draft --> in_review: ready for review
         in_review --> draft: more to do
-        in_review --> agreed: the group is content
+        in_review --> agreed: the group agrees
         draft --> agreed
-        agreed --> in_review: somebody edits it, or it is opened again
-        draft --> empty: the text was taken out
+        agreed --> in_review: it is edited or reopened
+        draft --> empty: the text is deleted
 """
 
 from collections.abc import Mapping, Sequence
@@ -190,7 +190,7 @@ def require_writable(section: Section, *, leads: bool = False) -> None:
         who = "You can unlock it" if leads else "The chair or secretariat can unlock it"
         problem = _LOCKED.format(who)
     elif section.mode is SectionMode.GENERATED:
-        problem = _GENERATED.format("make" if leads else "ask the chair to change")
+        problem = _GENERATED.format("change" if leads else "ask the chair to change")
     if problem is not None:
         raise InvalidTransitionError(f"{section.title} {problem}")
 
