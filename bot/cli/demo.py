@@ -214,9 +214,9 @@ def _populate(slack: Playground) -> None:
         tz="Europe/Vienna",
         team_id="TOTHER",
     )
-    everybody = [each.user_id for each in CAST] + ["UOTHER"]
+    members = [each.user_id for each in CAST] + ["UOTHER"]
     slack.workspace.add_channel(
-        id=CHANNEL, name="sig-digitalisation", members=everybody, is_ext_shared=True
+        id=CHANNEL, name="sig-digitalisation", members=members, is_ext_shared=True
     )
 
 
