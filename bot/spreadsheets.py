@@ -41,7 +41,8 @@ def read(
     Raises:
         InvalidInputError: The file has no table, or too many rows.
     """
-    labels = {each.label: each.name for each in forms_outside.questions(())}
+    questions = forms_outside.questions(())
+    labels = {label: each.name for each in questions for label in each.all_labels}
     tables, notes = list[Table](), list[str]()
     for sheet in workbooks.sheets(data, page):
         detected = tables_in(sheet, labels, told)
