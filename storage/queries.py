@@ -234,5 +234,5 @@ def _ask(
 
 def _kind(table: sa.Table, more: Sequence[str] = ()) -> Any:
     """Create a row type that ``record_of`` reads like the table's ORM rows."""
-    fields = namedtuple("fields", [*table.c.keys(), *more])  # type: ignore[misc]  # noqa: PYI024 - the table has the names
+    fields = namedtuple("fields", [*table.c.keys(), *more])  # type: ignore[misc]  # noqa: PYI024 - dynamic field names
     return type(table.name, (fields,), {"__table__": table, "__slots__": ()})

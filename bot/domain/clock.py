@@ -8,4 +8,4 @@ Clock = Callable[[], datetime]
 
 def system_clock() -> datetime:
     """Return the current time as an aware UTC datetime."""
-    return datetime.now(UTC)  # noqa: TID251 - here, and nowhere else
+    return datetime.now(UTC)  # noqa: TID251 - the only permitted use

@@ -159,7 +159,7 @@ class Playground:
                 self._people[user_id] = Person(user_id, self.site)
             return self._people[user_id]
 
-    def event(self, type: str, **fields: Any) -> Delivery:  # noqa: A002 - Slack's word
+    def event(self, type: str, **fields: Any) -> Delivery:  # noqa: A002 - Slack's field name
         """Deliver an event in the background, whether or not it is subscribed to."""
         return self.site.notify({"type": type, **fields})
 

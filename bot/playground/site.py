@@ -45,10 +45,10 @@ class Installation:
     """The installed app: its tokens, scopes and registrations."""
 
     app_id: str = "A0CONVENOR"
-    bot_token: str = "xoxb-playground-bot"  # noqa: S105 - no secret, a stand-in's token
-    app_token: str = "xapp-playground-app"  # noqa: S105 - no secret, a stand-in's token
-    signing_secret: str = "playground-signing-secret"  # noqa: S105 - the same
-    verification_token: str = "playground-verification"  # noqa: S105 - the same
+    bot_token: str = "xoxb-playground-bot"  # noqa: S105 - not a secret
+    app_token: str = "xapp-playground-app"  # noqa: S105 - not a secret
+    signing_secret: str = "playground-signing-secret"  # noqa: S105 - not a secret
+    verification_token: str = "playground-verification"  # noqa: S105 - not a secret
     scopes: set[str] = field(default_factory=manifest.scopes)
     commands: set[str] | None = None  # None: any command
     events: set[str] | None = None  # None: the default events
@@ -59,7 +59,7 @@ class Installation:
     takes_messages: bool = True  # not `messages_tab_read_only_enabled`
     revoked: bool = False
     client_id: str = "1.2"
-    client_secret: str = "playground-client"  # noqa: S105 - no secret either
+    client_secret: str = "playground-client"  # noqa: S105 - not a secret
     rotates: bool = False
     # Authorisation codes with their redirect URIs, and refresh tokens.
     grants: dict[str, str] = field(default_factory=dict)

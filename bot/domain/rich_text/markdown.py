@@ -18,7 +18,7 @@ _PLAIN_ADDRESS = re.compile(r"https?://[^\s<>\\]+")
 
 @cache
 def _reader() -> "MarkdownIt":
-    from markdown_it import MarkdownIt  # noqa: PLC0415 - only now: the start stays quick
+    from markdown_it import MarkdownIt  # noqa: PLC0415 - lazy, for a fast start
 
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
     # ``tidy`` validates URLs, and they are displayed as written.

@@ -168,7 +168,7 @@ def folded(text: str) -> str:
 @lru_cache(maxsize=2048)
 def meanings(heading: str) -> Mapping[str, float]:
     """Return a heading's possible meanings with scores; its first word weighs most."""
-    from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - lazy, for a fast start
 
     words, scores = folded(heading[:200]), dict[str, float]()
     for meaning, weight, pattern in _patterns():

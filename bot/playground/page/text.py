@@ -39,11 +39,11 @@ EMOJI = {
     "globe_with_meridians": "🌐",
     "heart": "❤️",
     "heavy_check_mark": "✔️",
-    "heavy_minus_sign": "➖",  # noqa: RUF001 - the sign is meant
+    "heavy_minus_sign": "➖",  # noqa: RUF001 - intentional
     "hourglass": "⌛",
     "hourglass_flowing_sand": "⏳",
     "inbox_tray": "📥",
-    "information_source": "ℹ️",  # noqa: RUF001 - the sign is meant
+    "information_source": "ℹ️",  # noqa: RUF001 - intentional
     "large_blue_circle": "🔵",
     "large_green_circle": "🟢",
     "large_yellow_circle": "🟡",
@@ -96,7 +96,7 @@ class Element(NamedTuple):
     children: list["Tree"]
 
 
-Tree = Union[str, Element]  # noqa: UP007 - `|` cannot name a type that comes later
+Tree = Union[str, Element]  # noqa: UP007 - `|` does not allow forward references
 Child = Tree | Iterable[Tree] | None
 
 
