@@ -1,8 +1,8 @@
-"""Files in Slack that follow a message: of a meeting, or of what clusters answered.
+"""Upload the files that follow a message: calendar files and survey answers.
 
-An upload carries no key. What Slack keeps of it is the name, and that is another one
-for each change: by it a doubtful upload is looked up where it belongs, before it is
-repeated (https://docs.slack.dev/messaging/working-with-files).
+An upload carries no idempotency key, but its file name differs for each change. When an
+upload's outcome is unknown, it is looked up by name before being retried
+(https://docs.slack.dev/messaging/working-with-files).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -22,12 +22,12 @@ from templates.calendars.invitations import file_of
 from templates.calls import files as call_files
 from templates.files import File
 
-_DOUBTFUL = "I cannot find out whether the file was uploaded"
+_DOUBTFUL = "Could not check whether the file was uploaded"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileCarrier:
-    """Uploads what belongs to a message once that stands there."""
+    """Uploads a message's files once the message has been posted."""
 
     db: Database
     clock: Clock
@@ -35,26 +35,26 @@ class FileCarrier:
     mail_from: str | None = None
 
     def __call__(self, message: Message) -> str | None:
-        """Upload it; return the id of the first file, or None when its reason is gone.
+        """Upload the files and return the first one's id, or None if they are obsolete.
 
         Raises:
-            SlackApiError: Slack refuses it.
-            RefusedError: whether it is there cannot be found out.
-            SlackClientError: Slack may have it.
+            SlackApiError: Slack rejected the upload.
+            RefusedError: An earlier attempt could not be verified.
+            SlackClientError: The outcome is unknown.
         """
         files, thread = self._files(message), outbox.thread_of(self.db, message)
         workspace = self.workspaces.of_message(message)
         if not files or thread is None or workspace is None:
             return None
-        # In a direct message there is no thread to look for a file in; a picture is
-        # for everybody to see.
+        # Post below the message rather than in its thread: a direct message has no
+        # thread to search, and a chart should be visible to everyone.
         channel, notice_ts = thread
         is_below = message.kind is MessageKind.CALL_FILES or channel.startswith("D")
         thread_ts = None if is_below else notice_ts
         if message.is_uncertain:
-            there = history(workspace.client, channel, thread_ts, notice_ts)
-            if found := _find(there, files[0].name, workspace.bot_user_id):
-                return found
+            posted = history(workspace.client, channel, thread_ts, notice_ts)
+            if file_id := _find(posted, files[0].name, workspace.bot_user_id):
+                return file_id
         answer = workspace.client.files_upload_v2(
             file_uploads=[each.upload for each in files],
             channel=channel,
@@ -63,20 +63,20 @@ class FileCarrier:
         return str(answer["files"][0]["id"])
 
     def _files(self, message: Message) -> Sequence[File]:
-        """Make the files that a message stands for, from what is true now."""
+        """Generate a message's files from current data."""
         if message.kind is MessageKind.CALL_FILES:
             answers = calls.for_message(self.db, message)
             return call_files.files(answers) if answers else ()
-        found = calendars.file_for_message(self.db, message, now=self.clock())
-        if found is None:
+        invitation = calendars.file_for_message(self.db, message, now=self.clock())
+        if invitation is None:
             return ()
-        content = file_of(found, mail_from=self.mail_from)
-        name = found.file_name
+        content = file_of(invitation, mail_from=self.mail_from)
+        name = invitation.file_name
         return (File(name=name, title=name, content=content, description=""),)
 
 
 def _find(there: Iterable[Mapping[str, Any]], name: str, bot: str | None) -> str | None:
-    """Return the id of the file of this name that the bot put there."""
+    """Return the id of the bot's file with this name, if it has been uploaded."""
     try:
         for file in (file for entry in there for file in entry.get("files") or ()):
             if file.get("name") == name and bot in {None, file.get("user")}:

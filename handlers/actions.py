@@ -1,4 +1,4 @@
-"""`/action`: who does what until when, and what became of it."""
+"""`/action`: create, list and update action items."""
 
 import uuid
 from collections.abc import Callable, Mapping
@@ -39,10 +39,10 @@ COMMAND = "/action"
 
 
 class _Step(NamedTuple):
-    """Something that is said of an action item, and the answer to it.
+    """An operation on an action item, with the view that confirms it.
 
-    The use case knows ``more`` words behind the command by that name; where there are
-    none, a ``form`` asks for them.
+    Text after the command is passed to the use case as the argument named ``more``. If
+    there is none, ``form`` asks for it.
     """
 
     say: Callable[..., Worked]
@@ -57,7 +57,7 @@ _BLOCK = _Step(working.block, more="reason", form=forms.block)
 _CANCEL = _Step(working.cancel, more="reason", form=forms.cancel)
 _EVIDENCE = _Step(working.add_evidence, answers.evidenced, form=forms.evidence)
 _ASSIGN = _Step(assigning.assign, answers.assigned, "typed")
-# By their buttons; the word of the command is the end of that name.
+# Keyed by action id. The subcommand is the id without its prefix.
 _STEPS: Mapping[str, _Step] = {
     words.DONE: _Step(working.done, more="evidence"),
     words.START: _Step(working.start),
@@ -84,7 +84,6 @@ _FORMS: Mapping[str, tuple[_Step, Callable[[Mapping[str, Any]], dict[str, Any]]]
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "", then=lambda ask, _: _open(ask))
     on.action(thread.ACTION, then=_open)
     on.action(
@@ -96,7 +95,7 @@ def register(on: Asking) -> None:
     )
     on.form(newforms.FORM, take=_record, whole=_whole)
     on.shortcut(SAVE_ACTION_SHORTCUT, then=_save_message)
-    # Who asks is known only once the group is.
+    # The caller cannot be identified until the group has been chosen.
     on.form(previews.WHICH, take=_go_on, anybody=True)
     on.word(COMMAND, "mine", then=lambda ask, _: _list(ask, Filter(is_mine=True)))
     on.word(COMMAND, "list", then=lambda ask, text: _list(ask, read_filter(text)))
@@ -117,13 +116,14 @@ def register(on: Asking) -> None:
 
 
 def _let_verbs_lead(on: Asking) -> None:
-    """Let words that are verbs begin a line, too: call it when all are bound.
+    """Allow an action's title to start with a verb that is also a subcommand.
 
-    What follows tells them apart: `/action start A-13`, `/action start the survey`.
-    The name of an action alone shows it.
+    The rest of the line tells them apart: `/action start A-13` or `/action start the
+    survey`. A reference on its own shows that action. Call this after all subcommands
+    are registered.
     """
-    known = on.listeners.commands[COMMAND]
-    show = known.words["show"]
+    command = on.listeners.commands[COMMAND]
+    show = command.words["show"]
 
     def typed(args: Args, line: str) -> None:
         if drafts.is_name(line):
@@ -137,15 +137,15 @@ def _let_verbs_lead(on: Asking) -> None:
         else:
             then(args, rest)
 
-    known.otherwise = typed
+    command.otherwise = typed
     for word in drafts.VERBS + drafts.LISTING_VERBS:
-        known.words[word] = partial(begun, word, known.words[word])
+        command.words[word] = partial(begun, word, command.words[word])
 
 
 def _form(ask: Ask, draft: Draft, source: str, **on_top: str) -> View:
-    """Return the form of a new action item, with what is known of it filled in.
+    """Return the new action item modal, pre-filled from the draft.
 
-    ``source`` is what the action is made of: the same source is the same action.
+    ``source`` is the idempotency key: one source creates at most one action.
     """
     offered = ask.read(recording.to_record, draft=draft)
     return newforms.form(offered, source=source, group=ask.who.sig.id, **on_top)
@@ -156,8 +156,8 @@ def _open(ask: Ask) -> None:
 
 
 def _whole(ask: Ask) -> View:
-    kept = newforms.read(ask.view)
-    return _form(ask, kept.draft, kept.source)
+    submitted = newforms.read(ask.view)
+    return _form(ask, submitted.draft, submitted.source)
 
 
 def _record(ask: Ask, kept: newforms.Kept | None = None) -> Post:
@@ -167,76 +167,86 @@ def _record(ask: Ask, kept: newforms.Kept | None = None) -> Post:
 
 
 def _propose(ask: Ask) -> None:
-    """Show what a line says; what fits in no title is shown in the form."""
+    """Preview a typed action item, or open the modal if it exceeds a limit."""
     body = ask.args.body
-    # As Slack sent it: a mention is an account only before it is decoded.
+    # Use the raw text: decoding a mention loses its user id.
     typed = str(body.get("text") or "")
     names = {} if typed.startswith("<@") else slack_names(ask)
-    found = ask.read(recording.understand, typed=typed, names=names)
+    parsed = ask.read(recording.understand, typed=typed, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
-    helpers = len(found.draft.co_owners)
-    if 0 < len(found.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
-        ask.tell(previews.preview(found, source=source, group=ask.who.sig.id))
-    elif len(found.whole) > MAX_DETAIL:
-        ask.tell(newforms.too_long(found.whole))
+    helpers = len(parsed.draft.co_owners)
+    if 0 < len(parsed.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
+        ask.tell(previews.preview(parsed, source=source, group=ask.who.sig.id))
+    elif len(parsed.whole) > MAX_DETAIL:
+        ask.tell(newforms.too_long(parsed.whole))
     else:
-        draft = replace(found.draft, co_owners=found.draft.co_owners[:MAX_CO_OWNERS])
-        if len(found.whole) > MAX_TITLE:
-            draft = replace(draft, title=found.whole, detail=found.whole)
-        problem = newforms.problem_of(found.whole, helpers=helpers)
+        draft = replace(parsed.draft, co_owners=parsed.draft.co_owners[:MAX_CO_OWNERS])
+        if len(parsed.whole) > MAX_TITLE:
+            draft = replace(draft, title=parsed.whole, detail=parsed.whole)
+        problem = newforms.problem_of(parsed.whole, helpers=helpers)
         ask.open(_form(ask, draft, source, problem=problem))
 
 
 def _judge(ask: Ask) -> None:
-    """Change, discard or save what a preview shows, as the button says."""
-    kept = previews.read(ask.value)
-    ask = ask.of(kept.group)
+    """Edit, discard or save a previewed action item, depending on the button."""
+    previewed = previews.read(ask.value)
+    ask = ask.of(previewed.group)
     if ask.pressed == previews.CHANGE:
-        ask.open(_form(ask, kept.draft, kept.source, problem=previews.question(kept)))
+        ask.open(
+            _form(
+                ask,
+                previewed.draft,
+                previewed.source,
+                problem=previews.question(previewed),
+            )
+        )
     elif ask.pressed == previews.DISCARD:
         ask.require(Permission.RECORD_ACTION)
-        ask.tell(previews.discarded(kept.draft), instead=True)
+        ask.tell(previews.discarded(previewed.draft), instead=True)
     else:
-        ask.tell(_record(ask, kept), instead=True)
+        ask.tell(_record(ask, previewed), instead=True)
 
 
 def _save_message(ask: Ask) -> None:
-    """Show the form of a message, or the question which group it is for."""
+    """Open the modal for saving a message, asking for the group first if needed."""
     groups = chosen.groups_of(ask)
     if len(groups) == 1:
-        # Asked before a modal waits: who is new needs the trigger for the welcome.
+        # Check before opening the loading modal: a new user's welcome needs the trigger
+        # id.
         ask = ask.of(groups[0].id)
         ask.require(Permission.RECORD_ACTION)
 
     def work() -> None:
-        said = chosen.read(ask, drafts.said_in, drafts.mentioned)
-        # The same message is the same action item, whoever saves it.
+        message = chosen.read(ask, drafts.said_in, drafts.mentioned)
+        # One message creates one action item, no matter who saves it.
         ts = ask.args.body["message"]["ts"]
         source = f"message:{ask.origin.team_id}:{ask.channel}:{ts}"
         if len(groups) > 1:
-            ask.open(previews.which_group(groups, said, source=source))
+            ask.open(previews.which_group(groups, message, source=source))
         else:
-            ask.open(_collected(ask, said, source))
+            ask.open(_collected(ask, message, source))
 
     chosen.in_waiting_view(ask, work, title=previews.SAVE_AS, said=previews.SAVING)
 
 
 def _go_on(ask: Ask) -> dict[str, Any]:
-    """Return the form as it is, with all its inputs."""
-    kept = previews.read_group(ask.view)
-    view = _collected(chosen.in_group(ask, kept.sig_id), kept.said, kept.source)
+    """Return the fully expanded modal once the group has been chosen."""
+    pending = previews.read_group(ask.view)
+    view = _collected(
+        chosen.in_group(ask, pending.sig_id), pending.said, pending.source
+    )
     return view.to_dict()
 
 
 def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
-    """Return the form of a message, or the action item that it is already."""
-    found = ask.read(
+    """Return the modal for a message, or its action item if it was saved before."""
+    collected = ask.read(
         recording.collect, said=said, source=source, names=slack_names(ask)
     )
-    if found.known is not None:
-        return previews.known(found.known)
-    problem, remark = previews.problem_of(found), previews.remark_of(found)
-    return _form(ask, found.draft, source, problem=problem, remark=remark)
+    if collected.known is not None:
+        return previews.known(collected.known)
+    problem, remark = previews.problem_of(collected), previews.remark_of(collected)
+    return _form(ask, collected.draft, source, problem=problem, remark=remark)
 
 
 def _list(ask: Ask, which: Filter) -> None:
@@ -245,8 +255,8 @@ def _list(ask: Ask, which: Filter) -> None:
 
 def _turn(ask: Ask) -> None:
     place = cards.read_place(ask.value)
-    found = ask.of(place.sig_id).read(showing.listed, chosen=place.chosen)
-    ask.tell(cards.listing(found, offset=place.offset), instead=True)
+    listing = ask.of(place.sig_id).read(showing.listed, chosen=place.chosen)
+    ask.tell(cards.listing(listing, offset=place.offset), instead=True)
 
 
 def _show(ask: Ask, named: str | int) -> None:
@@ -257,9 +267,9 @@ def _show(ask: Ask, named: str | int) -> None:
 
 
 def _export(ask: Ask, filters: str) -> None:
-    found = ask.read(showing.export, text=filters)
-    make = partial(files.files_of, found, group=ask.who.sig.name)
-    ask.send_files(make, files.sending(found))
+    listing = ask.read(showing.export, text=filters)
+    make = partial(files.files_of, listing, group=ask.who.sig.name)
+    ask.send_files(make, files.sending(listing))
 
 
 def _setting(ask: Ask, _: str) -> None:
@@ -267,14 +277,14 @@ def _setting(ask: Ask, _: str) -> None:
 
 
 def _set(ask: Ask) -> None:
-    """Pause the weekly summary, stop it, or send it again, as the button says."""
+    """Pause, stop or resume the weekly digest, depending on the button."""
     ask = ask.of(int(ask.value))
     if ask.pressed == summary.RESUME:
-        found = ask.save(digests.resume)
+        setting = ask.save(digests.resume)
     else:
-        found = ask.save(digests.pause, for_good=ask.pressed == summary.STOP)
-    # Below the summary, or in the place of such an answer.
-    ask.tell(summary.setting(found), instead=_is_answer(ask))
+        setting = ask.save(digests.pause, for_good=ask.pressed == summary.STOP)
+    # Reply below the digest, or replace an earlier ephemeral reply.
+    ask.tell(summary.setting(setting), instead=_is_answer(ask))
 
 
 def _typed(word: str, step: _Step, ask: Ask, rest: str) -> None:
@@ -283,7 +293,7 @@ def _typed(word: str, step: _Step, ask: Ask, rest: str) -> None:
         ask.tell(cards.which(word))
         return
     if step is _ASSIGN and more:
-        # As Slack sent it: a mention is an account only before it is decoded.
+        # Use the raw text: decoding a mention loses its user id.
         more = str(ask.args.body.get("text") or "").split(maxsplit=2)[2]
     _say(step, ask, parse(name, Kind.ACTION), more.strip())
 
@@ -293,17 +303,17 @@ def _press(step: _Step, ask: Ask) -> None:
 
 
 def _say(step: _Step, ask: Ask, number: int, more: str = "") -> None:
-    """Do it, or open the form that asks for more."""
+    """Run the operation, or open its modal if more input is needed."""
     if step is _ASSIGN and not more:
         ask.open(forms.assign(*ask.read(assigning.assign_form, number=number)))
     elif step.form and not more:
         ask.open(step.form(ask.read(showing.to_change, number=number)))
     else:
-        said: dict[str, Any] = {step.more: more} if step.more else {}
+        arguments: dict[str, Any] = {step.more: more} if step.more else {}
         if step is _ASSIGN:
-            said["names"] = slack_names(ask)
-        post = step.answer(ask.save(step.say, number=number, **said))
-        # In the place of an answer; never of a message that stays.
+            arguments["names"] = slack_names(ask)
+        post = step.answer(ask.save(step.say, number=number, **arguments))
+        # Replace ephemeral replies only, never a permanent message.
         ask.tell(post, instead=_is_answer(ask) or is_on_home(ask.args.body))
 
 
@@ -314,11 +324,11 @@ def _take(ask: Ask) -> Post:
 
 
 def _pressed(ask: Ask) -> tuple[Ask, int]:
-    """Return the request of the action's group, and its number."""
+    """Return the request scoped to the action's group, and the action's number."""
     sig_id, number = ask.numbers
     return ask.of(sig_id), number
 
 
 def _is_answer(ask: Ask) -> bool:
-    """Whether what was pressed is in a message that is shown only once."""
+    """Whether the clicked button is in an ephemeral message."""
     return bool((ask.args.body.get("container") or {}).get("is_ephemeral"))

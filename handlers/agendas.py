@@ -1,5 +1,6 @@
-"""`/meeting agenda`: the points of a meeting, proposed by all, ordered by the chair."""
+"""`/meeting agenda`: members propose agenda items and the chair orders them."""
 
+import re
 from dataclasses import replace
 
 from slack_sdk.models.views import View
@@ -14,10 +15,11 @@ from templates.holding import AGENDA
 from templates.messages import Post
 
 COMMAND = "/meeting"
+# A topic with a trailing duration: "Our project, 10 min".
+_TIMED = re.compile(r"(.+?),? \(?(\d{1,3}) ?min(?:utes?|s)?\)?", re.IGNORECASE)
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "agenda", then=_typed)
     on.action(views.PROPOSE, views.SUGGESTED, then=_propose)
     on.form(views.NEW_FORM, take=_take_new, whole=_whole)
@@ -42,6 +44,9 @@ def _propose(ask: Ask) -> None:
 
 
 def _open_new(ask: Ask, found: Choices, *, text: str = "") -> None:
+    if timed := _TIMED.fullmatch(text):
+        item = replace(found.item, minutes=int(timed[2]))
+        text, found = timed[1], replace(found, item=item)
     ask.open(views.new(ask.new(found.meeting.number), found, text=text))
 
 
@@ -52,19 +57,19 @@ def _whole(ask: Ask) -> View:
 
 def _take_new(ask: Ask) -> Post:
     number, nonce = ask.about.record_id, ask.about.nonce
-    found = ask.save(agendas.propose, number=number, nonce=nonce, typed=ask.typed)
-    return views.saved(found)
+    agenda = ask.save(agendas.propose, number=number, nonce=nonce, typed=ask.typed)
+    return views.saved(agenda)
 
 
 def _open_edit(ask: Ask) -> None:
-    found = ask.read(agendas.editable, item_id=ask.numbers[0])
-    about = replace(ask.new().of(found.item), nonce=found.meeting.ref)
-    ask.open(views.edit(about, found))
+    choices = ask.read(agendas.editable, item_id=ask.numbers[0])
+    about = replace(ask.new().of(choices.item), nonce=choices.meeting.ref)
+    ask.open(views.edit(about, choices))
 
 
 def _whole_edit(ask: Ask) -> View:
-    found = ask.read(agendas.editable, item_id=ask.about.record_id)
-    return views.edit(ask.about, found)
+    choices = ask.read(agendas.editable, item_id=ask.about.record_id)
+    return views.edit(ask.about, choices)
 
 
 def _take_edit(ask: Ask) -> Post | View:
@@ -73,23 +78,23 @@ def _take_edit(ask: Ask) -> Post | View:
         agendas.edit, item_id=about.record_id, version=about.version, typed=typed
     )
     if edited.typed is None:
-        found = ask.read(agendas.shown, text=about.nonce)
-        return views.listing(found, said="Saved.")
+        agenda = ask.read(agendas.shown, text=about.nonce)
+        return views.listing(agenda, said="Saved.")
     choices = ask.read(agendas.editable, item_id=about.record_id)
     choices = replace(choices, item=edited.stored, person=typed.get("person") or None)
     return views.edit(about.of(edited.stored), choices, edited.typed)
 
 
 def _change(ask: Ask) -> None:
-    """Accept or finish a point, or move it, as its button says."""
+    """Accept, complete or move an agenda item, depending on the button."""
     item_id, version, _ = _pressed(ask)
     if ask.pressed in views.MOVES:
         to = views.MOVES[ask.pressed]
-        found = ask.save(agendas.move, item_id=item_id, version=version, to=to)
+        agenda = ask.save(agendas.move, item_id=item_id, version=version, to=to)
     else:
-        does = agendas.accept if ask.pressed == views.ACCEPT else agendas.finish
-        found = ask.save(does, item_id=item_id, version=version)
-    _again(ask, found)
+        use_case = agendas.accept if ask.pressed == views.ACCEPT else agendas.finish
+        agenda = ask.save(use_case, item_id=item_id, version=version)
+    _again(ask, agenda)
 
 
 def _shown(ask: Ask) -> Agenda:
@@ -97,11 +102,11 @@ def _shown(ask: Ask) -> Agenda:
 
 
 def _again(ask: Ask, found: Agenda) -> None:
-    """Show the agenda on the page whose button was pressed."""
+    """Redraw the agenda on the page that held the clicked button."""
     *_, offset = _pressed(ask)
     ask.tell(views.listing(found, offset=offset), instead=ask.is_private)
 
 
 def _pressed(ask: Ask) -> tuple[int, ...]:
-    """Return what a button says: a point, the version that was seen, and its page."""
+    """Return the button's agenda item id, expected version and page offset."""
     return (*ask.numbers, 1, 0)[:3]

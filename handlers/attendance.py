@@ -1,4 +1,4 @@
-"""`/meeting attendance`: who was there, in one form of those who lead the group."""
+"""`/meeting attendance`: the chair or secretariat records who attended."""
 
 from dataclasses import replace
 
@@ -14,18 +14,17 @@ COMMAND = "/meeting"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "attendance", "attend", then=_typed)
     on.action(views.MARK, then=lambda ask: _open(ask, _markable(ask, ask.value)))
     on.form(views.FORM, take=_take)
 
 
 def _typed(ask: Ask, text: str) -> None:
-    found = ask.read(attendance.shown, text=text)
-    if found.may_mark and not found.is_marked:
-        _open(ask, found)
+    sheet = ask.read(attendance.shown, text=text)
+    if sheet.may_mark and not sheet.is_marked:
+        _open(ask, sheet)
     else:
-        ask.tell(views.card(found))
+        ask.tell(views.card(sheet))
 
 
 def _markable(ask: Ask, text: str) -> Sheet:
@@ -43,8 +42,8 @@ def _take(ask: Ask) -> Post | View:
         attendance.mark, number=about.record_id, digest=about.nonce, typed=ask.typed
     )
     if edited.typed is None:
-        found = ask.read(attendance.shown, text=str(about.record_id))
-        return views.card(found, saved=True)
-    found = _markable(ask, str(about.record_id))
-    about = replace(about, nonce=found.stored.digest)
-    return views.form(about, found, typed=edited.typed)
+        sheet = ask.read(attendance.shown, text=str(about.record_id))
+        return views.card(sheet, saved=True)
+    sheet = _markable(ask, str(about.record_id))
+    about = replace(about, nonce=sheet.stored.digest)
+    return views.form(about, sheet, typed=edited.typed)

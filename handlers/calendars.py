@@ -1,4 +1,4 @@
-"""`/meeting calendar` and `guests`: one's own calendar, and invitations by e-mail."""
+"""`/meeting calendar` and `guests`: calendar files, feeds and email invitations."""
 
 from slack_sdk.models.views import View
 
@@ -15,7 +15,6 @@ COMMAND = "/meeting"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "calendar", then=_typed)
     on.action(views.TAKE, then=_take)
     on.action(views.RENEW, then=_renew)
@@ -43,8 +42,8 @@ def _take(ask: Ask) -> None:
 
 def _renew(ask: Ask) -> None:
     sig_id, mark = views.read_feed(ask.value)
-    found = ask.of(sig_id).save(feeds.renew, mark=mark)
-    _show(ask, found, instead=ask.is_private)
+    feed = ask.of(sig_id).save(feeds.renew, mark=mark)
+    _show(ask, feed, instead=ask.is_private)
 
 
 def _switch_off(ask: Ask) -> None:
@@ -57,16 +56,16 @@ def _show(ask: Ask, found: Feed, *, instead: bool) -> None:
 
 
 def _guests(ask: Ask, _: str) -> None:
-    found = ask.read(guests.listed)
-    can_send = ask.deps.has_mail or found.guests
-    ask.tell(guest_views.listed(found) if can_send else guest_views.SWITCHED_OFF)
+    guest_list = ask.read(guests.listed)
+    can_send = ask.deps.has_mail or guest_list.guests
+    ask.tell(guest_views.listed(guest_list) if can_send else guest_views.SWITCHED_OFF)
 
 
 def _invite(ask: Ask) -> None:
     ask = ask.of(int(ask.value))
-    shown = _invitation(ask)
+    modal = _invitation(ask)
     if ask.deps.has_mail:
-        ask.open(shown)
+        ask.open(modal)
     else:
         ask.tell(guest_views.SWITCHED_OFF)
 

@@ -21,7 +21,6 @@ _ENDS = {cards.CLOSE: decisions.close, cards.WITHDRAW: decisions.withdraw}
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "", then=_by_text)
     on.word(COMMAND, "list", then=lambda ask, _: _list(ask))
     on.word(COMMAND, "show", then=_show)
@@ -56,9 +55,9 @@ def _show(ask: Ask, name: str) -> None:
 
 
 def _card(ask: Ask, number: int) -> Post:
-    found = ask.read(decisions.shown, number=number)
+    view = ask.read(decisions.shown, number=number)
     around = ask.read(showing.around, kind=Kind.DECISION, number=number)
-    return with_actions(cards.card(found), around)
+    return with_actions(cards.card(view), around)
 
 
 def _supersede(ask: Ask, names: str) -> None:
@@ -94,8 +93,8 @@ def _vote(ask: Ask) -> None:
 
 def _enter(ask: Ask) -> None:
     number = int(ask.value)
-    found, clusters = ask.read(decisions.to_enter, number=number)
-    ask.open(cards.votes_form(ask.new(number), found, clusters))
+    view, clusters = ask.read(decisions.to_enter, number=number)
+    ask.open(cards.votes_form(ask.new(number), view, clusters))
 
 
 def _take_votes(ask: Ask) -> Post:
@@ -110,8 +109,8 @@ def _end(ask: Ask) -> None:
 
 
 def _reword(ask: Ask) -> None:
-    found = ask.read(decisions.to_reword, number=int(ask.value)).decision
-    ask.open(cards.wording_form(ask.new(found.number, found.version), found))
+    decision = ask.read(decisions.to_reword, number=int(ask.value)).decision
+    ask.open(cards.wording_form(ask.new(decision.number, decision.version), decision))
 
 
 def _take_wording(ask: Ask) -> Post | View:

@@ -1,4 +1,4 @@
-"""`/meeting start`, `note`, `end`: holding a meeting in its thread."""
+"""`/meeting start`, `note` and `end`: run a live meeting in a Slack thread."""
 
 from slack_sdk.models.views import View
 
@@ -13,7 +13,6 @@ COMMAND = "/meeting"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "start", then=_start)
     on.word(COMMAND, "note", then=_note)
     on.word(COMMAND, "end", then=_end)
@@ -29,7 +28,7 @@ def _start(ask: Ask, name: str) -> None:
 
 
 def _end(ask: Ask, name: str) -> None:
-    """End a meeting; if its thread has replies, show what they would add."""
+    """End a meeting and, if its thread has replies, preview them as notes."""
     ask.require(Permission.RUN_MEETING)
     number = ask.read(holding.material, text=name).meeting.number
     has_replies = notes.read_thread(ask, number)
@@ -63,8 +62,10 @@ def _take_note(ask: Ask) -> Post:
 
 
 def _open_change(ask: Ask) -> None:
-    found = ask.read(holding.note_to_change, note_id=int(ask.value))
-    ask.open(cards.note_form(ask.new().of(found.note), found.meeting, found.note))
+    editable = ask.read(holding.note_to_change, note_id=int(ask.value))
+    ask.open(
+        cards.note_form(ask.new().of(editable.note), editable.meeting, editable.note)
+    )
 
 
 def _take_change(ask: Ask) -> Post | View:
@@ -78,6 +79,6 @@ def _take_change(ask: Ask) -> Post | View:
     )
     if edited.typed is None:
         return cards.CHANGED
-    found = ask.read(holding.note_to_change, note_id=about.record_id)
-    now = edited.stored
-    return cards.note_form(about.of(now), found.meeting, now, edited.typed)
+    editable = ask.read(holding.note_to_change, note_id=about.record_id)
+    stored = edited.stored
+    return cards.note_form(about.of(stored), editable.meeting, stored, edited.typed)

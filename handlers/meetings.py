@@ -1,4 +1,4 @@
-"""`/meeting list`, `show`, `schedule`, `move`, `cancel`, `reopen`, and their series."""
+"""`/meeting list`, `show`, `schedule`, `move`, `cancel` and `reopen`."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -25,7 +25,6 @@ _WORDS = {"": Which.COMING, **{which.value: which for which in Which}}
 
 
 def register(on: Asking) -> None:
-    """Bind what reads, schedules and changes meetings."""
     on.word(COMMAND, "list", then=_list)
     on.action(*cards.FILTERS.values(), *cards.PAGES, then=_turn)
     _named(on, cards.SHOW, "show", "next", then=_show)
@@ -50,7 +49,7 @@ def register(on: Asking) -> None:
 def _named(
     on: Asking, action: str, *words: str, then: Callable[[Ask, str], None]
 ) -> None:
-    """Bind a button, and the words that do the same with a meeting that is named."""
+    """Register a button and the subcommands that do the same for a named meeting."""
     on.word(COMMAND, *words, then=then)
     on.action(action, then=lambda ask: then(ask, ask.value))
 
@@ -61,8 +60,8 @@ def _whole(shown: Callable[[Form], View]) -> Callable[[Ask], View]:
 
 def _whole_change(ask: Ask) -> View:
     about = form.read(ask.view)
-    found = ask.read(changing.editable, text=label(Kind.MEETING, about.number))
-    return form.change(about, found, reader=ask.zone)
+    editable = ask.read(changing.editable, text=label(Kind.MEETING, about.number))
+    return form.change(about, editable, reader=ask.zone)
 
 
 def _list(ask: Ask, rest: str) -> None:
@@ -78,19 +77,21 @@ def _turn(ask: Ask) -> None:
 
 
 def _listing(ask: Ask, which: Which, *, offset: int = 0) -> Post:
-    found = ask.read(listing.listed, which=which)
-    return cards.listing(found, offset=offset, reader=ask.zone)
+    meetings = ask.read(listing.listed, which=which)
+    return cards.listing(meetings, offset=offset, reader=ask.zone)
 
 
 def _show(ask: Ask, text: str) -> None:
-    shown = ask.read(listing.show, text=text)
-    number = shown.meeting.number
+    view = ask.read(listing.show, text=text)
+    number = view.meeting.number
     around = ask.read(showing.around, kind=Kind.MEETING, number=number)
-    ask.tell(with_actions(cards.post(shown, reader=ask.zone), around))
+    ask.tell(with_actions(cards.post(view, reader=ask.zone), around))
 
 
-def _schedule(ask: Ask, _: str) -> None:
-    typed, nonce = ask.read(scheduling.blank), ask.new().nonce
+def _schedule(ask: Ask, text: str) -> None:
+    blank, nonce = ask.read(scheduling.blank), ask.new().nonce
+    day, zone = today(ask.deps.clock, ask.who.sig), str(blank["zone"])
+    typed = {**blank, **day_and_time(text, today=day, near=day, zone=zone)}
     ask.open(form.schedule(Form(sig_id=ask.who.sig.id, nonce=nonce, typed=typed)))
 
 
@@ -107,17 +108,17 @@ def _take_schedule(ask: Ask) -> Post:
 
 def _move(ask: Ask, text: str) -> None:
     name, _, when = f" {text}".partition(" to ")
-    found = ask.read(changing.editable, text=name.strip())
-    day, near = today(ask.deps.clock, ask.who.sig), found.meeting.starts_local.date()
-    said = day_and_time(when, today=day, near=near, zone=found.meeting.zone)
+    editable = ask.read(changing.editable, text=name.strip())
+    day, near = today(ask.deps.clock, ask.who.sig), editable.meeting.starts_local.date()
+    requested = day_and_time(when, today=day, near=near, zone=editable.meeting.zone)
     about = replace(
-        _about(ask, found), typed={**typed_of_meeting(found.meeting), **said}
+        _about(ask, editable), typed={**typed_of_meeting(editable.meeting), **requested}
     )
-    ask.open(form.change(about, found, reader=ask.zone))
+    ask.open(form.change(about, editable, reader=ask.zone))
 
 
 def _take_change(ask: Ask) -> Post | View:
-    """Move one meeting; where its series is to follow, ask for the rule first."""
+    """Reschedule one meeting, or ask for the recurrence if the series is to change."""
     about = form.read(ask.view)
     if about.scope is Scope.THIS:
         seen = about.seen.meeting
@@ -127,12 +128,12 @@ def _take_change(ask: Ask) -> Post | View:
         if done.is_stale:
             return form.change(_seen(about, done), done, reader=ask.zone)
         return notices.saved(done, reader=ask.zone)
-    found = ask.read(changing.check_move, number=about.number, typed=about.typed)
-    known = typed_of_meeting(found.meeting)
-    changed = {k for k, old in known.items() if (about.typed.get(k) or "") != old}
+    checked = ask.read(changing.check_move, number=about.number, typed=about.typed)
+    current = typed_of_meeting(checked.meeting)
+    changed = {k for k, old in current.items() if (about.typed.get(k) or "") != old}
     if changed == {"join_url"} and about.typed.get("join_url"):
         return _save_link(ask, about.number, about.typed)
-    rule = typed_of_rule(found.series) if found.series else {}
+    rule = typed_of_rule(checked.series) if checked.series else {}
     return form.rule(replace(about, typed={**rule, **about.typed}))
 
 
@@ -141,7 +142,7 @@ def _preview_rule(ask: Ask) -> View:
     preview = ask.read(
         reshaping.preview, number=about.number, scope=about.scope, typed=about.typed
     )
-    # Whoever was quicker is shown here, before anything is saved.
+    # Show any concurrent edit here, before anything is saved.
     preview = replace(preview, is_stale=preview.seen != about.seen)
     return previews.reshaping(replace(about, seen=preview.seen), preview)
 
@@ -162,13 +163,13 @@ def _take_rule(ask: Ask) -> Post | View:
 
 
 def _link(ask: Ask, text: str) -> None:
-    """Save a link that follows the command, or ask for one."""
+    """Save the join link given after the command, or ask for one."""
     name, scheme, rest = text.partition("https://")
-    found = ask.read(changing.editable, text=name.strip())
+    editable = ask.read(changing.editable, text=name.strip())
     if scheme:
-        ask.tell(_save_link(ask, found.meeting.number, {"join_url": scheme + rest}))
+        ask.tell(_save_link(ask, editable.meeting.number, {"join_url": scheme + rest}))
     else:
-        ask.open(form.link(_about(ask, found), found.meeting))
+        ask.open(form.link(_about(ask, editable), editable.meeting))
 
 
 def _take_link(ask: Ask) -> Post:
@@ -181,21 +182,21 @@ def _save_link(ask: Ask, number: int, typed: Values) -> Post:
 
 
 def _cancel(ask: Ask, text: str) -> None:
-    found = ask.read(changing.editable, text=text)
-    ask.open(form.call_off(_about(ask, found), found, reader=ask.zone))
+    editable = ask.read(changing.editable, text=text)
+    ask.open(form.call_off(_about(ask, editable), editable, reader=ask.zone))
 
 
 def _take_cancel(ask: Ask) -> Post | View:
-    """Call off one meeting, or all from it on."""
+    """Cancel one meeting, or this and all following meetings."""
     about = form.read(ask.view)
-    is_alone = about.scope is Scope.THIS
-    does = changing.cancel if is_alone else reshaping.end
+    is_single = about.scope is Scope.THIS
+    use_case = changing.cancel if is_single else reshaping.end
     done = ask.save(
-        does, number=about.number, version=about.seen.meeting, typed=about.typed
+        use_case, number=about.number, version=about.seen.meeting, typed=about.typed
     )
     if done.is_stale:
         return form.call_off(_seen(about, done), done, reader=ask.zone)
-    return (notices.saved if is_alone else notices.ended)(done, reader=ask.zone)
+    return (notices.saved if is_single else notices.ended)(done, reader=ask.zone)
 
 
 def _reopen(ask: Ask, text: str) -> None:

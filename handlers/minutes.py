@@ -1,4 +1,4 @@
-"""`/meeting minutes`: read, edit, circulate, correct, approve, take away."""
+"""`/meeting minutes`: read, edit, circulate, correct, approve and download minutes."""
 
 from functools import partial
 
@@ -26,11 +26,10 @@ from templates.minutes import document, requests
 
 COMMAND = "/meeting"
 _FEWEST_WORDS = 6
-_SAVE_AS = "Please save it as plain text in UTF-8."
+_SAVE_AS = "Please save it as plain text (UTF-8)."
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     notes.register(on)
     on.word(COMMAND, "minutes", then=_typed)
     on.action(MINUTES, then=_open)
@@ -54,15 +53,15 @@ def register(on: Asking) -> None:
 
 
 def _typed(ask: Ask, text: str) -> None:
-    """Show the minutes of the meeting that is named, or read the notes that follow."""
+    """Show the named meeting's minutes, or parse the notes pasted after the command."""
     first, rest = (*text.split(maxsplit=1), "", "")[:2]
     is_named = is_reference(first, Kind.MEETING)
-    # A few words, such as "of M-4", ask for minutes; they are not the notes.
+    # A few words, such as "of M-4", are a request for minutes rather than notes.
     if "\n" not in text and ":" not in text and len(text.split()) < _FEWEST_WORDS:
         named = (each for each in text.split() if is_reference(each, Kind.MEETING))
         _show(ask, next(named, text))
         return
-    # As Slack sent it: a mention is an account only before it is decoded.
+    # Use the raw text: decoding a mention loses its user id.
     raw = str(ask.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]
     pasted = (
         plain_text(raw, slack_names(ask)) if "<@" in raw else rest if is_named else text
@@ -71,9 +70,9 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _show(ask: Ask, name: str) -> None:
-    """Show the minutes; the minute-taker gets the next step instead."""
-    known = ask.listeners.rights(ask.args) or ()
-    may_write = Permission.WRITE_MINUTES in known
+    """Show the minutes, or take the minute-taker to the next step."""
+    permissions = ask.listeners.rights(ask.args) or ()
+    may_write = Permission.WRITE_MINUTES in permissions
     has_form = may_write and bool(ask.args.body.get("trigger_id"))
     try:
         record = ask.read(holding.material, text=name)
@@ -94,19 +93,19 @@ def _show(ask: Ask, name: str) -> None:
         document.text_of(record),
         sig_id=ask.who.sig.id,
         may_write=may_write,
-        may_approve=Permission.APPROVE_MINUTES in known,
+        may_approve=Permission.APPROVE_MINUTES in permissions,
     )
     ask.tell(card)
 
 
 def _open(ask: Ask) -> None:
-    """Show the minutes; a button in a direct message also names its group."""
+    """Show the minutes. In a direct message, the button also carries the group id."""
     number, *group = ask.numbers
     _show(ask.of(group[0]) if group else ask, str(number))
 
 
 def _answer_request(ask: Ask) -> None:
-    """Handle the answers other than notes to the request after a meeting."""
+    """Handle the "no minutes", "not held" and undo buttons of a minutes request."""
     sig_id, number = ask.numbers
     ask = ask.of(sig_id)
     if ask.pressed == requests.WAIVE:
@@ -123,12 +122,12 @@ def _answer_request(ask: Ask) -> None:
 
 
 def _read(ask: Ask) -> Record:
-    """Return what is known of the meeting whose button was pressed."""
+    """Return the record of the meeting that the clicked button refers to."""
     return ask.read(holding.material, text=str(ask.numbers[0]))
 
 
 def _to_edit(ask: Ask) -> tuple[cards.Base, str]:
-    """Return what a form or the channel gets: the text, and what it begins with."""
+    """Return the base revision and the text of the minutes, to edit or circulate."""
     record = ask.read(minutes.to_edit, number=ask.numbers[0])
     base = cards.Base(record.meeting.number, record.revision, record.takes_in)
     return base, document.text_of(record)
@@ -147,7 +146,7 @@ def _upload(ask: Ask) -> None:
 
 
 def _write(ask: Ask, body: str, reason: str) -> Post | Version:
-    """Save the text of a form and say so; else return what somebody saved before."""
+    """Save the text and return a confirmation, or the conflicting newer version."""
     base = cards.read_base(ask.view)
     edited = ask.save(
         minutes.edit,
@@ -164,30 +163,30 @@ def _write(ask: Ask, body: str, reason: str) -> Post | Version:
 
 def _take_text(ask: Ask) -> Post | View:
     body, reason = cards.read_text(ask.typed), ask.text("reason")
-    came = _write(ask, body, reason)
-    if isinstance(came, Post):
-        return came
-    later = cards.read_base(ask.view)._replace(revision=came.revision)
-    return cards.text_form(later, spaced(body), reason=reason, newer=came)
+    result = _write(ask, body, reason)
+    if isinstance(result, Post):
+        return result
+    later = cards.read_base(ask.view)._replace(revision=result.revision)
+    return cards.text_form(later, spaced(body), reason=reason, newer=result)
 
 
 def _take_file(ask: Ask) -> Then:
     ask.read(minutes.to_edit, number=cards.read_base(ask.view).number)
     if (file := uploads.read(ask.view, cards.FILE)) is None:
-        raise InvalidInputError({cards.FILE: "Please add the file."})
+        raise InvalidInputError({cards.FILE: "Please attach the file."})
     return partial(_take_in, ask, file.id)
 
 
 def _take_in(ask: Ask, file_id: str) -> None:
-    """Fetch the file, which may take longer than a form may wait."""
+    """Download and save the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(ask.args.client, file_id)
-    reason = ask.text("reason") or f"From {file.name}"
-    came = _write(ask, run(text_of, file.data, _SAVE_AS), reason)
-    ask.tell(came if isinstance(came, Post) else cards.not_taken(came))
+    reason = ask.text("reason") or f"Uploaded from {file.name}"
+    result = _write(ask, run(text_of, file.data, _SAVE_AS), reason)
+    ask.tell(result if isinstance(result, Post) else cards.not_taken(result))
 
 
 def _circulate(ask: Ask) -> None:
-    if notes.read_thread(ask, ask.numbers[0]):  # replies that nobody has checked yet
+    if notes.read_thread(ask, ask.numbers[0]):  # replies that no one has reviewed yet
         notes.receive(ask, "", held=ask.numbers[0])
         return
     (number, revision), (base, body) = _pressed(ask), _to_edit(ask)
@@ -218,8 +217,8 @@ def _correct(ask: Ask) -> None:
 def _take_correction(ask: Ask) -> Post:
     about, text = ask.about, ask.text("text")
     number, nonce = about.record_id, about.nonce
-    said = ask.save(minutes.propose, number=number, nonce=nonce, text=text)
-    return cards.thanks(said)
+    reply = ask.save(minutes.propose, number=number, nonce=nonce, text=text)
+    return cards.thanks(reply)
 
 
 def _settle(ask: Ask) -> None:
@@ -241,20 +240,20 @@ def _send_files(ask: Ask, record: Record) -> None:
 def _make_canvas(ask: Ask) -> None:
     record = _read(ask)
     is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
-    made = slack_canvases.make(
+    location = slack_canvases.make(
         ask.args.client,
         user=str(ask.who.person.user_id),
         title=f"Minutes of {record.meeting.ref}",
         markdown=document.canvas_text(record),
         channel=None if is_draft else ask.read(outlook.free_channel),
     )
-    if made is not Made.NOWHERE:
-        ask.tell(cards.canvas_made(record, is_shared=made is Made.IN_CHANNEL))
+    if location is not Made.NOWHERE:
+        ask.tell(cards.canvas_made(record, is_shared=location is Made.IN_CHANNEL))
         return
     ask.tell(cards.NO_CANVAS)
     _send_files(ask, record)
 
 
 def _pressed(ask: Ask) -> tuple[int, ...]:
-    """Return the number and the version that a button carries."""
+    """Return the meeting number and revision that a button carries."""
     return (*ask.numbers, 0)[:2]

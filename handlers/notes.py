@@ -1,4 +1,4 @@
-"""Meeting notes in Slack: the form, the preview with its corrections, and saving."""
+"""Meeting notes in Slack: the modal, the editable preview and saving."""
 
 import logging
 from collections.abc import Iterator
@@ -36,7 +36,6 @@ logger = logging.getLogger(__name__)
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.content(ContentKind.NOTES, then=_receive_file)
     on.action(requests.ADD, then=_add)
     on.form(notes.FORM, take=_take_notes)
@@ -53,7 +52,7 @@ def register(on: Asking) -> None:
 
 
 def open_form(ask: Ask, meeting: Meeting | None) -> None:
-    """Open the form for the notes of a meeting, or of one that is not known yet."""
+    """Open the notes modal. ``meeting`` is None if it is not known yet."""
     state = NotesState(sig_id=ask.who.sig.id, number=meeting.number if meeting else 0)
     ask.open(notes.form(state, meeting))
 
@@ -61,19 +60,21 @@ def open_form(ask: Ask, meeting: Meeting | None) -> None:
 def receive(
     ask: Ask, text: str, *, file_name: str = "", held: int | date | None = None
 ) -> None:
-    """Read notes and show their preview; ``held`` is the meeting's number or day."""
-    found = ask.read(drafts.keep, draft=_read(ask, text, file_name, held))
-    if not found.may_save:
-        ask.tell(notes.not_allowed(found))
-    elif is_from_home(ask.args.body):  # there it would be a window that can be closed
-        tell_directly(ask.args, preview.preview(found))
+    """Parse notes and show a preview. ``held`` is the meeting's number or date."""
+    kept = ask.read(drafts.keep, draft=_read(ask, text, file_name, held))
+    if not kept.may_save:
+        ask.tell(notes.not_allowed(kept))
+    elif is_from_home(
+        ask.args.body
+    ):  # on Home, the preview would be a modal and easily lost
+        tell_directly(ask.args, preview.preview(kept))
         ask.tell(notes.IN_MESSAGES)
     else:
-        ask.tell(preview.preview(found))
+        ask.tell(preview.preview(kept))
 
 
 def _read(ask: Ask, text: str, file_name: str, held: int | date | None) -> NotesDraft:
-    """Return the draft of a text and of the replies in its meeting's thread."""
+    """Build a draft from the text and the replies in the meeting's thread."""
     names = slack_names(ask)
 
     def read() -> NotesDraft:
@@ -89,7 +90,7 @@ def _read(ask: Ask, text: str, file_name: str, held: int | date | None) -> Notes
 
 
 def read_thread(ask: Ask, number: int, names: SlackNames | None = None) -> int:
-    """Keep the replies in a meeting's threads as notes; return how many are new."""
+    """Save the replies in a meeting's threads as notes and return how many are new."""
     try:
         replies = [
             reply
@@ -97,7 +98,7 @@ def read_thread(ask: Ask, number: int, names: SlackNames | None = None) -> int:
             for reply in _replies(ask, thread)
         ]
     except (SlackClientError, OSError) as error:
-        logger.warning("A meeting's thread was not read: %s", type(error).__name__)
+        logger.warning("Could not read a meeting's thread: %s", type(error).__name__)
         ask.tell(notes.THREAD_UNREAD)
         return 0
     if names is None and any(MENTION.search(each.text) for each in replies):
@@ -137,11 +138,13 @@ def _add(ask: Ask) -> None:
 
 
 def _take_notes(ask: Ask) -> Then:
-    """Close the form at once: reading a file may take longer than Slack waits."""
+    """Close the modal first, because reading a file may exceed Slack's time limit."""
     typed, file = ask.typed.get("text"), uploads.read(ask.view, "file")
     number = NotesState.read(ask.view).number or None
     if not (file or number or (typed and readable(from_slack(typed)).strip())):
-        raise InvalidInputError({"text": "Paste the notes here, or add a file below."})
+        raise InvalidInputError(
+            {"text": "Paste the notes here, or attach a file below."}
+        )
 
     def read_file(added: uploads.Added) -> str:
         fetched = slack_files.fetch(ask.args.client, added.id, require=require_size)
@@ -164,9 +167,9 @@ def _take_notes(ask: Ask) -> Then:
 
 
 def _used(ask: Ask) -> tuple[Ask, Place]:
-    """Return the request in the draft's group, and which draft and item it is about."""
-    used = ask.args.body["actions"][0]
-    place = Place.read(used.get("value") or used["block_id"])
+    """Return the request scoped to the draft's group, and the item referred to."""
+    action = ask.args.body["actions"][0]
+    place = Place.read(action.get("value") or action["block_id"])
     return ask.of(place.sig_id), place
 
 
@@ -175,7 +178,7 @@ def _ticked(ask: Ask) -> None:
 
 
 def _current(ask: Ask, place: Place) -> Preview:
-    """Return the preview, after storing the ticks that its message shows."""
+    """Save the state of the message's checkboxes and return the preview."""
     ticks = preview.read_ticks(ask.args.body)
     return ask.read(drafts.tick, token=place.token, ticks=ticks)
 
@@ -188,10 +191,10 @@ def _turn(ask: Ask) -> None:
 def _choose_owner(ask: Ask) -> None:
     ask, place = _used(ask)
     _current(ask, place)
-    found = ask.read(
+    updated = ask.read(
         drafts.choose_owner, token=place.token, index=place.item, key=ask.value
     )
-    ask.tell(preview.preview(found, at=place.item), instead=True)
+    ask.tell(preview.preview(updated, at=place.item), instead=True)
 
 
 def _state(ask: Ask, place: Place) -> NotesState:
@@ -203,19 +206,19 @@ def _state(ask: Ask, place: Place) -> NotesState:
 
 def _correct(ask: Ask) -> None:
     ask, place = _used(ask)
-    found = _current(ask, place)
+    current = _current(ask, place)
     if ask.pressed == preview.CORRECT:
         place = place._replace(item=int(ask.value))
     owners = ask.read(drafts.owner_choices, names=slack_names(ask))
-    ask.open(notes.item_form(_state(ask, place), found, owners))
+    ask.open(notes.item_form(_state(ask, place), current, owners))
 
 
 def _take_item(ask: Ask) -> Then:
     state = NotesState.read(ask.view)
-    found = ask.read(
+    updated = ask.read(
         drafts.correct, token=state.token, index=state.index, typed=ask.typed
     )
-    return partial(_show_again, ask, state, found)
+    return partial(_show_again, ask, state, updated)
 
 
 def _change_meeting(ask: Ask) -> None:
@@ -240,7 +243,7 @@ def _take_meeting(ask: Ask) -> Then:
 
 
 def _show_again(ask: Ask, state: NotesState, found: Preview) -> None:
-    """Replace the preview from which a form was opened, or else send a new one."""
+    """Replace the preview that the modal was opened from, or send a new one."""
     again = ask.as_if(ask.args.body | {"response_url": state.response_url})
     again.args.respond = Respond(response_url=state.response_url)
     again.tell(preview.preview(found, at=state.index), instead=True)

@@ -1,4 +1,4 @@
-"""`/meeting poll`: asking for a date, answering, and the chair's choice."""
+"""`/meeting poll`: create a date poll, vote in it and pick the date."""
 
 from dataclasses import replace
 
@@ -21,7 +21,6 @@ _FORMS = {cards.DEADLINE: form.deadline, cards.ZONE: form.zone}
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "poll", then=_typed)
     on.form(form.NEW, take=_take_new, whole=_whole)
     on.form(form.BALLOT, take=_take_ballot)
@@ -50,14 +49,14 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _turn(ask: Ask) -> None:
-    found, offset = ask.read(polls.listed), int(ask.value)
-    ask.tell(cards.listing(found, sig_id=ask.who.sig.id, offset=offset), instead=True)
+    boards, offset = ask.read(polls.listed), int(ask.value)
+    ask.tell(cards.listing(boards, sig_id=ask.who.sig.id, offset=offset), instead=True)
 
 
 def _redraw(ask: Ask) -> None:
-    """Show the form with other fields; what was typed stays in it."""
-    does = polls.suggest if ask.pressed == form.SUGGEST else polls.more
-    ask.change(_whole(ask, does))
+    """Redraw the modal with different fields, keeping what has been entered."""
+    use_case = polls.suggest if ask.pressed == form.SUGGEST else polls.more
+    ask.change(_whole(ask, use_case))
 
 
 def _whole(ask: Ask, does: UseCase[..., Draft] = polls.more) -> View:
@@ -81,8 +80,10 @@ def _open_ballot(ask: Ask) -> None:
 
 def _take_ballot(ask: Ask) -> Post | View:
     about, values = form.read(ask.view)
-    said = form.read_answers(values)
-    sheet = ask.save(polls.answer, poll_id=about.poll_id, zone=about.zone, answers=said)
+    answers = form.read_answers(values)
+    sheet = ask.save(
+        polls.answer, poll_id=about.poll_id, zone=about.zone, answers=answers
+    )
     if sheet.is_saved:
         return cards.answered(sheet.poll)
     return form.ballot(replace(about, zone=sheet.poll.zone), sheet)
@@ -112,10 +113,12 @@ def _open_change(ask: Ask) -> None:
 
 
 def _take_change(ask: Ask) -> Post:
-    """Save another deadline or zone, as the form says."""
+    """Save a new deadline or time zone, depending on the modal."""
     about, values = form.read(ask.view)
-    does = polls.extend if ask.form == form.NEW_DEADLINE else polls.correct_zone
-    board = ask.save(does, poll_id=about.poll_id, version=about.version, values=values)
+    use_case = polls.extend if ask.form == form.NEW_DEADLINE else polls.correct_zone
+    board = ask.save(
+        use_case, poll_id=about.poll_id, version=about.version, values=values
+    )
     return cards.card(board)
 
 

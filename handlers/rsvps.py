@@ -1,4 +1,4 @@
-"""Answers to invitations: the buttons of every card, and `/meeting rsvp`."""
+"""RSVPs: the reply buttons on meeting cards, and `/meeting rsvp`."""
 
 from bot.domain import rsvps as rules
 from bot.domain.meetings import Rsvp
@@ -12,7 +12,6 @@ COMMAND = "/meeting"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "rsvp", then=_typed)
     on.word(COMMAND, "remind", then=_remind)
     on.action(*views.ANSWERS, then=_answer)
@@ -25,38 +24,40 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _remind(ask: Ask, text: str) -> None:
-    name = text if any(map(str.isdigit, text)) else ""  # not "the others"
+    name = (
+        text if any(map(str.isdigit, text)) else ""
+    )  # ignore text such as "the others"
     ask.tell(views.reminded(ask.save(rsvps.remind, text=name)))
 
 
 def _answer(ask: Ask) -> None:
-    said, meeting_id = views.ANSWERS[ask.pressed], int(ask.value)
-    if said is Rsvp.REPRESENTED:
-        found = ask.read(rsvps.answerable, meeting_id=meeting_id)
-        ask.open(views.who(ask.new(meeting_id), found))
+    reply, meeting_id = views.ANSWERS[ask.pressed], int(ask.value)
+    if reply is Rsvp.REPRESENTED:
+        view = ask.read(rsvps.answerable, meeting_id=meeting_id)
+        ask.open(views.who(ask.new(meeting_id), view))
     else:
-        found = ask.save(rsvps.answer, meeting_id=meeting_id, said=said)
-        ask.tell(views.answered(found), instead=ask.is_private)
+        view = ask.save(rsvps.answer, meeting_id=meeting_id, said=reply)
+        ask.tell(views.answered(view), instead=ask.is_private)
 
 
 def _take_who(ask: Ask) -> Post:
     typed = ask.typed
-    said = rules.stand_in(
+    substitute = rules.stand_in(
         str(typed.get("represented_by") or ""),
         person=str(typed.get("person") or "") or None,
         own=ask.who.person.user_id,
     )
-    found = ask.save(
+    view = ask.save(
         rsvps.answer,
         meeting_id=ask.about.record_id,
         said=Rsvp.REPRESENTED,
-        represented_by=said,
+        represented_by=substitute,
     )
-    return views.answered(found)
+    return views.answered(view)
 
 
 def _people(ask: Ask) -> None:
     meeting_id, offset = pages.read_page(ask.value)
-    found = ask.read(rsvps.people, meeting_id=meeting_id)
-    post = views.people(found, offset=offset)
+    attendees = ask.read(rsvps.people, meeting_id=meeting_id)
+    post = views.people(attendees, offset=offset)
     ask.tell(post, instead=ask.pressed != views.PEOPLE)

@@ -1,4 +1,4 @@
-"""Points of agendas: added, changed, put in order."""
+"""Storage for agenda items."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -16,10 +16,12 @@ from storage.queries import Query, through
 from storage.statements import advance, insert_row
 from storage.tables import AgendaItemRow, MeetingRow
 
-GONE = "This point is not there any more. Look at the agenda again: /meeting agenda."
+GONE = (
+    "This agenda item no longer exists. Use /meeting agenda to see the latest version."
+)
 _STALE = (
-    "The agenda was changed by somebody else in the meantime. Look at it again with "
-    "/meeting agenda, then go on from there."
+    "Someone else has just changed the agenda. Check it with /meeting agenda and try "
+    "again."
 )
 _MEETINGS = Query(
     lambda row: int(row.number),
@@ -36,10 +38,10 @@ def add(
     item: AgendaItem,
     who: Directory | None = None,
 ) -> AgendaItem:
-    """Store a new point of a meeting's agenda; ``proposed_by`` is a person's id.
+    """Insert an agenda item.
 
     Raises:
-        InvalidInputError: it names somebody or something the group does not know.
+        InvalidInputError: It refers to an unknown person, cluster or record.
     """
     values = _values(session, sig_id, item, who or directory(session, sig_id))
     item_id = insert_row(session, AgendaItemRow, meeting_id=meeting.id, **values)
@@ -47,11 +49,11 @@ def add(
 
 
 def change(session: Session, sig_id: int, item: AgendaItem) -> None:
-    """Store what was changed about a point of the group, but for its place.
+    """Update an agenda item, except for its position.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read, at ``item.version``.
-        InvalidInputError: it names somebody or something the group does not know.
+        StaleVersionError: It was changed after ``item.version`` was read.
+        InvalidInputError: It refers to an unknown person, cluster or record.
     """
     values = _values(session, sig_id, item, directory(session, sig_id))
     for name in ("position", "proposed_by", "carried_from_id"):
@@ -62,10 +64,10 @@ def change(session: Session, sig_id: int, item: AgendaItem) -> None:
 def reorder(
     session: Session, before: Iterable[AgendaItem], after: Iterable[AgendaItem]
 ) -> None:
-    """Store the new places of points, of those that have another one now.
+    """Update the positions that have changed.
 
     Raises:
-        StaleVersionError: somebody saved one of them since it was read.
+        StaleVersionError: One of the items was changed after it was read.
     """
     places = {each.id: each.position for each in before}
     for item in after:
@@ -74,10 +76,10 @@ def reorder(
 
 
 def number_of(session: Session, sig_id: int, item_id: int) -> int:
-    """Return the number of the meeting whose agenda has this point.
+    """Return the number of the meeting that an agenda item belongs to.
 
     Raises:
-        NotFoundError: the group has no such point.
+        NotFoundError: The group has no such item.
     """
     return _MEETINGS.one(session, GONE, id=item_id, sig_id=sig_id)
 
@@ -88,7 +90,7 @@ def _values(
     person_id, cluster_id = who.find(item.presenter)
     practices = practice_ids(session, sig_id)
     if item.practice is not None and item.practice not in practices:
-        message = f"There is no practice P-{item.practice} in this group."
+        message = f"There's no practice P-{item.practice} in this group."
         raise InvalidInputError({"practice": message})
     slugs = [item.network] if item.network else []
     networks = network_ids(session, sig_id, slugs)

@@ -1,4 +1,4 @@
-"""Who was at a meeting: stored as those who lead the group say it."""
+"""Storage for meeting attendance."""
 
 from sqlmodel import Session
 
@@ -12,10 +12,10 @@ from storage.tables import AttendanceRow
 def save(
     session: Session, sig_id: int, meeting_id: int, attendance: Attendance
 ) -> None:
-    """Store who was there in place of what was said before.
+    """Replace a meeting's attendance.
 
     Raises:
-        InvalidInputError: it names somebody the group does not know.
+        InvalidInputError: It refers to an unknown person or cluster.
     """
     who = directory(session, sig_id)
     delete_rows(session, AttendanceRow, meeting_id=meeting_id)

@@ -1,4 +1,4 @@
-"""What calendars need: UIDs, last changes, e-mail guests, and secret addresses."""
+"""Storage for calendars: UIDs, change times, email guests and feed secrets."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -27,14 +27,14 @@ from storage.tables import (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guest:
-    """Somebody who is invited by e-mail."""
+    """Someone who is invited by email."""
 
     member: Member
     email: str
 
 
 def keep_uid(session: Session, meeting_id: int, uid: str) -> None:
-    """Store a UID that was made for a meeting without one; one that is there stays."""
+    """Store a meeting's UID unless it already has one."""
     statement = (
         sa.update(MeetingRow)
         .where(col(MeetingRow.id) == meeting_id, col(MeetingRow.uid).is_(None))
@@ -44,9 +44,9 @@ def keep_uid(session: Session, meeting_id: int, uid: str) -> None:
 
 
 def changed_at(session: Session, sig_id: int) -> dict[int, datetime]:
-    """Return when each meeting of a group, or its agenda, was changed last, by its id.
+    """Map meeting ids to when the meeting or its agenda last changed.
 
-    What is only proposed for an agenda is not on it yet.
+    Proposed agenda items are not counted.
     """
     item = AgendaItemRow
     is_on_it = sa.and_(
@@ -64,7 +64,7 @@ def changed_at(session: Session, sig_id: int) -> dict[int, datetime]:
 
 
 def guests(session: Session, sig_id: int) -> tuple[Guest, ...]:
-    """Return the externals of a group who have an e-mail address and no account."""
+    """Return the group's guests who have an email address but no Slack account."""
     where = {"sig_id": sig_id, "role": Role.EXTERNAL, "email": Not("")}
     addresses = pairs(session, MembershipRow.person_id, MembershipRow.email, **where)
     return tuple(
@@ -77,7 +77,7 @@ def guests(session: Session, sig_id: int) -> tuple[Guest, ...]:
 
 
 def by_mail(session: Session, sig_id: int) -> tuple[Guest, ...]:
-    """Return who is invited by e-mail: guests, and whoever agreed to take part so."""
+    """Return everyone invited by email: guests, and people who opted in."""
     agreed = {
         person_id: Guest(member=each.member, email=each.address)
         for person_id, each in mailboxes.of_group(session, sig_id).items()
@@ -88,13 +88,13 @@ def by_mail(session: Session, sig_id: int) -> tuple[Guest, ...]:
 
 
 def set_email(session: Session, sig_id: int, person_id: int, email: str) -> None:
-    """Store the address to which somebody's e-mails go."""
+    """Store a member's email address."""
     theirs = {"sig_id": sig_id, "person_id": person_id}
     update_rows(session, MembershipRow, {"email": email}, **theirs)
 
 
 def send_again(session: Session, key: str, *, due: datetime) -> None:
-    """Let a message wait again that was cancelled because its reason was gone."""
+    """Revive a message that was cancelled as obsolete."""
     again = {"state": MessageState.PENDING, "reason": None, "due_at": due}
     update_rows(session, OutboxRow, again, key=key, state=MessageState.CANCELLED)
 
@@ -105,13 +105,13 @@ def recipients(
     kind: MessageKind,
     states: Collection[MessageState],
 ) -> frozenset[str]:
-    """Return who has, or will get, messages of this kind about a meeting."""
+    """Return the recipients of a meeting's messages of this kind and state."""
     where = {"object_id": meeting_id, "kind": kind.value, "state": states}
     return frozenset(column(session, OutboxRow.recipient, **where))
 
 
 def token_of(session: Session, sig_id: int, person_id: int) -> str | None:
-    """Return the hash of a person's secret for a group; None where there is none."""
+    """Return the hash of a person's feed secret, if they have one."""
     theirs = {"sig_id": sig_id, "person_id": person_id}
     return next(iter(column(session, CalendarFeedRow.token_sha256, **theirs)), None)
 
@@ -119,10 +119,10 @@ def token_of(session: Session, sig_id: int, person_id: int) -> str | None:
 def replace(
     session: Session, sig_id: int, person_id: int, *, token: str, seen: str | None
 ) -> bool:
-    """Store the hash of a new secret in place of the one that was ``seen``.
+    """Replace the hash ``seen`` with that of a new secret.
 
     Returns:
-        False when it is not that one any more.
+        False if the stored hash is no longer ``seen``.
     """
     theirs, new = {"sig_id": sig_id, "person_id": person_id}, {"token_sha256": token}
     if seen is None:
@@ -131,12 +131,12 @@ def replace(
 
 
 def remove(session: Session, sig_id: int, person_id: int) -> bool:
-    """Forget the secret; say whether there was one."""
+    """Delete a person's feed secret and return whether there was one."""
     return delete_rows(session, CalendarFeedRow, sig_id=sig_id, person_id=person_id) > 0
 
 
 def find(session: Session, token: str) -> Row | None:
-    """Return whose secret has this hash: the ids of group and person, and the hash."""
-    whose = CalendarFeedRow.sig_id, CalendarFeedRow.person_id
-    found = columns(session, *whose, CalendarFeedRow.token_sha256, token_sha256=token)
-    return next(iter(found), None)
+    """Return the group id, person id and hash of the feed with this hash."""
+    owner = CalendarFeedRow.sig_id, CalendarFeedRow.person_id
+    rows = columns(session, *owner, CalendarFeedRow.token_sha256, token_sha256=token)
+    return next(iter(rows), None)

@@ -1,4 +1,4 @@
-"""Decisions with their ballots, in meetings and outside of them."""
+"""Storage for decisions and their votes."""
 
 from dataclasses import replace
 from typing import Any
@@ -17,7 +17,7 @@ from storage.sigs import next_number
 from storage.statements import advance, insert_row, put, revise_rows
 from storage.tables import BallotRow, DecisionRow
 
-_NONE = "There is no decision D-{}. See /decision list."
+_NONE = "There's no decision D-{}. Use /decision list to see them all."
 _BALLOTS = Query(
     lambda row: record_of(
         Ballot, row, choice=Choice(row.choice), cast_at=row.updated_at
@@ -50,13 +50,15 @@ all_decisions, first, find, lock = _KEPT.all, _KEPT.first, _KEPT.get, _KEPT.lock
 
 
 def of_meeting(session: Session, meeting_id: int) -> tuple[Recorded, ...]:
-    """Return what was decided in a meeting, in order."""
+    """Return a meeting's decisions, in order."""
     return _load(session, meeting_id=meeting_id)
 
 
 def by_id(session: Session, sig_id: int, decision_id: int) -> Recorded:
-    """Return a decision for messages that know only its id, or raise as ``find``."""
-    return only(_load(session, sig_id=sig_id, id=decision_id), "The decision is gone.")
+    """Return a decision by id, raising like ``find`` if it does not exist."""
+    return only(
+        _load(session, sig_id=sig_id, id=decision_id), "That decision no longer exists."
+    )
 
 
 def add(
@@ -78,14 +80,14 @@ def add(
 
 
 def save(session: Session, sig_id: int, decision: Decision) -> Recorded:
-    """Store a changed decision.
+    """Update a decision.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It was changed after it was read.
     """
     stale = (
-        f"{decision.ref} was changed by somebody else in the meantime. Look at it "
-        f"with /decision show {decision.ref}."
+        f"Someone else has just changed {decision.ref}. Check it with /decision show "
+        f"{decision.ref}."
     )
     values = decision_values(decision)
     values["supersedes_id"] = _id_of(session, sig_id, decision.supersedes)
@@ -94,7 +96,7 @@ def save(session: Session, sig_id: int, decision: Decision) -> Recorded:
 
 
 def touch(session: Session, decision_id: int) -> None:
-    """Count a new ballot as a change, so that each tally is told once."""
+    """Increment the version after a vote, so that each tally is posted once."""
     revise_rows(session, DecisionRow, {}, id=decision_id)
 
 
@@ -106,7 +108,7 @@ def cast(
     choice: Choice,
     person_id: int,
 ) -> bool:
-    """Store a cluster's word in the place of its earlier one; False: it is the same."""
+    """Store or replace a cluster's vote. Return False if it is unchanged."""
     key = {"decision_id": decision_id, "cluster_id": cluster_id}
     if choice in column(session, BallotRow.choice, **key):
         return False
@@ -117,5 +119,5 @@ def cast(
 def _id_of(session: Session, sig_id: int, number: int | None) -> int | None:
     if number is None:
         return None
-    found = column(session, DecisionRow.id, sig_id=sig_id, number=number)
-    return only(found, _NONE.format(number))
+    ids = column(session, DecisionRow.id, sig_id=sig_id, number=number)
+    return only(ids, _NONE.format(number))

@@ -1,4 +1,4 @@
-"""Minutes of meetings, and the notes they are made of."""
+"""Storage for minutes and meeting notes."""
 
 from dataclasses import replace
 
@@ -26,9 +26,9 @@ from storage.tables import (
     MinutesRow,
 )
 
-_STALE = "Somebody else changed this note. Open it again."
-_NO_NOTE = "There is no such note in this group."
-_NO_ANSWER = "There is no such correction in this group."
+_STALE = "Someone else has just edited this note. Please open it again."
+_NO_NOTE = "That note doesn't exist in this group."
+_NO_ANSWER = "That correction doesn't exist in this group."
 _NOTES = Query(
     Note,
     MeetingNoteRow,
@@ -59,9 +59,9 @@ answer = Records(MinutesAnswerRow, _ANSWERS.all, _NO_ANSWER).get
 
 
 def add(session: Session, note: Note, *, source: str) -> Note:
-    """Store a note; the same ``source`` again is the same note."""
-    if known := by_source(session, source):
-        return known
+    """Insert a note. Idempotent on ``source``."""
+    if existing := by_source(session, source):
+        return existing
     taken = column(session, MeetingNoteRow.position, meeting_id=note.meeting_id)
     place = max(taken, default=0) + 1
     new = insert_record(session, MeetingNoteRow, note, source=source, position=place)
@@ -69,7 +69,7 @@ def add(session: Session, note: Note, *, source: str) -> Note:
 
 
 def by_source(session: Session, source: str) -> Note | None:
-    """Return the note that came from there."""
+    """Return the note created from this source."""
     return _NOTES.first(session, source=source)
 
 
@@ -79,28 +79,28 @@ def of_meeting(session: Session, meeting_id: int) -> tuple[Note, ...]:
 
 
 def save(session: Session, note: Note) -> Note:
-    """Store a changed note.
+    """Update a note.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It was changed after it was read.
     """
-    said = {"text": note.text, "agenda_item_id": note.agenda_item_id}
-    advance(session, MeetingNoteRow, note, stale=_STALE, **said)
+    values = {"text": note.text, "agenda_item_id": note.agenda_item_id}
+    advance(session, MeetingNoteRow, note, stale=_STALE, **values)
     return _NOTES.one(session, _NO_NOTE, id=note.id)
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
-    """Let nobody else write minutes of the meeting until the commit."""
+    """Lock a meeting's minutes until the commit."""
     lock_rows(session, MeetingRow, sig_id=sig_id, number=number)
 
 
 def versions(session: Session, meeting_id: int) -> tuple[Version, ...]:
-    """Return every text there was, the newest last."""
+    """Return all versions of a meeting's minutes, oldest first."""
     return _VERSIONS.all(session, meeting_id=meeting_id)
 
 
 def add_version(session: Session, meeting_id: int, version: Version) -> Version:
-    """Store a new text after the others."""
+    """Insert a version with the next revision number."""
     taken = column(session, MinutesRow.revision, meeting_id=meeting_id)
     new = replace(version, revision=max(taken, default=0) + 1)
     insert_record(session, MinutesRow, new, meeting_id=meeting_id)
@@ -108,24 +108,24 @@ def add_version(session: Session, meeting_id: int, version: Version) -> Version:
 
 
 def set_status(session: Session, meeting_id: int, status: MinutesStatus) -> None:
-    """Store where the minutes of a meeting stand."""
+    """Update the status of a meeting's minutes."""
     if not revise_rows(session, MeetingRow, {"minutes_status": status}, id=meeting_id):
-        raise StaleVersionError("This meeting is not there any more.")
+        raise StaleVersionError("That meeting no longer exists.")
 
 
 def answers(session: Session, meeting_id: int) -> tuple[Answer, ...]:
-    """Return what people said about circulated minutes, first come first."""
+    """Return the feedback on a meeting's minutes, oldest first."""
     return _ANSWERS.all(session, meeting_id=meeting_id)
 
 
 def add_answer(session: Session, answer: Answer, *, source: str) -> int | None:
-    """Store what somebody says and return its id; None: the same was stored before."""
+    """Insert feedback and return its id, or None if it is a duplicate."""
     values = values_of(answer, MinutesAnswerRow)
     return insert_once(session, MinutesAnswerRow, source=source, **values)
 
 
 def settle(session: Session, answer_id: int) -> bool:
-    """Note that a correction was dealt with; False: it was before."""
+    """Mark a correction as resolved. Return False if it already was."""
     done = {"is_settled": True}
     return update_rows(session, MinutesAnswerRow, done, id=answer_id, is_settled=False)
 
@@ -138,12 +138,12 @@ def approve(
     in_meeting_id: int | None,
     person_id: int,
 ) -> None:
-    """Store the approval, unless they were approved before."""
+    """Store the approval, unless there is one already."""
     values = values_of(approval, MinutesApprovalRow)
     values |= {"approved_in_id": in_meeting_id, "person_id": person_id}
     insert_new(session, MinutesApprovalRow, meeting_id=meeting_id, **values)
 
 
 def approval(session: Session, meeting_id: int) -> Approval | None:
-    """Return how a meeting's minutes were approved."""
+    """Return the approval of a meeting's minutes, if any."""
     return _APPROVALS.first(session, meeting_id=meeting_id)

@@ -1,4 +1,4 @@
-"""Drafts of imported notes. They are kept, and expire, with the other unsent texts."""
+"""Storage for drafts of imported notes, which expire like other form drafts."""
 
 from functools import cache
 

@@ -1,4 +1,4 @@
-"""Polls, their times, what people answered, and the messages planned about them."""
+"""Storage for date polls, their slots and votes."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -21,7 +21,7 @@ from storage.statements import (
 )
 from storage.tables import MeetingRow, PollAnswerRow, PollRow, PollSlotRow
 
-_NONE = "There is no such poll in this group. /meeting poll list shows all."
+_NONE = "That poll doesn't exist in this group. Use /meeting poll list to see them all."
 _POLLS = Query(
     Poll, PollRow, "-number", meeting=(PollRow.meeting_id, MeetingRow.number)
 )
@@ -35,10 +35,10 @@ _ANSWERS = Query(
 
 
 def add(session: Session, sig_id: int, poll: Poll, *, source: str) -> Poll:
-    """Store a new poll with the group's next number.
+    """Insert a poll with the group's next number.
 
-    Nobody else may add one before the commit: the caller holds the group's lock.
-    ``source`` names the form it came from.
+    The caller must hold the group's lock. ``source`` is the idempotency key of its
+    form.
     """
     number = max(column(session, PollRow.number, sig_id=sig_id), default=0) + 1
     names = {"sig_id": sig_id, "source": source, "number": number}
@@ -49,7 +49,7 @@ def add(session: Session, sig_id: int, poll: Poll, *, source: str) -> Poll:
 
 
 def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
-    """Return the polls of a group, or some, the newest first."""
+    """Return the group's polls, newest first, optionally filtered."""
     rows = _POLLS.rows(session, sig_id=sig_id, **where)
     slots = _SLOTS.by(session, "poll_id", poll_id=[row.id for row in rows])
     return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)
@@ -61,12 +61,12 @@ numbered = Records(PollRow, polls, _NONE, key="number").get
 
 
 def save(session: Session, poll: Poll, **links: int) -> Poll:
-    """Store what was changed about a poll and its times; return its new version.
+    """Update a poll and its slots, and return the new version.
 
-    ``links`` are ids in other columns, as that of the meeting which it has made.
+    ``links`` are additional foreign keys, such as that of the resulting meeting.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It was changed after it was read.
     """
     values = values_of(poll, PollRow) | links
     advance(session, PollRow, poll, stale=poll.stale, **values)
@@ -76,7 +76,7 @@ def save(session: Session, poll: Poll, **links: int) -> Poll:
 
 
 def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[Ballot, ...]:
-    """Return all answers to a poll, with what their authors speak for now."""
+    """Return a poll's votes, with the cluster that each voter now represents."""
     keys = {row.id: row.key for row in CLUSTERS.rows(session, sig_id=sig_id)}
     places = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
     now = {row.person_id: keys.get(row.cluster_id) for row in places}
@@ -87,7 +87,7 @@ def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[Ballot, ...]:
 def answers_of(
     session: Session, poll_id: int, person_id: int
 ) -> Mapping[int, PollAnswer]:
-    """Return what one person answered, by the id of the time."""
+    """Return one person's answers, by slot id."""
     rows = _ANSWERS.rows(session, poll_id=poll_id, person_id=person_id)
     return {row.slot_id: PollAnswer(row.answer) for row in rows}
 
@@ -100,12 +100,12 @@ def answer(
     person_id: int,
     cluster_id: int,
 ) -> None:
-    """Store one person's answers in place of those they gave before."""
+    """Replace one person's answers."""
     ours = [slot.id for slot in poll.slots]
     delete_rows(session, PollAnswerRow, person_id=person_id, slot_id=ours)
     who = {"person_id": person_id, "cluster_id": cluster_id}
-    for slot_id, said in answers.items():
-        insert_new(session, PollAnswerRow, slot_id=slot_id, answer=said, **who)
+    for slot_id, choice in answers.items():
+        insert_new(session, PollAnswerRow, slot_id=slot_id, answer=choice, **who)
 
 
 def answerers(session: Session, poll_id: int) -> frozenset[int]:

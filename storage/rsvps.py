@@ -1,4 +1,4 @@
-"""Answers to invitations: what each person said last, and where it is shown."""
+"""Storage for RSVPs, and a lookup of the messages that display them."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ from storage.tables import OutboxRow, RsvpRow
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reply:
-    """What a person answered."""
+    """One person's RSVP."""
 
     person_id: int
     cluster_id: int | None
@@ -27,7 +27,7 @@ _REPLIES = Query(Reply, RsvpRow, "created_at")
 
 
 def answer(session: Session, meeting_id: int, reply: Reply) -> bool:
-    """Store what a person answered, and say whether it is another answer."""
+    """Store a person's reply and return whether it changed."""
     if of_person(session, meeting_id, reply.person_id) == reply:
         return False
     key = {"meeting_id": meeting_id, "person_id": reply.person_id}
@@ -36,19 +36,19 @@ def answer(session: Session, meeting_id: int, reply: Reply) -> bool:
 
 
 def of_person(session: Session, meeting_id: int, person_id: int) -> Reply | None:
-    """Return what a person answered."""
+    """Return a person's reply, if any."""
     return _REPLIES.first(session, meeting_id=meeting_id, person_id=person_id)
 
 
 def of_meeting(session: Session, meeting_id: int) -> tuple[Reply, ...]:
-    """Return every answer, the first given first."""
+    """Return all replies, oldest first."""
     return _REPLIES.all(session, meeting_id=meeting_id)
 
 
 def shown_in(
     session: Session, sig_id: int, meeting_id: int, *, kinds: Collection[MessageKind]
 ) -> dict[str, str]:
-    """Return the messages about a meeting that are out: their places by their keys."""
+    """Map the outbox keys of a meeting's posted messages to their recipients."""
     where = {"sig_id": sig_id, "object_id": meeting_id, "kind": kinds}
     states = MessageState.SENT, MessageState.CLAIMED
     return pairs(session, OutboxRow.key, OutboxRow.recipient, state=states, **where)

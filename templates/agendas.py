@@ -1,4 +1,4 @@
-"""Agendas in Slack: as one person sees them, as the channel does, and their form."""
+"""Agendas in Slack: the personal view, the channel post and the item modals."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -48,25 +48,25 @@ _LINE = 600
 _TITLES = 5
 _TITLE = 100
 _STALE = (
-    ":warning: Somebody changed this meanwhile, or it was pressed twice. Nothing was "
-    "done; this is how the agenda is now."
+    ":warning: The agenda had just been updated, so your change wasn't applied. "
+    "Here's the latest version."
 )
 _LONG = (
-    "That is {} characters, and a title has room for {}. Shorten it below; what you "
-    "wrote is here:"
+    "That's {} characters and the limit for a title is {}. Please shorten it below. "
+    "Here's what you wrote:"
 )
 _MEANWHILE = (
-    ":warning: Somebody else saved this point while you were typing. Yours is below, "
-    "not saved yet; press *Save* again to keep it. It now says: *{}*, {} minutes, {}."
+    ":warning: Someone else edited this item while you were typing. It now reads: "
+    "*{}*, {} minutes, {}. Your version is below; click *Save* again to keep it."
 )
 _ASIDE = {
     AgendaState.PROPOSED: ":bulb: Proposed: ",
-    AgendaState.DEFERRED: ":arrow_right: Put off to the next meeting: ",
+    AgendaState.DEFERRED: ":arrow_right: Deferred to the next meeting: ",
 }
 
 
 def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
-    """Show an agenda, a page at a time; ``said`` is what just happened, escaped."""
+    """Show one page of an agenda. ``said`` is an escaped confirmation shown on top."""
     page, number = pages.Page(_all(agenda), offset), agenda.meeting.number
     head = f"{_STALE if agenda.is_stale else said}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_openings(agenda))] if agenda.openings else [head]
@@ -76,11 +76,11 @@ def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
         buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
         shown += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
     if not page.total:
-        shown.append("No points yet. Be the first to propose one.")
+        shown.append("No agenda items yet. Be the first to propose one.")
     shown += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
     if agenda.is_open and (practice := agenda.suggestion):
         name = f"*{practice.ref}* {_short(practice.content.title)}"
-        present = button(f"Let {practice.ref} be presented", SUGGESTED, number)
+        present = button(f"Add {practice.ref} to agenda", SUGGESTED, number)
         shown.append(forms.note(f":bulb: Practice of the month: {name}"))
         shown += [_propose(agenda), present]
     elif agenda.is_open:
@@ -89,84 +89,88 @@ def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
 
 
 def saved(agenda: Agenda) -> Post:
-    """Confirm a new point to whoever proposed it."""
-    said = "Thank you, it is on the agenda."
+    """Confirm a new agenda item to the person who proposed it."""
+    confirmation = "Added to the agenda."
     if not agenda.may_order:
-        said = (
-            "Thank you, your point is proposed. The chair decides what goes on the "
-            "agenda; until then you can change it."
+        confirmation = (
+            "Thank you. Your proposal has gone to the chair, and you can edit it "
+            "until it's accepted."
         )
-    return listing(agenda, offset=len(_all(agenda)), said=said)  # the last page
+    return listing(agenda, offset=len(_all(agenda)), said=confirmation)  # the last page
 
 
 def _all(agenda: Agenda) -> list[AgendaItem]:
-    put_off = rules.in_state(agenda.meeting, AgendaState.DEFERRED)
-    return [*agenda.points, *agenda.proposed, *put_off]
+    deferred = rules.in_state(agenda.meeting, AgendaState.DEFERRED)
+    return [*agenda.points, *agenda.proposed, *deferred]
 
 
 def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonElement]:
-    """Yield what the reader can do; ``value`` is the point as seen, and its page."""
-    is_put_off = item.state is AgendaState.DEFERRED
-    if agenda.may_order and is_put_off and agenda.is_correctable:
-        yield button("It was done", FINISH, value)
+    """Yield the reader's buttons. ``value`` holds the item's id, version and page."""
+    is_deferred = item.state is AgendaState.DEFERRED
+    if agenda.may_order and is_deferred and agenda.is_correctable:
+        yield button("Mark as covered", FINISH, value)
     is_proposed = item.state is AgendaState.PROPOSED
     may_edit = agenda.may_order or (is_proposed and item.id in agenda.own)
-    if is_put_off or not (agenda.is_open and may_edit):
+    if is_deferred or not (agenda.is_open and may_edit):
         return
     if not is_proposed:
         if agenda.is_running and item.state is AgendaState.ACCEPTED:
             yield button("Done", FINISH, value)
         if item != agenda.points[0]:
-            yield button("Up", UP, value)
+            yield button("Move up", UP, value)
         if item != agenda.points[-1]:
-            yield button("Down", DOWN, value)
+            yield button("Move down", DOWN, value)
     elif agenda.may_order:
         yield button("Accept", ACCEPT, value, style="primary")
     yield button("Edit", EDIT, value)
 
 
 def _propose(agenda: Agenda) -> ButtonElement:
-    return button("Propose a point", PROPOSE, agenda.meeting.number)
+    return button("Propose an item", PROPOSE, agenda.meeting.number)
 
 
 def posted(agenda: Agenda) -> Post:
-    """Show the channel the agenda of a meeting to come."""
+    """Render the agenda of an upcoming meeting for the channel."""
     lines = [*_openings(agenda), *(_point(agenda, each) for each in agenda.points)]
-    lines = lines or ["No points yet. Propose one: press the button."]
+    lines = lines or ["No agenda items yet. You can propose one below."]
     if agenda.proposed:
-        many = count(len(agenda.proposed), "more point is", "more points are")
-        lines.append(f"{many} proposed and not on the agenda yet.")
+        many = count(len(agenda.proposed), "more item has", "more items have")
+        lines.append(f"{many} been proposed but not yet accepted.")
     head, note = _head(agenda), None
     if practice := agenda.suggestion:
         name = f"*{practice.ref}* {_short(practice.content.title)}"
-        note = forms.note(f":bulb: Not presented yet: {name}. Who would like to?")
+        note = forms.note(f":bulb: {name} hasn't been presented yet. Any volunteers?")
     propose = _propose(agenda) if agenda.is_open else None
     return Post.of(head, packed(lines), note, propose, text=spoken(head, *lines))
 
 
 def proposals(agenda: Agenda) -> Post:
-    """Tell those who lead that points wait for their word."""
+    """Notify the chair or secretariat of proposed agenda items."""
     meeting, waiting = agenda.meeting, agenda.proposed
-    many = "A point is" if len(waiting) == 1 else f"{len(waiting)} points are"
+    many = (
+        "An agenda item has been"
+        if len(waiting) == 1
+        else f"{len(waiting)} agenda items have been"
+    )
     head = f"{many} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
     lines = [f"• {_point(agenda, each)}" for each in waiting]
     text = cut("\n".join((head, *lines)), SECTION_LIMIT)
-    return paragraph(text, button("Look at the agenda", AGENDA, meeting.number))
+    return paragraph(text, button("Review agenda", AGENDA, meeting.number))
 
 
 def _head(agenda: Agenda) -> str:
-    """Say what it is called, when it is, and whether its points fit into its time."""
+    """Return the heading: the meeting, its time and whether the items fit."""
     meeting, timing = agenda.meeting, agenda.timing
-    took = f"*{timing.planned} of {timing.available} minutes are planned.*"
+    time_line = f"*{timing.planned} of {timing.available} minutes allocated.*"
     if timing.overrun:
         more = count(timing.overrun, "minute")
-        took += f" :warning: That is {more} more than the meeting has."
-    title = f"*Agenda of {meeting.ref}: {mrkdwn(meeting.title)}*"
-    return f"{title}\n{when(meeting)}\n{took}"
+        time_line += f" :warning: That's {more} over time."
+    title = f"*Agenda for {meeting.ref}: {mrkdwn(meeting.title)}*"
+    return f"{title}\n{when(meeting)}\n{time_line}"
 
 
 def _point(agenda: Agenda, item: AgendaItem) -> str:
-    """Return a point on one line, with its number where it is in order."""
+    """Return an agenda item as one line, numbered if it has been accepted."""
     place, is_done = (
         rules.place_of(agenda.points, item.id),
         item.state is AgendaState.DONE,
@@ -178,7 +182,7 @@ def _point(agenda: Agenda, item: AgendaItem) -> str:
         f"P-{item.practice}" if item.practice else "",
         (f"<@{who.user_id}>" if who.user_id else mrkdwn(who.name)) if who else "",
         f"{item.minutes} min",
-        "goes on from the last meeting" if item.carried_from_id else "",
+        "carried over from the last meeting" if item.carried_from_id else "",
         "done" if is_done else "",
     ]
     line = f"{name} — {', '.join(filter(None, facts))}"
@@ -186,42 +190,42 @@ def _point(agenda: Agenda, item: AgendaItem) -> str:
 
 
 def _openings(agenda: Agenda) -> Iterator[str]:
-    """Yield what a meeting opens with; titles only for whoever may see them."""
+    """Yield the standing items, with titles only for readers who may see them."""
     for each in agenda.openings:
-        said, titles = _opening(each)
+        heading, titles = _opening(each)
         yield "\n".join(
-            [f"{said}, {each.minutes} min", *(titles if agenda.is_full else ())]
+            [f"{heading}, {each.minutes} min", *(titles if agenda.is_full else ())]
         )
 
 
 def _opening(found: Opening) -> tuple[str, list[str]]:
     if found.kind is OpeningKind.MINUTES:
         ref = found.meeting.ref if found.meeting else ""
-        return f"*Approval of the minutes of {ref}* — they were sent round", []
+        return f"*Approval of the minutes of {ref}* — as circulated", []
     if found.kind is OpeningKind.NETWORKS:
         many = count(len(found.networks), "network")
-        said = f"*News of other networks* — no contact with {many} for 90 days"
-        return said, _first([_short(each.name) for each in found.networks])
-    said = (
+        text = f"*News from other networks* — no contact with {many} for 90 days"
+        return text, _first([_short(each.name) for each in found.networks])
+    text = (
         count(len(found.actions), "action is", "actions are")
         if found.actions
         else "nothing is"
     )
-    late = f" ({found.overdue} past their day)" if found.overdue else ""
+    late = f" ({found.overdue} overdue)" if found.overdue else ""
     titles = _first([_action(each) + more for each, more in distinct(found.actions)])
     if found.done:
-        titles.append(":white_check_mark: Done since the last meeting:")
+        titles.append(":white_check_mark: Completed since the last meeting:")
         titles += _first(
             [
                 f"{each.ref} {_short(each.title)}{more}"
                 for each, more in distinct(found.done)
             ]
         )
-    return f"*Review of actions* — {said} open{late}", titles
+    return f"*Review of actions* — {text} open{late}", titles
 
 
 def _action(action: ActionItem) -> str:
-    # Who does it stays out: nobody is to be blamed before everybody.
+    # Leave out the owner, so that no one is blamed in public.
     again = (
         f" :arrows_counterclockwise: _{carried(action)}_" if is_raised(action) else ""
     )
@@ -237,50 +241,54 @@ def _short(text: str) -> str:
 
 
 def new(about: About, choices: Choices, *, text: str = "") -> View:
-    """Ask for a new point; ``text`` is what was typed behind the command."""
+    """Return the modal for a new item. ``text`` is what followed the command."""
     head = f"For *{choices.meeting.ref}* {mrkdwn(choices.meeting.title)}."
     if not choices.may_order:
         head += " The chair decides what goes on the agenda."
-    said = [head]
+    intro = [head]
     if len(text) > TITLE_LIMIT:
-        said += [_LONG.format(len(text), TITLE_LIMIT), *map(mrkdwn, pieces_of(text))]
+        intro += [_LONG.format(len(text), TITLE_LIMIT), *map(mrkdwn, pieces_of(text))]
     item = replace(choices.item, title=text[:TITLE_LIMIT] or choices.item.title)
-    asks, title = _inputs(choices, item), "Propose a point"
-    view = forms.modal(NEW_FORM, about, said, asks, title=title, submit="Propose")
+    inputs, title = _inputs(choices, item), "Propose an item"
+    view = forms.modal(NEW_FORM, about, intro, inputs, title=title, submit="Propose")
     return Growing(view, AgendaItem)
 
 
 def edit(about: About, choices: Choices, typed: AgendaItem | None = None) -> View:
-    """Ask for changes of a point; ``typed`` was not saved: somebody else was first."""
+    """Return the edit modal. ``typed`` is the user's unsaved input after a conflict."""
     stored, item = choices.item, typed or choices.item
-    now = cut(mrkdwn(stored.title), _LINE), stored.minutes, STATE_WORDS[stored.state]
-    warning = _MEANWHILE.format(*now) if typed else ""
-    asks = _inputs(choices, item), _standing(choices, item.state)
-    view = forms.modal(EDIT_FORM, about, warning, asks, title="A point")
+    current = (
+        cut(mrkdwn(stored.title), _LINE),
+        stored.minutes,
+        STATE_WORDS[stored.state],
+    )
+    warning = _MEANWHILE.format(*current) if typed else ""
+    inputs = _inputs(choices, item), _standing(choices, item.state)
+    view = forms.modal(EDIT_FORM, about, warning, inputs, title="Edit agenda item")
     return Growing(view, AgendaItem)
 
 
 def _inputs(choices: Choices, item: AgendaItem) -> Iterator[Block]:
     kinds = {each.value: each.word for each in AgendaKind}
+    yield forms.text("title", "Topic", item.title, limit=TITLE_LIMIT, required=True)
+    yield forms.menu("kind", "Type", kinds, item.kind or None, required=True)
     yield forms.text(
-        "title", "What is it?", item.title, limit=TITLE_LIMIT, required=True
+        "minutes", "Duration (minutes)", str(item.minutes), limit=20, required=True
     )
-    yield forms.menu("kind", "Kind", kinds, item.kind or None, required=True)
-    yield forms.text("minutes", "Minutes", str(item.minutes), limit=20, required=True)
     if choices.is_full:
-        yield forms.person("person", "Who presents it?", choices.person)
+        yield forms.person("person", "Presenter", choices.person)
     if choices.clusters:
         cluster = item.presenter if item.presenter in choices.clusters else None
-        yield forms.menu("cluster", "Or which cluster?", choices.clusters, cluster)
+        yield forms.menu("cluster", "Or a cluster", choices.clusters, cluster)
     practice = f"P-{item.practice}" if item.practice else ""
-    hint = "Its number, for example P-7, when one is presented."
+    hint = "If a practice is being presented, enter its number, such as P-7."
     yield forms.text("practice", "Practice", practice, limit=20, hint=hint)
     if choices.networks:
         yield forms.menu("network", "Other network", choices.networks, item.network)
 
 
 def _standing(choices: Choices, chosen: AgendaState) -> Iterator[Block]:
-    """Ask what becomes of a point, and where it stands in the order."""
+    """Yield the inputs for an item's status and position."""
     stored, points = choices.item, rules.listed(choices.meeting)
     states = {
         each.value: STATE_WORDS[each].capitalize()
@@ -288,8 +296,8 @@ def _standing(choices: Choices, chosen: AgendaState) -> Iterator[Block]:
         if choices.may_order or each in {stored.state, AgendaState.WITHDRAWN}
     }
     state = chosen if chosen in states else stored.state
-    yield forms.menu("state", "What becomes of it?", states, state, required=True)
+    yield forms.menu("state", "Status", states, state, required=True)
     place = rules.place_of(points, stored.id)
     if choices.may_order and place and len(points) > 1:
         numbers = {str(n): str(n) for n in range(1, len(points) + 1)}
-        yield forms.menu("place", "Place in the order", numbers, str(place))
+        yield forms.menu("place", "Position on the agenda", numbers, str(place))

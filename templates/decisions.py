@@ -1,4 +1,4 @@
-"""Decisions in Slack: one as it stands, the list of all, and their forms."""
+"""Decisions in Slack: the card, the list and the modals."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
@@ -22,6 +22,7 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.records import declared
 from templates import fields, forms, pages
+from templates.attendance import MARK
 from templates.documents.words import long_date
 from templates.forms import About
 from templates.growing import Growing
@@ -53,34 +54,34 @@ NEW_FORM = "decision_form"
 VOTES_FORM = "decision_votes"
 WORDING_FORM = "decision_wording"
 WHICH = paragraph(
-    "Say which one, for example `/decision show D-5`; `/decision supersede D-5` "
-    "records what takes its place, `/decision supersede D-5 D-8` says that D-8 "
-    "does. `/decision list` has all."
+    "Which decision? For example, `/decision show D-5`. Use `/decision supersede D-5` "
+    "to record a replacement, `/decision supersede D-5 D-8` if D-8 replaces it, or "
+    "`/decision list` to see them all."
 )
 _FIELDS = {each.attribute: each for each in declared(Proposal)}
 _EXPLAINED = {
-    DecisionKind.VOTE: "Vote: one voice per cluster",
-    DecisionKind.WRITTEN: "Written procedure: clusters answer until a day",
+    DecisionKind.VOTE: "Vote: one vote per cluster",
+    DecisionKind.WRITTEN: "Written procedure: clusters vote by a deadline",
 }
-_COUNTED = "The votes are counted as they stand. This cannot be undone."
+_COUNTED = "The votes cast so far will be counted. This can't be undone."
 
 
 def card(standing: Standing, *, is_public: bool = False) -> Post:
-    """Show a decision; in the channel (``is_public``) with what everybody needs."""
+    """Show a decision. The public card leaves out the editing buttons."""
     decision = standing.decision
     dissent = decision.dissent and mrkdwn(cut(decision.dissent, _ASIDE))
-    shown = f"{decision.ref} ({STATES[decision.status]}): "
+    prefix = f"{decision.ref} ({STATES[decision.status]}): "
     return Post.of(
         f"*{decision.ref}* {mrkdwn(cut(decision.text, _TEXT))}",
         "\n".join(filter(None, _facts(standing))),
         dissent and f"*Dissent:* {dissent}",
         _buttons(standing.recorded, is_public=is_public),
-        text=shown + mrkdwn(cut(decision.text, _LINE)),
+        text=prefix + mrkdwn(cut(decision.text, _LINE)),
     )
 
 
 def public(standing: Standing) -> Post:
-    """Show a decision to everybody."""
+    """Render a decision for the channel."""
     return card(standing, is_public=True)
 
 
@@ -92,40 +93,45 @@ def _facts(standing: Standing) -> Iterator[str]:
     if recorded.is_open:
         yield from _so_far(standing)
     else:
-        yield f"Clusters: {votes_line(decision)}." if decision.votes else ""
+        yield f"Votes: {votes_line(decision)}." if decision.votes else ""
         yield _quorum(standing)
     if decision.supersedes is not None:
-        yield f"It takes the place of D-{decision.supersedes}."
+        yield f"Supersedes D-{decision.supersedes}."
     if recorded.superseded_by is not None:
         yield f":arrow_right: Superseded by D-{recorded.superseded_by}."
 
 
 def _so_far(standing: Standing) -> Iterator[str]:
-    """Yield how one votes, who said what so far, and whether they are enough."""
+    """Yield the voting instructions, the votes so far and the quorum status."""
     due, count, until = standing.decision.due_at, standing.count, ""
     if due is not None:
         stamp, fallback = int(due.timestamp()), f"{due:%Y-%m-%d %H:%M} UTC"
         when = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
-        until = f"Written procedure until {when}. "
-    yield f"{until}One voice per cluster: press a button. Your latest word counts."
+        until = f"Voting closes {when}. "
+    yield (
+        f"{until}Vote with the buttons below. Each cluster has one vote, and its "
+        "latest vote counts."
+    )
     for choice, keys in standing.counted.by_choice.items():
         if names := sorted(standing.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn(', '.join(names))}"
     met = "Quorum met" if count.is_met else "No quorum yet"
-    yield f"{met}: {len(count.present)} of {count.seats}; {count.needed} needed."
+    yield (
+        f"{met}: {len(count.present)} of {count.seats} clusters, {count.needed} needed."
+    )
 
 
 def _quorum(standing: Standing) -> str:
     decision, count = standing.decision, standing.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
-        is_mine = decision.status is DecisionStatus.ADOPTED and is_counted
-        return "_No quorum was counted._" if is_mine else ""
+        needs_quorum = decision.status is DecisionStatus.ADOPTED and is_counted
+        return "_The quorum wasn't checked._" if needs_quorum else ""
     if decision.quorum_met:
         return "The quorum was met."
     return (
-        f":warning: There was no quorum: {len(count.present)} of {count.seats} "
-        f"clusters; {count.needed} needed. So nothing is decided."
+        ":warning: No decision was taken because there was no quorum: "
+        f"{len(count.present)} of {count.seats} clusters, {count.needed} needed."
     )
 
 
@@ -135,83 +141,85 @@ def _buttons(recorded: Recorded, *, is_public: bool) -> Iterator[ButtonElement]:
         yield from (button(each.word, VOTE[each], value) for each in Choice)
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
-        sure = Sure("Close the vote?", _COUNTED, "Close it", "Leave it open")
-        yield button("Close the vote", CLOSE, value, sure=sure)
-        said = f"Nobody votes on {recorded.ref} any more. Its number stays taken."
-        sure = Sure("Withdraw it?", said, "Withdraw it", "Keep it", is_danger=True)
+        sure = Sure("Close the vote?", _COUNTED, "Close vote", "Keep open")
+        yield button("Close vote", CLOSE, value, sure=sure)
+        warning = f"Voting on {recorded.ref} will stop. Its number won't be reused."
+        sure = Sure(
+            "Withdraw this proposal?", warning, "Withdraw", "Keep open", is_danger=True
+        )
         yield button("Withdraw", WITHDRAW, value, sure=sure)
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
-        yield button("Correct the wording", REWORD, value)
-        yield button("Replace it", SUPERSEDE, value)
+        yield button("Edit wording", REWORD, value)
+        yield button("Supersede", SUPERSEDE, value)
 
 
 def decided(standing: Standing) -> Post:
-    """Tell the channel how a written procedure ended."""
-    shown = card(standing, is_public=True)
-    text = f"The written procedure on {standing.decision.ref} is over."
-    return Post.of(text, shown.blocks, text=f"{text} {shown.text}")
+    """Announce the result of a written procedure."""
+    post = card(standing, is_public=True)
+    text = f"The written procedure on {standing.decision.ref} has closed."
+    return Post.of(text, post.blocks, text=f"{text} {post.text}")
 
 
 def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
-    """Show the decisions, the newest first, a page at a time."""
+    """Show one page of decisions, newest first."""
     if not found:
         return paragraph(
-            "No decision is recorded yet. `/decision` with a text records one."
+            "No decisions have been recorded yet. Use `/decision` to record one."
         )
     page, rows = pages.Page(found, offset), []
     for each in page.entries:
         newer = f" → D-{each.superseded_by}" if each.superseded_by else ""
         rows.append(pages.row(decision_line(each) + newer, SHOW, each.decision.number))
-    head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*One decision*"
+    head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*1 decision*"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
 def voted(found: Voted) -> Post:
-    """Tell who voted what counts for their cluster now."""
+    """Confirm the cluster's vote to the person who cast it."""
     name, ref = mrkdwn(found.cluster), found.recorded.ref
     word = found.choice.word.lower()
     if found.before is None:
         return paragraph(f"{name} has voted on {ref}: *{word}*.")
     if found.before is found.choice:
-        return paragraph(f"{name} had said *{word}* on {ref} already.")
+        return paragraph(f"{name} has already voted *{word}* on {ref}.")
     return paragraph(
-        f"{name} had said *{found.before.word.lower()}* on {ref}; now it says "
-        f"*{word}*. The latest word of a cluster counts."
+        f"{name}'s vote on {ref} has been changed from *{found.before.word.lower()}* "
+        f"to *{word}*."
     )
 
 
 def recorded(found: Recorded) -> Post:
-    """Tell who recorded a decision what it is called."""
+    """Confirm a new decision and explain what happens next."""
     decision = found.decision
-    text = f"Recorded as {decision.ref}, {STATES[decision.status]}."
+    text = f"Recorded as {decision.ref} ({STATES[decision.status]})."
     if found.is_open:
-        text = (
-            f"Recorded as {decision.ref}. Every cluster can vote now with the buttons "
-            "in the channel"
-        )
+        text = f"Recorded as {decision.ref}. Clusters can now vote in the channel"
         text += (
-            ", or you enter all votes there."
+            ", or you can enter all the votes there yourself."
             if decision.kind == DecisionKind.VOTE
-            else "; it closes by itself at the end of its last day."
+            else ". Voting will close automatically at the end of the last day."
         )
     elif decision.quorum_met is None and decision.kind == DecisionKind.CONSENSUS:
-        text += (
-            " Nobody has noted who is there, so no quorum was counted. "
-            "`/meeting attendance` does that."
-        )
+        text += " The quorum wasn't checked because attendance hasn't been recorded."
+        if found.meeting is not None:
+            return paragraph(text, button("Record attendance", MARK, found.meeting))
     return paragraph(text)
 
 
 def superseded(new: Recorded) -> Post:
-    """Say that one took the place of another."""
+    """Confirm that one decision supersedes another."""
     old = f"D-{new.decision.supersedes}"
-    return paragraph(f"{new.ref} takes the place of {old}. Both say so now.")
+    return paragraph(f"{new.ref} now supersedes {old}.")
 
 
 def new_form(about: About, choices: Choices, *, text: str = "") -> View:
-    """Ask for a decision."""
+    """Return the modal for recording a decision."""
     meeting, old = choices.meeting, choices.old
-    where = f"It goes into {meeting.ref}." if meeting else "No meeting runs now."
+    where = (
+        f"This will be recorded under {meeting.ref}."
+        if meeting
+        else "No meeting is in progress."
+    )
     kinds = {each.value: _EXPLAINED.get(each, each.word) for each in choices.kinds}
     blocks = (
         forms.note(where),
@@ -222,19 +230,21 @@ def new_form(about: About, choices: Choices, *, text: str = "") -> View:
         fields.ask(_FIELDS["supersedes"], old.ref if old else None, limit=10),
         fields.ask(_FIELDS["dissent"], None),
     )
-    view = forms.modal(NEW_FORM, about, blocks, title="Decision", submit="Record it")
+    view = forms.modal(
+        NEW_FORM, about, blocks, title="Record a decision", submit="Record"
+    )
     return Growing(view, Decision)
 
 
 def read_new(typed: Mapping[str, Any]) -> Proposal:
-    """Read what was typed.
+    """Parse the submitted decision.
 
     Raises:
-        InvalidInputError: it names no way to decide, or no older decision.
+        InvalidInputError: The decision method or the superseded reference is invalid.
     """
     kind, ends_on = str(typed.get("kind")), typed.get("ends_on")
     if kind not in set(DecisionKind):
-        raise InvalidInputError({"kind": "Choose how it is decided."})
+        raise InvalidInputError({"kind": "Select how the decision is taken."})
     return Proposal(
         text=str(typed.get("text") or ""),
         kind=DecisionKind(kind),
@@ -246,29 +256,34 @@ def read_new(typed: Mapping[str, Any]) -> Proposal:
 
 
 def votes_form(about: About, found: Recorded, clusters: Sequence[Cluster]) -> View:
-    """Ask what each cluster said; prefilled with what clusters pressed."""
+    """Return the modal for entering all votes, pre-filled with those already cast."""
     names = {each.key: each.name for each in clusters}
     ballots = [each for each in found.ballots if each.cluster in names]
     text = mrkdwn(cut(found.decision.text, _SHOWN))
     blocks: list[Content] = [forms.note(f"*{found.ref}* {text}")]
     for choice in Choice:
-        said = [each.cluster for each in ballots if each.choice is choice]
-        blocks += forms.many(choice.value, choice.word, names, said)
-    closes = "One voice per cluster. Saving counts them and closes the vote."
+        voters = [each.cluster for each in ballots if each.choice is choice]
+        blocks += forms.many(choice.value, choice.word, names, voters)
+    closes = "One vote per cluster. Submitting counts the votes and closes the vote."
     blocks.append(forms.note(closes))
     title = f"Votes on {found.ref}"
-    return forms.modal(VOTES_FORM, about, blocks, title=title, submit="Count them")
+    return forms.modal(VOTES_FORM, about, blocks, title=title, submit="Count votes")
 
 
 def wording_form(about: About, stored: Decision, typed: Decision | None = None) -> View:
-    """Ask for a corrected wording; ``typed`` was not saved: somebody else was first."""
+    """Return the wording modal. ``typed`` is unsaved input after a conflict."""
     blocks = [
-        forms.note("Correct how it is written. What was decided takes a new decision."),
+        forms.note(
+            "Use this to correct the wording only. To change what was decided, record "
+            "a new decision."
+        ),
         fields.ask(_FIELDS["text"], (typed or stored).text),
         fields.ask(_FIELDS["dissent"], (typed or stored).dissent, hint=None),
     ]
     if typed is not None:
-        now = mrkdwn(cut(stored.text, _SHOWN))
-        said = f":warning: Somebody else changed it meanwhile. It reads now: {now}"
-        blocks.insert(0, forms.note(f"{said} Saving keeps yours."))
-    return forms.modal(WORDING_FORM, about, blocks, title=f"Wording of {stored.ref}")
+        current = mrkdwn(cut(stored.text, _SHOWN))
+        warning = (
+            f":warning: Someone else has just edited this. It now reads: {current}"
+        )
+        blocks.insert(0, forms.note(f"{warning}\nSave again to keep your version."))
+    return forms.modal(WORDING_FORM, about, blocks, title=f"Edit {stored.ref}")

@@ -1,4 +1,4 @@
-"""A meeting while it is held: its thread, notes and their form, the skeleton."""
+"""A live meeting in Slack: its thread, notes, note modal and closing summary."""
 
 from collections.abc import Iterator
 
@@ -41,7 +41,7 @@ END = "meeting_end"
 MINUTES = "minutes_open"
 NEW_FORM = "meeting_note_new"
 CHANGE_FORM = "meeting_note_edit"
-CHANGED = paragraph("The note is changed.")
+CHANGED = paragraph("The note has been updated.")
 STATES = {
     DecisionStatus.PROPOSED: "open",
     DecisionStatus.ADOPTED: "adopted",
@@ -49,22 +49,22 @@ STATES = {
     DecisionStatus.SUPERSEDED: "superseded",
 }
 ITEM_STATES = {
-    AgendaState.PROPOSED: "proposed, not taken up",
+    AgendaState.PROPOSED: "proposed, not discussed",
     AgendaState.ACCEPTED: "",
     AgendaState.DONE: "done",
-    AgendaState.DEFERRED: "moves to the next meeting",
+    AgendaState.DEFERRED: "deferred to the next meeting",
     AgendaState.WITHDRAWN: "withdrawn",
 }
 _END = Sure(
     "End the meeting?",
-    "What is unfinished moves to the next meeting, and I post what has been "
-    "recorded. Notes can still be added until the minutes are approved.",
-    "End it",
+    "Unfinished items will move to the next meeting and I'll post a summary. You can "
+    "still add notes until the minutes are approved.",
+    "End meeting",
     "Not yet",
 )
 _MEANWHILE = (
-    ":warning: Somebody else changed this note meanwhile. Theirs reads: {} Saving now "
-    "keeps yours."
+    ":warning: Someone else has just edited this note. It now reads: {}\nSave again "
+    "to keep your version."
 )
 _NO_POINT = "none"
 _NOTES = 8
@@ -75,92 +75,93 @@ _TITLE = 200
 
 
 def head(record: Record) -> Post:
-    """Open the thread under which a meeting is held, with all that it needs."""
+    """Render the message that starts a meeting's thread, with the meeting controls."""
     meeting, value = record.meeting, record.meeting.number
     if meeting.status is MeetingStatus.HELD:
-        text = f"*{name_of(meeting)}* is over. Its notes are in this thread."
+        text = f"*{name_of(meeting)}* has ended. The notes are in this thread."
         return paragraph(text, *_after(meeting))
     text = (
-        f"*{name_of(meeting)}* has begun. Reply in this thread to take notes, for "
-        "example “Action: Anna to send the slides by Friday”, or use the buttons. "
+        f"*{name_of(meeting)}* has started. To take notes, reply in this thread (for "
+        "example, “Action: Anna to send the slides by Friday”) or use the buttons. "
         "Both go into the minutes."
     )
     return Post.of(
         text,
         "\n".join(_agenda(meeting)),
-        button("Note", NOTE, value),
-        button("Decision", DECISION, value),
-        button("Action", ACTION, value),
+        button("Add note", NOTE, value),
+        button("Record decision", DECISION, value),
+        button("Add action", ACTION, value),
         button("Agenda", AGENDA, value),
         button("Attendance", MARK, value),
-        button("End the meeting", END, value, sure=_END),
+        button("End meeting", END, value, sure=_END),
     )
 
 
 def _after(meeting: Meeting) -> list[ButtonElement]:
     value = meeting.number
-    return [button("Minutes", MINUTES, value), button("Add a note", NOTE, value)]
+    return [button("Minutes", MINUTES, value), button("Add note", NOTE, value)]
 
 
 def noted_in_thread(noted: Noted) -> Post:
-    """Show a note in the thread; who wrote it is not said."""
+    """Render a note for the thread, without naming its author."""
     note, agenda = noted.note, noted.meeting.agenda
     about = next((each.title for each in agenda if each.id == note.agenda_item_id), "")
     lead = f":memo: _{mrkdwn(cut(about, _TITLE))}_\n" if about else ":memo: "
     body = mrkdwn(note.text)
-    change = button("Change", NOTE_CHANGE, note.id)
-    said = lead + cut(body, SECTION_LIMIT - 300)
-    return Post.of(said, change, text=cut(f":memo: {body}", _SHORT))
+    change = button("Edit", NOTE_CHANGE, note.id)
+    text = lead + cut(body, SECTION_LIMIT - 300)
+    return Post.of(text, change, text=cut(f":memo: {body}", _SHORT))
 
 
 def skeleton(record: Record) -> Post:
-    """Say what is known at the end of a meeting; the minutes are made of it."""
+    """Summarise what was recorded when a meeting ends, as the basis of the minutes."""
     meeting = record.meeting
-    text = f"*{name_of(meeting)}* is over. This is what has been recorded so far."
+    text = f"*{name_of(meeting)}* has ended. Here's what has been recorded so far."
     notes = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes]
     parts = {
         "Agenda": [*_agenda(meeting)],
         "Decisions": [*map(decision_line, record.decisions)],
         "Actions": [*map(_action, record.actions)],
-        "Done since the last meeting": [*map(_done, record.read_out)],
+        "Completed since the last meeting": [*map(_done, record.read_out)],
         "Notes": some(notes, _NOTES, "_and {} more in the minutes_"),
     }
     quorum = [quorum_line(record.present)] if has_vote(meeting) else []
     lines = [text, "", *_present(record.present), *quorum, ""]
-    for heading, found in parts.items():
-        lines += [f"*{heading}*", *found, ""] if found else []
+    for heading, entries in parts.items():
+        lines += [f"*{heading}*", *entries, ""] if entries else []
     if not any(parts[each] for each in ("Decisions", "Actions", "Notes")):
         lines.append("_Nothing so far. The minutes will follow._")
     return Post(text=text, blocks=blocks_of(packed(lines)[:40], _after(meeting)))
 
 
 def started(meeting: Meeting) -> Post:
-    """Tell whoever started a meeting what to do now."""
+    """Confirm that a meeting has started and explain how to take notes."""
     return paragraph(
-        f"{meeting.ref} has begun. Its thread is in the channel, and replies there "
-        "go into the minutes."
+        f"{meeting.ref} has started. I've opened a thread in the channel, and replies "
+        "there will go into the minutes."
     )
 
 
 def ended(meeting: Meeting) -> Post:
-    """Tell whoever ended a meeting what comes next."""
+    """Confirm that a meeting has ended and offer the next steps."""
     text = (
-        f"{meeting.ref} is over, and I've posted what was recorded. You can "
-        "add your own notes, or circulate the minutes as they are."
+        f"{meeting.ref} has ended and I've posted a summary. You can add your own "
+        "notes, or circulate the minutes as they are."
     )
     return paragraph(text, *_after(meeting))
 
 
 def thanks(noted: Noted) -> Post:
-    """Tell whoever wrote a note where it went."""
+    """Confirm a note to its author."""
     note, meeting = noted.note, noted.meeting
-    text = f"Noted: it goes into the notes of {meeting.ref}."
+    text = f"Added to the notes of {meeting.ref}."
     if noted.is_late:
         text = (
-            f"{meeting.ref} is over; your note goes into its minutes, as added after "
-            "the meeting. That works until they are approved."
+            f"{meeting.ref} has already ended, so your note will appear in the "
+            "minutes as a later addition. Notes can be added until the minutes are "
+            "approved."
         )
-    change = button("Change it", NOTE_CHANGE, note.id)
+    change = button("Edit note", NOTE_CHANGE, note.id)
     return paragraph(text, change)
 
 
@@ -170,13 +171,13 @@ def note_form(
     stored: Note | None = None,
     typed: Note | None = None,
 ) -> View:
-    """Ask for a note; ``typed`` was not saved, because somebody else was first."""
-    known = typed or stored or Note(text="")
-    hint = "The minutes name nobody unless you write a name here."
+    """Return the note modal. ``typed`` is unsaved input after a conflict."""
+    note = typed or stored or Note(text="")
+    hint = "The minutes won't name anyone unless you do so here."
     text = forms.text(
         "text",
-        "What was said",
-        known.text,
+        "Note",
+        note.text,
         limit=MAX_NOTE,
         lines=True,
         required=True,
@@ -185,48 +186,48 @@ def note_form(
     warning = None
     if stored and typed:
         warning = forms.note(_MEANWHILE.format(mrkdwn(cut(stored.text, _SHOWN))))
-    point = about_point(meeting, known.agenda_item_id)
-    name, title = CHANGE_FORM if stored else NEW_FORM, f"Note in {meeting.ref}"
+    point = about_point(meeting, note.agenda_item_id)
+    name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
     return forms.modal(name, about, warning, text, point, title=title)
 
 
 def about_point(meeting: Meeting, item_id: int | None) -> list[Block]:
-    """Ask which point of the agenda something is about, where there are any."""
+    """Return the agenda item menu, if the meeting has an agenda."""
     points = {str(e.id): f"{at}. {e.title}" for at, e in enumerate(meeting.agenda, 1)}
     chosen = str(item_id) if str(item_id) in points else _NO_POINT
-    words = {_NO_POINT: "No point of the agenda"} | points
-    return [forms.menu("item", "About", words, chosen)] if points else []
+    words = {_NO_POINT: "No agenda item"} | points
+    return [forms.menu("item", "Agenda item", words, chosen)] if points else []
 
 
 def read_point(typed: Values) -> int | None:
-    """Read which point that is."""
+    """Return the id of the selected agenda item."""
     item = str(typed.get("item"))
     return int(item) if item.isdecimal() else None
 
 
 def name_of(meeting: Meeting) -> str:
-    """Return its number and title, escaped."""
+    """Return the meeting's reference and title, escaped."""
     return f"{meeting.ref}: {mrkdwn(cut(meeting.title, _TITLE))}"
 
 
 def kind_word(decision: Decision) -> str:
-    """Return how it was or is decided."""
+    """Return the label of the decision method."""
     return sentence_case(plain_words(DecisionKind.said(decision.kind)))
 
 
 def quorum_line(present: Present) -> str:
-    """Say whether enough clusters were there, or that nobody noted who was."""
+    """Say whether the quorum was met, or that attendance is missing."""
     if present.is_met is None:
-        return "Who was there is not noted yet, so no quorum is counted."
+        return "Attendance has not been recorded, so the quorum was not checked."
     met = "met" if present.is_met else "not met"
     return (
-        f"Quorum {met}: {len(present.clusters)} of {present.seats} clusters were "
-        f"there; {count(present.needed, 'cluster')} needed."
+        f"Quorum {met}: {len(present.clusters)} of {present.seats} clusters present, "
+        f"{count(present.needed, 'cluster')} required."
     )
 
 
 def votes_line(decision: Decision) -> str:
-    """Return the votes of the clusters as totals, or nothing."""
+    """Return the vote totals, or an empty string if there was no vote."""
     if decision.votes is None:
         return ""
     votes = decision.votes
@@ -239,15 +240,15 @@ def votes_line(decision: Decision) -> str:
 def decision_line(recorded: Recorded) -> str:
     """Return a decision on one line."""
     decision = recorded.decision
-    said = [kind_word(decision).lower(), STATES[decision.status], votes_line(decision)]
+    facts = [kind_word(decision).lower(), STATES[decision.status], votes_line(decision)]
     if decision.quorum_met is False:
-        said.append("no quorum")
+        facts.append("no quorum")
     text = mrkdwn(cut(decision.text, _LINE))
-    return f"*{decision.ref}* {text} _({'; '.join(filter(None, said))})_"
+    return f"*{decision.ref}* {text} _({'; '.join(filter(None, facts))})_"
 
 
 def _action(done: Done) -> str:
-    """Return an action on one line, with who does it."""
+    """Return an action as one line, with its owner."""
     action = done.action
     owner = mrkdwn(done.owner) if done.owner else ":warning: needs an owner"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
@@ -255,27 +256,27 @@ def _action(done: Done) -> str:
 
 
 def _done(done: Done) -> str:
-    """Return an action that was done on one line."""
+    """Return a completed action as one line."""
     action = done.action
     facts = [mrkdwn(done.owner)] if done.owner else []
     if action.done_on:
-        facts.append(f"done on {long_date(action.done_on)}")
-    said = f" ({', '.join(facts)})" if facts else ""
-    return f"*{done.ref}* {mrkdwn(cut(action.title, _LINE))}{said}"
+        facts.append(f"completed on {long_date(action.done_on)}")
+    suffix = f" ({', '.join(facts)})" if facts else ""
+    return f"*{done.ref}* {mrkdwn(cut(action.title, _LINE))}{suffix}"
 
 
 def _present(present: Present) -> Iterator[str]:
-    """Yield who was there: clusters by name, others by number."""
+    """Yield the attendance: clusters by name, invited guests as a count."""
     named = present.clusters, present.apologies, present.guests
     for title, names in zip(("Present", "Apologies", "Guests"), named, strict=True):
         if names:
             yield f"{title}: {mrkdwn(', '.join(names))}"
     if present.externals:
-        yield f"Invited externals: {present.externals}"
+        yield f"Invited guests: {present.externals}"
 
 
 def _agenda(meeting: Meeting) -> Iterator[str]:
-    """Yield the points of the agenda with what became of them."""
+    """Yield the agenda items with their status."""
     for number, item in enumerate(meeting.agenda, 1):
         state = ITEM_STATES[item.state]
         yield f"{number}. {mrkdwn(item.title)}" + (f" _({state})_" if state else "")

@@ -1,4 +1,4 @@
-"""Who was at a meeting: said by those who lead the group, proposed by the answers."""
+"""Meeting attendance, suggested from RSVPs and recorded by the chair or secretariat."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
@@ -12,28 +12,30 @@ from bot.domain.text import digest
 
 MOST_GUESTS = 20
 GUEST_LIMIT = 120
-_BOTH = "{} cannot be there and send apologies. Leave it in one of the two lists."
+_BOTH = (
+    "{} is listed both as present and under apologies. Please remove it from one list."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Marked:
-    """Who was there: keys of clusters and externals, and guests in words."""
+    """An attendance record: keys of clusters and invited guests, and other guests."""
 
     attendance: Attendance = field(default_factory=Attendance)
     guests: tuple[str, ...] = ()
 
     @property
     def digest(self) -> str:
-        """What tells whether somebody else has said something else meanwhile."""
+        """A fingerprint for detecting concurrent edits."""
         return digest(repr((self.attendance, self.guests)))[:16]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sheet:
-    """A meeting's attendance with names by key; ``stored`` is what holds now.
+    """A meeting's attendance, with names by key.
 
-    ``marked`` is what a form shows: what is stored, else what the answers to the
-    invitation suggest. ``may_mark``: the reader may say it.
+    ``marked`` pre-fills the modal: it is ``stored`` if anything is recorded, otherwise
+    a suggestion from the RSVPs. ``may_mark`` says whether the reader may edit it.
     """
 
     meeting: Meeting
@@ -46,32 +48,34 @@ class Sheet:
 
     @property
     def is_marked(self) -> bool:
-        """Whether anybody has said who was there."""
+        """Whether attendance has been recorded."""
         return self.stored != Marked()
 
 
 def of_meeting(meeting: Meeting) -> Marked:
-    """Return what is stored of a meeting."""
+    """Return a meeting's stored attendance."""
     return Marked(attendance=meeting.attendance, guests=meeting.guests)
 
 
 def suggested(
     expected: Forecast, *, clusters: Collection[str], externals: tuple[str, ...]
 ) -> Marked:
-    """Return what the answers suggest, for a form; nothing of it holds by itself.
+    """Suggest attendance from the RSVPs, to pre-fill the modal.
 
-    ``externals`` are those who said that they come.
+    ``externals`` are the invited guests who accepted.
     """
     present = tuple(key for key in clusters if key in expected.coming)
     apologies = tuple(key for key in clusters if key in expected.declined)
-    said = Attendance(present=present, apologies=apologies, external_present=externals)
-    return Marked(attendance=said)
+    attendance = Attendance(
+        present=present, apologies=apologies, external_present=externals
+    )
+    return Marked(attendance=attendance)
 
 
 def read(
     form: Typed, *, clusters: Mapping[str, str], externals: Mapping[str, str]
 ) -> Marked:
-    """Read the form; clusters that are in neither list were absent."""
+    """Parse the modal. Clusters in neither list are absent."""
     present = form.choices("present", clusters)
     apologies = form.choices("apologies", clusters)
     for key in apologies:
@@ -90,20 +94,20 @@ def read(
 
 
 def refusal(meeting: Meeting, *, now: datetime) -> str | None:
-    """Say why one cannot note now who was there; None where one can."""
+    """Return why attendance cannot be recorded now, or None if it can."""
     if meeting.status is MeetingStatus.CANCELLED:
         return (
-            f"{meeting.ref} was cancelled, so nobody was there. /meeting list shows "
-            "the others."
+            f"{meeting.ref} was cancelled, so there's no attendance to record. Use "
+            "/meeting list to find another meeting."
         )
     if meeting.status not in BEGUN and now < meeting.starts_at:
         return (
-            f"{meeting.ref} has not begun yet. Who says they come is in /meeting rsvp "
-            f"{meeting.ref}; note who was there once it has begun."
+            f"You can record attendance once {meeting.ref} has started. To see who's "
+            f"expected, use /meeting rsvp {meeting.ref}."
         )
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return (
-            f"The minutes of {meeting.ref} are approved, so the attendance stays as it "
-            "is. Note a correction in the next meeting instead."
+            f"The minutes of {meeting.ref} have been approved, so the attendance "
+            "can't be changed. You can note a correction at the next meeting instead."
         )
     return None

@@ -1,6 +1,6 @@
-"""What an invitation says of a meeting: identity, method, organiser, who gets it.
+"""Calendar invitations: a meeting's UID, method, organiser and attendee.
 
-How it is written down (RFC 5545) is in ``templates.calendars.invitations``.
+The RFC 5545 serialisation is in the templates layer.
 """
 
 import re
@@ -14,11 +14,11 @@ from bot.domain.meetings import AgendaState, Meeting
 from bot.domain.sigs import Sig
 from bot.domain.text import normalise_line
 
-# For meetings that came without a UID, from an import or an older release.
+# For meetings without a UID, from an import or an older release.
 _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")
-# Reserved: no such domain will ever exist, so nobody can get this mail (RFC 6761, 6.4).
+# A reserved domain, so no one can receive mail sent to it (RFC 6761, 6.4).
 _NOWHERE = "convenor.invalid"
-# Changes are counted in seconds from here on: it fits 32 bits until 2088.
+# Sequence numbers count seconds from here, which fits in 32 bits until 2088.
 _FIRST_CHANGE = datetime(2020, 1, 1, tzinfo=UTC)
 _ADDRESS = re.compile(
     r"[A-Za-z0-9.!#$%&'*+/=?^_{|}~-]{1,64}@"
@@ -27,13 +27,13 @@ _ADDRESS = re.compile(
     re.ASCII,
 )
 NAME_LIMIT = 100
-# The longest that mail systems take (RFC 5321, 4.5.3.1.3).
+# The longest address that mail systems accept (RFC 5321, 4.5.3.1.3).
 EMAIL_LIMIT = 254
-_MALFORMED = "This is no e-mail address. It looks like name@example.eu."
+_MALFORMED = "Enter a valid email address, such as name@example.eu."
 
 
 class Method(StrEnum):
-    """What a calendar is to do with a file (RFC 5546, 1.4)."""
+    """The iTIP method: what a calendar should do with a file (RFC 5546, 1.4)."""
 
     REQUEST = "REQUEST"
     CANCEL = "CANCEL"
@@ -42,12 +42,12 @@ class Method(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Invitation:
-    """A meeting as calendars are told of it.
+    """A meeting as a calendar event.
 
-    ``uid`` never changes. ``made_at`` is the time of this file for an invitation, of
-    the last change for a feed; ``changed_at`` that of the last change of anything that
-    it says. ``attendee`` is the one whom an e-mail invites; without it this is for
-    everybody, and nobody is asked to answer.
+    ``uid`` never changes. ``made_at`` is the file's creation time for an invitation and
+    the last change for a feed. ``changed_at`` is the last change to any of its content.
+    ``attendee`` is the recipient of an email invitation; without one, the event is
+    published and requests no reply.
     """
 
     meeting: Meeting
@@ -59,32 +59,32 @@ class Invitation:
 
     @property
     def method(self) -> Method:
-        """What calendars are to do: a request is only for whom it names."""
+        """The iTIP method. Only an invitation with an attendee is a request."""
         if self.meeting.is_cancelled:
             return Method.CANCEL
         return Method.REQUEST if self.attendee else Method.PUBLISH
 
     @property
     def sequence(self) -> int:
-        """0 for a meeting as it was made, a higher number after each change.
+        """The SEQUENCE value: 0 for a new meeting, and higher after each change.
 
-        Calendars keep the entry they have where a new one has no higher number (RFC
-        5546, 2.1.5). The meeting's own number only says how often people were told of
-        a change, which they are not of a new agenda. The time of the change counts
-        too, so that it goes on rising on another machine, or from a restored backup.
+        Calendars ignore an update whose number is not higher (RFC 5546, 2.1.5). The
+        meeting's own sequence only counts announced changes, which excludes agenda
+        edits. Adding the time of the change keeps the number rising on another machine
+        or after a backup is restored.
         """
         meeting = self.meeting
-        said = [each for each in meeting.agenda if each.state != AgendaState.PROPOSED]
-        if meeting.version == 1 and not meeting.sequence and not said:
+        items = [each for each in meeting.agenda if each.state != AgendaState.PROPOSED]
+        if meeting.version == 1 and not meeting.sequence and not items:
             return 0
         seconds = int((self.changed_at - _FIRST_CHANGE).total_seconds())
-        return max(seconds, 0) + meeting.sequence + sum(each.version for each in said)
+        return max(seconds, 0) + meeting.sequence + sum(each.version for each in items)
 
     @property
     def file_name(self) -> str:
-        """The name of its file: another one for each change of the meeting.
+        """The file name, which differs for each change to the meeting.
 
-        By it a file is looked up before it is uploaded a second time.
+        It is used to look for an earlier upload before retrying.
         """
         ending = "-cancelled" if self.method is Method.CANCEL else ""
         change = f"-change-{self.meeting.sequence}" if self.meeting.sequence else ""
@@ -101,7 +101,7 @@ class Calendar:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Given:
-    """The meeting whose file is on its way to somebody; ``is_new``: it was not yet."""
+    """A requested calendar file. ``is_new`` is False if it was sent before."""
 
     meeting: Meeting
     is_new: bool
@@ -109,9 +109,9 @@ class Given:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Feed:
-    """A person's address of a calendar; ``secret`` only just after it was made.
+    """A person's calendar feed. ``secret`` is only set just after it is created.
 
-    ``mark`` tells this address from others; empty where there is none.
+    ``mark`` distinguishes this feed from earlier ones, and is empty if there is none.
     """
 
     sig: Sig
@@ -121,7 +121,7 @@ class Feed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailGuest:
-    """An external without Slack, as whoever invited them sees them."""
+    """A guest invited by email, as seen by the person who invited them."""
 
     person_id: int
     name: str
@@ -134,17 +134,17 @@ class MailGuest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guests:
-    """The guests of a group whom one person may decide about."""
+    """The email guests that one person may manage."""
 
     sig: Sig
     guests: tuple[MailGuest, ...] = ()
 
 
 def uid_of(sig: Sig, meeting: Meeting) -> str:
-    """Return the identity of a meeting in calendars.
+    """Return a meeting's calendar UID.
 
-    It has to be unique in the world and for ever (RFC 5545, 3.8.4.7). Where none is
-    stored it is made from what never changes: workspace, group and the row's id.
+    It must be globally and permanently unique (RFC 5545, 3.8.4.7). If none is stored,
+    it is derived from the workspace, group and row ids.
     """
     if meeting.uid:
         return meeting.uid
@@ -153,26 +153,26 @@ def uid_of(sig: Sig, meeting: Meeting) -> str:
 
 
 def is_told(meeting: Meeting, *, now: datetime) -> bool:
-    """Say whether calendars still have to hear of a meeting: it has not begun."""
+    """Whether calendars still need updates about a meeting, i.e. until it starts."""
     return (meeting.is_coming or meeting.is_cancelled) and meeting.starts_at > now
 
 
 def organiser_of(sig: Sig, mail_from: str | None) -> str:
-    """Return the group's address: as set, else one that no mail can be sent to.
+    """Return the organiser's email address, or an undeliverable one if none is set.
 
-    A calendar address must be a URI (RFC 5545, 3.3.3). Mail programs take no other
-    than ``mailto:``, so a group without an address gets one in a reserved domain.
+    A calendar address must be a URI (RFC 5545, 3.3.3) and mail clients only accept
+    ``mailto:``, so the fallback uses a reserved domain.
     """
     return mail_from or f"group-{sig.id}@{_NOWHERE}"
 
 
 def read_address(text: str) -> str:
-    """Return an e-mail address as typed, without what could end a header.
+    """Validate an email address and make it safe for use in a header.
 
-    Only what mail systems take without quoting or another encoding (RFC 5321, 4.1.2).
+    Only addresses that need no quoting or encoding are accepted (RFC 5321, 4.1.2).
 
     Raises:
-        InvalidInputError: it is none.
+        InvalidInputError: The address is not valid.
     """
     address = normalise_line(text)
     local = address.partition("@")[0]

@@ -1,4 +1,4 @@
-"""Decisions of a group: how one comes about, who has a voice, what replaces what."""
+"""Decisions: how they are taken, how votes are counted and how they are superseded."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -16,24 +16,29 @@ from bot.domain.registers.typed import Typed, Values
 
 MAX_TEXT = 2000
 LONGEST = timedelta(days=92)
-_HOW = "A consensus and a ruling hold at once; a vote is open until it is closed."
-_LAST = "For a written procedure only. It closes by itself after that day."
-_OLDER = "The name of an older decision, for example D-5."
-_DISSENT = "What those who disagree want on record, in their own words."
-_NO_TEXT = "Write what is decided, as a whole sentence."
+_HOW = (
+    "A consensus or a chair's decision takes effect at once. A vote stays open until "
+    "it's closed."
+)
+_LAST = (
+    "Only for a written procedure. Voting closes automatically at the end of that day."
+)
+_OLDER = "The number of an earlier decision, such as D-5."
+_DISSENT = "Anything that those who disagree want on record, in their own words."
+_NO_TEXT = "Enter the decision as a full sentence."
 
 
 class DecisionKind(Worded):
-    """How the group decides."""
+    """The method by which a decision is taken."""
 
     CONSENSUS = "consensus", "By consensus"
     VOTE = "vote", "By vote"
-    RULING = "chair_ruling", "Ruling of the chair"
+    RULING = "chair_ruling", "By the chair"
     WRITTEN = "written_procedure", "By written procedure"
 
 
 class Choice(Worded):
-    """What a cluster says in a vote."""
+    """A cluster's vote."""
 
     FOR = "for", "In favour"
     AGAINST = "against", "Against"
@@ -46,7 +51,7 @@ IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ballot:
-    """What a cluster, by its key, said last."""
+    """The latest vote of the cluster with this key."""
 
     cluster: str
     choice: Choice
@@ -55,7 +60,7 @@ class Ballot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tally:
-    """The voices that count, keys of clusters, each in one of the three."""
+    """The keys of the clusters that voted, by choice."""
 
     in_favour: tuple[str, ...] = ()
     against: tuple[str, ...] = ()
@@ -63,27 +68,27 @@ class Tally:
 
     @property
     def votes(self) -> Votes:
-        """How many there are of each."""
+        """The totals."""
         in_favour, against, abstain = map(len, self.by_choice.values())
         return Votes(in_favour=in_favour, against=against, abstain=abstain)
 
     @property
     def by_choice(self) -> dict[Choice, tuple[str, ...]]:
-        """Who said what."""
-        said = self.in_favour, self.against, self.abstain
-        return dict(zip(Choice, said, strict=True))
+        """The cluster keys for each choice."""
+        keys = self.in_favour, self.against, self.abstain
+        return dict(zip(Choice, keys, strict=True))
 
     @property
     def voices(self) -> tuple[str, ...]:
-        """All that have spoken."""
+        """The keys of all clusters that voted."""
         return (*self.in_favour, *self.against, *self.abstain)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recorded:
-    """A decision with where it belongs; ``meeting`` is None outside of meetings.
+    """A decision with its context. ``meeting`` is None if taken outside a meeting.
 
-    ``superseded_by`` is the number of the adopted decision that took its place.
+    ``superseded_by`` is the number of the adopted decision that replaced it.
     """
 
     sig_id: int
@@ -95,42 +100,42 @@ class Recorded:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``D-5``."""
+        """The reference, for example ``D-5``."""
         return self.decision.ref
 
     @property
     def is_open(self) -> bool:
-        """Whether clusters can vote on it, as far as its state says."""
+        """Whether its status and method allow voting."""
         is_proposed = self.decision.status is DecisionStatus.PROPOSED
         return is_proposed and self.decision.kind in BALLOTED
 
     def is_over(self, now: datetime) -> bool:
-        """Whether a written procedure has run out."""
+        """Whether a written procedure's deadline has passed."""
         return self.decision.due_at is not None and self.decision.due_at <= now
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """What somebody wrote into the form; ``supersedes`` is a number.
+    """The input of the decision modal. ``supersedes`` is a decision number.
 
-    ``ends_on`` is the last day of a written procedure, in the group's home zone.
+    ``ends_on`` is the last day of a written procedure, in the group's time zone.
     """
 
-    text: Annotated[str, Words(MAX_TEXT), Label("What is decided")]
-    kind: Annotated[DecisionKind, records.Choice(DecisionKind), Label("How", _HOW)]
-    ends_on: Annotated[date | None, Day(), Label("Last day to answer", _LAST)] = None
+    text: Annotated[str, Words(MAX_TEXT), Label("Decision")]
+    kind: Annotated[DecisionKind, records.Choice(DecisionKind), Label("Method", _HOW)]
+    ends_on: Annotated[date | None, Day(), Label("Voting deadline", _LAST)] = None
     agenda_item_id: int | None = None
     supersedes: Annotated[
-        int | None, Refers(Kind.DECISION), Label("Takes the place of", _OLDER)
+        int | None, Refers(Kind.DECISION), Label("Supersedes", _OLDER)
     ] = None
     dissent: Annotated[str, Words(MAX_TEXT), Label("Dissent", _DISSENT)] = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Standing:
-    """A decision with its tally; ``names`` are those of clusters by key.
+    """A decision with its tally. ``names`` maps cluster keys to names.
 
-    ``count`` are the clusters that count for the quorum.
+    ``count`` holds the clusters that count towards the quorum.
     """
 
     recorded: Recorded
@@ -140,13 +145,12 @@ class Standing:
 
     @property
     def decision(self) -> Decision:
-        """The decision itself."""
         return self.recorded.decision
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Voted:
-    """What became of a vote; ``before`` is what the cluster had said until then."""
+    """The result of casting a vote. ``before`` is the cluster's previous vote."""
 
     recorded: Recorded
     choice: Choice
@@ -156,7 +160,7 @@ class Voted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What the form offers; ``meeting`` is where it goes, ``old`` what it replaces."""
+    """The options for the decision modal. ``old`` is the decision being superseded."""
 
     kinds: tuple[DecisionKind, ...]
     meeting: Meeting | None = None
@@ -164,75 +168,82 @@ class Choices:
 
 
 def tally(ballots: Iterable[Ballot], voice: Callable[[str], str | None]) -> Tally:
-    """Return what each voice said last; clusters that became one have one voice.
+    """Count each cluster's latest vote. Merged clusters share one vote.
 
     The order of the ballots does not matter.
     """
     ordered = sorted(ballots, key=lambda each: (each.cast_at, each.cluster))
-    said = {voice(each.cluster) or each.cluster: each.choice for each in ordered}
+    latest = {voice(each.cluster) or each.cluster: each.choice for each in ordered}
     in_favour, against, abstain = (
-        tuple(key for key in sorted(said) if said[key] is choice) for choice in Choice
+        tuple(key for key in sorted(latest) if latest[key] is choice)
+        for choice in Choice
     )
     return Tally(in_favour=in_favour, against=against, abstain=abstain)
 
 
 def quorum_words(count: Count) -> str:
-    """Say how many clusters there are, and how many a decision needs."""
+    """Describe how many clusters count towards the quorum and how many are needed."""
     there = len(count.present)
-    are = "cluster is" if there == 1 else "clusters are"
-    return f"{there} of {count.seats} {are} counted; a decision needs {count.needed}."
+    are = "counts" if there == 1 else "count"
+    return (
+        f"{there} of {count.seats} clusters {are} towards the quorum, and a decision "
+        f"needs {count.needed}."
+    )
 
 
 def read_choices(typed: Mapping[Choice, Collection[str]]) -> dict[str, Choice]:
-    """Return what each cluster said, as somebody entered it for all.
+    """Return each cluster's vote from the modal for entering all votes.
 
     Raises:
-        InvalidInputError: a cluster is in two places, or nobody voted.
+        InvalidInputError: A cluster appears twice, or there are no votes.
     """
-    found: dict[str, Choice] = {}
+    votes: dict[str, Choice] = {}
     for choice, clusters in typed.items():
         for cluster in clusters:
-            if cluster in found:
-                said = "A cluster is in two of these fields. It has one voice."
-                raise InvalidInputError({choice.value: said})
-            found[cluster] = choice
-    if not found:
-        said = "Choose the clusters that voted."
-        raise InvalidInputError({Choice.FOR.value: said})
-    return found
+            if cluster in votes:
+                message = (
+                    "A cluster appears in two of these fields. Each cluster has one "
+                    "vote."
+                )
+                raise InvalidInputError({choice.value: message})
+            votes[cluster] = choice
+    if not votes:
+        message = "Select the clusters that voted."
+        raise InvalidInputError({Choice.FOR.value: message})
+    return votes
 
 
 def read_older(text: str) -> int | None:
-    """Read which decision a new one takes the place of; nothing for none.
+    """Parse the reference of the superseded decision, returning None if empty.
 
     Raises:
-        InvalidInputError: that is no name of a decision.
+        InvalidInputError: It is not a decision reference.
     """
     if not text.strip():
         return None
     if is_reference(text, Kind.DECISION) or text.strip().isdecimal():
         return parse(text, Kind.DECISION)
-    said = "Write the name of a decision, for example D-5."
-    raise InvalidInputError({"supersedes": said})
+    message = "Enter a decision number, such as D-5."
+    raise InvalidInputError({"supersedes": message})
 
 
 def checked(proposal: Proposal, *, now: datetime, zone: str) -> Proposal:
-    """Return a proposal that makes sense by itself, its texts normalised.
+    """Validate a proposal and normalise its texts.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With one message per invalid field.
     """
     form = Typed({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _wording(form)
     last, today = proposal.ends_on, now.astimezone(ZoneInfo(zone)).date()
     if proposal.kind is not DecisionKind.WRITTEN:
-        last = None  # nothing else ends by itself
+        last = None  # only written procedures have a deadline
     elif last is None:
-        form.complain("ends_on", "Choose the last day on which clusters can answer.")
+        form.complain("ends_on", "Select the last day on which clusters can vote.")
     elif last < today:
-        form.complain("ends_on", "This day is over. Choose a later one.")
+        form.complain("ends_on", "That date has passed. Select a later one.")
     elif last > today + LONGEST:
-        form.complain("ends_on", "Choose a day within three months.")
+        form.complain("ends_on", "Select a date within the next three months.")
     form.require()
     return replace(proposal, text=text, dissent=dissent, ends_on=last)
 
@@ -243,10 +254,10 @@ def _wording(form: Typed) -> tuple[str, str]:
 
 
 def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
-    """Return a proposed decision as adopted.
+    """Adopt a proposed decision.
 
     Raises:
-        InvalidTransitionError: it was decided already.
+        InvalidTransitionError: It has already been decided.
     """
     _require_proposed(decision)
     return replace(
@@ -255,13 +266,13 @@ def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
 
 
 def settle(decision: Decision, counted: Tally, *, on: date, quorum: bool) -> Decision:
-    """Return a decision after its vote: adopted, or rejected.
+    """Adopt or reject a decision according to its vote.
 
-    It takes more in favour than against; abstentions count for neither. Without a
-    quorum nothing is adopted, whatever the votes say.
+    Adoption needs a quorum and more votes in favour than against. Abstentions count for
+    neither side.
 
     Raises:
-        InvalidTransitionError: it was decided already.
+        InvalidTransitionError: It has already been decided.
     """
     _require_proposed(decision)
     is_adopted = quorum and len(counted.in_favour) > len(counted.against)
@@ -275,20 +286,20 @@ def settle(decision: Decision, counted: Tally, *, on: date, quorum: bool) -> Dec
 
 
 def withdraw(decision: Decision, *, on: date) -> Decision:
-    """Return a proposal that nobody decides on any more; it keeps its number.
+    """Withdraw a proposal. It keeps its number.
 
     Raises:
-        InvalidTransitionError: it was decided already.
+        InvalidTransitionError: It has already been decided.
     """
     _require_proposed(decision)
     return replace(decision, status=DecisionStatus.REJECTED, decided_on=on)
 
 
 def reword(decision: Decision, typed: Values) -> Decision:
-    """Return a decision with its wording corrected; what was decided stays.
+    """Correct a decision's wording without changing its outcome.
 
     Raises:
-        InvalidInputError: the text is empty or too long.
+        InvalidInputError: The text is empty or too long.
     """
     form = Typed(typed)
     text, dissent = _wording(form)
@@ -297,20 +308,20 @@ def reword(decision: Decision, typed: Values) -> Decision:
 
 
 def supersede(decision: Decision) -> Decision:
-    """Return an adopted decision whose place another one took.
+    """Mark an adopted decision as superseded.
 
     Raises:
-        InvalidTransitionError: it is not in force.
+        InvalidTransitionError: It is not in force.
     """
     require_in_force(decision)
     return replace(decision, status=DecisionStatus.SUPERSEDED)
 
 
 def require_in_force(decision: Decision) -> None:
-    """Let pass what holds and was not replaced.
+    """Check that a decision is adopted and not superseded.
 
     Raises:
-        InvalidTransitionError: it does not hold.
+        InvalidTransitionError: It is not in force.
     """
     if decision.status is not DecisionStatus.ADOPTED:
         raise InvalidTransitionError(
@@ -320,26 +331,28 @@ def require_in_force(decision: Decision) -> None:
 
 
 def require_no_circle(old: int, new: int, supersedes: Mapping[int, int]) -> None:
-    """Let ``new`` take the place of ``old``; ``supersedes`` says what replaced what.
+    """Check that ``new`` can supersede ``old`` without creating a cycle.
+
+    ``supersedes`` maps each decision number to the one that it replaced.
 
     Raises:
-        InvalidInputError: it would replace itself, at once or by way of others.
+        InvalidInputError: A decision would supersede itself, directly or indirectly.
     """
     if old == new:
-        raise InvalidInputError({"supersedes": f"D-{old} cannot supersede itself."})
+        raise InvalidInputError({"supersedes": f"D-{old} can't supersede itself."})
     seen, current = {new}, supersedes.get(old)
     while current is not None and current not in seen:
         seen.add(current)
         current = supersedes.get(current)
     if current is not None:
         names = f"D-{new} and D-{old}"
-        said = f"{names} would supersede each other. Record a new decision instead."
-        raise InvalidInputError({"supersedes": said})
+        message = f"{names} would supersede each other. Record a new decision instead."
+        raise InvalidInputError({"supersedes": message})
 
 
 def _require_proposed(decision: Decision) -> None:
     if decision.status is not DecisionStatus.PROPOSED:
         raise InvalidTransitionError(
-            f"{decision.ref} is {decision.status} already. A decision is changed by a "
-            f"new one: /decision supersede {decision.ref}."
+            f"{decision.ref} has already been {decision.status}. To change it, record "
+            f"a new decision with /decision supersede {decision.ref}."
         )

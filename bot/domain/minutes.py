@@ -1,4 +1,4 @@
-"""Minutes: notes, versions, corrections, and the way from a draft to approval."""
+"""Minutes: notes, versions, corrections and the workflow from draft to approval."""
 
 import operator
 import re
@@ -29,7 +29,7 @@ _PARAGRAPH = "\n\n"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Note:
-    """Something said in the meeting of that number; minutes never name its author."""
+    """A note taken in a meeting. The minutes never name its author."""
 
     id: int = 0
     meeting_id: int = 0
@@ -43,7 +43,7 @@ class Note:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Noted:
-    """A note that is stored, and the meeting it is of."""
+    """A saved note and its meeting."""
 
     note: Note
     meeting: Meeting
@@ -56,20 +56,20 @@ class Noted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TakesIn:
-    """Up to which note, decision and action a text of minutes goes, by their ids."""
+    """The highest note, decision and action ids that a minutes version covers."""
 
     note: int = 0
     decision: int = 0
     action: int = 0
 
     def goes_beyond(self, other: "TakesIn") -> bool:
-        """Whether there is something that the other does not have."""
+        """Whether this covers any record that the other does not."""
         return any(map(operator.gt, astuple(self), astuple(other)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Version:
-    """One text of the minutes; a version is never changed."""
+    """An immutable version of the minutes."""
 
     revision: int
     body: str
@@ -82,7 +82,7 @@ class Version:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answer:
-    """What somebody says about circulated minutes; no text says they look right."""
+    """Feedback on circulated minutes. Empty text means that they look right."""
 
     id: int = 0
     meeting_id: int
@@ -96,7 +96,7 @@ class Answer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Approval:
-    """Which version was approved, and in which meeting; None outside of meetings."""
+    """The approved revision, and the meeting that approved it, if any."""
 
     revision: int
     approved_on: date
@@ -105,7 +105,7 @@ class Approval:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Done:
-    """An action as the minutes name it; ``last`` is its last copy, if it is for all."""
+    """An action in the minutes. ``last`` is its last copy if all clusters have one."""
 
     action: ActionItem
     owner: str = ""
@@ -119,10 +119,10 @@ class Done:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Present:
-    """Who was there, as names of clusters; guests in the chair's words.
+    """Attendance for the minutes: cluster names and free-text guests.
 
-    ``needed`` of ``seats`` clusters make a quorum; ``is_met`` is None where nobody
-    noted who was there.
+    The quorum is ``needed`` of ``seats`` clusters. ``is_met`` is None if attendance was
+    not recorded.
     """
 
     clusters: tuple[str, ...] = ()
@@ -136,9 +136,9 @@ class Present:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """All that is known of a meeting: what its minutes are written from.
+    """Everything recorded about a meeting, from which its minutes are generated.
 
-    ``read_out`` is what was done since the meeting before.
+    ``read_out`` holds the actions completed since the previous meeting.
     """
 
     group: str
@@ -154,23 +154,23 @@ class Record:
 
     @property
     def newest(self) -> Version | None:
-        """The text that holds, once somebody wrote one."""
+        """The latest version, if there is one."""
         return self.versions[-1] if self.versions else None
 
     @property
     def is_blank(self) -> bool:
-        """Whether there are no minutes, and nothing to make them of."""
+        """Whether there are no minutes and no records to generate them from."""
         is_written = self.meeting.minutes_status is not MinutesStatus.NONE
         return not (is_written or self.notes or self.decisions or self.actions)
 
     @property
     def revision(self) -> int:
-        """Which version that is; 0 while there is none."""
+        """The latest revision number, or 0 if there is none."""
         return self.newest.revision if self.newest else 0
 
     @property
     def takes_in(self) -> TakesIn:
-        """Up to what a text written from this goes."""
+        """The records that a version written now would cover."""
         return TakesIn(
             note=max((each.id for each in self.notes), default=0),
             decision=max((each.decision.id for each in self.decisions), default=0),
@@ -179,18 +179,18 @@ class Record:
 
     @property
     def corrections(self) -> tuple[Answer, ...]:
-        """What was proposed and not settled yet."""
+        """The unresolved corrections."""
         return tuple(each for each in self.answers if each.text and not each.is_settled)
 
     @property
     def agreed(self) -> int:
-        """How many people say that the newest text looks right."""
+        """The number of people who have confirmed the latest version."""
         return sum(not e.text and e.revision == self.revision for e in self.answers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answered:
-    """What became of an answer; ``is_new`` is False where the same was said before."""
+    """Saved feedback. ``is_new`` is False if it repeats earlier feedback."""
 
     answer: Answer
     is_new: bool
@@ -202,9 +202,10 @@ def listed(
     names: Mapping[str, str],
     clusters: Collection[str],
 ) -> tuple[Done, ...]:
-    """Return actions as the minutes list them: one line for one that all clusters have.
+    """Return actions for the minutes, merging per-cluster copies into one line.
 
-    ``names`` are those of owners and ``clusters`` the active ones, both by key.
+    ``names`` maps owner keys to names, and ``clusters`` holds the active clusters'
+    keys.
     """
     groups: dict[object, list[ActionItem]] = defaultdict(list)
     for each in actions:
@@ -224,19 +225,19 @@ def listed(
 
 
 def tidy_note(text: str) -> str:
-    """Return a note as it is stored.
+    """Validate and normalise a note.
 
     Raises:
-        InvalidInputError: it is empty or too long.
+        InvalidInputError: It is empty or too long.
     """
-    return tidy("text", text, MAX_NOTE, empty="Write what was said.")
+    return tidy("text", text, MAX_NOTE, empty="Please enter a note.")
 
 
 def tidy(name: str, text: str, limit: int, *, empty: str = "") -> str:
-    """Return the text of one field as it is stored; ``empty``: what to say of none.
+    """Validate and normalise a text field. ``empty`` is the error for no text.
 
     Raises:
-        InvalidInputError: it is too long, or missing.
+        InvalidInputError: It is too long, or missing.
     """
     form = Typed({name: text})
     tidied = form.text(name, limit, missing=empty)
@@ -245,25 +246,23 @@ def tidy(name: str, text: str, limit: int, *, empty: str = "") -> str:
 
 
 def tidy_body(body: str) -> str:
-    """Return a text of minutes as it is stored: paragraphs with one line between them.
-
-    Idempotent.
+    """Validate and normalise the text of minutes. Idempotent.
 
     Raises:
-        InvalidInputError: it is empty or too long.
+        InvalidInputError: It is empty or too long.
     """
-    return tidy("file", spaced(body), MAX_BODY, empty="There is no text in it.")
+    return tidy("file", spaced(body), MAX_BODY, empty="The minutes can't be empty.")
 
 
 def spaced(body: str) -> str:
-    """Return a text with one empty line between its paragraphs, however long."""
+    """Normalise a text of any length to one blank line between paragraphs."""
     return _BLANKS.sub(_PARAGRAPH, normalise(body))
 
 
 def split(body: str) -> tuple[str, ...]:
-    """Cut a tidy text into parts for the fields of a form: at headings, then lines.
+    """Split normalised text into form fields, at headings and then paragraphs.
 
-    ``join`` makes the same text of them. A paragraph longer than a field stays whole.
+    ``join`` is the inverse. A paragraph longer than a field stays whole.
     """
     parts: list[str] = []
     for section in filter(str.strip, _HEADING.split(body)):
@@ -278,36 +277,38 @@ def split(body: str) -> tuple[str, ...]:
 
 
 def join(parts: Sequence[str]) -> str:
-    """Return the parts of a form as one text."""
+    """Join the form's fields into one text."""
     return _PARAGRAPH.join(part.strip("\n") for part in parts if part.strip())
 
 
 def fits_form(body: str) -> bool:
-    """Whether all of a text can be edited in a form."""
+    """Whether the whole text can be edited in a modal."""
     parts = split(body)
     return len(parts) <= MOST_PARTS and all(len(part) <= MAX_PART for part in parts)
 
 
 def require_point(meeting: Meeting | None, item_id: int | None) -> None:
-    """Let a point pass that a note or a decision is about, or that it is about none.
+    """Check that an optional agenda item belongs to the meeting.
 
     Raises:
-        InvalidInputError: the meeting has no such point.
+        InvalidInputError: The meeting has no such item.
     """
-    points = {each.id for each in meeting.agenda} if meeting else set()
-    if item_id is not None and item_id not in points:
-        said = "This point is not on the agenda any more. Choose another one."
-        raise InvalidInputError({"item": said})
+    item_ids = {each.id for each in meeting.agenda} if meeting else set()
+    if item_id is not None and item_id not in item_ids:
+        message = "This item is no longer on the agenda. Please select another."
+        raise InvalidInputError({"item": message})
 
 
 def require_started(meeting: Meeting) -> None:
-    """Let pass a meeting of which there can be minutes.
+    """Check that a meeting has started, so that it can have minutes.
 
     Raises:
-        InvalidTransitionError: it did not take place yet, or not at all.
+        InvalidTransitionError: It has not started yet or was cancelled.
     """
     if meeting.status is MeetingStatus.CANCELLED:
-        raise InvalidTransitionError(f"{meeting.ref} was cancelled: no minutes.")
+        raise InvalidTransitionError(
+            f"{meeting.ref} was cancelled, so it has no minutes."
+        )
     if meeting.status not in BEGUN:
         raise InvalidTransitionError(
             f"{meeting.ref} hasn't taken place yet: it's on "
@@ -317,37 +318,37 @@ def require_started(meeting: Meeting) -> None:
 
 
 def require_open(meeting: Meeting) -> None:
-    """Let pass minutes that can still change.
+    """Check that the minutes can still be edited.
 
     Raises:
-        InvalidTransitionError: they were approved, or there can be none.
+        InvalidTransitionError: They are approved, or the meeting has not started.
     """
     require_started(meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         raise InvalidTransitionError(
-            f"The minutes of {meeting.ref} are approved, so nothing in them changes "
-            "any more. Take it up in the next meeting: /meeting agenda."
+            f"The minutes of {meeting.ref} have been approved and can't be changed. "
+            "To raise this at the next meeting, use /meeting agenda."
         )
 
 
 def require_held(meeting: Meeting) -> None:
-    """Let pass a meeting that is over.
+    """Check that a meeting has ended.
 
     Raises:
-        InvalidTransitionError: it runs still, or did not take place.
+        InvalidTransitionError: It is still in progress or has not taken place.
     """
     require_started(meeting)
     if meeting.status is not MeetingStatus.HELD:
         raise InvalidTransitionError(
-            f"{meeting.ref} is not over yet. End it with /meeting end."
+            f"{meeting.ref} is still in progress. End it first with /meeting end."
         )
 
 
 def drafted(meeting: Meeting) -> MinutesStatus:
-    """Return where the minutes stand after somebody wrote a text.
+    """Return the status of the minutes after an edit.
 
     Raises:
-        InvalidTransitionError: they were approved, or there can be none.
+        InvalidTransitionError: They are approved, or the meeting has not started.
     """
     require_open(meeting)
     is_first = meeting.minutes_status is MinutesStatus.NONE
@@ -355,10 +356,10 @@ def drafted(meeting: Meeting) -> MinutesStatus:
 
 
 def circulated(meeting: Meeting) -> MinutesStatus:
-    """Return where the minutes stand after everybody was sent them.
+    """Return the status of the minutes after circulating them.
 
     Raises:
-        InvalidTransitionError: they were approved, or the meeting is not over.
+        InvalidTransitionError: They are approved, or the meeting has not ended.
     """
     require_open(meeting)
     require_held(meeting)
@@ -366,15 +367,15 @@ def circulated(meeting: Meeting) -> MinutesStatus:
 
 
 def approved(meeting: Meeting) -> MinutesStatus:
-    """Return where the minutes stand after the chair approved them.
+    """Return the status of the minutes after approval.
 
     Raises:
-        InvalidTransitionError: nobody has been sent them yet.
+        InvalidTransitionError: They have not been circulated.
     """
     require_held(meeting)
     if meeting.minutes_status in {MinutesStatus.CIRCULATED, MinutesStatus.APPROVED}:
         return MinutesStatus.APPROVED
     raise InvalidTransitionError(
-        f"The minutes of {meeting.ref} were not circulated yet, so nobody could read "
-        f"them. Type /meeting minutes {meeting.ref} and press Circulate first."
+        f"The minutes of {meeting.ref} haven't been circulated yet. Open them with "
+        f"/meeting minutes {meeting.ref} and click Circulate first."
     )

@@ -1,4 +1,4 @@
-"""Notes on their way into the minutes: what the preview shows and one press saves."""
+"""Drafts of imported notes: what the preview shows and what saving it does."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -29,11 +29,12 @@ class ItemKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Item:
-    """One proposal in the preview.
+    """One proposed item in the preview.
 
-    ``owners`` are keys of people or clusters, or ``ALL_CLUSTERS``. ``written`` is what
-    the notes give as owner and is not resolved; ``candidates`` are who it may mean,
-    as labels by key. ``numbers`` are the stored decisions or actions that it repeats.
+    ``owners`` are person or cluster keys, or ``ALL_CLUSTERS``. ``written`` is an owner
+    from the notes that could not be resolved, and ``candidates`` maps the keys of
+    possible matches to labels. ``numbers`` are the stored decisions or actions that it
+    duplicates.
     """
 
     kind: ItemKind
@@ -50,12 +51,12 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotesDraft:
-    """What was read from one text, with the corrections made in the preview.
+    """The result of parsing one text, with the edits made in the preview.
 
-    ``meeting`` is None if saving adds a meeting on ``held_on``. ``stated_on`` and
-    ``stated_meeting`` are what the notes say themselves. ``text`` is empty for
+    ``meeting`` is None if saving will add a meeting on ``held_on``. ``stated_on`` and
+    ``stated_meeting`` are what the notes themselves say. ``text`` is empty for
     attendance reports and transcripts, which are never stored. ``strangers`` are
-    attendees whom the group does not know.
+    unrecognised attendees.
     """
 
     token: str
@@ -150,9 +151,9 @@ def meeting_for(
 
 
 def link_decisions(items: Sequence[Item], stored: Iterable[Decision]) -> list[Item]:
-    """Return decisions with the numbers of the stored ones that they repeat."""
-    known = {each.number: each.text for each in stored}
-    numbers = match_existing([each.text for each in items], known)
+    """Link proposed decisions to the stored ones that they duplicate."""
+    texts = {each.number: each.text for each in stored}
+    numbers = match_existing([each.text for each in items], texts)
     return [
         replace(item, numbers=(number,) if number else ())
         for item, number in zip(items, numbers, strict=True)
@@ -194,8 +195,8 @@ def link_actions(
             ]
             waiting = [index for index in indexes if not linked[index].numbers]
             groups = _grouped(free, cluster_of, meeting) if waiting else {}
-            found = match_existing([items[index].text for index in waiting], groups)
-            for index, numbers in zip(waiting, found, strict=True):
+            matches = match_existing([items[index].text for index in waiting], groups)
+            for index, numbers in zip(waiting, matches, strict=True):
                 linked[index] = replace(items[index], numbers=numbers or ())
     return linked
 
@@ -244,7 +245,7 @@ def _is_owned(
 def _grouped(
     actions: Iterable[ActionItem], cluster_of: Mapping[str, str], meeting: int | None
 ) -> dict[tuple[int, ...], str]:
-    """Return titles by numbers; the copies of an action for all clusters count as one.
+    """Map action numbers to titles, treating per-cluster copies as one action.
 
     Among equal titles the first wins a match: this meeting's, then open ones.
     """

@@ -1,6 +1,6 @@
 """Public holidays of countries and their regions, from the ``holidays`` library.
 
-A place is a country (``DE``), or a part of one that has more of them (``DE-BY``).
+A place is a country (``DE``) or a subdivision with extra holidays (``DE-BY``).
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -12,9 +12,9 @@ from types import ModuleType
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 
 _SATURDAY = 5
-# The parts of a country as the library calls them, by the NUTS codes that lie in them.
-# Those of Italy and Portugal that are missing have the feast of one town only, which
-# no NUTS code tells; the other countries of the Union have no regional holidays.
+# The library's subdivision codes by NUTS prefix. The Italian and Portuguese ones left
+# out only have a single town's feast day, which no NUTS code identifies. The other EU
+# countries have no regional holidays.
 _NUTS = """
 DE1:BW DE2:BY DE271:Augsburg DE3:BE DE4:BB DE5:HB DE6:HH DE7:HE DE8:MV DE9:NI DEA:NW
 DEB:RP DEC:SL DED:SN DEE:ST DEF:SH DEG:TH
@@ -36,9 +36,9 @@ _PARTS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holiday:
-    """A public holiday; ``country`` is an ISO 3166-1 alpha-2 code.
+    """A public holiday. ``country`` is an ISO 3166-1 alpha-2 code.
 
-    ``region`` is the name of the part of it that alone has this holiday, if so.
+    ``region`` is the subdivision's name if the holiday is regional.
     """
 
     day: date
@@ -48,7 +48,7 @@ class Holiday:
 
     @property
     def where(self) -> str:
-        """Who has the day off, in words."""
+        """The name of the country or region that observes it."""
         country = COUNTRIES.get(self.country, self.country)
         return f"{self.region}, {country}" if self.region else country
 
@@ -56,32 +56,34 @@ class Holiday:
 @cache
 def countries() -> frozenset[str]:
     """Return the countries whose holidays are known."""
-    # ``list_supported_countries`` loads the rules of them all, for half a second.
+    # ``list_supported_countries`` would load every country's rules (half a second).
     codes = _library().registry.EntityLoader.get_country_codes(include_aliases=False)
     return frozenset(codes)
 
 
 def places(among: Iterable[str], regions: Iterable[str | None] = ()) -> tuple[str, ...]:
-    """Return countries with those parts of them in which NUTS ``regions`` lie."""
+    """Return the countries and their subdivisions that contain the NUTS ``regions``."""
     whole = tuple(among)
     parts = {_part_of(region) for region in regions if region}
     return (*whole, *sorted(part for part in parts if part and part[:2] in whole))
 
 
 def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
-    """Return the holidays of these places on a day; unknown countries have none.
+    """Return the holidays in these places on a day. Unknown countries have none.
 
-    What a whole country has is not said of its regions again.
+    A national holiday is not repeated for the country's regions.
     """
-    found: dict[str, Holiday] = {}
+    holidays: dict[str, Holiday] = {}
     for place in sorted(among, key=lambda place: "-" in place):
         country, _, part = place.partition("-")
-        if country not in countries() or country in found:
+        if country not in countries() or country in holidays:
             continue
         if name := _year(place, day.year).get(day):
             region = _name(country, part) if part else ""
-            found[place] = Holiday(day=day, country=country, name=name, region=region)
-    return tuple(found.values())
+            holidays[place] = Holiday(
+                day=day, country=country, name=name, region=region
+            )
+    return tuple(holidays.values())
 
 
 def is_working_day(day: date, among: Collection[str]) -> bool:
@@ -90,7 +92,7 @@ def is_working_day(day: date, among: Collection[str]) -> bool:
 
 
 def next_working_day(day: date, among: Collection[str]) -> date:
-    """Return the first day after this one that is no weekend and no holiday."""
+    """Return the next day that is neither a weekend nor a holiday."""
     after = day + timedelta(days=1)
     while not is_working_day(after, among):
         after += timedelta(days=1)
@@ -117,6 +119,6 @@ def _year(place: str, year: int) -> Mapping[date, str]:
 
 @cache
 def _name(country: str, part: str) -> str:
-    """Return what a part of a country is called: the longest of its names."""
+    """Return the longest of a subdivision's names."""
     names = _library().country_holidays(country).subdivisions_aliases.items()
     return max((name for name, code in names if code == part), key=len, default=part)

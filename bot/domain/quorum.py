@@ -1,7 +1,7 @@
-"""Whether enough clusters take part: one voice per cluster, however many come.
+"""Quorum calculations. Each cluster counts once, however many people attend.
 
-A forecast counts what people answered to an invitation; a count, which clusters were
-there. Neither is ever computed from the other.
+A forecast is based on RSVPs and a count on actual attendance. Neither is derived from
+the other.
 """
 
 from collections.abc import Collection, Iterable
@@ -15,7 +15,7 @@ _COMING = {Rsvp.YES, Rsvp.REPRESENTED}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answer:
-    """What a person answered; ``cluster`` is the key of the one they speak for."""
+    """One person's RSVP. ``cluster`` is the key of the cluster they represent."""
 
     cluster: str | None
     answer: Rsvp
@@ -23,9 +23,9 @@ class Answer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Forecast:
-    """What is to be expected: keys of clusters, each in one of the four.
+    """Expected attendance, with each cluster's key in exactly one set.
 
-    ``needed`` of all ``seats`` make a quorum; with no clusters there is none to make.
+    The quorum is ``needed`` of all ``seats``. Without clusters it is never met.
     """
 
     coming: frozenset[str] = frozenset()
@@ -36,30 +36,30 @@ class Forecast:
 
     @property
     def seats(self) -> int:
-        """How many clusters have a voice."""
+        """The number of voting clusters."""
         groups = (self.coming, self.maybe, self.declined, self.silent)
         return sum(len(each) for each in groups)
 
     @property
     def is_met(self) -> bool:
-        """Whether enough clusters have said that they come."""
+        """Whether enough clusters are attending."""
         return bool(self.seats) and len(self.coming) >= self.needed
 
     @property
     def missing(self) -> int:
-        """How many clusters more are needed."""
+        """How many more clusters are needed."""
         return max(0, self.needed - len(self.coming))
 
     @property
     def is_possible(self) -> bool:
-        """Whether those who have not said no would be enough."""
+        """Whether the clusters that have not declined would be enough."""
         left = self.seats - len(self.declined)
         return bool(self.seats) and left >= self.needed
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Count:
-    """Which clusters were there, of how many, and how many a quorum needs."""
+    """The clusters present, the number of seats and the quorum."""
 
     present: frozenset[str] = frozenset()
     seats: int = 0
@@ -72,9 +72,9 @@ class Count:
 
 
 def needed(seats: int, percent: int) -> int:
-    """Return how many of the seats make a quorum: at least one, never too few.
+    """Return the quorum for this many seats, rounded up and at least one.
 
-    Whole numbers only: 0.07 * 100 is more than 7 in floating point.
+    Uses integer arithmetic, because 0.07 * 100 exceeds 7 in floating point.
     """
     return max(1, -(-seats * percent // 100)) if seats else 0
 
@@ -86,21 +86,20 @@ def forecast(
     lineage: Lineage,
     percent: int,
 ) -> Forecast:
-    """Return what the answers promise.
+    """Forecast attendance from the RSVPs.
 
-    ``clusters`` are the keys of the group's active ones. Where people of one cluster
-    answer differently, one who comes is enough; one who may come counts more than one
-    who does not.
+    ``clusters`` are the keys of the active clusters. If a cluster's members reply
+    differently, attending beats maybe and maybe beats not attending.
     """
     seats = lineage.voices(clusters)
-    said: dict[str, set[Rsvp]] = {voice: set() for voice in seats}
+    replies: dict[str, set[Rsvp]] = {voice: set() for voice in seats}
     for each in answers:
         voice = lineage.voice(each.cluster) if each.cluster else None
-        if voice in said:
-            said[voice].add(each.answer)
-    coming = frozenset(voice for voice, words in said.items() if words & _COMING)
-    maybe = frozenset(voice for voice, words in said.items() if Rsvp.MAYBE in words)
-    silent = frozenset(voice for voice, words in said.items() if not words)
+        if voice in replies:
+            replies[voice].add(each.answer)
+    coming = frozenset(voice for voice, words in replies.items() if words & _COMING)
+    maybe = frozenset(voice for voice, words in replies.items() if Rsvp.MAYBE in words)
+    silent = frozenset(voice for voice, words in replies.items() if not words)
     return Forecast(
         coming=coming,
         maybe=maybe - coming,
@@ -117,11 +116,11 @@ def counted(
     lineage: Lineage,
     percent: int,
 ) -> Count:
-    """Return how many voices were there; ``present`` are keys of clusters.
+    """Count the clusters present, given by key, against the quorum.
 
-    ``clusters`` are the keys of the group's active ones. A cluster that was there and
-    is none of them any more had its seat then, so it has one in the count.
+    ``clusters`` are the keys of the active clusters. One that attended but is no longer
+    active had a seat at the time, so it is counted.
     """
-    there = lineage.voices(present)
-    seats = lineage.voices(clusters) | there
-    return Count(present=there, seats=len(seats), needed=needed(len(seats), percent))
+    attended = lineage.voices(present)
+    seats = lineage.voices(clusters) | attended
+    return Count(present=attended, seats=len(seats), needed=needed(len(seats), percent))

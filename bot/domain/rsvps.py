@@ -1,4 +1,4 @@
-"""Answers to invitations: until when one can answer, and what somebody is told."""
+"""RSVPs: the deadline for replying, substitutes and read models."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -9,16 +9,16 @@ from bot.domain.quorum import Forecast
 from bot.domain.text import MENTION, normalise_line, too_long
 
 REPRESENTED_LIMIT = 120
-_WHO = "Write who goes instead, or choose the person above."
-_ONE = "Choose a person or write a name, not both."
-_YOU = "That is you. Press Yes instead if you come yourself."
+_WHO = "Select your substitute above, or enter their name."
+_ONE = "Select a person or enter a name, not both."
+_YOU = "That's you. If you're going yourself, click Attending instead."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guest:
-    """Somebody's answer as members see it; ``user_id`` is a Slack account.
+    """One person's reply as members see it. ``user_id`` is their Slack user id.
 
-    ``cluster`` is the name of the one they speak for, ``role`` the title of the rest.
+    ``cluster`` is the name of the cluster they represent; others are shown by ``role``.
     """
 
     user_id: str | None
@@ -30,11 +30,11 @@ class Guest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Replies:
-    """A meeting with what somebody may see of the answers to its invitation.
+    """A meeting's RSVPs, limited to what the reader may see.
 
-    ``names`` has the clusters' names by key, empty for whoever may not see them;
-    ``own`` is None while one has not answered. ``others`` counts those who come and
-    speak for no cluster.
+    ``names`` maps cluster keys to names and is empty if the reader may not see them.
+    ``own`` is None until the reader replies. ``others`` counts attendees who represent
+    no cluster.
     """
 
     meeting: Meeting
@@ -50,39 +50,38 @@ class Replies:
 
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:
-    """Whether people can still answer: until it begins."""
+    """Whether replies are still accepted, which they are until the meeting starts."""
     return meeting.is_coming and now < meeting.starts_at
 
 
 def require_open(meeting: Meeting, *, now: datetime) -> None:
-    """Let a meeting pass that has not begun.
+    """Check that a meeting still accepts replies.
 
     Raises:
-        InvalidTransitionError: it has, or it was cancelled; the message says what to
-            do.
+        InvalidTransitionError: It has started or was cancelled.
     """
     if is_open(meeting, now=now):
         return
     if meeting.is_cancelled:
         raise InvalidTransitionError(
-            f"{meeting.ref} was cancelled, so nobody needs to answer. /meeting next "
-            "shows the next one."
+            f"{meeting.ref} has been cancelled, so there's no need to reply. Use "
+            "/meeting next to see the next meeting."
         )
     is_over = meeting.status is MeetingStatus.HELD or meeting.ends_at <= now
-    said = "is over" if is_over else "has begun"
+    status = "has ended" if is_over else "has already started"
     raise InvalidTransitionError(
-        f"{meeting.ref} {said}, so your answer stays as it is. The chair notes who was "
-        "there; tell them if something should be corrected."
+        f"{meeting.ref} {status}, so you can't change your reply. The chair records "
+        "attendance, so let them know if anything needs correcting."
     )
 
 
 def stand_in(text: str, *, person: str | None, own: str | None) -> str:
-    """Return who goes instead: a chosen account as Slack writes it, else the words.
+    """Return the substitute as a Slack mention or as free text.
 
-    ``own`` is the account of whoever answers.
+    ``own`` is the Slack user id of the person replying.
 
     Raises:
-        InvalidInputError: nobody is named, it is oneself, or the text is too long.
+        InvalidInputError: It is empty, too long or the person replying.
     """
     words = normalise_line(text)
     if person and words:
@@ -98,6 +97,6 @@ def stand_in(text: str, *, person: str | None, own: str | None) -> str:
 
 
 def account_of(represented_by: str) -> str | None:
-    """Return the account that goes instead, where one was chosen."""
+    """Return the substitute's Slack user id, if a user was selected."""
     named = MENTION.fullmatch(represented_by)
     return named[1] if named else None

@@ -1,4 +1,4 @@
-"""Messages about meetings, polls, minutes, decisions and actions."""
+"""Outbox renderers for meetings, polls, minutes, decisions and action items."""
 
 from collections.abc import Callable, Mapping
 
@@ -40,7 +40,7 @@ from templates.minutes import requests
 
 
 def _again(db: Database, message: Message) -> Post | None:
-    """Render the message that this one changes."""
+    """Re-render the earlier message that this one updates."""
     earlier = rsvps.earlier_of(db, message)
     return RENDER[earlier.kind](db, earlier) if earlier else None
 
@@ -56,16 +56,18 @@ def _meeting(
 
 
 def _reminder(db: Database, message: Message) -> Post | None:
-    found = reminding.for_message(db, message)
-    if found is None:
+    reminder = reminding.for_message(db, message)
+    if reminder is None:
         return None
-    if found.rung is Rung.SOON and (work := nudging.open_work(db, message)):
-        return action_reminders.with_open_work(meeting_notices.reminder(found), work)
-    if found.rung is not Rung.AGENDA:
-        return meeting_notices.reminder(found)
+    if reminder.rung is Rung.SOON and (work := nudging.open_work(db, message)):
+        return action_reminders.with_open_work(meeting_notices.reminder(reminder), work)
+    if reminder.rung is not Rung.AGENDA:
+        return meeting_notices.reminder(reminder)
     agenda = agendas.for_message(db, message)
     return (
-        meeting_notices.agenda(found, agenda_views.posted(agenda)) if agenda else None
+        meeting_notices.agenda(reminder, agenda_views.posted(agenda))
+        if agenda
+        else None
     )
 
 

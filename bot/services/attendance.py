@@ -1,4 +1,4 @@
-"""Who was at a meeting: read by members, noted by those who lead the group."""
+"""Meeting attendance: read by members, recorded by the chair or secretariat."""
 
 from dataclasses import replace
 
@@ -18,26 +18,26 @@ from storage import externals, meetings, successions
 from storage import rsvps as rsvp_rows
 from storage.database import alone
 
-_NONE = "No meeting has begun yet, so there is nothing to note."
+_NONE = "No meeting has started yet, so there's no attendance to record."
 
 
 @reads(Permission.READ_RSVP)
 def shown(work: Asked, *, text: str) -> Sheet:
-    """Return who was at the meeting that the text names, else at the last one."""
+    """Return the attendance of the named meeting, or of the latest one."""
     return _sheet(work, _asked(work, text))
 
 
 @reads(Permission.MARK_ATTENDANCE)
 def markable(work: Asked, *, text: str) -> Sheet:
-    """Return what the form shows: what is noted, else what the answers suggest."""
+    """Return the attendance for the modal: as recorded, or suggested from the RSVPs."""
     return _sheet(work, _markable(work, _asked(work, text)))
 
 
 @saves(Permission.MARK_ATTENDANCE)
 def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Marked]:
-    """Store who was there, as the form says; nothing is taken from the answers.
+    """Save the attendance exactly as entered in the modal.
 
-    ``digest`` is that of what was stored when the form was opened.
+    ``digest`` is the fingerprint of what was stored when the modal was opened.
     """
     session, sig_id, form = work.session, work.sig.id, Typed(typed)
     alone(session)
@@ -46,7 +46,7 @@ def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Mark
     marked = rules.read(form, clusters=clusters, externals=_externals(work, meeting))
     form.require()
     if marked == stored:
-        return Edited(stored=stored)  # the same save twice
+        return Edited(stored=stored)  # a repeated submission
     if stored.digest != digest:
         return Edited(stored=stored, typed=marked)
     rows.save(session, sig_id, meeting.id, marked.attendance)
@@ -56,7 +56,7 @@ def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Mark
 
 
 def _asked(work: Asked, text: str) -> Meeting:
-    """Return the meeting that is meant: with no name the one that began last."""
+    """Return the named meeting, or the one that started most recently."""
     if text.strip():
         return asked(work, text)
     begun = [each for each in invited(work) if not rules.refusal(each, now=work.now)]
@@ -66,8 +66,8 @@ def _asked(work: Asked, text: str) -> Meeting:
 
 
 def _markable(work: Asked, meeting: Meeting) -> Meeting:
-    if said := rules.refusal(meeting, now=work.now):
-        raise InvalidTransitionError(said)
+    if reason := rules.refusal(meeting, now=work.now):
+        raise InvalidTransitionError(reason)
     return meeting
 
 
@@ -94,27 +94,27 @@ def _sheet(work: Asked, meeting: Meeting) -> Sheet:
 
 
 def _clusters(work: Asked, meeting: Meeting) -> dict[str, str]:
-    """Return the clusters that may have been there, also one that has ended since."""
+    """Return the clusters that could have attended, including former ones."""
     lineage = successions.lineage(work.session, work.sig.id)
-    known = meeting.attendance
-    noted = {*known.present, *known.apologies, *known.absent}
+    attendance = meeting.attendance
+    noted = {*attendance.present, *attendance.apologies, *attendance.absent}
     active = [e.key for e in ordered(work.active_clusters())]
     ended = sorted(noted - set(active))
     return {key: lineage.name(key) for key in (*active, *ended)}
 
 
 def _externals(work: Asked, meeting: Meeting) -> dict[str, str]:
-    """Return the externals who may have been there, by key, with a name to show."""
+    """Map the keys of guests who could have attended to their display names."""
     who = work.directory()
     organisations = externals.organisations(work.session, work.sig.id)
-    found = {}
+    names = {}
     for member in work.roster():
         place, key = member.place, who.people.get(member.person.id)
         is_external = place.role is Role.EXTERNAL
         is_invited = place.meetings is None or meeting.number in place.meetings
         was_there = key in meeting.attendance.external_present
         if key and ((is_external and is_invited) or was_there):
-            name = member.person.display_name or "External"
+            name = member.person.display_name or "Guest"
             organisation = organisations.get(member.person.id)
-            found[key] = f"{name}, {organisation}" if organisation else name
-    return found
+            names[key] = f"{name}, {organisation}" if organisation else name
+    return names

@@ -1,4 +1,4 @@
-"""Decisions: read, recorded, reworded, superseded, and voted on by the clusters."""
+"""Use cases for decisions: view, record, reword, supersede and vote."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -54,46 +54,46 @@ def for_message(work: Work, message: Message) -> Standing:
     return standing(work, rows.by_id(work.session, work.sig.id, message.object_id))
 
 
-# The message that shows the decision of another message.
+# Finds the channel post that a refresh message updates.
 recorded_message = earlier(lambda message: key_of(message.object_id, "recorded"))
 
 
 def standing(work: Work, recorded: Recorded) -> Standing:
-    """Return a decision with its voices counted and named.
+    """Return a decision with its tally and quorum count.
 
-    In a meeting those who were there count and those who voted, else those who voted.
+    The quorum counts the clusters that voted, plus those present if it is in a meeting.
     """
     line, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
     counted = rules.tally(recorded.ballots, line.voice)
-    there = meeting.attendance.present if meeting else ()
+    present = meeting.attendance.present if meeting else ()
     return Standing(
         recorded=recorded,
         counted=counted,
         names={key: line.name(key) for key in counted.voices},
-        count=count_of(work, (*there, *counted.voices)),
+        count=count_of(work, (*present, *counted.voices)),
     )
 
 
 def meeting_of(work: Work, recorded: Recorded) -> Meeting | None:
-    """Return the meeting in which something was decided, if it was in one."""
+    """Return the meeting in which a decision was taken, if any."""
     number = recorded.meeting
     return meeting_rows.find(work.session, work.sig.id, number) if number else None
 
 
 def key_of(decision_id: int, what: str) -> str:
-    """Return the key of a message; that which is ``due`` ends a written procedure."""
+    """Return a decision's outbox key. The ``due`` message ends a written procedure."""
     return f"decision:{decision_id}:{what}"
 
 
 def tell(work: Work, found: Recorded, kind: MessageKind, what: str) -> None:
-    """Say something of a decision in the thread of its meeting, else in the channel."""
+    """Post about a decision in its meeting's thread, or else in the channel."""
     about = found.decision.id
     thread = holding.thread_of(work, found.meeting_id) if found.meeting_id else None
     work.say(kind, about, key=key_of(about, what), thread_key=thread)
 
 
 def refresh(work: Work, found: Recorded, verb: str = "") -> Recorded:
-    """Let the message that shows a decision say what is true now; log what was done."""
+    """Refresh a decision's channel post, and log ``verb`` if given."""
     tell(work, found, MessageKind.DECISION_REFRESH, f"v{found.decision.version}")
     if verb:
         work.log(verb, "decision", found.decision.id)
@@ -101,23 +101,23 @@ def refresh(work: Work, found: Recorded, verb: str = "") -> Recorded:
 
 
 def store(work: Work, changed: Decision, verb: str = "") -> Recorded:
-    """Store a changed decision, and do the same."""
+    """Save a changed decision and refresh its channel post."""
     return refresh(work, rows.save(work.session, work.sig.id, changed), verb)
 
 
 _NO_MEETING = (
-    "No meeting runs now. Choose the written procedure, so that every cluster can "
-    "answer, or start the meeting with /meeting start."
+    "No meeting is in progress. Use a written procedure so that every cluster can "
+    "vote, or start the meeting with /meeting start."
 )
 _NO_QUORUM = (
-    "There is no quorum: {} If more are there, correct who is (/meeting attendance); "
-    "else choose the written procedure."
+    "There's no quorum: {} If more are present, update the attendance with /meeting "
+    "attendance. Otherwise, use a written procedure."
 )
 
 
 @reads(Permission.RECORD_DECISION)
 def form(work: Asked, *, supersedes: str = "") -> Choices:
-    """Return what the form of a new decision offers."""
+    """Return the options for the new decision modal."""
     meeting, old = holding.open_meeting(work), None
     if supersedes.strip():
         old = rows.find(work.session, work.sig.id, parse(supersedes, Kind.DECISION))
@@ -131,19 +131,19 @@ def form(work: Asked, *, supersedes: str = "") -> Choices:
 
 @saves(Permission.RECORD_DECISION)
 def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
-    """Store a decision; the same nonce is the same one.
+    """Record a decision. Idempotent on ``nonce``.
 
-    A consensus and a ruling hold at once; a vote and a written procedure are open
-    until they are closed.
+    A consensus or a chair's decision takes effect immediately. A vote or written
+    procedure stays open until it is closed.
     """
     if proposal.kind is DecisionKind.RULING:
         work.require(Permission.RULE)
     session, sig = work.session, work.sig
-    known = rows.first(session, sig.id, source=nonce)
-    if known is not None:
-        if known.decision.author_id != work.caller.person.id:
-            raise NotAllowedError("This form belongs to somebody else.")
-        return known
+    existing = rows.first(session, sig.id, source=nonce)
+    if existing is not None:
+        if existing.decision.author_id != work.caller.person.id:
+            raise NotAllowedError("This form belongs to someone else.")
+        return existing
     proposal = rules.checked(proposal, now=work.now, zone=sig.zone)
     meeting, old = _meeting_for(work, proposal), None
     if proposal.supersedes is not None:
@@ -156,7 +156,7 @@ def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
         store(work, rules.supersede(old.decision), "superseded")
     tell(work, stored, MessageKind.DECISION_RECORDED, "recorded")
     about, due = stored.decision.id, stored.decision.due_at
-    if due is not None:  # it ends the procedure, so it is never too late for that
+    if due is not None:  # this message closes the procedure, so it never expires
         key = key_of(about, "due")
         work.announce(MessageKind.DECISION_DECIDED, about, key=key, due=due)
     work.log("recorded", "decision", about)
@@ -173,30 +173,30 @@ def to_reword(work: Asked, *, number: int) -> Recorded:
 def reword(
     work: Asked, *, number: int, version: int, typed: Values
 ) -> Edited[Recorded]:
-    """Store a corrected wording; what somebody else saved is not overwritten."""
-    found = _rewordable(work, rows.lock(work.session, work.sig.id, number))
-    after = rules.reword(found.decision, typed)
-    if after == found.decision:
-        return Edited(stored=found)
-    if found.decision.version != version:
-        return Edited(stored=found, typed=replace(found, decision=after))
+    """Save corrected wording, unless someone else has edited it meanwhile."""
+    recorded = _rewordable(work, rows.lock(work.session, work.sig.id, number))
+    after = rules.reword(recorded.decision, typed)
+    if after == recorded.decision:
+        return Edited(stored=recorded)
+    if recorded.decision.version != version:
+        return Edited(stored=recorded, typed=replace(recorded, decision=after))
     return Edited(stored=store(work, after, "reworded"))
 
 
 @saves(Permission.RULE)
 def supersede(work: Asked, *, old: int, new: int) -> Recorded:
-    """Let a decision in force take the place of another one; twice is once."""
+    """Make one adopted decision supersede another. Idempotent."""
     session, sig_id = work.session, work.sig.id
     before, after = rows.lock(session, sig_id, old), rows.lock(session, sig_id, new)
     if after.decision.supersedes == old and before.superseded_by == new:
         return after
-    known = [each.decision for each in rows.all_decisions(session, sig_id)]
-    replaced = {each.number: each.supersedes for each in known if each.supersedes}
+    decisions = [each.decision for each in rows.all_decisions(session, sig_id)]
+    replaced = {each.number: each.supersedes for each in decisions if each.supersedes}
     rules.require_no_circle(old, new, replaced)
     rules.require_in_force(before.decision)
     rules.require_in_force(after.decision)
     if other := after.decision.supersedes:
-        raise InvalidTransitionError(f"{after.ref} took the place of D-{other}.")
+        raise InvalidTransitionError(f"{after.ref} already supersedes D-{other}.")
     store(work, rules.supersede(before.decision), "superseded")
     return store(work, replace(after.decision, supersedes=old))
 
@@ -226,11 +226,11 @@ def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decisi
     )
     if proposal.kind in BALLOTED:
         return new
-    there = meeting.attendance.present if meeting else ()
-    if proposal.kind is DecisionKind.RULING or not there:
-        # No quorum is counted where nobody noted who was there.
+    present = meeting.attendance.present if meeting else ()
+    if proposal.kind is DecisionKind.RULING or not present:
+        # The quorum is not checked if attendance has not been recorded.
         return rules.adopt(new, on=work.today, quorum=None)
-    count = count_of(work, there)
+    count = count_of(work, present)
     if not count.is_met:
         raise InvalidInputError({"kind": _NO_QUORUM.format(rules.quorum_words(count))})
     return rules.adopt(new, on=work.today, quorum=True)
@@ -239,119 +239,127 @@ def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decisi
 def _rewordable(work: Asked, found: Recorded) -> Recorded:
     if found.is_open and found.ballots:
         raise InvalidTransitionError(
-            f"Clusters have voted on {found.ref} as it reads. Withdraw it and "
-            "record it anew."
+            f"Clusters have already voted on the current wording of {found.ref}. "
+            "Withdraw it and record a new decision instead."
         )
     if found.is_open:
         return found
     meeting = meeting_of(work, found)
     if meeting is None or meeting.minutes_status is MinutesStatus.APPROVED:
         raise InvalidTransitionError(
-            f"{found.ref} stands as it is. What the group decides anew takes its "
-            f"place: /decision supersede {found.ref}."
+            f"{found.ref} can no longer be edited. To replace it with a new decision, "
+            f"use /decision supersede {found.ref}."
         )
     return found
 
 
 @saves(Permission.VOTE)
 def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
-    """Store what the caller's cluster says; its latest word counts, whoever says it."""
-    found = _open(work, rows.lock(work.session, work.sig.id, number))
+    """Cast the vote of the caller's cluster, replacing any earlier vote by it."""
+    recorded = _open(work, rows.lock(work.session, work.sig.id, number))
     cluster = voting_cluster_of(work)
     line = lineage(work.session, work.sig.id)
-    mine = [each for each in found.ballots if line.voice(each.cluster) == cluster.key]
+    mine = [
+        each for each in recorded.ballots if line.voice(each.cluster) == cluster.key
+    ]
     before = max(mine, key=lambda each: each.cast_at).choice if mine else None
-    if _cast(work, found, cluster.id, choice):
-        rows.touch(work.session, found.decision.id)
-        found = refresh(work, rows.find(work.session, work.sig.id, number), "voted")
-    return Voted(recorded=found, choice=choice, cluster=cluster.name, before=before)
+    if _cast(work, recorded, cluster.id, choice):
+        rows.touch(work.session, recorded.decision.id)
+        recorded = refresh(work, rows.find(work.session, work.sig.id, number), "voted")
+    return Voted(recorded=recorded, choice=choice, cluster=cluster.name, before=before)
 
 
 @reads(Permission.RECORD_DECISION)
 def to_enter(work: Asked, *, number: int) -> tuple[Recorded, tuple[Cluster, ...]]:
-    """Return a vote whose result the caller can enter, and who has a voice."""
-    found = _enterable(work, rows.find(work.session, work.sig.id, number))
+    """Return a decision whose votes the caller may enter, and the voting clusters."""
+    recorded = _enterable(work, rows.find(work.session, work.sig.id, number))
     voting = seats_of(work).voting
-    return found, tuple(e for e in work.active_clusters() if e.key in voting)
+    return recorded, tuple(e for e in work.active_clusters() if e.key in voting)
 
 
 @saves(Permission.RECORD_DECISION)
 def enter(
     work: Asked, *, number: int, typed: Mapping[Choice, Collection[str]]
 ) -> Standing:
-    """Store what each cluster said, by its key, and close the vote.
+    """Save the votes of the clusters, given by key, and close the vote.
 
-    What clusters pressed before stands where the form says nothing of them.
+    Votes cast earlier are kept for clusters that the form leaves out.
     """
-    found = _enterable(work, rows.lock(work.session, work.sig.id, number))
-    said = rules.read_choices(typed)
-    known = {e.key: e.id for e in work.active_clusters()}
-    if not said.keys() <= known.keys():
-        unknown = "I do not know one of these clusters any more. Choose again."
+    recorded = _enterable(work, rows.lock(work.session, work.sig.id, number))
+    votes = rules.read_choices(typed)
+    cluster_ids = {e.key: e.id for e in work.active_clusters()}
+    if not votes.keys() <= cluster_ids.keys():
+        unknown = (
+            "One of these clusters is no longer in the group. Please select them again."
+        )
         raise InvalidInputError({Choice.FOR.value: unknown})
-    for key, choice in said.items():
-        _cast(work, found, known[key], choice)
+    for key, choice in votes.items():
+        _cast(work, recorded, cluster_ids[key], choice)
     now = standing(work, rows.find(work.session, work.sig.id, number))
     if not now.count.is_met:
-        words = f"There is no quorum: {rules.quorum_words(now.count)}"
-        raise InvalidInputError({Choice.FOR.value: words})
+        message = f"There's no quorum: {rules.quorum_words(now.count)}"
+        raise InvalidInputError({Choice.FOR.value: message})
     return _settled(work, now)
 
 
 @saves(Permission.RULE)
 def close(work: Asked, *, number: int) -> Standing:
-    """Close a vote or a written procedure before its time; closed twice is once."""
-    found = rows.lock(work.session, work.sig.id, number)
-    now = standing(work, found)
-    if not found.is_open:
+    """Close a vote, or a written procedure before its deadline. Idempotent."""
+    recorded = rows.lock(work.session, work.sig.id, number)
+    now = standing(work, recorded)
+    if not recorded.is_open:
         return now
-    if not now.count.is_met and not found.is_over(work.now):
+    if not now.count.is_met and not recorded.is_over(work.now):
         raise InvalidTransitionError(
-            f"There is no quorum on {found.ref}: {rules.quorum_words(now.count)} Leave "
-            "it open until more have voted, or withdraw it."
+            f"There's no quorum on {recorded.ref}: {rules.quorum_words(now.count)} "
+            "Leave the vote open until more have voted, or withdraw the proposal."
         )
     closed = _settled(work, now)
-    if found.decision.kind == DecisionKind.WRITTEN:
-        key = key_of(found.decision.id, "due")
+    if recorded.decision.kind == DecisionKind.WRITTEN:
+        key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was closed")
-        tell(work, found, MessageKind.DECISION_DECIDED, "decided")
+        tell(work, recorded, MessageKind.DECISION_DECIDED, "decided")
     return closed
 
 
 @saves(Permission.RULE)
 def withdraw(work: Asked, *, number: int) -> Standing:
-    """Take back what is still open; it keeps its number. Twice is once."""
-    found = rows.lock(work.session, work.sig.id, number)
-    if found.decision.status is not DecisionStatus.REJECTED:
-        found = store(work, rules.withdraw(found.decision, on=work.today), "withdrew")
-        key = key_of(found.decision.id, "due")
+    """Withdraw an open proposal, which keeps its number. Idempotent."""
+    recorded = rows.lock(work.session, work.sig.id, number)
+    if recorded.decision.status is not DecisionStatus.REJECTED:
+        recorded = store(
+            work, rules.withdraw(recorded.decision, on=work.today), "withdrew"
+        )
+        key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was withdrawn")
-    return standing(work, found)
+    return standing(work, recorded)
 
 
 @settles
 def decided_for_message(work: Work, message: Message) -> Standing | None:
-    """Return a written procedure that is over; its last day ends it now.
+    """Close a written procedure that has reached its deadline, and return it.
 
-    The message of its result is the alarm that ends it: it is due when the procedure
-    is, and ending twice is ending once.
+    The result message is due at the deadline, so loading it is what closes the
+    procedure. Closing is idempotent.
     """
     number = rows.by_id(work.session, work.sig.id, message.object_id).decision.number
-    found = rows.lock(work.session, work.sig.id, number)
-    if not found.is_open:
-        return standing(work, found)
-    return _settled(work, standing(work, found)) if found.is_over(work.now) else None
+    recorded = rows.lock(work.session, work.sig.id, number)
+    if not recorded.is_open:
+        return standing(work, recorded)
+    return (
+        _settled(work, standing(work, recorded)) if recorded.is_over(work.now) else None
+    )
 
 
 def _settled(work: Work, now: Standing) -> Standing:
-    """Close a vote: count it, let it replace what it was to replace, tell it."""
+    """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = now.count.is_met
     decision = rules.settle(now.decision, now.counted, on=work.today, quorum=is_met)
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = rows.lock(work.session, work.sig.id, decision.supersedes).decision
         if old.status is DecisionStatus.ADOPTED:
             store(work, rules.supersede(old))
-        else:  # another one was quicker; this one holds as well, next to that
+        else:  # another decision superseded it first, so both stay in force
             decision = replace(decision, supersedes=None)
     return replace(now, recorded=store(work, decision, "closed"))
 
@@ -364,7 +372,8 @@ def _cast(work: Asked, found: Recorded, cluster_id: int, choice: Choice) -> bool
 def _open(work: Work, found: Recorded) -> Recorded:
     if not found.is_open or found.is_over(work.now):
         raise InvalidTransitionError(
-            f"The vote on {found.ref} is closed. See /decision show {found.ref}."
+            f"Voting on {found.ref} has closed. To see the result, use /decision show "
+            f"{found.ref}."
         )
     return found
 
@@ -372,7 +381,7 @@ def _open(work: Work, found: Recorded) -> Recorded:
 def _enterable(work: Work, found: Recorded) -> Recorded:
     if _open(work, found).decision.kind != DecisionKind.VOTE:
         raise InvalidTransitionError(
-            f"{found.ref} is a written procedure: each cluster answers for itself with "
-            "the buttons in the channel."
+            f"{found.ref} is a written procedure, so each cluster votes for itself "
+            "using the buttons in the channel."
         )
     return found

@@ -1,4 +1,4 @@
-"""Holding a meeting: its start, its notes, its end, and all that is known of it."""
+"""Run a live meeting: start it, take notes, end it and load its record."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -27,17 +27,17 @@ from storage.database import Database, alone
 from storage.meetings import series as series_rows
 from storage.successions.loading import lineage
 
-# A meeting that nobody ended does not keep the next one from beginning, and one of
-# another day is not begun by mistake.
+# After this long, a meeting that no one ended stops blocking the next one. It also
+# stops a meeting on another day from being started by mistake.
 _HALF_A_DAY = timedelta(hours=12)
 
 
 @saves(Permission.RUN_MEETING)
 def start(work: Asked, *, text: str = "") -> Meeting:
-    """Begin a meeting; the channel gets the message under which it is held."""
+    """Start a meeting and open its thread in the channel."""
     meeting = asked(work, text)
     if meeting.is_assumed_held and work.now < meeting.ends_at + _HALF_A_DAY:
-        meeting = carrying.reopened(work, meeting)  # it starts late
+        meeting = carrying.reopened(work, meeting)  # it is starting late
     _require_startable(work, meeting)
     begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     begun = meetings.change(work.session, work.sig.id, begun)
@@ -49,12 +49,13 @@ def start(work: Asked, *, text: str = "") -> Meeting:
 
 @saves(Permission.RUN_MEETING)
 def end(work: Asked, *, text: str = "") -> Meeting:
-    """End a meeting: unfinished agenda items move on, and a summary is posted."""
+    """End a meeting, carry over its unfinished agenda items and post a summary."""
     meeting = numbered(work, _running_or_latest(work, text).number)
     rules.require_started(meeting.at(work.now))
     if meeting.status is MeetingStatus.HELD and not meeting.is_assumed_held:
         raise InvalidTransitionError(
-            f"{meeting.ref} has ended already. See /meeting minutes {meeting.ref}."
+            f"{meeting.ref} has already ended. To see its minutes, use /meeting "
+            f"minutes {meeting.ref}."
         )
     over = close(work, meeting, ended_at=work.now)
     key, thread = f"meeting:{over.id}:ended", thread_of(work, over.id)
@@ -64,7 +65,7 @@ def end(work: Asked, *, text: str = "") -> Meeting:
 
 
 def close(work: Work, meeting: Meeting, *, ended_at: datetime) -> Meeting:
-    """Store that a meeting was held, and note which actions it left open."""
+    """Mark a meeting as held and record which actions it left open."""
     over = replace(meeting, status=MeetingStatus.HELD, ended_at=ended_at)
     head = outbox.by_key(work.session, head_key(meeting.id))
     if head and head.ts and not meeting.thread_ts:
@@ -92,41 +93,41 @@ def close_past(db: Database, clock: Clock, sig: Sig) -> None:
 
 
 def _past(work: Work) -> list[Meeting]:
-    """Return the meetings to close; one that somebody started may overrun."""
+    """Return the meetings to close, allowing a started one to overrun."""
     numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
-    found = (meetings.find(work.session, work.sig.id, each) for each in numbers)
+    candidates = (meetings.find(work.session, work.sig.id, each) for each in numbers)
     return [
         each
-        for each in filter(None, found)
+        for each in filter(None, candidates)
         if each.took_place(work.now)
         or max(each.ends_at, each.began_at or each.ends_at) + _HALF_A_DAY <= work.now
     ]
 
 
 def head_key(meeting_id: int) -> str:
-    """Return the key of the message under which a meeting is held."""
+    """Return the outbox key of the message that opens a meeting's thread."""
     return f"meeting:{meeting_id}:started"
 
 
 def thread_of(work: Work, meeting_id: int) -> str | None:
-    """Return the same where there is such a message."""
+    """Return the key of a meeting's thread, if it has one."""
     key = head_key(meeting_id)
     return key if outbox.by_key(work.session, key) else None
 
 
-# The message under which the meeting of another message is held.
+# Finds the message that opens the thread of another message's meeting.
 head_of = earlier(lambda message: head_key(message.object_id))
 
 
 @told
 def started_for_message(work: Work, meeting: Meeting, _: Message) -> Record:
-    """Return the meeting whose thread is opened."""
+    """Load the meeting for the message that opens its thread."""
     return record_of(work, meeting)
 
 
 @told
 def ended_for_message(work: Work, meeting: Meeting, _: Message) -> Record | None:
-    """Return the meeting whose skeleton of minutes is posted."""
+    """Load the meeting for its closing summary."""
     is_over = meeting.status is MeetingStatus.HELD
     return record_of(work, meeting) if is_over else None
 
@@ -146,10 +147,10 @@ def note(
     agenda_item_id: int | None = None,
     number: int | None = None,
 ) -> Noted:
-    """Store a note; the same ``source`` again is the same note.
+    """Save a note. Idempotent on ``source``.
 
-    ``number`` is the meeting whose form was filled in, else the one that runs. After
-    the end of a meeting notes go in until its minutes are approved.
+    ``number`` is the modal's meeting and defaults to the current one. Notes can be
+    added after a meeting until its minutes are approved.
     """
     meeting = _require_open_meeting(work) if number is None else current(work, number)
     rules.require_open(meeting)
@@ -160,10 +161,10 @@ def note(
         author_id=work.caller.person.id,
     )
     rules.require_point(meeting, agenda_item_id)
-    known = minutes_rows.by_source(work.session, source)
-    if known is not None and known.meeting_id == meeting.id:
-        return Noted(note=known, meeting=meeting)
-    source = source if known is None else f"{source}:{meeting.id}"
+    existing = minutes_rows.by_source(work.session, source)
+    if existing is not None and existing.meeting_id == meeting.id:
+        return Noted(note=existing, meeting=meeting)
+    source = source if existing is None else f"{source}:{meeting.id}"
     stored = minutes_rows.add(work.session, new, source=source)
     work.log("noted", "note", stored.id)
     key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
@@ -186,7 +187,7 @@ def change_note(
     text: str,
     agenda_item_id: int | None = None,
 ) -> Edited[Note]:
-    """Store a changed note; what somebody else saved meanwhile is not overwritten."""
+    """Save an edited note, unless someone else has edited it meanwhile."""
     form = _changeable(work, note_id)
     rules.require_point(form.meeting, agenda_item_id)
     text = rules.tidy_note(text)
@@ -205,42 +206,46 @@ def change_note(
 @tells
 def note_for_message(work: Work, message: Message) -> Noted | None:
     """Return the note that a message shows."""
-    found = minutes_rows.get(work.session, work.sig.id, message.object_id)
-    meeting = meetings.find(work.session, work.sig.id, found.meeting)
-    return Noted(note=found, meeting=meeting) if meeting else None
+    stored = minutes_rows.get(work.session, work.sig.id, message.object_id)
+    meeting = meetings.find(work.session, work.sig.id, stored.meeting)
+    return Noted(note=stored, meeting=meeting) if meeting else None
 
 
-# The message that shows the note of another message.
+# Finds the post of the note that a refresh message updates.
 shown_note = earlier(lambda message: f"note:{message.object_id}")
 
 
 @reads(Permission.READ_MINUTES)
 def material(work: Asked, *, text: str = "") -> Record:
-    """Return all that is known of a meeting, or of the one that runs or was last."""
+    """Return the record of the named meeting, or of the current or latest one."""
     meeting = _running_or_latest(work, text)
     rules.require_started(meeting)
     return record_of(work, meeting)
 
 
 def current(work: Asked, number: int) -> Meeting:
-    """Return a meeting with the status it has by the clock; for reading only."""
+    """Return a meeting with the status implied by the clock. For reading only."""
     return numbered(work, number).at(work.now)
 
 
 def open_meeting(work: Asked) -> Meeting | None:
-    """Return the meeting that new notes and decisions go to; None: there is none.
+    """Return the meeting that new notes and decisions belong to, if any.
 
-    The one that runs; after its end the last one, until its minutes are approved.
+    This is the meeting in progress, or else the latest until its minutes are approved.
     """
-    found = _latest(work)
-    return None if found and found.minutes_status is MinutesStatus.APPROVED else found
+    meeting = _latest(work)
+    return (
+        None
+        if meeting and meeting.minutes_status is MinutesStatus.APPROVED
+        else meeting
+    )
 
 
 def record_of(work: Work, meeting: Meeting) -> Record:
-    """Return all that is known of a meeting of this group."""
+    """Load everything recorded about a meeting."""
     session, sig = work.session, work.sig
     who = work.directory()
-    known = action_rows.all_actions(session, sig.id, who=who)
+    all_actions = action_rows.all_actions(session, sig.id, who=who)
 
     def named(actions: Iterable[ActionItem]) -> tuple[Done, ...]:
         found = list(actions)
@@ -257,8 +262,8 @@ def record_of(work: Work, meeting: Meeting) -> Record:
         present=_present(work, meeting),
         notes=minutes_rows.of_meeting(session, meeting.id),
         decisions=decision_rows.of_meeting(session, meeting.id),
-        actions=named(each for each in known if each.meeting == meeting.number),
-        read_out=named(carrying.reading_out(work, known, meeting)),
+        actions=named(each for each in all_actions if each.meeting == meeting.number),
+        read_out=named(carrying.reading_out(work, all_actions, meeting)),
         versions=minutes_rows.versions(session, meeting.id),
         answers=minutes_rows.answers(session, meeting.id),
         approval=minutes_rows.approval(session, meeting.id),
@@ -266,67 +271,72 @@ def record_of(work: Work, meeting: Meeting) -> Record:
 
 
 def _running_or_latest(work: Asked, text: str) -> Meeting:
-    """Return the meeting with this name; without one that which runs or was last."""
+    """Return the named meeting, or else the current or latest one."""
     if text.strip():
         return current(work, parse(text, Kind.MEETING))
-    found = _latest(work)
-    if found is None:
+    meeting = _latest(work)
+    if meeting is None:
         raise NotFoundError(
-            "No meeting has taken place yet. /meeting list shows the upcoming ones."
+            "No meeting has taken place yet. Use /meeting list to see upcoming "
+            "meetings."
         )
-    return found
+    return meeting
 
 
 def _latest(work: Asked) -> Meeting | None:
-    known = (each.at(work.now) for each in invited(work))
-    begun = [each for each in known if each.status in rules.BEGUN]
-    running = [each for each in begun if each.status is MeetingStatus.IN_PROGRESS]
-    return max(running or begun, key=lambda e: (e.starts_at, e.number), default=None)
+    all_meetings = (each.at(work.now) for each in invited(work))
+    started = [each for each in all_meetings if each.status in rules.BEGUN]
+    running = [each for each in started if each.status is MeetingStatus.IN_PROGRESS]
+    return max(running or started, key=lambda e: (e.starts_at, e.number), default=None)
 
 
 def _require_open_meeting(work: Asked) -> Meeting:
-    found = open_meeting(work)
-    if found is None:
+    meeting = open_meeting(work)
+    if meeting is None:
         raise InvalidTransitionError(
-            "There is no meeting to add this to: none is in progress, and none has "
-            "minutes still to be approved. /meeting agenda proposes it for the next."
+            "There's no meeting to add this to: none is in progress or has minutes "
+            "awaiting approval. To propose it for the next meeting, use /meeting "
+            "agenda."
         )
-    return found
+    return meeting
 
 
 def _require_startable(work: Work, meeting: Meeting) -> None:
     ref = meeting.ref
-    said = {
-        MeetingStatus.IN_PROGRESS: "is running already. /meeting end ends it.",
-        MeetingStatus.HELD: f"is over. See /meeting minutes {ref}.",
-        MeetingStatus.CANCELLED: "was cancelled. If it takes place after all, type "
-        f"/meeting reopen {ref} first.",
+    problem = {
+        MeetingStatus.IN_PROGRESS: "is in progress. To end it, use /meeting end.",
+        MeetingStatus.HELD: f"has ended. For its minutes, use /meeting minutes {ref}.",
+        MeetingStatus.CANCELLED: (
+            "was cancelled. If it's going ahead after all, restore it first with "
+            f"/meeting reopen {ref}."
+        ),
     }.get(meeting.status)
-    if said is None and meeting.starts_at > work.now + _HALF_A_DAY:
-        said = (
-            f"is planned for {meeting.starts_local:%-d %B %Y}. If it takes place "
-            f"today, move it first: /meeting move {ref}."
+    if problem is None and meeting.starts_at > work.now + _HALF_A_DAY:
+        problem = (
+            f"is scheduled for {meeting.starts_local:%-d %B %Y}. If it's taking place "
+            f"today, reschedule it first with /meeting move {ref}."
         )
-    if said is not None:
-        raise InvalidTransitionError(f"{ref} {said}")
+    if problem is not None:
+        raise InvalidTransitionError(f"{ref} {problem}")
     for other in meetings.all_meetings(work.session, work.sig.id):
         is_running = other.status is MeetingStatus.IN_PROGRESS
         if is_running and work.now < (other.began_at or work.now) + _HALF_A_DAY:
             raise InvalidTransitionError(
-                f"{other.ref} is still running. Type /meeting end {other.ref} first."
+                f"{other.ref} is still in progress. End it first with /meeting end "
+                f"{other.ref}."
             )
 
 
 def _changeable(work: Asked, note_id: int) -> Noted:
-    found = minutes_rows.get(work.session, work.sig.id, note_id)
-    meeting = current(work, found.meeting)
+    stored = minutes_rows.get(work.session, work.sig.id, note_id)
+    meeting = current(work, stored.meeting)
     rules.require_open(meeting)
-    is_own = found.author_id == work.caller.person.id
+    is_own = stored.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):
         raise NotAllowedError(
-            "Only whoever wrote a note, the chair and the secretariat can change it."
+            "Only a note's author, the chair and the secretariat can edit it."
         )
-    return Noted(meeting=meeting, note=found)
+    return Noted(meeting=meeting, note=stored)
 
 
 def _present(work: Work, meeting: Meeting) -> Present:

@@ -1,7 +1,7 @@
-"""Minutes: writing, circulating, correcting, approving.
+"""Use cases for minutes: edit, circulate, correct and approve.
 
-Each text is a version, and an older one can come back. Everybody reads what is
-circulated, says that it is right, or corrects it. Once approved, nothing changes.
+Every edit creates a version, and earlier versions can be restored. Members confirm or
+correct circulated minutes. Approved minutes are immutable.
 """
 
 import re
@@ -29,7 +29,7 @@ _CORRECTION_USEFUL = timedelta(days=14)
 
 @reads(Permission.WRITE_MINUTES)
 def to_edit(work: Asked, *, number: int) -> Record:
-    """Return what is known of a meeting whose minutes can be written."""
+    """Return the record of a meeting whose minutes can be edited."""
     meeting = current(work, number)
     rules.require_open(meeting)
     return record_of(work, meeting)
@@ -45,16 +45,16 @@ def edit(
     takes_in: TakesIn,
     reason: str = "",
 ) -> Edited[Version]:
-    """Store a new text; one that somebody else wrote meanwhile is not overwritten.
+    """Save a new version, unless someone else has saved one meanwhile.
 
-    ``revision`` is the text that the form was opened with, 0 for none; ``takes_in``
-    up to what it goes. Both texts come back where they met.
+    ``revision`` is the one that the modal was opened with, or 0 for none, and
+    ``takes_in`` the records that it covers. On a conflict, both texts are returned.
     """
     tidied, meeting = rules.tidy_body(body), _locked(work, number)
     rules.require_open(meeting)
     newest = _newest(work, meeting)
     if newest is not None and newest.body == tidied:
-        return Edited(stored=newest)  # nothing new, or the same save twice
+        return Edited(stored=newest)  # unchanged, or a repeated submission
     if newest is not None and newest.revision != revision:
         typed = Version(revision=revision, body=tidied, sha256=digest(tidied))
         return Edited(stored=newest, typed=typed)
@@ -66,20 +66,20 @@ def edit(
 
 @saves(Permission.WRITE_MINUTES)
 def restore(work: Asked, *, number: int, revision: int) -> Version:
-    """Let an older text hold again, as a new version; twice is once.
+    """Restore an earlier text as a new version. Idempotent.
 
-    What was noted after it comes at the end again, so nothing is lost.
+    Records added since then are appended again, so nothing is lost.
     """
     meeting = _locked(work, number)
     rules.require_open(meeting)
-    known = {each.revision: each for each in rows.versions(work.session, meeting.id)}
-    old = known.get(revision)
+    versions = {each.revision: each for each in rows.versions(work.session, meeting.id)}
+    old = versions.get(revision)
     if old is None:
-        raise NotFoundError(f"There is no version {revision} of these minutes.")
-    newest = known[max(known)]
+        raise NotFoundError(f"These minutes have no version {revision}.")
+    newest = versions[max(versions)]
     if newest.body == old.body:
         return newest
-    reason = f"Version {revision} again"
+    reason = f"Restored from version {revision}"
     stored = _write(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
     _changed(work, meeting, "restored minutes")
     return stored
@@ -89,18 +89,18 @@ def restore(work: Asked, *, number: int, revision: int) -> Version:
 def circulate(
     work: Asked, *, number: int, revision: int, body: str, takes_in: TakesIn
 ) -> Record:
-    """Send everybody the minutes; the same text twice is once.
+    """Post the minutes in the channel. Idempotent for the same text.
 
-    ``body`` is the text as it was shown, which began as version ``revision``.
+    ``body`` is the text as shown, based on version ``revision``.
     """
     tidied, meeting = rules.tidy_body(body), _locked(work, number)
     status, newest = rules.circulated(meeting), _newest(work, meeting)
     if newest is not None and newest.revision != revision:
-        if newest.body == tidied:  # the same button, pressed twice
+        if newest.body == tidied:  # a double click
             return record_of(work, meeting)
         raise StaleVersionError(
-            f"Somebody changed the minutes of {meeting.ref} since. Read them with "
-            f"/meeting minutes {meeting.ref}, then circulate them."
+            f"Someone else has just edited the minutes of {meeting.ref}. Check them "
+            f"with /meeting minutes {meeting.ref} before circulating them."
         )
     if newest is None or newest.body != tidied:
         reason = "As circulated"
@@ -115,7 +115,7 @@ def circulate(
 def publish(
     work: Asked, record: Record, body: str, *, reason: str, is_posted: bool
 ) -> bool:
-    """Store a text as the newest version; return whether the channel gets it now."""
+    """Save a text as the latest version and return whether it is being posted."""
     meeting, newest, tidied = record.meeting, record.newest, rules.tidy_body(body)
     if newest is None or newest.body != tidied:
         reason = normalise_line(reason)[: rules.MAX_REASON]
@@ -145,9 +145,9 @@ def waive(work: Asked, *, number: int) -> Meeting:
 
 @saves(Permission.APPROVE_MINUTES)
 def approve(work: Asked, *, number: int, revision: int) -> Record:
-    """Approve the text that the caller saw; twice is once.
+    """Approve the version that the caller saw. Idempotent.
 
-    Where another meeting runs just now, that is where they are approved.
+    If another meeting is in progress, the approval is attributed to it.
     """
     meeting = _locked(work, number)
     status, record = rules.approved(meeting), record_of(work, meeting)
@@ -174,27 +174,27 @@ def approve(work: Asked, *, number: int, revision: int) -> Record:
 
 @saves(Permission.READ_MINUTES)
 def agree(work: Asked, *, number: int) -> Answered:
-    """Note that the minutes look right to the caller; twice is once."""
+    """Record that the minutes look right to the caller. Idempotent."""
     return _answer(work, number)
 
 
 @reads(Permission.READ_MINUTES)
 def to_correct(work: Asked, *, number: int) -> Meeting:
-    """Return a meeting to whose minutes the caller can propose a correction."""
+    """Return a meeting whose minutes are open to corrections."""
     return _readable(work, number)[0]
 
 
 @saves(Permission.READ_MINUTES)
 def propose(work: Asked, *, number: int, nonce: str, text: str) -> Answered:
-    """Store a correction that somebody proposes; the same nonce is the same one."""
-    empty = "Write what should read differently, and how."
+    """Save a suggested correction. Idempotent on ``nonce``."""
+    empty = "Please describe the correction."
     tidied = rules.tidy("text", text, rules.MAX_CORRECTION, empty=empty)
     return _answer(work, number, text=tidied, nonce=nonce)
 
 
 @saves(Permission.WRITE_MINUTES)
 def settle(work: Asked, *, answer_id: int) -> Answered:
-    """Note that a correction was dealt with; twice is once."""
+    """Mark a correction as resolved. Idempotent."""
     answer = rows.answer(work.session, work.sig.id, answer_id)
     meeting = current(work, answer.meeting)
     is_new = rows.settle(work.session, answer_id)
@@ -207,24 +207,24 @@ def settle(work: Asked, *, answer_id: int) -> Answered:
 def for_message(
     work: Work, meeting: Meeting, message: Message
 ) -> tuple[Record, int] | None:
-    """Return the minutes that a message circulates, and which version it is about."""
+    """Load circulated minutes and the revision that the message refers to."""
     revision = _REVISION.search(message.key)
     return (record_of(work, meeting), int(revision[1])) if revision else None
 
 
-# The message that circulated the version another one speaks of.
+# Finds the post of circulated minutes that a refresh message updates.
 circulated_message = earlier(lambda e: "".join(e.key.partition(":circulated")[:2]))
 
 
 @tells
 def correction_for_message(work: Work, message: Message) -> Answer | None:
-    """Return the correction that somebody is told of, while it waits."""
+    """Load a correction for its notification, unless it has been resolved."""
     answer = rows.answer(work.session, work.sig.id, message.object_id)
     return None if answer.is_settled else answer
 
 
 def _locked(work: Asked, number: int) -> Meeting:
-    """Return a meeting whose minutes nobody else writes until the commit."""
+    """Return a meeting, locking its minutes until the commit."""
     rows.lock(work.session, work.sig.id, number)
     return current(work, number)
 
@@ -253,26 +253,26 @@ def _write(
 
 
 def _moved_on(work: Asked, number: int) -> Record:
-    """Return the record after the minutes got further; nobody waits for them now."""
+    """Replan the reminders after a change of status and return the new record."""
     reminding.replan(work, {number})
     return record_of(work, current(work, number))
 
 
 def _readable(work: Asked, number: int) -> tuple[Meeting, int]:
-    """Return a meeting and its newest version; imported ones may have no text."""
+    """Return a meeting with circulated minutes, and their latest revision."""
     meeting = current(work, number)
     rules.require_open(meeting)
     newest = _newest(work, meeting)
     if newest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
         raise InvalidTransitionError(
-            f"The minutes of {meeting.ref} are still being written. You will find them "
-            "in the channel."
+            f"The minutes of {meeting.ref} are still being written. They'll be posted "
+            "in the channel when they're ready."
         )
     return meeting, newest.revision
 
 
 def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Answered:
-    """Store what the caller says of the newest text: it is right, or a correction."""
+    """Save the caller's confirmation or correction of the latest version."""
     (meeting, revision), person_id = _readable(work, number), work.caller.person.id
     answer = Answer(
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
@@ -282,7 +282,7 @@ def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Ans
     new_id = rows.add_answer(work.session, answer, source=source)
     if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
-    if new_id and text:  # those who lead the group hear of it, each alone
+    if new_id and text:  # notify the chair and secretariat individually
         for person in work.people_with(Permission.APPROVE_MINUTES.roles):
             kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
@@ -294,19 +294,19 @@ def _require_finished(record: Record, revision: int) -> None:
     ref, newest = record.meeting.ref, record.newest
     if newest is None or newest.revision != revision:
         raise StaleVersionError(
-            f"Somebody changed the minutes of {ref} since you saw them. Read them with "
-            f"/meeting minutes {ref} first."
+            f"Someone else has just edited the minutes of {ref}. Check them with "
+            f"/meeting minutes {ref} before approving them."
         )
     if record.corrections:
         raise InvalidTransitionError(
-            f"Corrections to the minutes of {ref} are still open: "
-            f"{len(record.corrections)}. Take each in or press Settled: "
-            f"/meeting minutes {ref}."
+            f"The minutes of {ref} have unresolved corrections "
+            f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
+            "mark each correction as resolved first."
         )
     if record.takes_in.goes_beyond(newest.takes_in):
         raise InvalidTransitionError(
-            f"Something was noted in {ref} after this text was written. Circulate the "
-            "minutes once more, so that everybody can read it."
+            f"Something has been added to {ref} since these minutes were written. "
+            "Please circulate them again so that everyone can see it."
         )
 
 
@@ -315,7 +315,7 @@ def _circulated_key(meeting_id: int, revision: int) -> str:
 
 
 def _changed(work: Work, meeting: Meeting, verb: str) -> None:
-    """Record a step; each message that circulated a version says what is true now."""
+    """Log a change and refresh every post that circulated these minutes."""
     work.log(verb, "meeting", meeting.id)
     versions = rows.versions(work.session, meeting.id)
     answers = rows.answers(work.session, meeting.id)

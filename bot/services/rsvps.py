@@ -1,4 +1,4 @@
-"""Answers to invitations, and the forecast of the quorum that they make."""
+"""Use cases for RSVPs, and the attendance forecast derived from them."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -17,7 +17,7 @@ from bot.services.work import Asked, Work, earlier, reads, saves
 from storage import rsvps as rows
 from storage.rsvps import Reply
 
-# The messages that show how many come, and so are brought up to date.
+# The messages that show attendance counts and are kept up to date.
 SHOWN_IN = (
     MessageKind.MEETING_ANNOUNCED,
     MessageKind.MEETING_MOVED,
@@ -25,24 +25,26 @@ SHOWN_IN = (
     MessageKind.MEETING_REOPENED,
     MessageKind.MEETING_REMINDER,
 )
-# Many answers within this time change a message once.
+# Replies within this interval are batched into one message update.
 _AT_MOST_EVERY = timedelta(seconds=20)
 _USEFUL = timedelta(hours=1)
 _REFRESH = ":answers:"
-_GONE = "There is no such meeting in this group. /meeting list shows yours."
+_GONE = (
+    "That meeting doesn't exist in this group. Use /meeting list to see your meetings."
+)
 
 
 @saves(Permission.ANSWER_MEETING)
 def answer(
     work: Asked, *, meeting_id: int, said: Rsvp, represented_by: str = ""
 ) -> Replies:
-    """Store what the caller answers, in place of what they said before."""
+    """Save the caller's reply, replacing any earlier one."""
     meeting, caller = with_id(work, meeting_id, missing=_GONE), work.caller
     rules.require_open(meeting, now=work.now)
-    is_voice = caller.actor.role in CLUSTER_VOICES
+    is_representative = caller.actor.role in CLUSTER_VOICES
     reply = Reply(
         person_id=caller.person.id,
-        cluster_id=caller.actor.cluster_id if is_voice else None,
+        cluster_id=caller.actor.cluster_id if is_representative else None,
         answer=said,
         represented_by=represented_by if said is Rsvp.REPRESENTED else "",
     )
@@ -54,7 +56,7 @@ def answer(
 
 @reads(Permission.ANSWER_MEETING)
 def answerable(work: Asked, *, meeting_id: int) -> Replies:
-    """Return a meeting that the caller can answer now, for a form that asks more."""
+    """Return a meeting that still accepts replies, for the substitute modal."""
     meeting = with_id(work, meeting_id, missing=_GONE)
     rules.require_open(meeting, now=work.now)
     return _replies(work, meeting)
@@ -62,19 +64,19 @@ def answerable(work: Asked, *, meeting_id: int) -> Replies:
 
 @reads(Permission.ANSWER_MEETING)
 def shown(work: Asked, *, text: str) -> Replies:
-    """Return what the caller answered, and what they may see of the others."""
+    """Return the caller's reply and what they may see of the others."""
     return _replies(work, asked(work, text))
 
 
 @reads(Permission.READ_RSVP)
 def people(work: Asked, *, meeting_id: int) -> Replies:
-    """Return who answered what, by person."""
+    """Return each person's reply."""
     return _replies(work, with_id(work, meeting_id, missing=_GONE))
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def remind(work: Asked, *, text: str) -> int:
-    """Ask the voices of the silent clusters, once a day at most; return how many."""
+    """Remind clusters that have not replied, at most daily, and return how many."""
     meeting = asked(work, text)
     rules.require_open(meeting, now=work.now)
     silent = [each for each in _silent(work, meeting) if each.id != work.actor_id]
@@ -87,24 +89,28 @@ def remind(work: Asked, *, text: str) -> int:
 
 @told
 def unanswered(work: Work, meeting: Meeting, message: Message) -> Meeting | None:
-    """Return the meeting of a reminder, while the cluster is silent."""
+    """Load a reminder's meeting, unless the cluster has replied since."""
     is_silent = message.recipient in {each.user_id for each in _silent(work, meeting)}
     return meeting if is_silent and rules.is_open(meeting, now=work.now) else None
 
 
 def _silent(work: Work, meeting: Meeting) -> list[Person]:
     keys = forecast_of(work, meeting).silent
-    voices, active = asked_in_private(work.roster()), work.active_clusters()
-    return [voices[e.id].person for e in active if e.key in keys and e.id in voices]
+    representatives, active = asked_in_private(work.roster()), work.active_clusters()
+    return [
+        representatives[e.id].person
+        for e in active
+        if e.key in keys and e.id in representatives
+    ]
 
 
 def forecast_of(work: Work, meeting: Meeting) -> Forecast:
-    """Return how many clusters are to be expected, one voice each."""
+    """Return the attendance forecast, counting each cluster once."""
     return _forecast(work.sig, seats_of(work), _given(work, meeting))
 
 
 def _refresh(work: Work, meeting: Meeting) -> None:
-    """Let the messages that show how many come say it anew, once for many answers."""
+    """Enqueue a batched refresh of the messages that show attendance counts."""
     step, now = int(_AT_MOST_EVERY.total_seconds()), work.now
     turn = int(now.timestamp()) // step + 1
     due_at = now + timedelta(seconds=turn * step - now.timestamp())
@@ -114,39 +120,39 @@ def _refresh(work: Work, meeting: Meeting) -> None:
         work.send(kind, meeting.id, to=place, key=new, due=due_at, until=_USEFUL)
 
 
-# The message that shows how many come, and is to say it anew.
+# Finds the message that a refresh updates.
 earlier_of = earlier(lambda message: message.key.partition(_REFRESH)[0])
 
 
 def _given(work: Work, meeting: Meeting) -> list[tuple[Member, Reply]]:
-    """Return the answers of those who are in the group, the first given first."""
+    """Return the replies of current members, oldest first."""
     roster = {each.person.id: each for each in work.roster()}
-    given = rows.of_meeting(work.session, meeting.id)
-    return [(roster[e.person_id], e) for e in given if e.person_id in roster]
+    replies = rows.of_meeting(work.session, meeting.id)
+    return [(roster[e.person_id], e) for e in replies if e.person_id in roster]
 
 
 def _forecast(sig: Sig, seats: Seats, given: list[tuple[Member, Reply]]) -> Forecast:
-    """Count the answers of those who speak for a cluster now, wherever they did."""
-    said = (
+    """Forecast attendance from the replies of current cluster representatives."""
+    answers = (
         Answer(cluster=seats.key_of(member.place.cluster_id), answer=reply.answer)
         for member, reply in given
         if member.is_active and member.place.role in CLUSTER_VOICES
     )
     percent = sig.quorum_percent
-    found = forecast(
-        said, clusters=seats.active, lineage=seats.lineage, percent=percent
+    expected = forecast(
+        answers, clusters=seats.active, lineage=seats.lineage, percent=percent
     )
     return replace(
-        found, needed=needed(len(seats.lineage.voices(seats.voting)), percent)
+        expected, needed=needed(len(seats.lineage.voices(seats.voting)), percent)
     )
 
 
 def _replies(work: Asked, meeting: Meeting) -> Replies:
     may_see = work.may(Permission.READ_RSVP)
-    seats, given = seats_of(work), _given(work, meeting)
-    own = next((each for _, each in given if each.person_id == work.actor_id), None)
-    known = seats.clusters if may_see else ()
-    names: dict[int | None, str] = {each.id: each.name for each in known}
+    seats, replies = seats_of(work), _given(work, meeting)
+    own = next((each for _, each in replies if each.person_id == work.actor_id), None)
+    clusters = seats.clusters if may_see else ()
+    names: dict[int | None, str] = {each.id: each.name for each in clusters}
     guests = (
         Guest(
             user_id=member.person.user_id,
@@ -157,12 +163,12 @@ def _replies(work: Asked, meeting: Meeting) -> Replies:
             answer=reply.answer,
             represented_by=reply.represented_by,
         )
-        for member, reply in given
+        for member, reply in replies
     )
-    others = (e for member, e in given if member.place.role not in CLUSTER_VOICES)
+    others = (e for member, e in replies if member.place.role not in CLUSTER_VOICES)
     return Replies(
         meeting=meeting,
-        forecast=_forecast(work.sig, seats, given),
+        forecast=_forecast(work.sig, seats, replies),
         names=seats.names if may_see else {},
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",

@@ -1,4 +1,4 @@
-"""Action items with their owners, what they belong to, and where they were carried."""
+"""Storage for action items, their owners, links and carry-overs."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
@@ -61,14 +61,14 @@ _READ_OUT = Query(
     "starts_at",
     **through(ActionCarryRow.meeting_id, MeetingRow.sig_id, MeetingRow.starts_at),
 )
-# The ids of what action items can belong to: by field, and by what stands there.
+# The ids of linkable records, by link field and then by its value.
 _Ids = Mapping[str, Mapping[Any, int]]
 
 
 def all_actions(
     session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
 ) -> tuple[ActionItem, ...]:
-    """Return the group's action items by number, or those that meet the conditions."""
+    """Return the group's action items by number, optionally filtered."""
     rows = _ACTIONS.rows(session, sig_id=sig_id, **where)
     if not rows:
         return ()
@@ -91,48 +91,48 @@ def all_actions(
     )
 
 
-_NONE = "There is no action A-{}. See /action list all."
+_NONE = "There's no action A-{}. Use /action list all to see them all."
 _KEPT = Records(ActionItemRow, all_actions, _NONE, key="number")
 find, first = _KEPT.get, _KEPT.first
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
-    """Let nobody else change an action item until the commit."""
+    """Lock an action item until the commit."""
     lock_rows(session, ActionItemRow, sig_id=sig_id, number=number)
 
 
 def by_source(session: Session, sig_id: int, source: str) -> ActionItem | None:
-    """Return the action item that was made of this before."""
+    """Return the action item already created from this source."""
     return first(session, sig_id, source=_source_in(sig_id, source))
 
 
 def _source_in(sig_id: int, source: str) -> str:
-    """Return what is stored: the same message may be of interest to two groups."""
+    """Scope a source to its group, since two groups may save the same message."""
     return f"{sig_id}:{source}"
 
 
 def open_of(session: Session, sig_id: int, *, person_id: int) -> tuple[int, ...]:
-    """Return the numbers of what a person has still to do, also one who has left."""
+    """Return the numbers of a person's open actions, even if they have left."""
     where = {"sig_id": sig_id, "owner_person_id": person_id, "status": Not(FINISHED)}
     return tuple(column(session, ActionItemRow.number, **where))
 
 
 def has_finished(session: Session, sig_id: int, person_id: int) -> bool:
-    """Whether an action of a person was done, or they did one of somebody else."""
+    """Whether a person owns or has completed any done action."""
     who = ActionItemRow.owner_person_id, ActionItemRow.done_by_id
     done = columns(session, *who, sig_id=sig_id, status=ActionStatus.DONE)
     return any(person_id in each for each in done)
 
 
 def unowned(session: Session, sig_id: int) -> frozenset[int]:
-    """Return the numbers of what is still to be done and has no owner."""
+    """Return the numbers of the open actions without an owner."""
     nobody = {"owner_person_id": None, "owner_cluster_id": None}
     where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}
     return frozenset(column(session, ActionItemRow.number, **where))
 
 
 def section_ids(session: Session, sig_id: int) -> dict[str, int]:
-    """Return the ids of the paper's sections by name; of two the newer one is meant."""
+    """Return white paper section ids by key, preferring the newest paper."""
     papers = column(session, WhitePaperRow.id, sig_id=sig_id)
     return pairs(session, SectionRow.key, SectionRow.id, paper_id=papers)
 
@@ -140,22 +140,21 @@ def section_ids(session: Session, sig_id: int) -> dict[str, int]:
 def latest_actor(
     session: Session, sig_id: int, action_id: int, *, verb: str
 ) -> int | None:
-    """Return the id of the person who did this last; None: nobody, or the program."""
+    """Return the id of the person who last did this, or None if no person did."""
     what = {"object_kind": "action", "object_id": action_id, "verb": verb}
-    found = column(session, AuditEventRow.actor_id, sig_id=sig_id, **what)
-    return found[-1] if found else None
+    actors = column(session, AuditEventRow.actor_id, sig_id=sig_id, **what)
+    return actors[-1] if actors else None
 
 
 def add(
     session: Session, sig_id: int, action: ActionItem, *, source: str | None = None
 ) -> ActionItem:
-    """Store a new action item with the group's next number.
+    """Insert an action item with the group's next number.
 
-    ``source`` is what it is made of; a second one of the same source is refused by the
-    database, so ask ``by_source`` first.
+    ``source`` is unique in the database, so check ``by_source`` first.
 
     Raises:
-        InvalidInputError: its owner or what it belongs to is not known in the group.
+        InvalidInputError: Its owner or a linked record is unknown.
     """
     number, who = next_number(session, sig_id, Kind.ACTION), directory(session, sig_id)
     values = _values(replace(action, number=number), who, _ids(session, sig_id))
@@ -166,17 +165,17 @@ def add(
 
 
 def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
-    """Store a changed action item.
+    """Update an action item.
 
     Raises:
-        InvalidInputError: its owner or what it belongs to is not known in the group.
-        StaleVersionError: somebody saved it since it was read.
+        InvalidInputError: Its owner or a linked record is unknown.
+        StaleVersionError: It was changed after it was read.
     """
     who = directory(session, sig_id)
     values = _values(action, who, _ids(session, sig_id))
     stale = (
-        f"{action.ref} was changed by somebody else in the meantime, so nothing "
-        f"was saved. Look at it with /action show {action.ref} and try again."
+        f"Someone else has just changed {action.ref}, so your change wasn't saved. "
+        f"Check it with /action show {action.ref} and try again."
     )
     advance(session, ActionItemRow, action, stale=stale, **values)
     _write_co_owners(session, action.id, action, who)
@@ -184,16 +183,18 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
 
 
 def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:
-    """Store the action items of a file, new or in place of those with their numbers.
+    """Insert or update imported action items, matching by number.
 
     Raises:
-        InvalidInputError: an owner, or what one belongs to, is not known in the group.
+        InvalidInputError: An owner or a linked record is unknown.
     """
     who, ids = directory(session, sig_id), _ids(session, sig_id)
-    known = pairs(session, ActionItemRow.number, ActionItemRow.id, sig_id=sig_id)
+    ids_by_number = pairs(
+        session, ActionItemRow.number, ActionItemRow.id, sig_id=sig_id
+    )
     for action in changed:
         values = _values(action, who, ids)
-        if action_id := known.get(action.number):
+        if action_id := ids_by_number.get(action.number):
             revise_rows(session, ActionItemRow, values, id=action_id)
         else:
             action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
@@ -216,10 +217,10 @@ def _values(action: ActionItem, who: Directory, ids: _Ids) -> dict[str, Any]:
     values = values_of(action, ActionItemRow)
     values["owner_person_id"], values["owner_cluster_id"] = who.ids_of(action.owner)
     values["said_by_id"], _ = who.find(action.said_by)
-    for name, said in action.links.items():
+    for name, reference in action.links.items():
         if getattr(action, name) not in ids[name]:
-            raise InvalidInputError({name: f"There is no {name} {said}."})
-    # A point that went from the agenda takes the link with it.
+            raise InvalidInputError({name: f"There is no {name} {reference}."})
+    # A link to a deleted agenda item is dropped.
     return values | {f"{name}_id": ids[name].get(getattr(action, name)) for name in ids}
 
 
@@ -240,9 +241,9 @@ def carry(
     left_open: Collection[int],
     read_out: Collection[int],
 ) -> None:
-    """Note, by their ids, what a meeting left open and what was read out in it.
+    """Record the actions, by id, that a meeting left open or reported as done.
 
-    Noting it again changes nothing.
+    Idempotent.
     """
     for ids, is_read_out in ((left_open, False), (read_out, True)):
         for action_id in ids:
@@ -256,18 +257,18 @@ def carry(
 
 
 def uncarry(session: Session, meeting_id: int, **where: Any) -> None:
-    """Forget what a meeting left open or read out."""
+    """Delete a meeting's carry-over records."""
     delete_rows(session, ActionCarryRow, meeting_id=meeting_id, **where)
 
 
 def carry_rows(session: Session, meeting_id: int) -> frozenset[int]:
-    """Return the ids of what a meeting left open."""
+    """Return the ids of the actions that a meeting left open."""
     where = {"meeting_id": meeting_id, "read_out": False}
     return frozenset(column(session, ActionCarryRow.action_id, **where))
 
 
 def recorded_since(session: Session, sig_id: int, moment: datetime) -> frozenset[int]:
-    """Return the ids of what people wrote down at this moment or later."""
+    """Return the ids of the actions that people created at or after this moment."""
     query = select(AuditEventRow.object_id).where(
         AuditEventRow.sig_id == sig_id,
         col(AuditEventRow.at) >= moment,
@@ -278,11 +279,11 @@ def recorded_since(session: Session, sig_id: int, moment: datetime) -> frozenset
 
 
 def read_out_in(session: Session, meeting_id: int) -> frozenset[int]:
-    """Return the ids of what was read out as done in a meeting."""
+    """Return the ids of the actions reported as done in a meeting."""
     where = {"meeting_id": meeting_id, "read_out": True}
     return frozenset(column(session, ActionCarryRow.action_id, **where))
 
 
 def reading_out(session: Session, sig_id: int) -> dict[int, datetime]:
-    """Return when each action item, by its id, was last read out as done."""
+    """Map action ids to when they were last reported as done."""
     return dict(_READ_OUT.all(session, sig_id=sig_id, read_out=True))

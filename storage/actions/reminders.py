@@ -1,7 +1,4 @@
-"""What is planned about action items: compared with what is wanted, put right.
-
-And who wants no weekly summary.
-"""
+"""Storage for planned action reminders and for paused weekly digests."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date, datetime
@@ -26,7 +23,7 @@ _TASKS = Query(Task, ActionItemRow, "number")
 def tasks(
     session: Session, sig_id: int, *, numbers: Collection[int] | None = None
 ) -> tuple[Task, ...]:
-    """Return the group's actions: those with these numbers, or all that are active."""
+    """Return the actions with these numbers, or all active ones."""
     if numbers is None:
         return _TASKS.all(session, sig_id=sig_id, status=ACTIVE)
     return _TASKS.all(session, sig_id=sig_id, number=numbers)
@@ -35,7 +32,7 @@ def tasks(
 def due_between(
     session: Session, sig_id: int, first: date, last: date
 ) -> tuple[Task, ...]:
-    """Return the active ones that are due between two days, both of them included."""
+    """Return the active actions due between two dates, inclusive."""
     rows = _TASKS.rows(session, sig_id=sig_id, status=ACTIVE, due_on=Not(None))
     return tuple(record_of(Task, row) for row in rows if first <= row.due_on <= last)
 
@@ -49,11 +46,10 @@ def plan(
     about: Collection[int] | None,
     now: datetime,
 ) -> Plan:
-    """Compare what is wanted with what is planned ``about`` these rows, or any.
+    """Diff the wanted messages against those planned ``about`` these rows, or any.
 
-    What was begun or sent stays as it is, and what is over is left to the worker, who
-    notes that it was missed. What nobody could send while it was of use waits again if
-    it is of use at another time.
+    Claimed and sent rows are left alone, and expired ones are left for the worker to
+    mark as missed. A missed row is revived if it has a new delivery window.
     """
     planned = still_waiting(session, sig_id, [kind], about)
     going = (row for row in planned if row.not_after is None or row.not_after >= now)
@@ -68,32 +64,32 @@ def told(
     about: Collection[int],
     since: datetime,
 ) -> tuple[Message, ...]:
-    """Return what people have read, or read in a moment, about these rows."""
+    """Return the messages about these rows that have been or are being sent."""
     where = {"sig_id": sig_id, "kind": kind, "object_id": about}
     return outbox.MESSAGES.all(session, state=_SENT, due_at=After(since), **where)
 
 
 def pauses(session: Session, sig_id: int) -> Mapping[int, date | None]:
-    """Return, by person, until when somebody wants no summary; None: at all."""
+    """Map person ids to the end of their digest pause, or None if it is off."""
     return pairs(session, DigestPauseRow.person_id, DigestPauseRow.until, sig_id=sig_id)
 
 
 def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) -> None:
-    """Note that somebody wants no summary until a day, or at all."""
+    """Pause a person's digest until a date, or turn it off."""
     key = {"sig_id": sig_id, "person_id": person_id}
     put(session, DigestPauseRow, key, {"until": until})
 
 
 def resume(session: Session, sig_id: int, person_id: int) -> None:
-    """Note that somebody wants the summary again."""
+    """Resume a person's digest."""
     delete_rows(session, DigestPauseRow, sig_id=sig_id, person_id=person_id)
 
 
 def _changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
-    """Return what becomes of a row that is wanted; nothing where it is right.
+    """Return the updates that a wanted row needs, if any.
 
-    One that was called off before its time waits again; one that had nothing to say
-    when its time came does not.
+    A row cancelled before it was due is revived; one that had nothing to say when due
+    is not.
     """
     values = {
         "recipient": wanted.recipient,

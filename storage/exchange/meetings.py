@@ -1,7 +1,7 @@
-"""Meetings, decisions and actions of a document, with what belongs to them.
+"""Export and import meetings, decisions and actions with their child rows.
 
-What is known here was settled when the document was completed: of a row that is there
-only what it does not say yet is written.
+Conflicts were resolved when the document was merged, so only the missing values of an
+existing row are written.
 """
 
 from collections.abc import Iterable, Mapping
@@ -39,7 +39,7 @@ from storage.tables import (
     MinutesRow,
 )
 
-# What a text of minutes takes in: its fields, their names in a row, and where it is.
+# What a minutes version covers: exchange field, key in the row, and foreign key.
 _TAKEN = {
     "notes": ("note", MeetingNoteRow.meeting_id),
     "decisions": ("decision", DecisionRow.meeting_id),
@@ -49,15 +49,15 @@ _Taken = Mapping[str, Mapping[int, list[Any]]]
 
 
 def _taken_in(rows: Rows) -> _Taken:
-    """Return the rows of meetings that minutes can take in, in the order of their ids.
+    """Return each meeting's rows that minutes can cover, ordered by id.
 
-    A file says how many of them, a row up to which id.
+    A file stores how many are covered; the database stores the highest id.
     """
     return {name: rows.owned(link) for name, (_, link) in _TAKEN.items()}
 
 
 def load_meetings(rows: Rows) -> dict[str, list[Any]]:
-    """Return meetings with all that belongs to them, and decisions outside of them."""
+    """Return the meetings with their child records, and decisions outside meetings."""
     notes = rows.owned(MeetingNoteRow.meeting_id, "position")
     texts = rows.owned(MinutesRow.meeting_id, "revision")
     answers = rows.parts(AnswerRecord, MinutesAnswerRow.meeting_id)
@@ -104,7 +104,7 @@ def load_meetings(rows: Rows) -> dict[str, list[Any]]:
 
 
 def load_actions(rows: Rows) -> list[ActionRecord]:
-    """Return a group's action items with the meetings that had them, by number."""
+    """Return a group's action items with their carry-overs, by number."""
     carries = rows.parts(CarryRecord, ActionCarryRow.action_id)
     people = rows.who.people
     return [
@@ -121,9 +121,9 @@ def load_actions(rows: Rows) -> list[ActionRecord]:
 
 
 def load_series(rows: Rows) -> list[SeriesRecord]:
-    """Return the rules of series, the oldest first."""
+    """Return the meeting series, oldest first."""
     names = rows.names("series")
-    # A file knows no ids and versions, and what it says is compared with this.
+    # Files have no ids or versions, and their records are compared with these.
     own = {"id": 0, "version": 1, "replaces_id": None}
     return [
         rows.record(
@@ -138,7 +138,7 @@ def load_series(rows: Rows) -> list[SeriesRecord]:
 
 
 def save_series(rows: Rows, document: Document) -> None:
-    """Store the rules of series in a group that has none."""
+    """Store the meeting series, unless the group already has some."""
     ids: dict[str | None, int] = {}
     for each in () if rows.names("series") else document.all(SeriesRecord):
         values = rows.values(each, MeetingSeriesRow)
@@ -150,7 +150,7 @@ def save_series(rows: Rows, document: Document) -> None:
 
 
 def save_parts(rows: Rows, document: Document) -> None:
-    """Store what belongs to meetings, decisions and actions that are stored already."""
+    """Store the child rows of meetings, decisions and actions already saved."""
     listed = document.all(MeetingRecord)
     places = _places(rows, listed)
     held, points = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
@@ -167,16 +167,16 @@ def save_parts(rows: Rows, document: Document) -> None:
                 "agenda_item_id": places.get((number, note.point)),
             }
             rows.row(MeetingNoteRow, note, "meeting_id", "position", **at)
-    known = rows.by(DecisionRow, "number")
+    by_number = rows.by(DecisionRow, "number")
     for number, decision in document.decisions().items():
-        row = known[number]
+        row = by_number[number]
         point = rows.names(Kind.MEETING).get(row.meeting_id), decision.point
         rows.add_to(row, decision, agenda_item_id=places.get(point))
         for ballot in decision.ballots:
             rows.row(BallotRow, ballot, decision_id=row.id)
-    known = rows.by(ActionItemRow, "number")
+    by_number = rows.by(ActionItemRow, "number")
     for action in document.all(ActionRecord):
-        row, point = known[action.number], (action.meeting, action.point)
+        row, point = by_number[action.number], (action.meeting, action.point)
         rows.add_to(row, action, agenda_item_id=places.get(point))
         for carry in action.carries:
             rows.row(ActionCarryRow, carry, action_id=row.id)
@@ -186,27 +186,27 @@ def save_parts(rows: Rows, document: Document) -> None:
 
 
 def _places(rows: Rows, listed: Iterable[MeetingRecord]) -> dict[Any, int]:
-    """Return the ids of points by meeting and by their place in a file."""
-    found = dict(rows.ids("point"))
+    """Return agenda item ids by meeting number and position in the file."""
+    item_ids = dict(rows.ids("point"))
     for each in listed:
         number, agenda = each.number, each.agenda
-        # A file may list them in another order than that of their positions.
+        # A file's order may differ from that of the positions.
         order = sorted(range(len(agenda)), key=lambda at: agenda[at].position)
-        ids = [found[number, place] for place in range(1, len(agenda) + 1)]
+        ids = [item_ids[number, place] for place in range(1, len(agenda) + 1)]
         for place, at in enumerate(order):
-            found[number, at + 1] = ids[place]
-    return found
+            item_ids[number, at + 1] = ids[place]
+    return item_ids
 
 
 def _save_minutes(
     rows: Rows, owner: int, meeting: MeetingRecord, taken: _Taken
 ) -> None:
-    """Store the texts of minutes, the answers to them, and their approval."""
+    """Store a meeting's minutes versions, feedback and approval."""
     for text in meeting.minutes:
         takes_in = {}
         for name, (column, _) in _TAKEN.items():
-            those = taken[name][owner][: getattr(text, name)]
-            takes_in[column] = those[-1].id if those else 0
+            covered = taken[name][owner][: getattr(text, name)]
+            takes_in[column] = covered[-1].id if covered else 0
         more = {"meeting_id": owner, "sha256": digest(text.body), "takes_in": takes_in}
         rows.row(MinutesRow, text, "meeting_id", "revision", **more)
     for known_as, each in named(meeting.answers, "name").items():

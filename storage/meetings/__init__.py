@@ -1,4 +1,4 @@
-"""Meetings with their agendas, decisions and attendance."""
+"""Storage for meetings with their agendas, decisions and attendance."""
 
 import uuid
 from collections.abc import Iterable, Sequence
@@ -46,7 +46,7 @@ _ATTENDANCE = Query(lambda row: row, AttendanceRow, "position")
 def all_meetings(
     session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
 ) -> tuple[Meeting, ...]:
-    """Return the group's meetings, or some, with everything in them, by number."""
+    """Return the group's fully loaded meetings by number, optionally filtered."""
     rows = MEETINGS.rows(session, sig_id=sig_id, **where)
     ids = [row.id for row in rows]
     items = _ITEMS.by(session, "meeting_id", meeting_id=ids)
@@ -68,27 +68,27 @@ def all_meetings(
 
 
 def find(session: Session, sig_id: int, number: int) -> Meeting | None:
-    """Return a meeting with everything in it; None when the group has no such."""
+    """Return a fully loaded meeting, or None if there is none with this number."""
     return next(iter(all_meetings(session, sig_id, number=number)), None)
 
 
 def between(
     session: Session, sig_id: int, after: datetime, until: datetime
 ) -> tuple[Meeting, ...]:
-    """Return the meetings that begin between two moments."""
+    """Return the meetings that start between two moments."""
     later = {"sig_id": sig_id, "starts_at": After(after)}
     starts = pairs(session, MeetingRow.id, MeetingRow.starts_at, **later)
     return all_meetings(session, sig_id, id=[e for e in starts if starts[e] <= until])
 
 
 def last(session: Session, sig_id: int) -> Meeting | None:
-    """Return the group's newest meeting with everything in it, if there is any."""
+    """Return the group's most recently created meeting, if any."""
     number = max(column(session, MeetingRow.number, sig_id=sig_id), default=0)
     return find(session, sig_id, number)
 
 
 def find_by_id(session: Session, meeting_id: int) -> tuple[int, Meeting] | None:
-    """Return the id of its group and a meeting, for messages that know only its id."""
+    """Return a meeting's group id and the meeting, given only its id."""
     for sig_id in column(session, MeetingRow.sig_id, id=meeting_id):
         for meeting in all_meetings(session, sig_id, id=meeting_id):
             return sig_id, meeting
@@ -102,29 +102,29 @@ def save(
     *,
     outside: Sequence[Decision] = (),
 ) -> None:
-    """Store meetings, new or in place of those with their numbers.
+    """Insert or update meetings, matching by number.
 
-    Points of agendas and decisions keep their rows, and so what is said of them;
-    decisions that a meeting does not hold any more stay where they are. ``outside``
-    are decisions of no meeting.
+    Agenda items and decisions keep their rows, so references to them survive. Decisions
+    no longer listed in a meeting are left in place. ``outside`` holds decisions without
+    a meeting.
 
     Raises:
-        InvalidInputError: one names somebody or something the group does not know.
+        InvalidInputError: A meeting refers to an unknown person, cluster or record.
     """
     changed = list(changed)
     who, practices = directory(session, sig_id), practice_ids(session, sig_id)
     networks = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
-    # No file knows them.
-    here = {"series_id", "thread_channel_id", "thread_ts", "minutes_waived"}
-    said = [values_of(each, MeetingRow, leave=here) for each in changed]
-    rows = write_numbered(session, MeetingRow, sig_id, said)
+    # These fields are not in the exchange format.
+    local_fields = {"series_id", "thread_channel_id", "thread_ts", "minutes_waived"}
+    values = [values_of(each, MeetingRow, leave=local_fields) for each in changed]
+    rows = write_numbered(session, MeetingRow, sig_id, values)
     held: list[tuple[Decision, int | None, int]] = []
     for each in changed:
         meeting = replace(each, id=rows[each.number].id)
         write_agenda(session, meeting, who=who, practices=practices, networks=networks)
         write_attendance(session, meeting, who=who)
         held += [(e, meeting.id, at) for at, e in enumerate(meeting.decisions)]
-    # Those outside of meetings are in the order of their numbers.
+    # Decisions outside meetings are ordered by number.
     write_decisions(session, sig_id, [*held, *((each, None, 0) for each in outside)])
 
 
@@ -150,8 +150,8 @@ def _item(row: Row, who: Directory) -> AgendaItem:
 
 def decisions_outside(session: Session, sig_id: int) -> tuple[Decision, ...]:
     """Return the decisions that were taken outside of meetings, by number."""
-    found = DECISIONS.all(session, sig_id=sig_id, meeting_id=None)
-    return tuple(sorted(found, key=lambda each: each.number))
+    decisions = DECISIONS.all(session, sig_id=sig_id, meeting_id=None)
+    return tuple(sorted(decisions, key=lambda each: each.number))
 
 
 def _to_attendance(rows: Sequence[Row], who: Directory) -> Attendance:
@@ -184,9 +184,9 @@ def to_decision(row: Row) -> Decision:
 
 
 def add(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
-    """Store a new meeting with the group's next number and a UID that never changes.
+    """Insert a meeting with the group's next number and a permanent UID.
 
-    A UID must be unique in the world (RFC 5545, 3.8.4.7), so it is random.
+    The UID is random because it must be globally unique (RFC 5545, 3.8.4.7).
     """
     number = next_number(session, sig_id, Kind.MEETING)
     new = replace(meeting, number=number, uid=meeting.uid or str(uuid.uuid4()))
@@ -195,22 +195,20 @@ def add(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
 
 
 def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
-    """Store what was changed about a meeting; return it with its new version.
-
-    ``meeting.version`` is the version it was read at.
+    """Update a meeting read at ``meeting.version`` and return the new version.
 
     Raises:
-        NotFoundError: the group has no such meeting.
-        StaleVersionError: somebody saved it since it was read.
+        NotFoundError: The group has no such meeting.
+        StaleVersionError: It was changed after it was read.
     """
     same = {"sig_id": sig_id, "number": meeting.number, "version": meeting.version}
     if revise_rows(session, MeetingRow, values_of(meeting, MeetingRow), **same):
         return replace(meeting, version=meeting.version + 1)
     if find(session, sig_id, meeting.number) is None:
-        raise NotFoundError(f"There is no meeting {meeting.ref} in this group.")
+        raise NotFoundError(f"There's no meeting {meeting.ref} in this group.")
     raise StaleVersionError(
-        f"{meeting.ref} was changed by somebody else in the meantime. "
-        f"Look at it with /meeting show {meeting.ref}, then change it again."
+        f"Someone else has just changed {meeting.ref}. Check it with /meeting show "
+        f"{meeting.ref} and try again."
     )
 
 

@@ -1,4 +1,4 @@
-"""What belongs to a meeting, stored in place of the rows that are there."""
+"""Write a meeting's child rows: agenda, attendance and decisions."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -24,7 +24,7 @@ R = TypeVar("R", MeetingRow, DecisionRow, RecommendationRow)
 def write_numbered(
     session: Session, table: type[R], sig_id: int, said: Iterable[dict[str, Any]]
 ) -> dict[int, R]:
-    """Store rows, new or in place of those with their numbers; return all by number."""
+    """Insert or update rows by number, and return all the group's rows by number."""
     same = select(table).where(table.sig_id == sig_id)
     rows = {row.number: row for row in session.exec(same)}
     for values in said:
@@ -45,12 +45,12 @@ def write_agenda(
     practices: Mapping[int, int],
     networks: Mapping[str, int],
 ) -> None:
-    """Store the points of an agenda; notes and decisions go on pointing to theirs.
+    """Write an agenda, keeping the rows that notes and decisions refer to.
 
-    A point without an id is the one that has its position.
+    An item without an id is matched by position.
 
     Raises:
-        InvalidInputError: one names somebody or something the group does not know.
+        InvalidInputError: An item refers to an unknown person, cluster or record.
     """
     same = select(AgendaItemRow).where(AgendaItemRow.meeting_id == meeting.id)
     by_id = {row.id: row for row in session.exec(same)}
@@ -73,9 +73,9 @@ def write_agenda(
 
 
 def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> None:
-    """Store who was there.
+    """Write the attendance.
 
-    Of people who are not known any more nothing can be said, so it stays.
+    Rows of people who are no longer known are kept, as the input cannot name them.
     """
     same = select(AttendanceRow).where(AttendanceRow.meeting_id == meeting.id)
     left = {
@@ -98,28 +98,28 @@ def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> N
 def write_decisions(
     session: Session, sig_id: int, held: Sequence[tuple[Decision, int | None, int]]
 ) -> None:
-    """Store decisions by number, each with the id of its meeting and its position.
+    """Write decisions by number, each with its meeting id and position.
 
     Raises:
-        InvalidInputError: one takes the place of a decision that nobody knows.
+        InvalidInputError: One supersedes an unknown decision.
     """
-    said = (
+    values = (
         decision_values(decision) | {"meeting_id": meeting_id, "position": position}
         for decision, meeting_id, position in held
     )
-    known = write_numbered(session, DecisionRow, sig_id, said)
+    rows = write_numbered(session, DecisionRow, sig_id, values)
     for decision, *_ in held:
         old = decision.supersedes
-        if old is not None and old not in known:
+        if old is not None and old not in rows:
             raise InvalidInputError({"supersedes": f"There is no decision D-{old}."})
-        known[decision.number].supersedes_id = known[old].id if old else None
+        rows[decision.number].supersedes_id = rows[old].id if old else None
     session.flush()
 
 
 def _placed(
     items: Sequence[AgendaItem], by_id: Mapping[int, AgendaItemRow]
 ) -> list[tuple[AgendaItem, AgendaItemRow | None]]:
-    """Return each point with the row that it has, if any."""
+    """Pair each agenda item with its existing row, if any."""
     meant = {item.id for item in items}
     free: defaultdict[int, list[AgendaItemRow]] = defaultdict(list)
     for row_id in sorted(by_id, reverse=True):
@@ -140,11 +140,11 @@ def _values(
     person_id, cluster_id = who.ids_of(item.presenter)
     if row is not None and item.presenter is None:
         before = row.presenter_person_id, row.presenter_cluster_id
-        if who.key_of(*before) is None:  # nobody whom a file can name
+        if who.key_of(*before) is None:  # a presenter that a file cannot name
             person_id, cluster_id = before
-    said = values_of(item, AgendaItemRow, leave={"proposed_by", "carried_from_id"})
+    values = values_of(item, AgendaItemRow, leave={"proposed_by", "carried_from_id"})
     links = {"presenter_person_id": person_id, "presenter_cluster_id": cluster_id}
-    return said | links
+    return values | links
 
 
 def _known(ids: Mapping[Any, int], key: Any, shown: str) -> int | None:
@@ -156,7 +156,7 @@ def _known(ids: Mapping[Any, int], key: Any, shown: str) -> int | None:
 def attendance_values(
     attendance: Attendance, who: Directory
 ) -> Iterator[tuple[tuple[int | None, int | None], dict[str, Any]]]:
-    """Yield who was there by their ids, and what the row of each says."""
+    """Yield each attendee's person and cluster ids with their row values."""
     lists = (
         ("present", attendance.present),
         ("apologies", attendance.apologies),
@@ -171,7 +171,7 @@ def attendance_values(
 def decision_values(
     decision: Decision, *, leave: Collection[str] = ("agenda_item_id", "author_id")
 ) -> dict[str, Any]:
-    """Return a decision as values of columns, but for the one it takes the place of."""
+    """Return a decision's column values, except for the one that it supersedes."""
     votes = decision.votes
     return values_of(decision, DecisionRow, leave=leave) | {
         "votes_for": votes.in_favour if votes else None,

@@ -1,4 +1,4 @@
-"""Series of meetings, and what the planning of meetings and reminders reads."""
+"""Storage for meeting series, and queries for scheduling and reminders."""
 
 from collections.abc import Collection, Mapping
 from datetime import date, datetime, timedelta
@@ -18,21 +18,21 @@ from storage.statements import advance, insert_record, update_rows
 from storage.tables import MeetingRow, MeetingSeriesRow
 
 _STALE = (
-    "This series was changed by somebody else in the meantime. "
-    "Look at it with /meeting list, then change it again."
+    "Someone else has just changed this series. Check it with /meeting list and try "
+    "again."
 )
-_NONE = "There is no such series of meetings in this group."
+_NONE = "That meeting series doesn't exist in this group."
 _SERIES = Query(Series, MeetingSeriesRow)
 
 
 def add(session: Session, sig_id: int, series: Series, *, source: str) -> Series:
-    """Store a new series; ``source`` is unique for the form it came from."""
+    """Insert a series. ``source`` is the idempotency key of its form."""
     new = insert_record(session, MeetingSeriesRow, series, sig_id=sig_id, source=source)
     return of_group(session, sig_id, id=new)[0]
 
 
 def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
-    """Return the series of the group, or some, the oldest first."""
+    """Return the group's series, oldest first, optionally filtered."""
     rows = _SERIES.rows(session, sig_id=sig_id, **where)
     regions = clusters.regions(session, sig_id) if rows else ()
     return tuple(record_of(Series, row, regions=regions) for row in rows)
@@ -43,30 +43,30 @@ find, lock = _KEPT.first, _KEPT.lock
 
 
 def change(session: Session, series: Series) -> None:
-    """Store what was changed about a series; ``version`` is the one that was read.
+    """Update a series read at ``series.version``.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It was changed after it was read.
     """
     values = values_of(series, MeetingSeriesRow)
     advance(session, MeetingSeriesRow, series, stale=_STALE, **values)
 
 
 def days(session: Session, sig_id: int, series_id: int) -> Mapping[date, MeetingStatus]:
-    """Return on which days of its rule a series has meetings, and how they stand."""
+    """Map the occurrence dates of a series' meetings to their status."""
     where = {"sig_id": sig_id, "series_id": series_id}
     return pairs(session, MeetingRow.occurs_on, MeetingRow.status, **where)
 
 
 def zones(session: Session, sig_id: int) -> tuple[str, ...]:
-    """Return the names of the zones that the group's meetings and series are in."""
-    found = column(session, MeetingRow.zone, sig_id=sig_id)
-    found += column(session, MeetingSeriesRow.zone, sig_id=sig_id)
-    return tuple(sorted(set(found)))
+    """Return the time zones used by the group's meetings and series."""
+    names = column(session, MeetingRow.zone, sig_id=sig_id)
+    names += column(session, MeetingSeriesRow.zone, sig_id=sig_id)
+    return tuple(sorted(set(names)))
 
 
 def rename_zone(session: Session, sig_id: int, *, old: str, new: str) -> None:
-    """Call a zone by another name; it is the same one, so nobody's version grows."""
+    """Rename a time zone. Versions are not incremented, as no time changes."""
     for table in (MeetingRow, MeetingSeriesRow):
         update_rows(session, table, {"zone": new}, sig_id=sig_id, zone=old)
 
@@ -74,7 +74,7 @@ def rename_zone(session: Session, sig_id: int, *, old: str, new: str) -> None:
 def coming(
     session: Session, sig_id: int, now: datetime
 ) -> tuple[tuple[int, datetime, str, datetime], ...]:
-    """Return number, wall time, zone and instant of the meetings to come."""
+    """Return the number, local start, zone and UTC start of upcoming meetings."""
     when = MeetingRow.starts_local, MeetingRow.zone, MeetingRow.starts_at
     where = {"sig_id": sig_id, "status": sorted(COMING), "starts_at": After(now)}
     return tuple(columns(session, MeetingRow.number, *when, **where))
@@ -84,8 +84,8 @@ def unfinished(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of meetings that have started and are not closed, in order."""
     status = sorted({*COMING, MeetingStatus.IN_PROGRESS})
     where = {"sig_id": sig_id, "status": status, "starts_at": Before(now)}
-    found = columns(session, MeetingRow.starts_at, MeetingRow.number, **where)
-    return tuple(number for _, number in sorted(map(tuple, found)))
+    rows = columns(session, MeetingRow.starts_at, MeetingRow.number, **where)
+    return tuple(number for _, number in sorted(map(tuple, rows)))
 
 
 KINDS = (
@@ -93,7 +93,7 @@ KINDS = (
     MessageKind.MINUTES_MISSING,
     MessageKind.MEETING_LINK_MISSING,
 )
-# Longer than any meeting takes.
+# Longer than any meeting lasts.
 _LONG = timedelta(days=2)
 _MEETINGS = Query(
     Occasion,
@@ -110,10 +110,10 @@ def occasions(
     now: datetime,
     lock: bool,
 ) -> tuple[Occasion, ...]:
-    """Return the meetings to plan for: those with these numbers, or all that matter.
+    """Return the meetings to plan reminders for: those numbered, or all recent ones.
 
-    With ``lock`` one that somebody else is changing is left out: whoever changes it
-    plans for it too, and nobody plans by what was true before.
+    With ``lock``, a meeting that another transaction is changing is skipped. That
+    transaction plans for it, so no one plans from outdated data.
     """
     which: dict[str, Any] = {"starts_at": After(now - ASKED_FOR - _LONG)}
     if numbers is not None:

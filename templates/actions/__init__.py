@@ -1,1 +1,1 @@
-"""What people see of action items."""
+"""Slack messages, modals and export files for action items."""

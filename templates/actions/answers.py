@@ -1,4 +1,4 @@
-"""What people hear after they said something of an action item, and others do."""
+"""Confirmations of changes to an action item, and notifications to others affected."""
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.states import Notice, Verb, Worked
@@ -9,110 +9,117 @@ from templates.text import cut, mrkdwn
 
 _SHORT = 300
 _BEFORE = {
-    ActionStatus.DONE: "is done already",
-    ActionStatus.CANCELLED: "was cancelled already",
-    ActionStatus.BLOCKED: "is blocked already",
-    ActionStatus.IN_PROGRESS: "is in progress already",
-    ActionStatus.OPEN: "is open already",
+    ActionStatus.DONE: "has already been marked as done",
+    ActionStatus.CANCELLED: "has already been cancelled",
+    ActionStatus.BLOCKED: "has already been marked as blocked",
+    ActionStatus.IN_PROGRESS: "has already been started",
+    ActionStatus.OPEN: "is already open",
 }
 _NOW = {
     ActionStatus.DONE: ":white_check_mark: {} is done. Thank you!",
-    ActionStatus.CANCELLED: "{} is cancelled. Those who had it are told why.",
-    ActionStatus.BLOCKED: "{} is blocked. Those who lead the group are told why.",
-    ActionStatus.IN_PROGRESS: "{} is in progress.",
+    ActionStatus.CANCELLED: "{} has been cancelled. I'll let those involved know.",
+    ActionStatus.BLOCKED: "{} has been marked as blocked. I'll let the chair know.",
+    ActionStatus.IN_PROGRESS: "{} is now in progress.",
     ActionStatus.OPEN: "{} is open again.",
 }
 
 
 def changed(worked: Worked) -> Post:
-    """Say how it stands now, with a way back; or that it was so, and who said it."""
+    """Confirm the new status with an undo button, or say who had already set it."""
     action = worked.shown.action
     if worked.is_new:
-        said = _NOW[action.status].format(action.ref)
-        return _answered(worked, said, may_undo=not action.is_open)
+        text = _NOW[action.status].format(action.ref)
+        return _answered(worked, text, may_undo=not action.is_open)
     by = f"<@{worked.by_user_id}>" if worked.by_user_id else mrkdwn(worked.by)
     by = "you" if worked.by == "you" else by
-    said = f"{action.ref} {_BEFORE[action.status]}" + (f", as {by} said" if by else "")
+    text = f"{action.ref} {_BEFORE[action.status]}" + (f" by {by}" if by else "")
     if action.status is ActionStatus.DONE and action.done_on:
-        said += f", since {long_date(action.done_on)}"
-    return _answered(worked, f"{said}. Nothing has changed.")
+        text += f" on {long_date(action.done_on)}"
+    return _answered(worked, f"{text}.")
 
 
 def assigned(worked: Worked) -> Post:
-    """Say whose it is now."""
+    """Confirm the new owner."""
     ref, owner = worked.shown.action.ref, words.owner(worked.shown)
-    when = "now, who is told" if worked.is_new else "already"
-    return _answered(worked, f"{ref} belongs to {owner} {when}.")
+    when = "now" if worked.is_new else "already"
+    return _answered(worked, f"{ref} is {when} assigned to {owner}.")
 
 
 def taken(worked: Worked) -> Post:
-    """Say that it is theirs now."""
-    return _answered(worked, f"{worked.shown.action.ref} is yours now. Thank you!")
+    """Confirm that the caller now owns the action."""
+    return _answered(
+        worked, f"{worked.shown.action.ref} is now assigned to you. Thank you!"
+    )
 
 
 def moved(worked: Worked) -> Post:
-    """Say when it is due now."""
+    """Confirm the new due date."""
     action, when = worked.shown.action, "now" if worked.is_new else "already"
-    said = f"is due {long_date(action.due_on)}" if action.due_on else "has no date"
-    return _answered(worked, f"{action.ref} {said} {when}.")
+    said = f"is {when} due {long_date(action.due_on)}" if action.due_on else ""
+    return _answered(worked, f"{action.ref} {said or 'has no due date'}.")
 
 
 def snoozed(worked: Worked) -> Post:
-    """Say until when nobody is reminded."""
+    """Confirm how long reminders are snoozed."""
     action = worked.shown.action
     until = action.snoozed_until
-    said = f"{action.ref} is not snoozed any more."
+    text = f"{action.ref} is no longer snoozed."
     if until is not None:
-        said = f"No reminder of {action.ref} before {long_date(until)}."
+        text = f"Reminders for {action.ref} are snoozed until {long_date(until)}."
         if action.due_on == until:
-            said += " It is due on that day."
-    return _answered(worked, said)
+            text += " That's also its due date."
+    return _answered(worked, text)
 
 
 def evidenced(worked: Worked) -> Post:
-    """Say that what shows it is kept."""
-    return _answered(worked, f"Noted with {worked.shown.action.ref}.")
+    """Confirm that the result has been saved."""
+    return _answered(worked, f"The result has been added to {worked.shown.action.ref}.")
 
 
 def linked(worked: Worked) -> Post:
-    """Say what it belongs to now."""
+    """Confirm what the action is now linked to."""
     action = worked.shown.action
     refs = ", ".join(map(mrkdwn, action.links.values()))
-    said = f"belongs to {refs}" if refs else "has no link now"
-    return _answered(worked, f"{action.ref} {said}.")
+    text = f"is now linked to {refs}" if refs else "is no longer linked to anything"
+    return _answered(worked, f"{action.ref} {text}.")
 
 
 def _answered(worked: Worked, said: str, *, may_undo: bool = False) -> Post:
-    """Tell whoever did something what came of it; ``said`` is a sentence."""
+    """Build a confirmation from the sentence ``said``, the action and its buttons."""
     shown = worked.shown
-    ways = [words.button(words.REOPEN, shown, text="Undo")] if may_undo else []
-    if ways and shown.action.status is ActionStatus.DONE and not shown.action.evidence:
-        ways.append(words.button(words.EVIDENCE, shown))
-    ways.append(words.button(words.SHOW, shown))
-    return Post.of(f"{said}\n{words.line(shown, worked.today)}", ways, text=said)
+    buttons = [words.button(words.REOPEN, shown, text="Undo")] if may_undo else []
+    if (
+        buttons
+        and shown.action.status is ActionStatus.DONE
+        and not shown.action.evidence
+    ):
+        buttons.append(words.button(words.EVIDENCE, shown))
+    buttons.append(words.button(words.SHOW, shown))
+    return Post.of(f"{said}\n{words.line(shown, worked.today)}", buttons, text=said)
 
 
 def notice(found: Notice) -> Post:
-    """Tell somebody what became of an action item that concerns them."""
+    """Notify someone of a change to an action item that affects them."""
     shown, action = found.shown, found.shown.action
     by = f"<@{found.by_user_id}>" if found.by_user_id else "The group"
     title = mrkdwn(cut(action.title, _SHORT))
     reason = f": {mrkdwn(cut(action.reason, _SHORT))}" if action.reason else "."
-    owner = words.owner(shown) or "nobody"
-    due = long_date(action.due_on) if action.due_on else "no day"
+    owner = words.owner(shown) or "no one"
+    due = long_date(action.due_on) if action.due_on else "none"
     text = {
-        Verb.DONE: f":white_check_mark: {by} has done *{action.ref}*.",
-        Verb.REOPENED: f"{by} has opened *{action.ref}* again.",
-        Verb.BLOCKED: f":no_entry_sign: {by} cannot go on with *{action.ref}*{reason}",
-        Verb.UNBLOCKED: f"*{action.ref}* can go on: {by} says that nothing blocks it.",
-        Verb.CANCELLED: f"{by} has cancelled *{action.ref}*{reason}",
-        Verb.MOVED: f"{by} has given *{action.ref}* another date: {due}.",
-        Verb.ASSIGNED: f"{by} has given you *{action.ref}*.",
-        Verb.TAKEN_AWAY: f"*{action.ref}* belongs to {owner} now. {by} changed that.",
+        Verb.DONE: f":white_check_mark: {by} marked *{action.ref}* as done.",
+        Verb.REOPENED: f"{by} reopened *{action.ref}*.",
+        Verb.BLOCKED: f":no_entry_sign: {by} marked *{action.ref}* as blocked{reason}",
+        Verb.UNBLOCKED: f"{by} unblocked *{action.ref}*.",
+        Verb.CANCELLED: f"{by} cancelled *{action.ref}*{reason}",
+        Verb.MOVED: f"{by} changed the due date of *{action.ref}* to {due}.",
+        Verb.ASSIGNED: f"{by} assigned *{action.ref}* to you.",
+        Verb.TAKEN_AWAY: f"{by} reassigned *{action.ref}* to {owner}.",
         Verb.SPONSORED: (
-            f"{by} has given *{action.ref}* to {owner}, for whom your cluster answers."
+            f"{by} assigned *{action.ref}* to {owner}, a guest sponsored by your "
+            "cluster."
         ),
-    }.get(found.verb, f"{by} has changed *{action.ref}*.")
+    }.get(found.verb, f"{by} updated *{action.ref}*.")
     details = words.line(shown, found.today)
     is_over = found.verb in {Verb.TAKEN_AWAY, Verb.SPONSORED}
     rest = words.row(shown, words.SHOW) if is_over else words.buttons(shown)

@@ -1,4 +1,4 @@
-"""Action items as one person sees them: one in full, those of a thing, and lists."""
+"""Ephemeral views of action items: the detail card, related actions and lists."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -30,18 +30,18 @@ _TITLE = 150
 _MOST = 20
 _SPOKEN = 3900
 _NAME = 100
-# A sign may take two in the value of a button, which has room for 2,000.
+# A button value holds 2,000 characters, and escaping can double the length.
 _TYPED = 900
 BEFORE, AFTER = pages.turns("action")
 _LISTS = {
     Which.OPEN: "Open actions",
-    Which.OVERDUE: "Actions past their date",
+    Which.OVERDUE: "Overdue actions",
     Which.ALL: "All actions",
 }
 
 
 def story(told: Story) -> Post:
-    """Show everything about an action item, and what can be done about it."""
+    """Show an action item in full, with the buttons available to the reader."""
     shown, action = told.shown, told.shown.action
     first = [words.DONE, words.SNOOZE] if told.may_work and action.is_open else []
     first += [words.TAKE] if action.needs_owner else []
@@ -66,7 +66,7 @@ def _facts(shown: Shown, today: date) -> Iterator[str]:
     yield _dated(action, today)
     if action.status is not ActionStatus.OPEN:
         reason = f": {mrkdwn(cut(action.reason, _ASIDE))}" if action.reason else "."
-        yield f"State: *{words.state(action)}*{reason}"
+        yield f"Status: *{words.state(action)}*{reason}"
     if action.evidence:
         yield f"Result: {mrkdwn(cut(action.evidence, _ASIDE))}"
     if carried := words.carried(action):
@@ -77,9 +77,13 @@ def _facts(shown: Shown, today: date) -> Iterator[str]:
 
 def _owned(shown: Shown) -> str:
     if not shown.owner:
-        return f"{words.NEEDS_OWNER}." if shown.action.is_open else "Nobody had it."
+        return (
+            f"{words.NEEDS_OWNER}."
+            if shown.action.is_open
+            else "No owner was assigned."
+        )
     helpers = words.helpers(shown)
-    with_help = f", helped by {helpers}" if helpers else ""
+    with_help = f", with {helpers}" if helpers else ""
     return f"Owner: {words.owner(shown)}{with_help}."
 
 
@@ -87,43 +91,43 @@ def _dated(action: ActionItem, today: date) -> str:
     if action.due_on is None:
         return f"{words.NEEDS_DATE}." if action.is_open else ""
     if not action.is_open:
-        late = "; it was done later" if action.is_done_late else ""
+        late = " and completed late" if action.is_done_late else ""
         return f"It was due {long_date(action.due_on)}{late}."
-    said = sentence_case(words.due(action, today))
+    text = sentence_case(words.due(action, today))
     if action.snoozed_until is not None and action.snoozed_until > today:
-        said += f"; no reminder before {long_date(action.snoozed_until)}"
-    return f"{said}."
+        text += f"; reminders snoozed until {long_date(action.snoozed_until)}"
+    return f"{text}."
 
 
 def _chain(told: Story) -> Iterator[str]:
-    """Yield what leads to it, the first first: meeting, point, decision."""
+    """Yield the action's origins in order: meeting, agenda item, decision and so on."""
     if meeting := told.meeting:
         day = long_date(meeting.starts_local.date())
         yield f"From meeting *{meeting.ref}* {_title(meeting.title)}, {day}"
     if told.point:
-        yield f"Point on its agenda: {_title(told.point.title)}"
+        yield f"Agenda item: {_title(told.point.title)}"
     if told.decision:
         decision = told.decision.decision
-        yield f"By decision *{decision.ref}* {mrkdwn(cut(decision.text, _ASIDE))}"
+        yield f"Decision *{decision.ref}* {mrkdwn(cut(decision.text, _ASIDE))}"
     if practice := told.practice:
-        yield f"About practice *{practice.ref}* {_title(practice.content.title)}"
+        yield f"Practice *{practice.ref}* {_title(practice.content.title)}"
     if told.shown.action.section:
-        yield f"For the section *{_title(told.section)}* of the paper"
+        yield f"White paper section *{_title(told.section)}*"
     if url := link(told.shown.action.permalink):
-        by = f", written by <@{told.said_by_user_id}>" if told.said_by_user_id else ""
-        yield f"Made of <{url}|this message>{by}"
+        by = f" from <@{told.said_by_user_id}>" if told.said_by_user_id else ""
+        yield f"Created from <{url}|this message>{by}"
 
 
 def which(word: str) -> Post:
     """Ask which action item is meant."""
     return paragraph(
-        f"Say which one, for example `/action {word} A-13`. `/action mine` shows "
-        "yours, `/action list` all that are open."
+        f"Which action? For example, `/action {word} A-13`. To find the number, use "
+        "`/action mine` for your own actions or `/action list` for all open ones."
     )
 
 
 def with_actions(post: Post, found: Around) -> Post:
-    """Return the card of a thing with the decisions and actions that belong to it."""
+    """Append the related decisions and action items to a record's card."""
     decided = [f"*{each.ref}* {_title(each.decision.text)}" for each in found.decisions]
     parts = {
         "*Decisions*": decided,
@@ -141,18 +145,18 @@ def with_actions(post: Post, found: Around) -> Post:
 
 
 def _line(shown: Shown, found: Around) -> str:
-    said = words.line(shown, found.today).replace("\n", " · ")
+    text = words.line(shown, found.today).replace("\n", " · ")
     number = shown.action.decision
     named = {each.decision.number for each in found.decisions}
-    by = f" · by {label(Kind.DECISION, number)}" if number in named and number else ""
+    by = f" · from {label(Kind.DECISION, number)}" if number in named and number else ""
     point = found.points.get(shown.action.agenda_item or 0)
-    about = f" · about _{_title(point)}_" if point else ""
-    return f"• {said}{by}{about}"
+    about = f" · under _{_title(point)}_" if point else ""
+    return f"• {text}{by}{about}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """A page of a list: its filter, and where the page begins."""
+    """A page of a list: its filter and offset."""
 
     sig_id: int
     chosen: Filter
@@ -160,19 +164,22 @@ class Place:
 
 
 def listing(found: Listing, *, offset: int = 0) -> Post:
-    """Show a list; with what is missing in it, and buttons that keep the filter."""
+    """Show a page of action items, with warnings and paging that keeps the filter."""
     title, total = _heading(found), len(found.found)
     if not total:
-        hint = "`/action list all` includes completed actions."
+        hint = "Use `/action list all` to include completed actions."
         if found.chosen.which is Which.ALL:
-            hint = "`/action @somebody send the list by 3 December` records one."
+            hint = (
+                "To add one, type something like `/action @name send the list by 3 "
+                "December`."
+            )
         return paragraph(f"{title}: none. {hint}")
     page, rows = pages.Page(found.found, offset), []
     text = f"*{title}: {total}*{page.shown}"
     is_alone = found.chosen.is_mine and all(len(e.people) == 1 for e in found.found)
     for each in page.entries:
-        said = words.line(each, found.today, with_owner=not is_alone)
-        rows.append(section(said, words.button(words.SHOW, each)))
+        line = words.line(each, found.today, with_owner=not is_alone)
+        rows.append(section(line, words.button(words.SHOW, each)))
     turning = page.buttons("action", partial(_place, found))
     return Post.of(text + _missing(found.work), rows, turning, text=text)
 
@@ -181,20 +188,20 @@ def _heading(found: Listing) -> str:
     chosen = found.chosen
     title = "Your actions" if chosen.is_mine else _LISTS[chosen.which]
     if chosen.meeting is not None:
-        title += f" of {label(Kind.MEETING, chosen.meeting)}"
+        title += f" from {label(Kind.MEETING, chosen.meeting)}"
     if found.cluster:
-        title += f" of {mrkdwn(cut(found.cluster, _NAME))}"
+        title += f" for {mrkdwn(cut(found.cluster, _NAME))}"
     return title
 
 
 def _missing(found: OpenWork) -> str:
     parts = [
-        (found.overdue, "past its date", "past their date"),
+        (found.overdue, "is overdue", "are overdue"),
         (found.without_owner, "needs an owner", "need an owner"),
-        (found.without_date, "needs a date", "need a date"),
+        (found.without_date, "needs a due date", "need a due date"),
     ]
-    said = [f"{n} {one if n == 1 else many}" for n, one, many in parts if n]
-    return f"\n:warning: {', '.join(said)}" if said else ""
+    warnings = [f"{n} {one if n == 1 else many}" for n, one, many in parts if n]
+    return f"\n:warning: {', '.join(warnings)}" if warnings else ""
 
 
 def _place(found: Listing, offset: int) -> str:
@@ -203,11 +210,13 @@ def _place(found: Listing, offset: int) -> str:
 
 
 def read_place(value: str) -> Place:
-    """Read which page a button leads to.
+    """Parse the value of a paging button.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
-    said = read_value(value)
-    chosen = read_filter(str(said.get("f", "")), is_mine=bool(said.get("m")))
-    return Place(sig_id=int(said["g"]), chosen=chosen, offset=int(said.get("o", 0)))
+    payload = read_value(value)
+    chosen = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
+    return Place(
+        sig_id=int(payload["g"]), chosen=chosen, offset=int(payload.get("o", 0))
+    )

@@ -1,4 +1,4 @@
-"""The weekly summary: everything that needs one person, each with its buttons."""
+"""The weekly digest: everything that needs one person's attention, with buttons."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -26,21 +26,21 @@ PAUSE = "digest_pause"
 STOP = "digest_stop"
 RESUME = "digest_resume"
 _CHOICES = {
-    PAUSE: "Pause these for 4 weeks",
-    STOP: "Stop these",
-    RESUME: "Send them again",
+    PAUSE: "Pause for 4 weeks",
+    STOP: "Turn off digest",
+    RESUME: "Turn on digest",
 }
 _SHORT = 150
 _DECISION = 250
 _DECISIONS = 10
 _NAME = 80
-# Slack's limits, less room for buttons and the remarks at the end.
+# Slack's limits, minus room for the buttons and closing notes.
 _BLOCKS = 48
 _CHARACTERS = 11_500
 
 
 def digest(found: Digest) -> Post:
-    """Tell somebody what needs their attention in a group, once a week."""
+    """Render one person's weekly digest for a group."""
     name = mrkdwn(cut(found.sig.name, _NAME))
     if found.is_empty:
         return paragraph(f"*{name}:* nothing is due at the moment.")
@@ -56,7 +56,9 @@ def digest(found: Digest) -> Post:
             (words.line(each, found.today, with_owner=False), words.buttons(each))
             for each in found.actions
         ),
-        f"… and {found.more} more: `/action mine` in {where}" if found.more else "",
+        f"… and {found.more} more. Type `/action mine` in {where} to see them all."
+        if found.more
+        else "",
         _polls(found),
         _reviews(found),
         _rounds(found),
@@ -69,13 +71,13 @@ def digest(found: Digest) -> Post:
 
 
 def with_enclosed(summary: Post, deferred: Iterable[Post | None]) -> Post:
-    """Add the messages that were held back for this summary, each once."""
+    """Add the messages that were deferred to this digest, without duplicates."""
     distinct = {each.text: each for each in deferred if each}
     return _fitted(summary, [e for post in distinct.values() for e in post.blocks])
 
 
 def _fitted(summary: Post, added: Sequence[Block]) -> Post:
-    """Insert blocks above the last row; what no longer fits is left to the Home tab."""
+    """Insert blocks above the last row, leaving any overflow to the Home tab."""
     *blocks, last = summary.blocks
     kept = list(blocks)
     while kept and not _fits((*kept, *added, last)):
@@ -92,21 +94,21 @@ def _fits(blocks: Sequence[Block]) -> bool:
 
 
 def setting(found: Setting) -> Post:
-    """Tell somebody whether they get the summary, with the other choices."""
+    """Show the reader's digest setting, with buttons to change it."""
     name = mrkdwn(cut(found.sig.name, _NAME))
     if not found.is_paused:
         text = (
-            f"On Monday mornings I send you a summary of {name}, if anything needs "
-            "your attention. I also remind you of an action three days before it is "
-            "due and on the day; press Snooze to put that off."
+            f"I'll send you a digest for {name} on Monday mornings if anything needs "
+            "your attention. I'll also remind you three days before an action is due "
+            "and again on the day. You can snooze those reminders."
         )
         choices = [PAUSE, STOP]
     else:
         until = found.until
-        when = f"until {long_date(until)}" if until else "until you want it again"
+        when = f"paused until {long_date(until)}" if until else "turned off"
         text = (
-            f"You get no weekly summary of {name} {when}. Reminders of single actions "
-            "still come on their days. `/action mine` shows everything at any time."
+            f"Your weekly digest for {name} is {when}. You'll still get reminders for "
+            "individual actions, and my Home tab lists them all."
         )
         choices = [RESUME] if until is None else [RESUME, STOP]
     return paragraph(text, *_settings(found.sig, *choices))
@@ -125,7 +127,7 @@ def _missed(found: Digest) -> Iterator[Content]:
             f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
             *some(decided, _DECISIONS, "… and {} more."),
         )
-        read = button("Read the minutes", MINUTES, meeting.number, found.sig.id)
+        read = button("Read minutes", MINUTES, meeting.number, found.sig.id)
         yield section("\n".join(lines), read)
 
 
@@ -133,18 +135,18 @@ def _invitation(found: Digest) -> Iterator[Content]:
     if meeting := found.meeting:
         title = mrkdwn(cut(meeting.title, _SHORT))
         day = long_date(meeting.starts_local.date())
-        yield f"Will you come to *{meeting.ref}* {title} on {day}?"
+        yield f"Are you attending *{meeting.ref}* {title} on {day}?"
         yield rsvps.buttons(meeting)
 
 
 def _polls(found: Digest) -> Iterator[Content]:
     for poll in found.polls[:SHOWN_OTHERS]:
         text = (
-            f"Your cluster has not answered {poll_words.named(poll)}, open until "
+            f"Your cluster hasn't voted in {poll_words.named(poll)} yet. It closes "
             f"{poll_words.deadline(poll)}."
         )
         value = poll_words.value(poll, found.sig.id)
-        yield section(text, button("Answer", poll_words.ANSWER, value))
+        yield section(text, button("Vote", poll_words.ANSWER, value))
 
 
 def _reviews(found: Digest) -> Iterator[Content]:
@@ -158,10 +160,11 @@ def _reviews(found: Digest) -> Iterator[Content]:
 
 def _rounds(found: Digest) -> Iterator[Content]:
     for asked in found.rounds[:SHOWN_OTHERS]:
-        until = f" until {reader_time(asked.round.closes_at)}" if asked.round else ""
+        until = f" by {reader_time(asked.round.closes_at)}" if asked.round else ""
         text = (
-            f"Your cluster is asked about {recommendation_words.named(asked)}{until}. "
-            "Silence is consent."
+            "Please give your cluster's position on "
+            f"{recommendation_words.named(asked)}{until}. No reply counts as "
+            "agreement."
         )
         yield section(text, recommendations.open_button(asked))
     if more := len(found.rounds[SHOWN_OTHERS:]):
@@ -175,8 +178,8 @@ def _sections(found: Digest) -> Iterator[Content]:
             is_over = each.due_on < found.today
             due = f", {'was due' if is_over else 'due'} {long_date(each.due_on)}"
         title = mrkdwn(cut(each.title, _SHORT))
-        text = f"Your section of the white paper is not written yet: *{title}*{due}"
-        yield section(text, button("Write it", WRITE, each.id))
+        text = f"Your white paper section still needs writing: *{title}*{due}"
+        yield section(text, button("Write section", WRITE, each.id))
     if len(found.sections) > SHOWN_OTHERS:
         yield f"… and {len(found.sections) - SHOWN_OTHERS} more sections."
 

@@ -1,4 +1,4 @@
-"""Action items as files for one person: a table, and JSON for programs."""
+"""Export action items as CSV and JSON, and read edited copies of those files."""
 
 import csv
 import io
@@ -32,27 +32,27 @@ COLUMNS = (
 
 
 def files_of(found: Listing, *, group: str) -> list[File]:
-    """Make both files."""
+    """Return the CSV and JSON files."""
     many = _many(found)
-    made = {"csv": table(found.found, found.today), "json": exchange(found.found)}
+    contents = {"csv": table(found.found, found.today), "json": exchange(found.found)}
     return [
         File(
             name=f"actions.{kind}",
             title=f"{group}: {many}",
             content=content,
-            description=f"{many} of {group}.",
+            description=f"{many} from {group}.",
         )
-        for kind, content in made.items()
+        for kind, content in contents.items()
     ]
 
 
 def table(found: Sequence[Shown], today: date) -> bytes:
-    """Return action items for a spreadsheet; no cell is a formula."""
+    """Return action items as CSV, escaped so that no cell is read as a formula."""
     return spreadsheet(COLUMNS, *(map(cell, cells(e, today).values()) for e in found))
 
 
 def cells(shown: Shown, today: date) -> Mapping[str, str]:
-    """Return what stands in each column of the table."""
+    """Return an action item's cell values by column heading."""
     action = shown.action
     values = (
         action.ref,
@@ -79,9 +79,9 @@ def cells(shown: Shown, today: date) -> Mapping[str, str]:
 
 
 def exchange(found: Sequence[Shown]) -> bytes:
-    """Return action items as JSON: the names of things as people say them.
+    """Return action items as JSON, with references such as A-13 as ids.
 
-    People are named by their titles, as everywhere in what leaves the group.
+    People are identified by job title, as in everything that leaves the group.
     """
     value = {"action_items": [_record(each) for each in found]}
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
@@ -118,18 +118,19 @@ def _many(found: Listing) -> str:
 
 
 def sending(found: Listing) -> Sending:
-    """Say how far the files are."""
+    """Return the progress and error messages for the export."""
     many = _many(found)
     return Sending(
-        coming=f"{many} as a table (CSV) and as JSON: both come into your direct "
-        "messages with me.",
-        making=f"Putting {many} into two files…",
-        done=f"{many} as a table and as JSON, for you alone.",
+        coming=f"I'll send you {many} as CSV and JSON files in a direct message.",
+        making=f"Exporting {many}…",
+        done=f"Here's your export of {many}, as CSV and JSON.",
         refused=f"{NO_PERMISSION} `files:write`.",
-        uncertain="Slack did not confirm the upload. If the files are not here, type "
-        "`/action export` again.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the files don't appear here, run "
+            "`/action export` again."
+        ),
         not_made=NOT_MADE,
-        nowhere="I cannot write to you directly, so I cannot send you the files.",
+        nowhere="I can't send you direct messages, so I can't deliver the files.",
     )
 
 
@@ -146,15 +147,17 @@ _FIELDS = {
     "Snoozed until": "snoozed_until",
     "Note": "note",
 }
-# What the file for programs calls the same, where that is another name.
+# JSON keys, for the columns where they differ from the field name.
 _NAMES = {"Action": "id", "Due": "due", "Belongs to": "belongs_to", VERSION: "version"}
-_ELSEWHERE = "what it belongs to changes with /action link."
-_ONLY_NEW = "To give an action to all clusters, add a new row with the owner “all”."
+_ELSEWHERE = "use /action link to change what an action is linked to."
+_ONLY_NEW = (
+    "To assign an action to all clusters, add a new row with “all” as the owner."
+)
 _STATES = {said: status for status, said in words.STATES.items()}
 
 
 def is_known(data: bytes) -> bool:
-    """Whether it is one of the two files of action items."""
+    """Whether the data is a CSV or JSON export of action items."""
     return returned.is_table(data, COLUMNS) or _is_exchange(data)
 
 
@@ -164,14 +167,14 @@ def _is_exchange(data: bytes) -> bool:
 
 
 def _table_of(data: bytes) -> bytes:
-    """Return what the file for programs says as the table says it."""
+    """Convert a JSON export to the equivalent CSV."""
     text = io.StringIO()
     names = {column: _NAMES.get(column, _FIELDS.get(column)) for column in COLUMNS}
     rows = csv.writer(text)
     rows.writerow([column for column in COLUMNS if names[column]])
     for each in decode(data)["action_items"]:
-        said = each | {"status": str(each.get("status")).replace("_", " ")}
-        rows.writerow([cell(said.get(name)) for name in names.values() if name])
+        record = each | {"status": str(each.get("status")).replace("_", " ")}
+        rows.writerow([cell(record.get(name)) for name in names.values() if name])
     return text.getvalue().encode()
 
 
@@ -183,33 +186,33 @@ def read(
     today: date,
     owners: OwnerKeys | None = None,
 ) -> Returned:
-    """Return the action items that the table changes, and the new ones.
+    """Return the changed and new action items in an uploaded export.
 
-    ``parties`` are the names of who may own one, by key; ``owners`` knows the other
-    ways to write them.
+    ``parties`` maps the key of each possible owner to its name; ``owners`` resolves
+    other spellings.
 
     Raises:
-        InvalidInputError: it is no table of action items.
+        InvalidInputError: The file is not a table of action items.
     """
-    known = {each.action.ref: each for each in found}
-    written = {name: cells(each, today) for name, each in known.items()}
+    by_ref = {each.action.ref: each for each in found}
+    written = {name: cells(each, today) for name, each in by_ref.items()}
     table = _table_of(data) if _is_exchange(data) else data
     rows = returned.read(table, COLUMNS, written)
     named = partial(_owner, parties=parties, owners=owners)
     changes, problems = [], []
     for row in rows:
-        values, wrong = _values(row, named, today=today)
-        if row.is_old or not (values or wrong):
+        values, row_problems = _values(row, named, today=today)
+        if row.is_old or not (values or row_problems):
             continue
-        problems += wrong
-        there = known.get(row.name)
-        title = values.get("title") or (there.action.title if there else "")
+        problems += row_problems
+        existing = by_ref.get(row.name)
+        title = values.get("title") or (existing.action.title if existing else "")
         changes.append(
             Change(
                 title=f"{row.name} {title}".strip(),
                 values=values,
                 cells=row.cells(_FIELDS),
-                record=there and there.action,
+                record=existing and existing.action,
             )
         )
     notes = returned.left_alone(rows, _FIELDS, _ELSEWHERE)
@@ -219,12 +222,12 @@ def read(
 def _values(
     row: Row, named: Callable[[str], str], *, today: date
 ) -> tuple[Mapping[str, Any], list[Problem]]:
-    """Return the new values of a row, and what is wrong with its cells."""
+    """Return a row's new values and any problems with its cells."""
     values: dict[str, Any] = {}
     problems = []
-    for column, given in row.said.items():
-        name, text = _FIELDS.get(column), given.text.strip()
-        # What follows from the state is left out of what is typed beside it.
+    for column, entry in row.said.items():
+        name, text = _FIELDS.get(column), entry.text.strip()
+        # An empty completion date is derived from the status, so skip it.
         if name is None or (name == "done_on" and not text):
             continue
         try:
@@ -232,14 +235,14 @@ def _values(
             if name == "owner" and row.name and values[name] == ALL_CLUSTERS:
                 raise NotFoundError(_ONLY_NEW)
         except (ConvenorError, ValueError) as error:
-            problems.append(Problem(given.place, column, str(error)))
+            problems.append(Problem(entry.place, column, str(error)))
     if not row.name and "title" not in values and not problems:
-        problems.append(Problem(row.place, "What", "Please say what is to be done."))
+        problems.append(Problem(row.place, "What", "Please describe the action."))
     return values, problems
 
 
 def _owner(text: str, *, parties: Mapping[str, str], owners: OwnerKeys | None) -> str:
-    """Return the key of an owner: by the name that the table prints, or any other."""
+    """Return an owner's key, given the exported name or any other spelling."""
     if owners and means_everyone(text):
         return ALL_CLUSTERS
     key = owners.find(text) if owners and text not in parties.values() else None
@@ -256,7 +259,7 @@ def _value(name: str, text: str, named: Callable[[str], str], *, today: date) ->
         return keys
     if name == "status":
         if text.lower() not in _STATES:
-            raise NotFoundError(f"Write one of: {', '.join(_STATES)}.")
+            raise NotFoundError(f"Enter one of: {', '.join(_STATES)}.")
         return _STATES[text.lower()]
     if name in {"due_on", "snoozed_until"}:
         return day_meant(text, today=today, name=name) if text else None

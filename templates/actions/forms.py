@@ -1,4 +1,4 @@
-"""Forms about one action item: until when, why, for whom, what it belongs to."""
+"""Modals that edit one action item: due date, reason, owner, result and links."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -28,39 +28,39 @@ _TITLE = 200
 
 
 def read_number(view: Mapping[str, Any]) -> int:
-    """Read which action item a form is about."""
+    """Return the number of the action item that the modal edits."""
     return int(forms.unpacked(view).get("a") or 0)
 
 
 def _opened(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read which version of it the form was opened with."""
+    """Return the version that the action had when the modal was opened."""
     return {"version": forms.unpacked(view).get("v") or 0}
 
 
 def read_text(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read the one text that is asked for, by its name."""
+    """Return the modal's text inputs by name."""
     return {name: str(text or "") for name, text in forms.read_typed(view).items()}
 
 
 def read_due(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read until when, if there is such a day."""
+    """Return the selected due date, which may be None."""
     return {"due_on": read_day(forms.read_typed(view).get("due_on")), **_opened(view)}
 
 
 def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read until when, and whether the due date moves as well."""
+    """Return the snooze date and whether the due date moves with it."""
     typed = forms.read_typed(view)
     moves_due = MOVES in (typed.get("due") or ())
     return {"until": read_day(typed.get("until")), "moves_due": moves_due}
 
 
 def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read what it is to belong to."""
+    """Return the entered links."""
     return {"typed": read_text(view), **_opened(view)}
 
 
 def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read who was chosen: whichever of the two is another one than before."""
+    """Return the new owner: the person or the cluster, whichever was changed."""
     typed, before = forms.read_typed(view), forms.unpacked(view).get("o")
     user, cluster = typed.get("owner"), typed.get("cluster")
     if cluster and (not user or user == before):
@@ -69,14 +69,14 @@ def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def read_day(chosen: object) -> date | None:
-    """Read what a calendar says."""
+    """Parse the value of a date picker."""
     return date.fromisoformat(str(chosen)) if chosen else None
 
 
 def _modal(
     callback_id: str, shown: Shown, *asked: Block, title: str, submit: str = "Save"
 ) -> View:
-    """Return a form that remembers the action item, as it was when it opened."""
+    """Return a modal whose metadata holds the action's number, version and owner."""
     action, owner = shown.action, shown.owner_user_id
     meta = {"g": shown.sig_id, "a": action.number, "v": action.version, "o": owner}
     head = f"*{action.ref}* {mrkdwn(cut(action.title, _TITLE))}"
@@ -86,38 +86,37 @@ def _modal(
 
 
 def snooze(told: Story) -> View:
-    """Ask until when nobody is to be reminded."""
     action = told.shown.action
-    due = words.due(action, told.today) if action.due_on else "It has no date"
-    until = forms.day(
-        "until", "No reminder before", action.snoozed_until, required=True
-    )
+    due = words.due(action, told.today) if action.due_on else "No due date"
+    until = forms.day("until", "Snooze until", action.snoozed_until, required=True)
     moves = forms.ticks(
         "due",
-        "Its due date",
-        {MOVES: "Move the due date to that day, if it is earlier"},
+        "Due date",
+        {MOVES: "Extend the due date to this day if needed"},
         (),
-        hint=f"{sentence_case(due)}. A reminder cannot wait longer than that.",
+        hint=f"{sentence_case(due)}. Reminders can't be snoozed past the due date.",
     )
     return _modal(SNOOZE, told.shown, until, moves, title="Snooze", submit="Snooze")
 
 
 def block(told: Story) -> View:
-    """Ask why it cannot go on."""
+    """Ask why the action is blocked."""
     reason = _reason(
-        "What is in its way?",
-        "The chair and the secretariat read this, so that they can help.",
+        "What's blocking it?",
+        "The chair and secretariat will see this, so that they can help.",
     )
-    return _modal(BLOCK, told.shown, reason, title="Blocked", submit="Say so")
+    return _modal(BLOCK, told.shown, reason, title="Mark as blocked", submit="Save")
 
 
 def cancel(told: Story) -> View:
-    """Ask why it is not to be done."""
+    """Ask why the action is being cancelled."""
     reason = _reason(
-        "Why is it not to be done any more?",
-        "Those who have it and whoever wrote it down read this.",
+        "Why is it no longer needed?",
+        "Everyone working on it and the person who created it will see this.",
     )
-    return _modal(CANCEL, told.shown, reason, title="Cancel it", submit="Cancel it")
+    return _modal(
+        CANCEL, told.shown, reason, title="Cancel action", submit="Cancel action"
+    )
 
 
 def _reason(label: str, hint: str) -> InputBlock:
@@ -127,10 +126,14 @@ def _reason(label: str, hint: str) -> InputBlock:
 
 
 def assign(shown: Shown, clusters: Sequence[Cluster]) -> View:
-    """Ask who does it: a person or a cluster."""
-    person = forms.person("owner", "A person", shown.owner_user_id)
-    others = or_cluster(clusters, shown.action.owner, hint="Choose one of the two.")
-    return _modal(ASSIGN, shown, person, *others, title="Who does it?", submit="Assign")
+    """Ask for the new owner: a person or a cluster."""
+    person = forms.person("owner", "Person", shown.owner_user_id)
+    others = or_cluster(
+        clusters, shown.action.owner, hint="Select either a person or a cluster."
+    )
+    return _modal(
+        ASSIGN, shown, person, *others, title="Assign action", submit="Assign"
+    )
 
 
 def or_cluster(
@@ -140,46 +143,49 @@ def or_cluster(
     hint: str | None = None,
     offers_all: bool = False,
 ) -> list[InputBlock]:
-    """Return the menu of the clusters that can own it, where there are some."""
+    """Return the menu of clusters that can own an action, if there are any."""
     names = {each.key: each.name for each in clusters}
     if names and offers_all:
         names = {ALL_CLUSTERS: "All clusters"} | names
-    known = chosen if chosen in names else None
+    selected = chosen if chosen in names else None
     menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
-    return [menu(names, known)] if names else []
+    return [menu(names, selected)] if names else []
 
 
 def due(told: Story) -> View:
-    """Ask until when."""
-    asked = forms.day("due_on", "Until when", told.shown.action.due_on)
-    return _modal(DUE, told.shown, asked, title="Due date")
+    """Ask for the due date."""
+    picker = forms.day("due_on", "Due date", told.shown.action.due_on)
+    return _modal(DUE, told.shown, picker, title="Due date")
 
 
 def evidence(told: Story) -> View:
-    """Ask for the result: what shows that it is done."""
-    asked = forms.text(
+    """Ask for evidence that the action is done."""
+    field = forms.text(
         "evidence",
-        "Where is the result? A link, or a sentence.",
+        "Result",
         told.shown.action.evidence,
         limit=MAX_WORDS,
         lines=True,
-        hint="A link, a document, a sentence.",
+        hint="Add a link or describe the outcome in a sentence.",
     )
-    return _modal(EVIDENCE, told.shown, asked, title="Result")
+    return _modal(EVIDENCE, told.shown, field, title="Result")
 
 
 def link(told: Story) -> View:
-    """Ask what it belongs to; for a point, where its meeting's agenda has some."""
-    action, asked = told.shown.action, []
+    """Ask for the action's links, including an agenda item if its meeting has any."""
+    action, fields = told.shown.action, []
     for name, kind in NUMBERED.items():
-        known, hint = action.links.get(name), f"For example {kind}-7; empty: none."
-        asked.append(forms.text(name, name.title(), known, limit=20, hint=hint))
+        current, hint = (
+            action.links.get(name),
+            f"For example, {kind}-7. Leave empty for none.",
+        )
+        fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
     if action.meeting and told.meeting and told.meeting.agenda:
         titles = {str(each.id): each.title for each in told.meeting.agenda}
         chosen = str(told.point.id) if told.point else None
-        asked.insert(1, forms.menu("point", "Point of its agenda", titles, chosen))
-    hint = "Its short name, as /whitepaper shows it."
+        fields.insert(1, forms.menu("point", "Agenda item", titles, chosen))
+    hint = "Enter its short name, as shown by /whitepaper."
     paper = forms.text(
-        "section", "Section of the paper", action.section, limit=100, hint=hint
+        "section", "White paper section", action.section, limit=100, hint=hint
     )
-    return _modal(LINK, told.shown, *asked, paper, title="Belongs to")
+    return _modal(LINK, told.shown, *fields, paper, title="Edit links")

@@ -1,4 +1,4 @@
-"""The form in which an action item is recorded."""
+"""The modal for creating an action item, and its confirmations."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ from templates.text import cut, mrkdwn, pieces_of
 
 FORM = "action_new"
 NO_MEETING = "none"
-# What the form has no input for.
+# Fields that have no input and travel in the modal's metadata.
 _LINKS = ("decision", "practice", "section", "agenda_item", "permalink", "said_by")
 _SHORT = 300
 _MOST_PIECES = 40
@@ -36,9 +36,10 @@ _MOST_PIECES = 40
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
-    """What a form or a button of a preview carries until it is recorded.
+    """An unsaved action item, carried by a modal or a preview button.
 
-    ``source`` is what the action is made of; ``words`` were read as no one day.
+    ``source`` is its idempotency key; ``words`` is a date phrase that did not resolve
+    to a single day.
     """
 
     draft: Draft
@@ -55,48 +56,46 @@ def form(
     problem: str = "",
     remark: str = "",
 ) -> View:
-    """Ask who does what until when, with all that is known already filled in.
+    """Return the new action item modal, pre-filled from the draft.
 
-    ``problem`` and ``remark`` are mrkdwn, already escaped, and stand on top: what is
-    to be mended, and what is good to know.
+    ``problem`` (something to fix) and ``remark`` (a hint) are escaped mrkdwn, shown at
+    the top.
     """
     draft = offered.draft
-    links = {name: said for name in _LINKS if (said := getattr(draft, name))}
+    links = {name: value for name in _LINKS if (value := getattr(draft, name))}
     meta = {"n": source, "g": group, "l": links}
-    linked = "The message it comes from is kept with it, as a link."
+    linked = "A link to the original message will be saved with the action."
     content = (
         problem and f":warning: {problem}",
         remark and forms.note(remark),
         draft.permalink and forms.note(linked),
         _inputs(offered),
     )
-    view = forms.modal(FORM, meta, content, title="New action item", submit="Record it")
+    view = forms.modal(FORM, meta, content, title="New action item", submit="Create")
     return Growing(view, ActionItem)
 
 
 def _inputs(offered: Form) -> list[InputBlock]:
     draft, title = offered.draft, cut(offered.draft.title, MAX_TITLE)
-    hint = "One person. A cluster can do it too, and others can help."
+    hint = "Select one person, or assign it to a cluster instead."
     helpers = UserMultiSelectElement(
         action_id=forms.VALUE,
         initial_users=list(draft.co_owners) or None,
         max_selected_items=MAX_CO_OWNERS,
     )
     return [
-        forms.text(
-            "title", "What is to be done", title, limit=MAX_TITLE, required=True
-        ),
-        forms.person("owner", "Who does it", draft.owner or None, hint=hint),
+        forms.text("title", "Action", title, limit=MAX_TITLE, required=True),
+        forms.person("owner", "Owner", draft.owner or None, hint=hint),
         *or_cluster(offered.clusters, draft.cluster, offers_all=True),
-        forms.field("co_owners", "Who helps", helpers),
-        forms.day("due_on", "Until when", draft.due_on),
+        forms.field("co_owners", "Co-owners", helpers),
+        forms.day("due_on", "Due date", draft.due_on),
         *_meeting(offered.meetings, draft),
         forms.text("detail", "Details", draft.detail, limit=MAX_DETAIL, lines=True),
     ]
 
 
 def read(view: Mapping[str, Any]) -> Kept:
-    """Read the form that was sent."""
+    """Parse the submitted modal."""
     meta, typed = forms.unpacked(view), forms.read_typed(view)
     meeting = typed.get("meeting")
     draft = Draft(
@@ -120,23 +119,26 @@ def _meeting(meetings: Sequence[Meeting], draft: Draft) -> list[InputBlock]:
         for m in meetings
     }
     chosen = str(draft.meeting) if draft.meeting is not None else NO_MEETING
-    return [forms.menu("meeting", "The meeting it belongs to", options, chosen)]
+    return [forms.menu("meeting", "Related meeting", options, chosen)]
 
 
 def problem_of(title: str, *, helpers: int) -> str:
-    """Say why a line alone is not enough."""
+    """Explain why a typed action could not be saved as it is."""
     if not title:
-        return "I do not know yet what is to be done: please write it here."
+        return "Please describe what needs to be done."
     if helpers > MAX_CO_OWNERS:
-        return f"At most {MAX_CO_OWNERS} people can help: here are the first of yours."
+        return (
+            f"An action can have up to {MAX_CO_OWNERS} co-owners, so I've kept the "
+            f"first {MAX_CO_OWNERS}."
+        )
     return (
-        f"A title has at most {MAX_TITLE} characters. All that you wrote is under "
-        "“Details”; please shorten the title."
+        f"Please shorten the title to {MAX_TITLE} characters or fewer. Your full text "
+        "is under “Details”."
     )
 
 
 def in_thread(shown: Shown) -> Post:
-    """Show a new action where everybody sees it."""
+    """Render the public announcement of a new action item."""
     text = f":pushpin: {_said(shown)}"
     names = [words.SHOW]
     if shown.action.is_open and not shown.copies:
@@ -146,26 +148,25 @@ def in_thread(shown: Shown) -> Post:
 
 
 def thanks(recorded: Recorded) -> Post:
-    """Tell whoever recorded it what it is called, and what is missing."""
+    """Confirm a new action item to its creator and point out a missing owner."""
     shown = recorded.shown
     if not recorded.is_new:
-        return paragraph(f"That is recorded already: {_said(shown)}")
-    text = f"Recorded as {_said(shown)}"
+        return paragraph(f"That's already been saved as {_said(shown)}")
+    text = f"Saved as {_said(shown)}"
     if not shown.owner:
-        text += (
-            "\nWhoever does it presses “I do it” on its card, or the chair says who: "
-            f"`/action assign {shown.action.ref} @somebody`."
-        )
+        text += "\nAnyone can volunteer for it, or the chair can assign it."
     if recorded.told:
-        text += "\nI have told those who answer for this external."
-    return paragraph(text)
+        text += "\nI've notified the cluster that sponsors this guest."
+    offers = () if shown.owner else (words.TAKE, words.ASSIGN)
+    return paragraph(text, *(words.button(each, shown) for each in offers))
 
 
 def too_long(typed: str) -> Post:
-    """Give back a text that fits nowhere, so that it is not lost."""
+    """Return an over-long text to its author so that it is not lost."""
     text = (
-        "That is too long for an action. Nothing is recorded; here is what you wrote. "
-        "Say in one sentence what is to be done, and keep the rest in a document."
+        "That's too long for an action item, so I haven't saved it. Please describe "
+        "the task in one sentence and keep the rest in a document. Here's what you "
+        "wrote:"
     )
     return Post.of(text, map(mrkdwn, pieces_of(typed)[:_MOST_PIECES]))
 
@@ -175,9 +176,9 @@ def _said(shown: Shown) -> str:
     who = words.owner(shown)
     owned = f"Owner: {who}." if who else ":warning: It needs an owner."
     helped = words.helpers(shown)
-    helping = f" Helped by {helped}." if helped else ""
+    helping = f" With {helped}." if helped else ""
     due = f" Due {day(action.due_on)}." if action.due_on else ""
     is_new = action.status is ActionStatus.OPEN or shown.copies
-    state = "" if is_new else f" It is {words.state(action)}."
+    state = "" if is_new else f" Status: {words.state(action)}."
     title = mrkdwn(cut(action.title, _SHORT))
     return f"*{words.ref(shown)}* {title}\n{owned}{helping}{due}{state}"

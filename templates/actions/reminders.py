@@ -1,4 +1,4 @@
-"""Reminders of action items; none says "tomorrow", for it may come late."""
+"""Action item reminders. They avoid "tomorrow" because delivery can be late."""
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.listing import OpenWork, Raised
@@ -20,28 +20,28 @@ _NAME = 80
 _TITLES = 10
 _OVER = {
     ActionStatus.DONE: "Done. Thank you!",
-    ActionStatus.CANCELLED: "This is not needed any more.",
-    ActionStatus.BLOCKED: "This is blocked: I remind you again when it can go on.",
+    ActionStatus.CANCELLED: "This is no longer needed.",
+    ActionStatus.BLOCKED: "This is blocked. I'll remind you again once it's unblocked.",
 }
 
 
 def reminder(found: Nudge) -> Post:
-    """Remind somebody of what they do; once it is over, say what became of it."""
+    """Remind an owner of an action item, or show its new status if that has changed."""
     action, group = found.shown.action, mrkdwn(cut(found.sig.name, _NAME))
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
-    who = "You do" if found.shown.owner_user_id else "Your cluster does"
-    head = f":bell: *{who} this for {group}:*"
+    who = "your" if found.shown.owner_user_id else "your cluster's"
+    head = f":bell: *A reminder about {who} action in {group}:*"
     if not found.is_waiting:
-        said = _OVER.get(action.status, "This has changed since I reminded you.")
-        head = f"{said} ({group})"
+        status = _OVER.get(action.status, "This has changed since I reminded you.")
+        head = f"{status} ({group})"
         line = words.line(found.shown, found.today, with_owner=False)
     return Post.of(f"{head}\n{line}", words.buttons(found.shown))
 
 
 def assigned(found: Assigned) -> Post:
-    """Tell somebody about their new actions, each with its buttons."""
+    """Notify someone of their new action items, each with its buttons."""
     group, total = mrkdwn(cut(found.sig.name, _NAME)), len(found.actions)
     meetings = {each.action.meeting for each in found.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
@@ -56,7 +56,7 @@ def assigned(found: Assigned) -> Post:
 
 
 def with_open_work(post: Post, work: OpenWork) -> Post:
-    """Add to a reminder of a meeting what the group has to do: titles, no names."""
+    """Append the open actions to a meeting reminder, without naming their owners."""
     if not work.actions:
         return post
     titles = [f"• {_title(each)}{more}" for each, more in words.distinct(work.actions)]
@@ -66,14 +66,14 @@ def with_open_work(post: Post, work: OpenWork) -> Post:
 
 
 def _numbers(work: OpenWork) -> str:
-    """Count, so that the chair sees what is missing and nobody is pointed at."""
-    lacks = {
-        "past the due date": work.overdue,
+    """Summarise the gaps as counts, so that no one is singled out."""
+    gaps = {
+        "overdue": work.overdue,
         "without an owner": work.without_owner,
-        "without a date": work.without_date,
+        "without a due date": work.without_date,
     }
-    found = tally(lacks)
-    return f"{len(work.actions)} ({found})" if found else str(len(work.actions))
+    summary = tally(gaps)
+    return f"{len(work.actions)} ({summary})" if summary else str(len(work.actions))
 
 
 def _title(action: ActionItem) -> str:
@@ -84,24 +84,24 @@ _MOST = 15
 
 
 def carried(found: Raised) -> Post:
-    """Tell the chair what was carried over for the second time."""
+    """Notify the chair of actions that have been carried over a second time."""
     total = count(len(found.actions), "action")
     verb = "was" if len(found.actions) == 1 else "were"
     text = (
-        f"{total} {verb} still open at the end of {found.meeting}, for the second "
-        "time. Perhaps a smaller step, another date or another owner helps; only you "
-        "read this."
+        f"{total} {verb} carried over for the second time at the end of "
+        f"{found.meeting}. A smaller task, a new due date or a different owner might "
+        "help. Only you can see this."
     )
     return _raised(text, found, words.DUE, words.ASSIGN, words.CANCEL, words.SHOW)
 
 
 def to_assign(found: Raised) -> Post:
-    """Ask those who lead the group who does what nobody has now."""
+    """Ask the chair or secretariat to reassign actions that have lost their owner."""
     total = count(len(found.actions), "open action")
     verb = "needs" if len(found.actions) == 1 else "need"
     text = (
-        f":bust_in_silhouette: {total} {verb} an owner: somebody has left, or clusters "
-        "have changed. Who does it? I do not guess."
+        f":bust_in_silhouette: {total} {verb} a new owner because someone has left or "
+        "the clusters have changed."
     )
     return _raised(text, found, words.ASSIGN, words.CANCEL, words.SHOW)
 

@@ -1,7 +1,6 @@
-"""How an action item is put into words: one line, its state, what is missing.
+"""Shared wording and buttons for action items.
 
-They say which group they are about, so they work in a channel, a direct message and in
-App Home alike.
+Buttons carry the group id, so they work in channels, direct messages and the Home tab.
 """
 
 from collections.abc import Iterable, Iterator
@@ -18,12 +17,12 @@ _SHORT = 150
 _NAMES = 600
 _TIMES = {1: "once", 2: "twice"}
 NEEDS_OWNER = ":warning: needs an owner"
-NEEDS_DATE = ":warning: needs a date"
+NEEDS_DATE = ":warning: needs a due date"
 STATES = {each: each.replace("_", " ") for each in ActionStatus}
 
 
 def line(shown: Shown, today: date, *, with_owner: bool = True) -> str:
-    """Return an action item on one line of mrkdwn, with what is missing."""
+    """Return a short mrkdwn summary of an action item, flagging anything missing."""
     action = shown.action
     facts = [owner(shown)] if with_owner and shown.owner else []
     facts += _standing(shown, today) if action.is_open else [state(action)]
@@ -44,7 +43,7 @@ def ref(shown: Shown) -> str:
 
 
 def _standing(shown: Shown, today: date) -> Iterator[str]:
-    """Yield when an open one is due, where it stands, and what it lacks."""
+    """Yield an open action's due date, status and warnings."""
     action = shown.action
     if action.due_on is not None:
         yield due(action, today)
@@ -59,7 +58,7 @@ def _standing(shown: Shown, today: date) -> Iterator[str]:
 
 
 def owner(shown: Shown) -> str:
-    """Return who does it: the account where there is one, else a title or a name."""
+    """Return the owner as a mention if possible, otherwise as a job title or name."""
     if shown.copies:
         done = sum(not each.action.is_open for each in shown.copies)
         return f"{len(shown.copies)} clusters, {done} done"
@@ -68,24 +67,24 @@ def owner(shown: Shown) -> str:
 
 
 def helpers(shown: Shown) -> str:
-    """Return who helps: accounts where there are, else titles and names."""
+    """Return the co-owners as mentions if possible, otherwise as titles or names."""
     users = shown.helper_user_ids or (None,) * len(shown.helpers)
     named = zip(users, shown.helpers, strict=True)
     return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in named)
 
 
 def state(action: ActionItem) -> str:
-    """Return where it stands, in lower case."""
-    said = STATES[action.status]
+    """Return the status in lower case."""
+    status = STATES[action.status]
     if action.status is ActionStatus.DONE and action.done_on:
-        return f"{said} on {long_date(action.done_on)}"
-    return said
+        return f"{status} on {long_date(action.done_on)}"
+    return status
 
 
 def due(action: ActionItem, today: date) -> str:
-    """Return the due date, and whether it is over."""
+    """Return the due date, in the past tense if it is overdue."""
     if action.due_on is None:
-        return "no date"
+        return "no due date"
     if action.due_on == today:
         return "due today"
     was = "was " if action.is_overdue(today) else ""
@@ -93,7 +92,7 @@ def due(action: ActionItem, today: date) -> str:
 
 
 def carried(action: ActionItem) -> str:
-    """Return how often it was carried over, where that is worth a word."""
+    """Return how often an open action was carried over, or an empty string."""
     if action.carried == 0 or not action.is_open:
         return ""
     return f"carried over {_TIMES.get(action.carried, f'{action.carried} times')}"
@@ -115,19 +114,19 @@ TAKE = "action_take"
 _WORDS = {
     DONE: "Done",
     SNOOZE: "Snooze",
-    SHOW: "Show",
+    SHOW: "View",
     START: "Start",
-    BLOCK: "Blocked",
+    BLOCK: "Mark as blocked",
     UNBLOCK: "Unblock",
-    CANCEL: "Cancel it",
-    REOPEN: "Open it again",
+    CANCEL: "Cancel action",
+    REOPEN: "Reopen",
     ASSIGN: "Assign",
-    DUE: "Change the date",
-    EVIDENCE: "Add the result",
-    LINK: "Link",
-    TAKE: "I do it",
+    DUE: "Change due date",
+    EVIDENCE: "Add result",
+    LINK: "Edit links",
+    TAKE: "Assign to me",
 }
-# What else can be done about it, on its full card.
+# Secondary buttons on the detail card, by status.
 MORE = {
     ActionStatus.OPEN: (START, BLOCK, ASSIGN, DUE, LINK, CANCEL),
     ActionStatus.IN_PROGRESS: (BLOCK, ASSIGN, DUE, LINK, CANCEL),
@@ -138,18 +137,18 @@ MORE = {
 
 
 def button(action_id: str, shown: Shown, *, text: str = "") -> ButtonElement:
-    """Return one button about an action item: it carries its group and its number."""
-    said = text or _WORDS[action_id]
-    return messages.button(said, action_id, shown.sig_id, shown.action.number)
+    """Return a button whose value is the action item's group id and number."""
+    label = text or _WORDS[action_id]
+    return messages.button(label, action_id, shown.sig_id, shown.action.number)
 
 
 def row(shown: Shown, *action_ids: str) -> list[Block]:
-    """Return some of them in a row."""
+    """Return a row of the given buttons."""
     return messages.row(*(button(each, shown) for each in action_ids))
 
 
 def buttons(shown: Shown) -> list[Block]:
-    """Return the buttons that every action item has wherever it is shown."""
+    """Return the standard buttons shown with an action item everywhere."""
     return (
         row(shown, DONE, SNOOZE, SHOW)
         if shown.action.is_open and not shown.copies
@@ -158,7 +157,7 @@ def buttons(shown: Shown) -> list[Block]:
 
 
 def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
-    """Return each task once for a list without owners, with how many have it."""
+    """Return each distinct task once, with a suffix that counts its owners."""
     groups: dict[object, list[ActionItem]] = {}
     for each in actions:
         groups.setdefault((each.title, each.meeting), []).append(each)

@@ -1,4 +1,4 @@
-"""Meetings in people's calendars: the button, what is said of files, the address."""
+"""Slack messages and buttons for calendar files and the personal calendar feed."""
 
 from slack_sdk.models.blocks import ActionsBlock
 
@@ -13,84 +13,87 @@ RENEW = "calendar_renew"
 SWITCH_OFF = "calendar_switch_off"
 _TITLE = 200
 _HOW = (
-    "In your calendar program choose *Add calendar from URL* (Google: Other calendars; "
-    "Outlook: Add calendar, Subscribe from web; Apple: File, New calendar "
-    "subscription) and paste it there. It looks for changes by itself."
+    "Paste this link into your calendar app (Outlook: Add calendar > Subscribe from "
+    "web; Google: Other calendars > From URL; Apple: File > New Calendar "
+    "Subscription). Your calendar will then update automatically."
 )
 _KEEP = (
-    "Whoever knows this address can read these meetings, so keep it to yourself. "
-    "It is shown only now."
+    "Keep the link private, as anyone who has it can see these meetings. I can't show "
+    "it again."
 )
 _RENEW = Sure(
-    "A new address?",
-    "The one you have stops at once, in every calendar program.",
-    "Make a new one",
-    "Keep it",
+    "Create a new link?",
+    "Your current link will stop working straight away, in every calendar app.",
+    "Create new link",
+    "Keep current link",
 )
 NO_ADDRESS = paragraph(
-    "There is no calendar address here yet. Whoever runs Convenor can switch it on "
-    "with the setting CONVENOR_URL. One meeting at a time works already: press "
-    "*Add to my calendar* below a meeting, or type `/meeting calendar M-4`."
+    "Calendar subscriptions aren't set up here yet. Your Convenor administrator can "
+    "turn them on with the CONVENOR_URL setting. In the meantime, click *Add to my "
+    "calendar* under any meeting."
 )
 
 
 def block(meeting: Meeting) -> ActionsBlock:
-    """Return the button that puts a meeting into the calendar of who presses it."""
+    """Return the button that sends the user a meeting's calendar file."""
     take = button("Add to my calendar", TAKE, meeting.id)
     return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[take])
 
 
 def on_its_way(given: Given) -> Post:
-    """Say where the file comes, or where it is already."""
-    file = f"calendar file of {_name(given.meeting)}"
+    """Confirm that the calendar file is being sent, or was sent before."""
+    file = f"calendar file for {_name(given.meeting)}"
     if given.is_new:
-        return paragraph(f"The {file} comes in our direct message: open it there.")
-    return paragraph(f"You have the {file} already, in our direct message.")
+        return paragraph(f"I'll send you the {file} in a direct message.")
+    return paragraph(
+        f"I've already sent you the {file}. You'll find it in our direct messages."
+    )
 
 
 def note(meeting: Meeting) -> Post:
-    """Say what the file below is for; it comes right after this."""
+    """Introduce the calendar file that follows this message."""
     name, when = _name(meeting), reader_time(meeting.starts_at)
     if meeting.is_cancelled:
-        text = f"{name} is *cancelled*. Open this file to take it out of your calendar."
+        text = (
+            f"{name} has been *cancelled*. Open this file to remove it from your "
+            "calendar."
+        )
     elif meeting.sequence:
         text = (
-            f"{name} was changed: {when}. Open this file and your calendar changes the "
-            "entry that is there."
+            f"{name} has been updated: {when}. Open this file to update your calendar."
         )
     else:
         text = (
-            f"{name}, {when}: open this file to put it into your calendar. If the "
-            "meeting changes, the new file comes here by itself."
+            f"{name}, {when}: open this file to add it to your calendar. I'll send "
+            "you a new one if the meeting changes."
         )
     return paragraph(text)
 
 
 def feed(found: Feed, public_url: str) -> Post:
-    """Show the address of a calendar just made, else how it stands."""
+    """Show a newly created feed link, or the status of the existing feed."""
     group, value = mrkdwn(found.sig.name), f"{found.sig.id}:{found.mark}"
     if not found.mark:
         return paragraph(
-            f"Your calendar address for *{group}* is switched off. Type "
-            "`/meeting calendar` for a new one."
+            f"Your calendar link for *{group}* has been turned off. Type `/meeting "
+            "calendar` if you need a new one."
         )
-    new = button("New address", RENEW, value, sure=_RENEW)
-    off = button("Switch off", SWITCH_OFF, value, style="danger")
+    new = button("New link", RENEW, value, sure=_RENEW)
+    off = button("Turn off", SWITCH_OFF, value, style="danger")
     if found.secret is None:
         text = (
-            f"You have a calendar address for *{group}*. I keep no copy, so I cannot "
-            "show it again. If you need it once more, make a new one; the one you have "
-            "then stops."
+            f"You already have a calendar link for *{group}*. I don't store it, so I "
+            "can't show it again. If you've lost it, create a new one to replace it."
         )
         return paragraph(text, new, off)
     address = f"{public_url}/calendar/{found.secret}.ics"
-    text = f"Your calendar of all meetings of *{group}*:\n`{address}`"
+    text = f"Your calendar link for all *{group}* meetings:\n`{address}`"
     # A notification must not show the secret on a locked screen.
-    return Post.of(text, _HOW, _KEEP, new, off, text=f"Your calendar of {group}")
+    return Post.of(text, _HOW, _KEEP, new, off, text=f"Your calendar link for {group}")
 
 
 def read_feed(value: str) -> tuple[int, str]:
-    """Read what a button of the address carries: the group, and which address."""
+    """Parse a feed button's value into the group id and the feed's marker."""
     sig_id, _, mark = value.partition(":")
     return int(sig_id), mark
 

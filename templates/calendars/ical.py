@@ -1,9 +1,9 @@
-"""Writes a calendar down (RFC 5545), with the rules of its zones around some years.
+"""Serialise an iCalendar file (RFC 5545), with time zone rules for the years used.
 
-The library folds lines at 75 octets, never inside a character, ends them with CRLF,
-and escapes text. Of a zone (3.6.5) it would write one date for each change of the
-clocks, and some mail programs read rules only. So a zone that follows a yearly rule, as
-in Europe, is written as one.
+The library folds lines at 75 octets without splitting a character, ends them with CRLF
+and escapes text. For a time zone (3.6.5) it would list the date of every transition,
+but some mail clients only read rules, so a zone that follows a yearly rule, as in
+Europe, is written as a rule.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -25,7 +25,7 @@ _REFRESH = timedelta(hours=1)
 
 
 class _State(NamedTuple):
-    """What a zone's clocks show: their offset, its name, whether it is summer time."""
+    """A time zone's UTC offset, abbreviation and daylight saving flag."""
 
     offset: timedelta
     name: str
@@ -33,7 +33,7 @@ class _State(NamedTuple):
 
 
 class _Change(NamedTuple):
-    """A change of the clocks; ``local`` is what they showed just then."""
+    """An offset transition. ``local`` is the wall time just before it."""
 
     local: datetime
     before: _State
@@ -47,69 +47,71 @@ def written(
     years: Mapping[str, list[int]],
     name: str | None = None,
 ) -> bytes:
-    """Return events as a file; one with a ``name`` is a calendar to subscribe to.
+    """Serialise events. Passing a ``name`` makes the file a subscribable calendar.
 
-    ``years`` are those of each zone that is named. A person in an event is an address
-    with its parameters.
+    ``years`` lists the years in use for each time zone. A person in an event is a tuple
+    of address and parameters.
     """
     head = {"prodid": "-//Convenor//Meetings//EN", "version": "2.0", "method": method}
-    found = _filled(icalendar.Calendar(), head | {"calscale": "GREGORIAN"})
+    calendar = _filled(icalendar.Calendar(), head | {"calscale": "GREGORIAN"})
     if name is not None:
         # The library does not know that these are text, which has to be escaped.
-        _filled(found, dict.fromkeys(("name", "x-wr-calname"), icalendar.vText(name)))
-        found.add("refresh-interval", _REFRESH, parameters={"value": "DURATION"})
-        found.add("x-published-ttl", icalendar.vDuration(_REFRESH))
-    found.subcomponents = [
+        _filled(
+            calendar, dict.fromkeys(("name", "x-wr-calname"), icalendar.vText(name))
+        )
+        calendar.add("refresh-interval", _REFRESH, parameters={"value": "DURATION"})
+        calendar.add("x-published-ttl", icalendar.vDuration(_REFRESH))
+    calendar.subcomponents = [
         *(
             vtimezone(zone, min(years[zone]), max(years[zone]))
             for zone in sorted(years)
         ),
         *(_filled(icalendar.Event(), each) for each in events),
     ]
-    data: bytes = found.to_ical()
+    data: bytes = calendar.to_ical()
     return data
 
 
 @lru_cache(maxsize=64)
 def vtimezone(zone: str, first_year: int, last_year: int) -> Timezone:
-    """Describe a zone, right for everything from the first to the last year."""
+    """Return a VTIMEZONE that is valid from the first year to the last."""
     begin = datetime(first_year - 1, 1, 1, tzinfo=UTC)
     end = datetime(last_year + 2, 1, 1, tzinfo=UTC)
     changes = list(_changes(ZoneInfo(zone), begin, end))
     state = _state(ZoneInfo(zone), begin)
     start = _Change(begin.replace(tzinfo=None) + state.offset, state, state)
-    found = _filled(Timezone(), {"tzid": zone})
+    component = _filled(Timezone(), {"tzid": zone})
     for each in _rules(changes) or map(_observance, (start, *changes)):
-        found.add_component(each)
-    return found
+        component.add_component(each)
+    return component
 
 
 def _filled(component: C, properties: Mapping[str, Any]) -> C:
-    for name, said in properties.items():
-        value, parameters = said if isinstance(said, tuple) else (said, None)
+    for name, entry in properties.items():
+        value, parameters = entry if isinstance(entry, tuple) else (entry, None)
         component.add(name, value, parameters)
     return component
 
 
 def _rules(changes: list[_Change]) -> list[Component]:
-    """Return the first change of each kind with its rule; none unless all have one."""
+    """Return a yearly observance per kind of transition, if all are regular."""
     kinds: dict[tuple[_State, _State], list[_Change]] = {}
     for change in changes:
         kinds.setdefault((change.before, change.after), []).append(change)
     years = sorted({change.local.year for change in changes})
-    found: list[Component] = []
+    observances: list[Component] = []
     for each in kinds.values():
         times = [change.local for change in each]
         day, is_yearly = _day(times), [local.year for local in times] == years
         if day is None or not is_yearly or len(years) < _RULE_YEARS:
             return []
         rule = {"freq": "yearly", "bymonth": times[0].month, "byday": day}
-        found.append(_filled(_observance(each[0]), {"rrule": rule}))
-    return found
+        observances.append(_filled(_observance(each[0]), {"rrule": rule}))
+    return observances
 
 
 def _day(times: list[datetime]) -> str | None:
-    """Return on which day of their month all these are, at one time: -1SU, 2SU."""
+    """Return the BYDAY value (-1SU, 2SU) shared by all these transitions, if any."""
     if (
         len({(each.month, each.weekday(), each.hour, each.minute) for each in times})
         > 1
@@ -123,12 +125,12 @@ def _day(times: list[datetime]) -> str | None:
 
 
 def _observance(change: _Change) -> Component:
-    made = TimezoneDaylight() if change.after.is_summer else TimezoneStandard()
-    made.add("dtstart", change.local)
-    made.add("tzoffsetfrom", change.before.offset)
-    made.add("tzoffsetto", change.after.offset)
-    made.add("tzname", change.after.name)
-    return made
+    observance = TimezoneDaylight() if change.after.is_summer else TimezoneStandard()
+    observance.add("dtstart", change.local)
+    observance.add("tzoffsetfrom", change.before.offset)
+    observance.add("tzoffsetto", change.after.offset)
+    observance.add("tzname", change.after.name)
+    return observance
 
 
 def _changes(zone: ZoneInfo, begin: datetime, end: datetime) -> Iterator[_Change]:

@@ -1,7 +1,7 @@
-"""What invitations and calendars say (RFC 5545), for files, e-mails and the feed.
+"""Calendar event content (RFC 5545) for files, emails and the feed.
 
-Nothing but one line of clean text reaches a property that is not text, and no control
-character reaches any: the library does not see to that.
+The library does not sanitise values, so this module strips control characters from
+every property and limits non-text properties to a single line.
 """
 
 from collections.abc import Sequence
@@ -22,12 +22,12 @@ _INVITED = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALS
 
 
 def file_of(invitation: Invitation, *, mail_from: str | None = None) -> bytes:
-    """Return the file of one meeting, with its method."""
+    """Return the .ics file for one meeting."""
     return _written(invitation.method, [invitation], mail_from)
 
 
 def feed(calendar: Calendar, *, mail_from: str | None = None) -> bytes:
-    """Return a calendar to subscribe to: the same entries, the same bytes."""
+    """Return a subscribable calendar. The same entries always give the same bytes."""
     name = normalise_line(calendar.sig.name)
     return _written(Method.PUBLISH, calendar.entries, mail_from, name)
 
@@ -38,7 +38,7 @@ def _written(
     mail_from: str | None,
     name: str | None = None,
 ) -> bytes:
-    """Write it down, with a description of each zone that it names."""
+    """Serialise the entries with a definition of each time zone that they use."""
     from templates.calendars import ical  # noqa: PLC0415 - only now: the start stays quick
 
     years: dict[str, list[int]] = {} if entries else _EMPTY
@@ -49,10 +49,10 @@ def _written(
 
 
 def _event(invitation: Invitation, mail_from: str | None) -> dict[str, Any]:
-    """Return an entry; nobody's answer is expected, that is given in Slack.
+    """Return an event's properties. No RSVP is requested, as people reply in Slack.
 
-    What is published names no attendee (RFC 5546, 3.2.1), nor does the cancellation
-    of it (4.1.3); a request names one (3.2.2), and so does its cancellation (3.2.5).
+    A published event has no attendee (RFC 5546, 3.2.1), nor does its cancellation
+    (4.1.3). A request has one (3.2.2), and so does its cancellation (3.2.5).
     """
     meeting, sig, attendee = invitation.meeting, invitation.sig, invitation.attendee
     zone, address = _wall_zone(meeting) or UTC, _address(meeting.join_url)
@@ -83,10 +83,10 @@ def _second(moment: datetime) -> datetime:
 
 
 def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
-    """Return the zone, where its wall time tells both ends for certain.
+    """Return the meeting's time zone if its local start and end are unambiguous.
 
-    This machine has to know it, and it has to give the stored moment. Calendars
-    disagree about the hours that clocks skip or show twice.
+    The zone must be installed and must reproduce the stored start time. Calendar apps
+    disagree about hours that are skipped or repeated when the clocks change.
     """
     try:
         zone = ZoneInfo(meeting.zone)
@@ -101,14 +101,14 @@ def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
 
 
 def _address(url: str) -> str:
-    """Return a safe http(s) address, or nothing: a URI has no escape for CRLF."""
-    found = link(url) if url else ""
-    return "" if found.startswith("mailto:") else found
+    """Return a safe http(s) URL or an empty string, since a URI cannot escape CRLF."""
+    safe_url = link(url) if url else ""
+    return "" if safe_url.startswith("mailto:") else safe_url
 
 
 def _description(invitation: Invitation) -> str:
     meeting = invitation.meeting
-    parts = [f"{meeting.ref} of {normalise_line(invitation.sig.name)}"]
+    parts = [f"{normalise_line(invitation.sig.name)}, meeting {meeting.ref}"]
     if meeting.is_cancelled:
         parts.append(f"Cancelled. {normalise(meeting.cancelled_reason)}".strip())
     elif address := _address(meeting.join_url):

@@ -1,4 +1,4 @@
-"""The card of a meeting (when for the reader, where, who comes), and their lists."""
+"""The meeting card (time, location and replies) and lists of meetings."""
 
 from collections.abc import Iterable
 
@@ -24,23 +24,22 @@ LINK = "meeting_link"
 PAGES = pages.turns("meeting")
 FILTERS = {which: f"meeting_list_{which}" for which in Which}
 _HEADS = {
-    Which.COMING: "Meetings to come",
-    Which.PAST: "Past meetings, the latest first",
-    Which.CANCELLED: "Cancelled meetings, the latest first",
+    Which.COMING: "Upcoming meetings",
+    Which.PAST: "Past meetings, most recent first",
+    Which.CANCELLED: "Cancelled meetings, most recent first",
 }
 _TITLE = 300
 _TEXT = 3000
 
 
 def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
-    """Return the card; ``lead`` is mrkdwn, already escaped, that stands on top.
+    """Return the meeting card, with RSVP buttons until the meeting is over.
 
-    ``reader`` is the zone of the one person who reads it: where the clocks agree the
-    time stands once. Under it are the buttons with which people answer, while there is
-    time.
+    ``lead`` is escaped mrkdwn shown at the top. ``reader`` is the time zone of the only
+    reader, used to avoid showing the time twice.
     """
     meeting, number = shown.meeting, shown.meeting.number
-    said = "\n".join(filter(None, (lead, *_lines(shown, reader))))
+    text = "\n".join(filter(None, (lead, *_lines(shown, reader))))
     facts = " · ".join(_facts(shown))
     rest: list[Content] = [facts and note(facts)]
     if meeting.is_coming and not shown.is_over:
@@ -48,17 +47,17 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
     if shown.may_change and meeting.is_coming:
         rest += (
             link_button(shown.sig_id, meeting) if lacks_link(meeting) else None,
-            button("Move or change", MOVE, number),
-            button("Cancel it", CANCEL, number),
+            button("Reschedule or edit", MOVE, number),
+            button("Cancel meeting", CANCEL, number),
         )
     elif shown.may_change and meeting.is_cancelled and not shown.is_over:
-        rest.append(button("Re-open", REOPEN, number))
-    return Post.of(said, rest, text=cut(said, _TEXT))
+        rest.append(button("Restore meeting", REOPEN, number))
+    return Post.of(text, rest, text=cut(text, _TEXT))
 
 
 def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     """Return the button that asks for a meeting's join link."""
-    return button("Add the link", LINK, sig_id, meeting.number, style="primary")
+    return button("Add join link", LINK, sig_id, meeting.number, style="primary")
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
@@ -68,7 +67,7 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
 
 
 def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Post:
-    """Return one page of the list; ``reader`` is the zone of who reads it."""
+    """Return one page of the list. ``reader`` is the reader's time zone."""
     page, which = pages.Page(found.meetings, offset), found.which
     return Post.of(
         f"*{_HEADS[which]}:* {page.total}{page.shown}",
@@ -80,12 +79,14 @@ def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Pos
             for each in Which
             if each is not which
         ],
-        button("Schedule", NEW, "new", style="primary") if found.may_schedule else None,
+        button("Schedule a meeting", NEW, "new", style="primary")
+        if found.may_schedule
+        else None,
     )
 
 
 def read_place(value: str) -> tuple[Which, int]:
-    """Read which list a button leads to, and where it begins."""
+    """Parse a list button's value into its filter and offset."""
     which, _, offset = value.partition(":")
     return Which(which), int(offset or 0)
 
@@ -96,16 +97,16 @@ def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
     if meeting.is_cancelled:
         yield f":x: *Cancelled.* {mrkdwn(meeting.cancelled_reason)}".rstrip()
     elif meeting.moved_from and meeting.moved_from != meeting.starts_local.date():
-        yield f"Moved from {meetings.day(meeting.moved_from)}."
+        yield f"Rescheduled from {meetings.day(meeting.moved_from)}."
     if not is_known(meeting.zone):
         yield (
-            f":warning: I do not know the time zone {mrkdwn(meeting.zone)} any more. "
-            f"The chair chooses another one with `/meeting move {meeting.ref}`."
+            f":warning: The time zone {mrkdwn(meeting.zone)} is no longer recognised. "
+            f"The chair can select another with `/meeting move {meeting.ref}`."
         )
     if meeting.note:
         yield mrkdwn(meeting.note)
     if shown.series is not None:
-        yield f"One of a series: {meetings.rule(shown.series)}."
+        yield f"Repeats {meetings.rule(shown.series)}."
 
 
 def _facts(shown: Shown) -> Iterable[str]:
@@ -114,7 +115,7 @@ def _facts(shown: Shown) -> Iterable[str]:
         yield meetings.state(meeting)
     if agenda := listed(meeting):
         planned = meetings.length(sum(item.minutes for item in agenda))
-        yield f"Agenda: {count(len(agenda), 'point')}, {planned or '0 min'}"
+        yield f"Agenda: {count(len(agenda), 'item')}, {planned or '0 min'}"
     if meeting.is_coming and shown.forecast.seats:
         yield rsvps.counts(shown.forecast)
 
@@ -132,5 +133,7 @@ def _nothing(found: Listed) -> str:
     if found.which is not Which.COMING:
         return "There are none."
     if found.may_schedule:
-        return "None is planned. `/meeting schedule` plans one, or a whole series."
-    return "None is planned. Ask your chair when you meet next."
+        return (
+            "Nothing is scheduled yet. You can schedule a single meeting or a series."
+        )
+    return "Nothing is scheduled yet. Ask your chair about the next meeting."

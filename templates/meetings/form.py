@@ -1,4 +1,4 @@
-"""The forms of meetings: schedule, change one or its series, cancel."""
+"""Modals to schedule, edit and cancel meetings and series."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -30,23 +30,23 @@ CALL_OFF = "meeting_call_off"
 LINK = "meeting_link_form"
 _LINK = "From Teams, Zoom or Meet. You can add it later."
 _ZONE = (
-    "The meeting keeps its time on the clocks of this place, in summer and in winter. "
-    "Everybody else sees it in their own time."
+    "The meeting keeps this local time all year round. Everyone sees it in their own "
+    "time zone."
 )
 _REPEATS = (
-    "Read from the day above: if it is the second Tuesday of its month, the others are "
-    "second Tuesdays too."
+    "Based on the date above. If that's the second Tuesday of the month, the series "
+    "will be on second Tuesdays."
 )
-_ENDS = "Leave it empty if it goes on until you end it."
+_ENDS = "Leave empty for no end date."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+    """The state of a meeting modal, stored in its ``private_metadata``.
 
-    ``nonce`` makes a repeated submission the same series; ``number`` and ``seen`` are
-    the meeting that is changed and what was seen of it; ``typed`` is what was typed,
-    also in the step before.
+    ``nonce`` makes repeated submissions idempotent. ``number`` and ``seen`` are the
+    meeting being edited and the versions that the user saw. ``typed`` holds the input,
+    including that of earlier steps.
     """
 
     sig_id: int
@@ -57,8 +57,8 @@ class Form:
     typed: Values = field(default_factory=dict)
 
     def meta(self, kept: Collection[str] = ()) -> dict[str, Any]:
-        """Return it as a view remembers it; of what was typed only what is ``kept``."""
-        # Nothing chosen in a menu of several says something, an empty text does not.
+        """Return the metadata to store, with only the inputs named in ``kept``."""
+        # An empty multi-select is a meaningful value; an empty text input is not.
         typed = {
             k: v for k, v in self.typed.items() if k in kept and v not in ("", None)
         }
@@ -68,7 +68,7 @@ class Form:
 
 
 def read(view: Mapping[str, Any]) -> Form:
-    """Read a form with what was typed now and before."""
+    """Parse a modal's state, merging its input with that of earlier steps."""
     meta = forms.unpacked(view)
     typed = {**(meta.get("t") or {}), **forms.read_typed(view)}
     return Form(
@@ -83,28 +83,28 @@ def read(view: Mapping[str, Any]) -> Form:
 
 def schedule(about: Form) -> View:
     """Return the form for a new meeting or series."""
-    asks, title = (_details(about.typed), _rule(about.typed)), "Schedule a meeting"
-    view = forms.modal(SCHEDULE, about.meta(), asks, title=title, submit="Preview")
+    inputs, title = (_details(about.typed), _rule(about.typed)), "Schedule a meeting"
+    view = forms.modal(SCHEDULE, about.meta(), inputs, title=title, submit="Preview")
     return Growing(view, Meeting, Series)
 
 
 def rule(about: Form) -> View:
-    """Return the form in which a series is changed, from a meeting on."""
-    said = (
-        f"*{about.scope.word}* will follow what you choose here. Nothing is saved "
-        "before the preview. Meetings that were moved alone, cancelled or held stay as "
-        "they are."
+    """Return the modal for editing a series from one meeting onwards."""
+    intro = (
+        f"*{about.scope.word}* will be updated, and you'll see a preview first. "
+        "Meetings that were individually rescheduled, cancelled or already held "
+        "won't change."
     )
-    blocks = (said, _details(about.typed), _rule(about.typed))
+    blocks = (intro, _details(about.typed), _rule(about.typed))
     meta = about.meta(["reason", "ahead"])
-    view = forms.modal(RULE, meta, blocks, title="Change the series", submit="Preview")
+    view = forms.modal(RULE, meta, blocks, title="Edit series", submit="Preview")
     return Growing(view, Meeting, Series)
 
 
 def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
-    """Return the form in which one meeting is changed; or its series, in a next step.
+    """Return the modal for editing a meeting, which can lead on to its series.
 
-    Where somebody else came before, their change stands on top.
+    After a conflicting edit, the other person's change is shown at the top.
     """
     blocks = (
         _stale(changed, reader),
@@ -112,12 +112,12 @@ def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
         _details(about.typed),
         _reason(about.typed, required=False),
     )
-    title = f"Change {changed.meeting.ref}"
+    title = f"Edit {changed.meeting.ref}"
     return Growing(forms.modal(CHANGE, about.meta(), blocks, title=title), Meeting)
 
 
 def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> View:
-    """Return the form in which a meeting is cancelled, or all from it on."""
+    """Return the modal for cancelling a meeting, or it and all that follow."""
     return forms.modal(
         CALL_OFF,
         about.meta(),
@@ -126,106 +126,120 @@ def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> Vie
         _scope(about, changed, [Scope.THIS, Scope.FOLLOWING]),
         _reason(about.typed, required=True),
         title=f"Cancel {changed.meeting.ref}",
-        submit="Cancel the meeting",
-        close="Keep it",
+        submit="Cancel meeting",
+        close="Keep meeting",
     )
 
 
 def link(about: Form, meeting: Meeting) -> View:
-    """Return the form that asks for nothing but the join link."""
+    """Return the modal that asks only for the join link."""
     hint = "It will be used for the whole series." if meeting.series_id else None
     url = forms.text(
         "join_url",
-        "Link to join",
+        "Join link",
         meeting.join_url,
         limit=ADDRESS_LIMIT,
         hint=hint,
         required=True,
     )
-    return forms.modal(LINK, about.meta(), url, title=f"Link for {meeting.ref}")
+    return forms.modal(LINK, about.meta(), url, title=f"Join link for {meeting.ref}")
 
 
 def _stale(changed: Changed, reader: str | None) -> str:
-    said = (
-        ":warning: *Somebody changed this meeting while you typed.* This is how it is "
-        f"now:\n{cards.summary(changed.meeting, reader=reader)}\n"
-        "What you typed is below. If it should hold instead, press the button again."
+    warning = (
+        ":warning: *Someone else edited this meeting while you were typing.* It's "
+        f"now:\n{cards.summary(changed.meeting, reader=reader)}\nYour version is "
+        "below. Submit it again to keep it."
     )
-    return said if changed.is_stale else ""
+    return warning if changed.is_stale else ""
 
 
 def _scope(about: Form, changed: Changed, offered: Sequence[Scope]) -> list[Block]:
-    """Ask which meetings are meant, of one that belongs to a series."""
+    """Ask which meetings the change applies to, if this one is part of a series."""
     if changed.meeting.series_id is None:
         return []
-    asks = "Which meetings of the series?"
+    label = "Apply to"
     chosen = about.scope if about.scope in offered else Scope.THIS
-    return [forms.radios("scope", asks, _words(offered), chosen, required=True)]
+    return [forms.radios("scope", label, _words(offered), chosen, required=True)]
 
 
 def _reason(typed: Values, *, required: bool) -> Block:
-    known, hint = Typed(typed).raw("reason"), "Everybody reads it in the channel."
+    value, hint = Typed(typed).raw("reason"), "This will be posted in the channel."
     return forms.text(
-        "reason", "Why?", known, limit=rules.REASON_LIMIT, hint=hint, required=required
+        "reason",
+        "Reason",
+        value,
+        limit=rules.REASON_LIMIT,
+        hint=hint,
+        required=required,
     )
 
 
 def _details(typed: Values) -> list[Block]:
-    """Ask when and where a meeting is."""
-    known, (low, high) = Typed(typed).raw, rules.DURATION
-    takes, meet = "How many minutes does it take?", "How do people meet?"
+    """Return the inputs for a meeting's time and location."""
+    value_of, (low, high) = Typed(typed).raw, rules.DURATION
+    duration_label, format_label = "Duration (minutes)", "Format"
     return [
         forms.text(
-            "title", "Title", known("title"), limit=rules.TITLE_LIMIT, required=True
+            "title", "Title", value_of("title"), limit=rules.TITLE_LIMIT, required=True
         ),
-        forms.day("day", "Day (of a series, the first)", known("day"), required=True),
-        forms.time("time", "Time", known("time"), required=True),
-        zone(known("zone"), hint=_ZONE),
+        forms.day(
+            "day", "Date (or first date of the series)", value_of("day"), required=True
+        ),
+        forms.time("time", "Start time", value_of("time"), required=True),
+        zone(value_of("zone"), hint=_ZONE),
         forms.number(
-            "duration", takes, known("duration"), low=low, high=high, required=True
+            "duration",
+            duration_label,
+            value_of("duration"),
+            low=low,
+            high=high,
+            required=True,
         ),
-        forms.menu("mode", meet, _words(Mode), known("mode"), required=True),
+        forms.menu("mode", format_label, _words(Mode), value_of("mode"), required=True),
         forms.text(
             "join_url",
-            "Link to join",
-            known("join_url"),
+            "Join link",
+            value_of("join_url"),
             limit=ADDRESS_LIMIT,
             hint=_LINK,
         ),
-        forms.text("place", "Place", known("place"), limit=rules.PLACE_LIMIT),
+        forms.text("place", "Location", value_of("place"), limit=rules.PLACE_LIMIT),
     ]
 
 
 def _rule(typed: Values) -> list[Block]:
-    """Ask how a meeting repeats."""
-    known, countries = Typed(typed).raw, public_holidays.countries()
-    repeats = known("repeats") or Repeats.ONCE
+    """Return the inputs for a meeting's recurrence."""
+    value_of, countries = Typed(typed).raw, public_holidays.countries()
+    repeats = value_of("repeats") or Repeats.ONCE
     months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
     skipped = [each for each in typed.get("skip_months") or () if each in months]
     continents = {
         name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
         for name, codes in CONTINENTS.items()
     }
-    ladder = {str(each): f"{meetings.before(each)} before" for each in rules.REMINDERS}
+    lead_times = {
+        str(each): f"{meetings.before(each)} before" for each in rules.REMINDERS
+    }
     chosen = typed.get("reminders")
     reminded = map(str, LADDER) if chosen is None else chosen
     return [
         forms.menu(
             "repeats",
-            "How does it repeat?",
+            "Repeats",
             _words(Repeats),
             repeats,
             hint=_REPEATS,
             required=True,
         ),
         forms.number(
-            "every", "Every how many months or weeks?", known("every"), low=1, high=52
+            "every", "Interval (in months or weeks)", value_of("every"), low=1, high=52
         ),
-        forms.day("ends_on", "Last day of the series", known("ends_on"), hint=_ENDS),
-        *forms.many("skip_months", "Months without a meeting", months, skipped),
+        forms.day("ends_on", "End date", value_of("ends_on"), hint=_ENDS),
+        *forms.many("skip_months", "Months to skip", months, skipped),
         *forms.many(
             "holiday_countries",
-            "Countries whose public holidays count",
+            "Avoid public holidays in",
             continents,
             [
                 each
@@ -237,11 +251,11 @@ def _rule(typed: Values) -> list[Block]:
         ),
         forms.menu(
             "on_holiday",
-            "When it falls on one of them",
+            "If a meeting falls on a holiday",
             _words(OnHoliday),
-            known("on_holiday"),
+            value_of("on_holiday"),
         ),
-        *forms.many("reminders", "When is the channel reminded?", ladder, reminded),
+        *forms.many("reminders", "Reminders in the channel", lead_times, reminded),
     ]
 
 

@@ -1,6 +1,6 @@
-"""What the channel, the chair and whoever changed something hear of meetings.
+"""Meeting announcements, reminders and confirmations.
 
-Words such as "tomorrow" are not used: a reminder may be posted late.
+They avoid words such as "tomorrow", because a reminder may be posted late.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -19,13 +19,22 @@ from bot.domain.meetings.views import (
 )
 from templates import calendars, meetings, rsvps
 from templates.documents.words import count
+from templates.holding import AGENDA
 from templates.meetings import cards
-from templates.messages import SECTION_LIMIT, Post, blocks_of, button, paragraph, spoken
+from templates.messages import (
+    SECTION_LIMIT,
+    Content,
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+    spoken,
+)
 from templates.text import cut, link, mrkdwn
 from templates.times import reader_time
 
 CHOICES = {f"meeting_holiday_{choice}": choice for choice in Choice}
-NO_LINK = "There is no link to join yet."
+NO_LINK = "There's no join link yet."
 _LIST = 2500
 
 
@@ -34,126 +43,140 @@ def _card(lead: str) -> Callable[[Shown], Post]:
 
 
 announced = _card(":calendar: *{} is coming up.*")
-moved = _card(":arrow_right: *{} was moved.* Please answer again.")
-changed = _card(":pencil: *{} was changed.*")
-reopened = _card(":white_check_mark: *{} takes place after all.*")
-# In private, to the voice of a silent cluster.
-nudge = _card("*Does your cluster come to {}?*")
+moved = _card(":arrow_right: *{} has been rescheduled.* Please reply again.")
+changed = _card(":pencil: *{} has been updated.*")
+reopened = _card(":white_check_mark: *{} is going ahead after all.*")
+# Sent privately to the representative of a cluster that has not replied.
+nudge = _card("*Is your cluster attending {}?*")
 
 
 def overtaken(meeting: Meeting) -> Post:
-    """Say in place of an earlier message how the meeting is now."""
+    """Replace an outdated message with the meeting's current status."""
     name = meetings.named(meeting)
     if meeting.is_cancelled:
-        return _post(f"{name} is cancelled; more below.")
-    return _post(f"{name} was changed; more below. It is on", meetings.when(meeting))
+        return _post(f"{name} has been cancelled (see below).")
+    return _post(
+        f"{name} has been updated (see below). It's now on", meetings.when(meeting)
+    )
 
 
 def cancelled(shown: Shown) -> Post:
-    """Say that a meeting does not take place."""
+    """Announce that a meeting is cancelled."""
     meeting = shown.meeting
-    said = (
-        f":x: *{meeting.ref} is cancelled:* {mrkdwn(meeting.title)}, "
-        f"{reader_time(meeting.starts_at)}.\n"
-        f"{mrkdwn(meeting.cancelled_reason)}"
+    text = (
+        f":x: *{meeting.ref} has been cancelled:* {mrkdwn(meeting.title)}, "
+        f"{reader_time(meeting.starts_at)}.\n{mrkdwn(meeting.cancelled_reason)}"
     ).rstrip()
-    return paragraph(said)
+    return paragraph(text)
 
 
 def series(news: SeriesNews) -> Post:
-    """Say that the group meets by a new rule."""
+    """Announce a new or rescheduled series."""
     title, replaced = mrkdwn(news.series.title), news.series.replaces_id
     verb = "has been rescheduled" if replaced else "has been scheduled"
-    said = [f":calendar: *{title}* {verb}: {meetings.rule(news.series)}."]
-    said += meetings.remarks(news.series)
+    lines = [f":calendar: *{title}* {verb}. We'll meet {meetings.rule(news.series)}."]
+    lines += meetings.remarks(news.series)
     if replaced and (reason := news.meetings[0].note):
-        said.append(mrkdwn(reason))
-    return _post(*said, *_listed(news.meetings))
+        lines.append(mrkdwn(reason))
+    return _post(*lines, *_listed(news.meetings))
 
 
 def series_ended(news: SeriesNews) -> Post:
-    """Say that a series ends, and what is called off."""
-    said = [f":x: *{mrkdwn(news.series.title)}* ends: {meetings.rule(news.series)}."]
+    """Announce the end of a series and the meetings that it cancels."""
+    lines = [
+        (
+            f":x: The series *{mrkdwn(news.series.title)}* "
+            f"({meetings.rule(news.series)}) is ending."
+        )
+    ]
     if news.called_off:
         reason = mrkdwn(news.called_off[0].cancelled_reason)
-        said += [reason] if reason else []
-        said += ["These are cancelled:", *_listed(news.called_off)]
-    return _post(*said)
+        lines += [reason] if reason else []
+        lines += ["These meetings have been cancelled:", *_listed(news.called_off)]
+    return _post(*lines)
 
 
 def question(asked: HolidayQuestion) -> Post:
     """Ask a chair about a meeting on a public holiday."""
     meeting = asked.meeting
-    said = (
-        f"{meetings.named(meeting)}, {meetings.there(meeting)}, is on a public "
-        f"holiday: {meetings.holidays(asked.holidays)}. What shall it be?"
+    text = (
+        f"{meetings.named(meeting)} ({meetings.there(meeting)}) falls on a public "
+        f"holiday: {meetings.holidays(asked.holidays)}. What would you like to do?"
     )
     value = f"{asked.sig_id}:{meeting.number}"
     buttons = [button(each.word, action, value) for action, each in CHOICES.items()]
-    return paragraph(said, *buttons)
+    return paragraph(text, *buttons)
 
 
 def decided(meeting: Meeting) -> Post:
-    """Say how it is now, in place of the question."""
+    """Replace the holiday question with its outcome."""
     if meeting.is_cancelled:
         return _post(
-            f"{meetings.named(meeting)}, {meetings.there(meeting)}: cancelled."
+            f"{meetings.named(meeting)} ({meetings.there(meeting)}) has been cancelled."
         )
-    return _post(f"{meetings.named(meeting)}: it is on {meetings.there(meeting)}.")
+    return _post(f"{meetings.named(meeting)} will be on {meetings.there(meeting)}.")
 
 
 def scheduled(done: Scheduled, *, reader: str | None = None) -> Post:
-    """Say to whoever scheduled it that it is saved."""
+    """Confirm a new meeting or series to the person who scheduled it."""
     if done.series is not None:
-        said = [
-            f"Saved: {meetings.rule(done.series)}.",
+        lines = [
+            f"Saved. The series repeats {meetings.rule(done.series)}.",
             *_listed(done.meetings, reader),
         ]
     elif done.meetings:
-        said = ["Saved.", *_listed(done.meetings, reader)]
+        lines = ["Saved.", *_listed(done.meetings, reader)]
     else:
-        said = ["This is saved already: /meeting list shows it."]
+        lines = [
+            "This has already been scheduled. You'll find it under `/meeting list`."
+        ]
     if done.sig.channel_id is not None and done.meetings:
-        said.append("I'll announce it in the channel.")
+        lines.append("I'll announce it in the channel.")
     if done.meetings and lacks_link(first := done.meetings[0]):
-        text = "\n".join((*said, f":warning: {NO_LINK}"))
+        text = "\n".join((*lines, f":warning: {NO_LINK}"))
         return paragraph(text, cards.link_button(done.sig.id, first))
-    return _post(*said)
+    return _post(*lines)
 
 
 def saved(done: Changed, *, reader: str | None = None) -> Post:
-    """Say to whoever changed a meeting how it is now."""
+    """Confirm a change to a meeting."""
     meeting = done.meeting
     first = "Saved." if done.is_new else "Nothing has changed."
-    said = [first, cards.summary(meeting, reader=reader)]
+    lines = [first, cards.summary(meeting, reader=reader)]
     if meeting.is_cancelled:
-        said.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
+        lines.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
     if done.is_new:
-        said.append("I'll announce it in the channel.")
-    return _post(*said)
+        lines.append("I'll announce it in the channel.")
+    return _post(*lines)
 
 
 def reshaped(done: Reshaping) -> Post:
-    """Say to whoever changed a series what came of it."""
-    said = [f"Saved: {meetings.rule(done.series)}."]
+    """Confirm a change to a series."""
+    lines = [f"Saved. The series repeats {meetings.rule(done.series)}."]
     if names := ", ".join(meeting.ref for meeting, _ in done.moved):
-        said.append(f"Now at their new times: {names}.")
+        lines.append(f"Rescheduled: {names}.")
     if names := ", ".join(meeting.ref for meeting in done.kept):
-        said.append(
-            f"As they were, because of what was decided of them alone: {names}."
+        lines.append(
+            f"Left as they are, because they were changed individually: {names}."
         )
-    return _post(*said)
+    return _post(*lines)
 
 
 def ended(done: Changed, *, reader: str | None = None) -> Post:
-    """Say to whoever ended a series what was called off."""
+    """Confirm the end of a series and list the cancelled meetings."""
     if not done.called_off:
-        return _post("The series has ended already: /meeting list shows what is left.")
-    return _post("The series ends. Cancelled:", *_listed(done.called_off, reader))
+        return _post(
+            "This series has already ended. Any remaining meetings are under "
+            "`/meeting list`."
+        )
+    return _post(
+        "The series has ended. These meetings have been cancelled:",
+        *_listed(done.called_off, reader),
+    )
 
 
 def _listed(found: Sequence[Meeting], reader: str | None = None) -> list[str]:
-    """Return a line for each; ``reader`` is the zone of the one person who reads it."""
+    """Return one line per meeting. ``reader`` is the only reader's time zone."""
     return [
         f"• *{each.ref}* {meetings.when(each, reader=reader, both='{1} ({0})')}"
         for each in found
@@ -165,22 +188,20 @@ def _post(*lines: str) -> Post:
 
 
 _TITLE = 200
-_COME = "*Will you come?* Please reply below."
-_PROPOSE = (
-    "*What should we talk about?* `/meeting agenda` with a few words proposes it."
-)
+_COME = "*Are you attending?* Please reply below."
+_PROPOSE = "*Anything for the agenda?* Open it below to propose an item."
 
 
 def reminder(found: Reminder) -> Post:
-    """Remind the channel of a meeting: what is asked depends on how far off it is."""
+    """Render a channel reminder, whose content depends on how soon the meeting is."""
     meeting, name = found.meeting, _name(found.meeting)
     going = [rsvps.counts(found.forecast)] if found.forecast.seats else []
-    blocks = [rsvps.buttons(meeting)]
+    blocks: list[Content] = [rsvps.buttons(meeting)]
     if found.rung is Rung.CALL:
         lines = [f"*Save the date:* {name}", _when(meeting), _COME, *going, _PROPOSE]
-        blocks.append(calendars.block(meeting))
+        blocks += calendars.block(meeting), button("Agenda", AGENDA, meeting.number)
     elif found.rung is Rung.NOW:
-        lines = [f"*Beginning soon:* {name}", _when(meeting), *_where(meeting)]
+        lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = []
     else:
         lines = [f"*Reminder:* {name}", _when(meeting), *_where(meeting), *going]
@@ -190,18 +211,18 @@ def reminder(found: Reminder) -> Post:
 
 
 def agenda(found: Reminder, posted: Post) -> Post:
-    """Let the agenda be the reminder: with the buttons to say whether one comes."""
+    """Render the agenda as a reminder, with RSVP buttons."""
     note = found.note and f":warning: {mrkdwn(found.note)}"
     blocks = blocks_of(posted.blocks, note, rsvps.buttons(found.meeting))
     return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 
 def missing_link(found: tuple[int, Meeting]) -> Post:
-    """Tell a chair that an online meeting is near and has no link."""
+    """Warn the chair that an upcoming online meeting has no join link."""
     sig_id, meeting = found
     text = (
         f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
-        "link to join yet. Add it, and I'll include it in the reminders."
+        "join link yet. Add one and I'll include it in the reminders."
     )
     return paragraph(text, cards.link_button(sig_id, meeting))
 
@@ -218,13 +239,13 @@ def _name(meeting: Meeting) -> str:
 
 
 def _when(meeting: Meeting) -> str:
-    """Say when it is: for each reader where they are, and in the meeting's own zone."""
+    """Return the start in the reader's and the meeting's time zones, and the length."""
     own, there = reader_time(meeting.starts_at), meetings.there(meeting)
-    return f"For you {own} ({there}), {count(meeting.duration_minutes, 'minute')}."
+    return f"{own} your time ({there}), {count(meeting.duration_minutes, 'minute')}."
 
 
 def _where(meeting: Meeting) -> Iterator[str]:
     if address := link(meeting.join_url):
         yield f"Join: <{address}>"
     if meeting.place:
-        yield f"Place: {cut(mrkdwn(meeting.place), _TITLE)}"
+        yield f"Location: {cut(mrkdwn(meeting.place), _TITLE)}"

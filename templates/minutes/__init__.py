@@ -1,4 +1,4 @@
-"""Minutes in Slack: to read, in the channel once circulated, and their forms."""
+"""Minutes in Slack: the personal card, the circulated post and the modals."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
@@ -44,35 +44,35 @@ TEXT_FORM = "minutes_text"
 FILE_FORM = "minutes_file"
 CORRECTION_FORM = "minutes_correction"
 FILE = "file"
-SETTLED = paragraph("Settled.")
+SETTLED = paragraph("Marked as resolved.")
 NO_CANVAS = paragraph(
-    "This workspace has no canvases for me, so you get files instead."
+    "I can't create canvases in this workspace, so I'll send you files instead."
 )
 TOO_LONG = (
-    "This text is too long for a form. Press Files to get it, change it on your "
-    "computer, and send it back with Upload text."
+    "These minutes are too long to edit in Slack. Click Download, edit the text on "
+    "your computer and upload it here."
 )
-_WHOLE = "The file takes the place of the whole text; older ones are kept."
+_WHOLE = "The file will replace the whole text. Earlier versions are kept."
 _MEANWHILE = (
-    ":warning: Somebody saved version {} while you were writing. Your text is in the "
-    "fields below, theirs is here. Saving now keeps yours; theirs stays among the "
-    "versions."
+    ":warning: Someone else saved version {} while you were editing. Their text is "
+    "shown here and yours is in the fields below. If you save again, theirs is kept "
+    "as an earlier version."
 )
 _CIRCULATE = Sure(
     "Circulate the minutes?",
-    "The channel gets them as they read now, and everybody can say whether "
-    "they look right.",
+    "They'll be posted in the channel, where everyone can confirm them or suggest "
+    "corrections.",
     "Circulate",
     "Not yet",
 )
 _APPROVE = Sure(
     "Approve the minutes?",
-    "After that they can't be changed.",
+    "Approved minutes can't be edited.",
     "Approve",
     "Not yet",
 )
 _STATES = {
-    MinutesStatus.NONE: "Not written yet. This is what has been recorded",
+    MinutesStatus.NONE: "Not written yet. Here's what has been recorded",
     MinutesStatus.DRAFT: "Draft",
     MinutesStatus.CIRCULATED: "Awaiting approval",
     MinutesStatus.APPROVED: "Approved",
@@ -90,13 +90,15 @@ _PART = "part_"
 def card(
     record: Record, text: str, *, may_write: bool, may_approve: bool, sig_id: int = 0
 ) -> Post:
-    """Show the minutes to one person, with what that person can do."""
+    """Show the minutes to one person, with the buttons available to them."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
-    more = "_There is more: press Files to read all of it._"
+    more = "_Click Download to read the rest._"
     shown: list[Content] = [some(pieces(_untitled(text), _PIECE), _SHOWN, more)]
     for each in record.corrections[:5] if may_write else ():
-        shown.append(f":pencil: *Proposed:* {cut(mrkdwn(each.text), _SHORT)}")
-        shown += row(button("Settled", SETTLE, each.id))
+        shown.append(
+            f":pencil: *Suggested correction:* {cut(mrkdwn(each.text), _SHORT)}"
+        )
+        shown += row(button("Mark as resolved", SETTLE, each.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
@@ -104,7 +106,7 @@ def card(
 
 
 def _untitled(text: str) -> str:
-    """Return minutes without their title, which the message has already."""
+    """Strip the title, which the message already shows."""
     return text.partition("\n")[2] if text.startswith("# Minutes of M-") else text
 
 
@@ -114,7 +116,7 @@ def _state(record: Record) -> str:
     if record.approval is not None:
         text += f" on {long_date(record.approval.approved_on)}"
         if record.approval.meeting is not None:
-            text += f" in M-{record.approval.meeting}"
+            text += f" at M-{record.approval.meeting}"
     if record.revision > 1:
         text += f" (version {record.revision})"
     if record.approval is None and record.agreed:
@@ -137,48 +139,48 @@ def _buttons(
         yield button("Approve", APPROVE, value, sure=_APPROVE, style="primary")
     if not may_write and status is MinutesStatus.CIRCULATED:
         yield from _answers(record)
-    yield button("Files", FILES, value)
-    yield button("Canvas", CANVAS, value)
+    yield button("Download", FILES, value)
+    yield button("Create canvas", CANVAS, value)
     if len(record.versions) > 1:
         yield button("Versions", VERSIONS, value)
 
 
 def _answers(record: Record) -> Iterator[ButtonElement]:
     yield button("Looks right", RIGHT, _value(record))
-    yield button("Propose a correction", CORRECT, _value(record))
+    yield button("Suggest a correction", CORRECT, _value(record))
 
 
 def _value(record: Record) -> str:
-    """Return what a button carries: the meeting and the version that is shown."""
+    """Return a button value: the meeting number and the revision shown."""
     return f"{record.meeting.number}:{record.revision}"
 
 
 def public(shown: tuple[Record, int]) -> Post:
-    """Show the channel the minutes that are circulated, or what became of them."""
+    """Render circulated minutes for the channel, or their approval."""
     record, revision = shown
     title = f"*Minutes of {name_of(record.meeting)}*"
-    read = button("Read them", MINUTES, record.meeting.number)
+    read = button("Read minutes", MINUTES, record.meeting.number)
     if record.approval is not None:
         return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
     body = "".join(each.body for each in record.versions if each.revision == revision)
-    found = pieces(_untitled(body), _PIECE)
-    last = "_There is more: press Read them._" if len(found) > _SHOWN else ""
+    parts = pieces(_untitled(body), _PIECE)
+    last = "_Click Read minutes to see the rest._" if len(parts) > _SHOWN else ""
     if revision != record.revision:
-        last = "_There is a newer version: press Read them._"
-    return Post.of(lead, found[:_SHOWN], last, _answers(record), read)
+        last = "_There's a newer version. Click Read minutes to see it._"
+    return Post.of(lead, parts[:_SHOWN], last, _answers(record), read)
 
 
 def correction(answer: Answer) -> Post:
-    """Tell those who write the minutes what somebody would correct."""
-    text = f"Somebody has proposed a correction to the minutes of M-{answer.meeting}:"
-    said = mrkdwn(answer.text)
-    read = button("Open the minutes", MINUTES, answer.meeting, answer.sig_id)
-    return Post.of(text, said, read, text=f"{text} {cut(said, _SHORT)}")
+    """Notify the minute-takers of a suggested correction."""
+    text = f"Someone has suggested a correction to the minutes of M-{answer.meeting}:"
+    suggestion = mrkdwn(answer.text)
+    read = button("Open minutes", MINUTES, answer.meeting, answer.sig_id)
+    return Post.of(text, suggestion, read, text=f"{text} {cut(suggestion, _SHORT)}")
 
 
 def versions(record: Record) -> Post:
-    """Show the texts there were, the newest first, each to be restored."""
+    """List the versions, newest first, with restore buttons."""
     meeting, shown = record.meeting, list[Content]()
     for each in record.versions[::-1][:_VERSIONS]:
         when = f", {long_date(each.made_at.date())}" if each.made_at else ""
@@ -191,76 +193,88 @@ def versions(record: Record) -> Post:
 
 
 def saved(record: Record) -> Post:
-    """Say that a text is saved, and what comes next."""
+    """Confirm a saved version and suggest the next step."""
     ref = record.meeting.ref
     text = f"Saved as version {record.revision} of the minutes of {ref}."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
-        text += " Circulate them when they are ready."
-    read = button("Minutes", MINUTES, record.meeting.number)
+        text += " You can circulate them when they're ready."
+    read = button("Open minutes", MINUTES, record.meeting.number)
     return paragraph(text, read)
 
 
 def not_taken(newer: Version) -> Post:
-    """Say that a file was not taken, because somebody saved another text meanwhile."""
+    """Explain that an upload was rejected because of a conflicting edit."""
     return paragraph(
-        f"Somebody saved version {newer.revision} since you opened the form, so your "
-        "file was not taken; it is still with you. Press Files to get the new text, "
-        "put both together, and upload that."
+        f"Your file wasn't saved, because someone else saved version {newer.revision} "
+        "after you opened the form. Please download their version, merge in your "
+        "changes and upload it again."
     )
 
 
 def sent(record: Record) -> Post:
-    """Say that the minutes are in the channel."""
+    """Confirm that the minutes have been circulated."""
     return paragraph(
-        f"The minutes of {record.meeting.ref} are circulated. Corrections come to you; "
-        "approve them in the next meeting."
+        f"The minutes of {record.meeting.ref} have been circulated. I'll send you any "
+        "corrections, and the minutes can be approved at the next meeting."
     )
 
 
 def done(record: Record) -> Post:
-    """Say that the minutes are approved."""
-    return paragraph(f"The minutes of {record.meeting.ref} are approved and locked.")
+    """Confirm that the minutes have been approved."""
+    return paragraph(
+        f"The minutes of {record.meeting.ref} have been approved and locked."
+    )
 
 
 def thanks(said: Answered) -> Post:
-    """Thank whoever said something about circulated minutes."""
+    """Acknowledge feedback on circulated minutes."""
     if said.answer.text:
-        return paragraph("Thank you. Those who write the minutes have your correction.")
-    return paragraph("Thank you." if said.is_new else "You said so already. Thank you!")
+        return paragraph(
+            "Thank you. I've passed your correction on to the minute-taker."
+        )
+    return paragraph(
+        "Thank you."
+        if said.is_new
+        else "You've already confirmed these minutes. Thank you!"
+    )
 
 
 def restored(record: Record) -> Post:
-    """Say that an older text holds again."""
+    """Confirm that an earlier version has been restored."""
     return paragraph(
-        f"The older text has been restored as version {record.revision}. Anything "
-        "recorded since then is at the end."
+        f"The earlier text has been restored as version {record.revision}. Anything "
+        "recorded since then appears at the end."
     )
 
 
 def sending(record: Record) -> Sending:
-    """Say how far the files are."""
+    """Return the progress and error messages for the download."""
     ref = record.meeting.ref
     return Sending(
-        making=f"Making the files of the minutes of {ref}…",
-        done=f"The minutes of {ref} as text and as a page, for you alone.",
+        making=f"Preparing the minutes of {ref}…",
+        done=f"Here are the minutes of {ref}, as a text file and a web page.",
         refused=f"{NO_PERMISSION} files:write.",
-        uncertain="Slack did not confirm the upload. If the files are not here, press "
-        "Files again.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the files don't appear here, click "
+            "Download again."
+        ),
         not_made=NOT_MADE,
-        nowhere="I cannot write to you directly, so I cannot send the files.",
+        nowhere="I can't send you direct messages, so I can't deliver the files.",
     )
 
 
 def canvas_made(record: Record, *, is_shared: bool) -> Post:
-    """Say where the canvas is; ``is_shared``: it is that of the group's channel."""
-    where = "You find it under Files in Slack."
+    """Say where to find the canvas. ``is_shared`` means it is the channel's canvas."""
+    where = "You'll find it under Files in Slack."
     if is_shared:
-        where = "It is the one of the group's channel, where everybody can read it."
-    return paragraph(f"The minutes of {record.meeting.ref} are a canvas now. {where}")
+        where = "It's in the group's channel, where everyone can read it."
+    return paragraph(
+        f"I've created a canvas with the minutes of {record.meeting.ref}. {where}"
+    )
 
 
 class Base(NamedTuple):
-    """What a form of minutes began with."""
+    """The revision of the minutes that an edit is based on."""
 
     number: int
     revision: int
@@ -270,15 +284,15 @@ class Base(NamedTuple):
 def text_form(
     base: Base, text: str, *, reason: str = "", newer: Version | None = None
 ) -> View:
-    """Ask for the text, a field for each part; ``newer`` is what somebody saved."""
+    """Return the edit modal, one field per section. ``newer`` is a conflicting save."""
     blocks: list[Content] = []
     if newer is not None:
         blocks.append(_MEANWHILE.format(newer.revision))
         blocks.append(mrkdwn(cut(newer.body, _THEIRS)))
     for number, part in enumerate((*rules.split(text), "")):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _LABEL)
-        hint = None if part else "A new part, for example: ## Any other business"
-        name, label = f"{_PART}{number}", label if part else "More"
+        hint = None if part else "Add a section, for example: ## Any other business"
+        name, label = f"{_PART}{number}", label if part else "New section"
         blocks.append(
             forms.text(name, label, part, limit=MAX_PART, lines=True, hint=hint)
         )
@@ -286,9 +300,9 @@ def text_form(
 
 
 def file_form(base: Base, lead: str = _WHOLE) -> View:
-    """Ask for the whole text as a file."""
-    label, endings = "The minutes as Markdown", ("md", "markdown", "txt")
-    hint = "A .md file. Files gives you the present text."
+    """Return the modal for uploading the whole text as a file."""
+    label, endings = "Minutes (Markdown)", ("md", "markdown", "txt")
+    hint = "A .md file. Click Download on the minutes to get the current text."
     file = uploads.ask(FILE, label, endings, hint=hint, required=True)
     return _form(FILE_FORM, base, (lead, file))
 
@@ -300,30 +314,32 @@ def _form(name: str, base: Base, blocks: Content, reason: str = "") -> View:
 
 
 def read_base(view: Mapping[str, Any]) -> Base:
-    """Read what a form began with."""
+    """Return the revision that the modal was opened with."""
     meta = forms.unpacked(view)
-    taken = TakesIn(**(meta.get("t") or {}))
-    return Base(int(meta.get("i") or 0), int(meta.get("v") or 0), taken)
+    included = TakesIn(**(meta.get("t") or {}))
+    return Base(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
 
 
 def read_text(typed: Mapping[str, Any]) -> str:
-    """Read the text, of all its parts."""
+    """Join the modal's sections into one text."""
     names = [name for name in typed if name.startswith(_PART)]
     names.sort(key=lambda name: int(name.removeprefix(_PART)))
     return rules.join([str(typed[name] or "") for name in names])
 
 
 def correction_form(about: About, meeting: Meeting) -> View:
-    """Ask what should read differently."""
+    """Return the modal for suggesting a correction."""
     field = forms.text(
         "text",
-        "What should read differently?",
+        "What needs correcting?",
         None,
         limit=MAX_CORRECTION,
         lines=True,
         required=True,
-        hint="Say where it is and how it should read. Those who write the minutes get "
-        "it; your name is not in the minutes.",
+        hint=(
+            "Say which passage and how it should read. This goes to the minute-taker; "
+            "your name won't appear in the minutes."
+        ),
     )
     title = f"Minutes of {meeting.ref}"
     return forms.modal(CORRECTION_FORM, about, field, title=title, submit="Send")

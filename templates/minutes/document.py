@@ -1,8 +1,8 @@
-"""The minutes as Markdown, made of what was recorded; as a page, and for Slack.
+"""Render minutes as Markdown, HTML and Slack mrkdwn.
 
-Everything people typed is escaped, so that a note cannot pose as a decision. Once
-somebody has written a text it stands as written; what was noted after it comes at its
-end, until the next version takes it in.
+All user text is escaped, so that a note cannot pose as a decision. Once someone has
+edited the minutes, their text is kept as written and later records are appended until
+the next version includes them.
 """
 
 import html
@@ -23,9 +23,9 @@ from templates.minutes.structure import structured
 from templates.text import HARD_BREAK, markdown_block, markdown_inline, mrkdwn, slug
 
 _PRESENT = "## Present"
-_LATE = "## Added after this text"
+_LATE = "## Later additions"
 _NOTHING = "*Nothing was recorded.*"
-# Not what would be read as a reference to a character (CommonMark 0.31, 6.2).
+# Except where it would start a character reference (CommonMark 0.31, 6.2).
 _LONE_AND = re.compile(r"&amp;(?!#?\w+;)")
 _DEEP = re.compile(r"(?m)^#{4,6} ")
 _HEADING = re.compile(r"#{1,6} +(?P<title>.+)")
@@ -37,7 +37,7 @@ _STYLED = re.compile(
 
 
 def text_of(record: Record) -> str:
-    """Return the minutes as they stand, in Markdown."""
+    """Return the current minutes as Markdown."""
     newest = record.newest
     if newest is None:
         return skeleton(record)
@@ -46,7 +46,7 @@ def text_of(record: Record) -> str:
 
 
 def skeleton(record: Record) -> str:
-    """Return minutes made of nothing but what was recorded."""
+    """Generate minutes from the meeting's records alone."""
     meeting = record.meeting
     parts = [
         *_head(record),
@@ -63,16 +63,17 @@ def skeleton(record: Record) -> str:
     ]
     if record.read_out:
         parts += [
-            "## Done since the last meeting",
+            "## Completed since the last meeting",
             _listed(map(_done, record.read_out)),
         ]
     return spaced("\n\n".join(parts))
 
 
 def compose(record: Record, notes: str) -> str:
-    """Return minutes made of what was recorded, followed by the full text of notes.
+    """Generate minutes from the records, followed by the full text of the notes.
 
-    Without such a text, minutes that exist stay as written but for the attendance.
+    Without notes, existing minutes are kept as written and only the attendance is
+    updated.
     """
     present = "\n\n".join([_PRESENT, *_present(record)])
     if not notes and record.newest:
@@ -84,7 +85,7 @@ def compose(record: Record, notes: str) -> str:
         "Agenda": [_item(each) for each in meeting.agenda],
         "Decisions": [_decision(each) for each in record.decisions],
         "Actions": [_action(each) for each in record.actions],
-        "Done since the last meeting": [_done(each) for each in record.read_out],
+        "Completed since the last meeting": [_done(each) for each in record.read_out],
     }
     parts = [*_head(record), present]
     parts += [f"## {name}\n\n{_listed(e)}" for name, e in sections.items() if e]
@@ -105,9 +106,9 @@ def _head(record: Record) -> tuple[str, str]:
 
 
 def _block(text: str) -> str:
-    """Return what somebody wrote as paragraphs that cannot become anything else.
+    """Escape user text as plain paragraphs.
 
-    A lone ``&`` needs no reference, and editors read it more easily without.
+    A lone ``&`` is left unescaped, which is safe and easier to edit.
     """
     return _LONE_AND.sub("&", markdown_block(text))
 
@@ -127,7 +128,7 @@ def _present(record: Record) -> Iterator[str]:
     if present.guests:
         yield f"Guests: {markdown_inline(', '.join(present.guests))}."
     if present.externals:
-        yield f"Invited externals: {present.externals}."
+        yield f"Invited guests: {present.externals}."
     if has_vote(record.meeting):
         yield quorum_line(present)
 
@@ -142,7 +143,7 @@ def _item(item: AgendaItem) -> str:
 
 
 def _notes(found: Sequence[Note], meeting: Meeting) -> Iterator[str]:
-    """Yield the notes, those about a point of the agenda under its title."""
+    """Yield the notes, grouped under their agenda items."""
     items = {each.id for each in meeting.agenda}
     loose = [each for each in found if each.agenda_item_id not in items]
     yield from (_block(each.text) for each in loose)
@@ -157,13 +158,13 @@ def _notes(found: Sequence[Note], meeting: Meeting) -> Iterator[str]:
 
 def _decision(recorded: Recorded) -> str:
     decision = recorded.decision
-    said = [kind_word(decision), STATES[decision.status], votes_line(decision)]
+    facts = [kind_word(decision), STATES[decision.status], votes_line(decision)]
     if decision.quorum_met is not None:
-        said.append("quorum met" if decision.quorum_met else "no quorum")
+        facts.append("quorum met" if decision.quorum_met else "no quorum")
     text = f"**{decision.ref}** {markdown_inline(decision.text)} "
-    text += f"({'; '.join(filter(None, said))})"
+    text += f"({'; '.join(filter(None, facts))})"
     if decision.supersedes is not None:
-        text += f" Takes the place of D-{decision.supersedes}."
+        text += f" Supersedes D-{decision.supersedes}."
     if recorded.superseded_by and decision.status is DecisionStatus.SUPERSEDED:
         text += f" Superseded by D-{recorded.superseded_by}."
     if decision.dissent:
@@ -175,22 +176,22 @@ def _done(done: Done) -> str:
     action = done.action
     facts: list[str] = [markdown_inline(done.owner)] if done.owner else []
     if action.done_on:
-        facts.append(f"done on {long_date(action.done_on)}")
+        facts.append(f"completed on {long_date(action.done_on)}")
     if action.evidence:
         facts.append(markdown_inline(action.evidence))
-    said = f" ({'; '.join(facts)})" if facts else ""
-    return f"**{done.ref}** {markdown_inline(action.title)}{said}"
+    suffix = f" ({'; '.join(facts)})" if facts else ""
+    return f"**{done.ref}** {markdown_inline(action.title)}{suffix}"
 
 
 def _action(done: Done) -> str:
     action = done.action
-    owner = markdown_inline(done.owner) if done.owner else "*needs an owner*"
+    owner = markdown_inline(done.owner) if done.owner else "*owner to be confirmed*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
     return f"**{done.ref}** {markdown_inline(action.title)} ({owner}{due})"
 
 
 def _late(record: Record, taken: TakesIn) -> list[str]:
-    """Return what was recorded after a text was written."""
+    """Return the section for records added after the text was written."""
     notes = [each for each in record.notes if each.id > taken.note]
     decisions = [each for each in record.decisions if each.decision.id > taken.decision]
     actions = [each for each in record.actions if each.action.id > taken.action]
@@ -202,7 +203,7 @@ def _late(record: Record, taken: TakesIn) -> list[str]:
 
 
 def page(record: Record, *, language: str) -> str:
-    """Return the minutes as a page that needs nothing else."""
+    """Return the minutes as a self-contained HTML page."""
     title = f"Minutes of {record.meeting.ref}: {record.meeting.title}"
     return render_html(text_of(record), title=title, language=language)
 
@@ -217,21 +218,21 @@ def files(record: Record, *, language: str) -> tuple[File, ...]:
             name=f"{name}.md",
             title=f"{title} (Markdown)",
             content=(text_of(record) + "\n").encode(),
-            description=f"{title} as text that can be edited.",
+            description=f"{title} as editable text.",
         ),
         File(
             name=f"{name}.html",
-            title=f"{title} (page)",
+            title=f"{title} (web page)",
             content=page(record, language=language).encode(),
-            description=f"{title} as a page for the browser.",
+            description=f"{title} as a web page.",
         ),
     )
 
 
 def canvas_text(record: Record) -> str:
-    """Return the minutes in the Markdown of canvases.
+    """Return the minutes in Slack's canvas Markdown.
 
-    They know three levels of headings, and read ``![](@U123)`` as a mention
+    Canvases support three heading levels and read ``![](@U123)`` as a mention
     (https://docs.slack.dev/surfaces/canvases).
     """
     text = _DEEP.sub("### ", text_of(record))
@@ -239,10 +240,9 @@ def canvas_text(record: Record) -> str:
 
 
 def shown(markdown: str) -> str:
-    """Return the text of minutes as mrkdwn; what people typed is escaped as ever.
+    """Convert minutes to escaped mrkdwn.
 
-    Character references become the characters they stand for before that, so that
-    ``Q&amp;A`` reads as it was typed.
+    Character references are decoded first, so that ``Q&amp;A`` appears as it was typed.
     """
     return "\n".join(
         _line(line) for line in markdown.split("\n") if not line.startswith("| --- ")
@@ -261,17 +261,17 @@ def _line(line: str) -> str:
 
 
 def _inline(text: str) -> str:
-    """Turn bold and italics into those of Slack.
+    """Convert Markdown bold and italics to mrkdwn.
 
-    Signs that people typed are character references here, so none of theirs is one.
+    Asterisks in user text are character references at this point, so they never match.
     """
-    found, at = [], 0
+    parts, at = [], 0
     for match in _STYLED.finditer(text):
-        sign = "*" if match["bold"] else "_"
+        marker = "*" if match["bold"] else "_"
         inner = _plain(match["bold"] or match["italic"])
-        found += [_plain(text[at : match.start()]), f"{sign}{inner}{sign}"]
+        parts += [_plain(text[at : match.start()]), f"{marker}{inner}{marker}"]
         at = match.end()
-    return "".join([*found, _plain(text[at:])])
+    return "".join([*parts, _plain(text[at:])])
 
 
 def _plain(text: str) -> str:
@@ -279,5 +279,5 @@ def _plain(text: str) -> str:
 
 
 def pieces(markdown: str, limit: int) -> list[str]:
-    """Cut the text at its lines into pieces that fit; a longer line is cut short."""
+    """Split the text at line breaks into pieces that fit, truncating long lines."""
     return packed(shown(markdown).split("\n"), limit)

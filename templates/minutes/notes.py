@@ -1,4 +1,4 @@
-"""The forms and short messages around the preview of notes."""
+"""Modals and short messages for importing meeting notes."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -25,7 +25,9 @@ MEETING_FORM = "notes_meeting_form"
 FORWARD = "notes_forward"
 REVIEW = "notes_review"
 DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
-IN_MESSAGES = paragraph("I've sent you the preview: see the *Messages* tab.")
+IN_MESSAGES = paragraph(
+    "I've sent you a preview. You'll find it in the *Messages* tab."
+)
 READING = paragraph("Reading the notes…")
 THREAD_UNREAD = paragraph(
     ":warning: Slack didn't let me read the meeting's thread, so replies there may be "
@@ -40,7 +42,7 @@ _TITLE = 300
 
 @dataclass(frozen=True, kw_only=True)
 class NotesState(Remembered):
-    """What a form remembers; ``response_url`` leads to the preview that it corrects."""
+    """The state of a notes modal. ``response_url`` updates the preview."""
 
     sig_id: Annotated[int, Under("g")] = 0
     number: Annotated[int, Under("i")] = 0
@@ -56,13 +58,13 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
     )
     # Unlike a plain text input, this one is not limited to 3,000 characters.
     text = RichTextInputElement(action_id=forms.VALUE)
-    hint = "Word, PDF, text or e-mail. An attendance report or a transcript works too."
+    hint = "Word, PDF, text or email. An attendance report or a transcript works too."
     return forms.modal(
         FORM,
         state,
         lead,
         forms.field("text", "Paste your notes or the recap", text),
-        uploads.ask("file", "Or add a file", _ENDINGS, hint=hint),
+        uploads.ask("file", "Or attach a file", _ENDINGS, hint=hint),
         forms.note("Replies in the meeting's thread are included automatically."),
         title="Add notes",
         submit="Preview",
@@ -76,7 +78,11 @@ def item_form(state: NotesState, found: Preview, owners: Mapping[str, str]) -> V
     item = Item(kind=ItemKind.ACTION, text="") if is_new else items[state.index]
     kinds = {ItemKind.ACTION.value: "Action", ItemKind.DECISION.value: "Decision"}
     who = f"The notes say “{item.written[:200]}”." if item.written else None
-    when = "Leave it empty for the next meeting." if found.next_meeting else None
+    when = (
+        "Leave empty to use the date of the next meeting."
+        if found.next_meeting
+        else None
+    )
     return forms.modal(
         ITEM_FORM,
         state,
@@ -86,7 +92,7 @@ def item_form(state: NotesState, found: Preview, owners: Mapping[str, str]) -> V
         ),
         forms.many("owners", "Owner (for an action)", owners, item.owners, hint=who),
         forms.day("due", "Due date (for an action)", item.due, hint=when),
-        title="Add an item" if is_new else "Correct an item",
+        title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
 
@@ -109,7 +115,7 @@ def meeting_form(state: NotesState, found: Preview) -> View:
         forms.menu("meeting", "Meeting", meetings, chosen, required=True),
         forms.day(
             "day",
-            "If it isn't listed: its day",
+            "Date, if it isn't listed",
             None if draft.meeting else draft.held_on,
         ),
         forms.many("present", "Present", clusters, draft.attendance.present),
@@ -122,10 +128,10 @@ def meeting_form(state: NotesState, found: Preview) -> View:
 def saved(done: Imported) -> Post:
     """Say what was saved, and offer the next step."""
     meeting = done.record.meeting
-    read = button("Open the minutes", MINUTES, meeting.number, done.sig_id)
+    read = button("Open minutes", MINUTES, meeting.number, done.sig_id)
     if done.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
-        text = f"The attendance of {named(meeting)} has been saved: {present} present."
+        text = f"Attendance at {named(meeting)} has been saved: {present} present."
         is_written = done.record.newest is not None
         return paragraph(
             text, read if is_written else requests.add_button(done.sig_id, meeting)
@@ -143,7 +149,7 @@ def saved(done: Imported) -> Post:
     text += f": {changes}." if changes else "."
     unowned = [each.action for each in done.record.actions if each.action.needs_owner]
     if done.actions > len(unowned):
-        text += " I'm letting the owners know."
+        text += " I'll let the owners know."
     rows = (
         section(
             f"*{each.ref}* {cut(mrkdwn(each.title), _TITLE)} has no owner yet.",
@@ -155,26 +161,26 @@ def saved(done: Imported) -> Post:
 
 
 def not_allowed(found: Preview) -> Post:
-    """Offer somebody who may not write minutes to pass their notes on."""
+    """Offer to forward the notes of someone who may not write minutes."""
     text = (
         "These look like meeting notes. Only the chair, the secretariat and editors "
-        "can post minutes, so I've kept your text. Shall I pass it on?"
+        "can post minutes. Shall I forward your notes to them?"
     )
     place = found.sig_id, found.draft.token, 0
-    return paragraph(text, button("Pass it on", FORWARD, *place, style="primary"))
+    return paragraph(text, button("Forward notes", FORWARD, *place, style="primary"))
 
 
 def passed_on(user_ids: Iterable[str]) -> Post:
-    """Say who gets the notes."""
+    """Confirm who the notes were forwarded to."""
     names = series([f"<@{each}>" for each in user_ids])
-    return paragraph(f"Thank you. I've passed your notes on to {names}.")
+    return paragraph(f"Thank you. I've forwarded your notes to {names}.")
 
 
 def forwarded(found: tuple[str, Preview]) -> Post:
     """Tell the minute-taker that a member has sent notes."""
     sender, preview = found
     who = f"<@{sender}>" if sender else "A member"
-    about = f" of {named(preview.meeting)}" if preview.meeting else " of a meeting"
+    about = f" from {named(preview.meeting)}" if preview.meeting else " from a meeting"
     place = preview.sig_id, preview.draft.token, 0
-    review = button("Review them", REVIEW, *place, style="primary")
+    review = button("Review notes", REVIEW, *place, style="primary")
     return paragraph(f":memo: {who} has sent you notes{about}.", review)

@@ -1,4 +1,4 @@
-"""The preview of notes: meeting, attendance, and the proposals to tick."""
+"""The preview of parsed notes: the meeting, attendance and items to confirm."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
@@ -43,10 +43,10 @@ _HEADINGS = {
     ItemKind.CANCEL: "Saved earlier, but not in these notes",
 }
 _SOURCES = {
-    TextKind.ATTENDANCE_REPORT: "From this report I keep only who attended.",
+    TextKind.ATTENDANCE_REPORT: "I'll only save the attendance from this report.",
     TextKind.TRANSCRIPT: (
-        "This is a transcript. I keep only who spoke. For decisions and actions, send "
-        "me the recap from Teams, Zoom or Meet, or your own notes."
+        "This is a transcript, so I'll only record who spoke. For decisions and "
+        "actions, send me the recap from Teams, Zoom or Meet, or your own notes."
     ),
 }
 _DISCARD = Sure(
@@ -55,7 +55,7 @@ _DISCARD = Sure(
 
 
 class Place(NamedTuple):
-    """Which draft an element belongs to, and to which of its items."""
+    """Identifies the draft and item that a Slack element belongs to."""
 
     sig_id: int
     token: str
@@ -63,7 +63,7 @@ class Place(NamedTuple):
 
     @classmethod
     def read(cls, value: str) -> "Place":
-        """Read it from a button's value or a block id."""
+        """Parse a button value or block id."""
         sig_id, token, item, *_ = value.split(":")
         return cls(int(sig_id), token, int(item))
 
@@ -87,7 +87,7 @@ def preview(found: Preview, *, at: int = 0) -> Post:
 
 
 def read_ticks(body: Mapping[str, Any]) -> dict[int, bool]:
-    """Read which items are ticked in the message that was used, by their index."""
+    """Return the checkbox states in the clicked message, by item index."""
     values = (body.get("state") or {}).get("values") or {}
     states = {block: each[TICK] for block, each in values.items() if TICK in each}
     states |= {e["block_id"]: e for e in body["actions"] if e["action_id"] == TICK}
@@ -102,7 +102,7 @@ def _place(found: Preview, index: int) -> Place:
 
 
 def _block_id(found: Preview, index: int, what: str) -> str:
-    """Return an id that changes with each correction: Slack keeps a block's state."""
+    """Return a block id that changes with each edit, as Slack caches state by id."""
     return ":".join(map(str, (*_place(found, index), found.draft.revision, what)))
 
 
@@ -126,21 +126,22 @@ def _warnings(found: Preview) -> Iterator[str]:
         why = "" if is_past else ", which hasn't taken place"
         yield f"These notes seem to be for M-{draft.stated_meeting}{why}."
     if meeting is None:
-        other = "another meeting or day" if found.meetings else "another day"
+        other = "another meeting or date" if found.meetings else "another date"
         yield (
-            f"I have no meeting on {long_date(draft.held_on)}, so saving will add one. "
-            f"Press *Change* for {other}."
+            f"There's no meeting on {long_date(draft.held_on)}, so saving will add "
+            f"one. Click *Change* to select {other}."
         )
     elif found.is_locked:
         yield (
-            f"The minutes of {meeting.ref} have been approved and can't be changed. If "
-            "this is another meeting, press *Change*."
+            f"The minutes of {meeting.ref} have been approved and can't be edited. If "
+            "these notes are for another meeting, click *Change*."
         )
     else:
         if draft.stated_on and draft.stated_on != draft.held_on:
             yield (
-                f"This is dated {long_date(draft.stated_on)}, but {meeting.ref} was on "
-                f"{long_date(draft.held_on)}. If it's another meeting, press *Change*."
+                f"These notes are dated {long_date(draft.stated_on)}, but "
+                f"{meeting.ref} was on {long_date(draft.held_on)}. If they're for "
+                "another meeting, click *Change*."
             )
         if draft.text and meeting.minutes_status is not MinutesStatus.NONE:
             yield (
@@ -158,11 +159,14 @@ def _remarks(found: Preview, start: int) -> Iterator[str]:
         return
     if len(draft.items) > PAGE_SIZE:
         last = min(start + PAGE_SIZE, len(draft.items))
-        yield f"Items {start + 1} to {last} of {len(draft.items)}, on several pages."
+        yield f"Showing items {start + 1} to {last} of {len(draft.items)}."
     if not draft.items:
         yield "I found no decisions or actions. You can add them below."
     elif not all(each.selected for each in draft.items):
-        yield "Only ticked items are saved; I don't tick what I'm unsure of."
+        yield (
+            "Only ticked items will be saved. I've left the ones I'm unsure about "
+            "unticked."
+        )
     if found.replies:
         yield f"Includes {count(found.replies, 'note')} from Slack."
     yield "The minutes will include the full text."
@@ -184,7 +188,9 @@ def _items(found: Preview, start: int) -> Iterator[Content]:
         yield section(text, tick, block_id=_block_id(found, index, "item"))
         if item.candidates:
             menu = _menu(
-                OWNER, "Who is meant?", dict([*item.candidates.items()][:_CANDIDATES])
+                OWNER,
+                "Select the owner",
+                dict([*item.candidates.items()][:_CANDIDATES]),
             )
             yield ActionsBlock(
                 block_id=_block_id(found, index, "owner"), elements=[menu]
@@ -213,7 +219,7 @@ def _owner(found: Preview, item: Item) -> str:
         parts = [f"All {count(len(found.clusters), 'cluster')}"]
     if item.written:
         written = cut(mrkdwn(item.written), _LABEL)
-        why = "could be several" if item.candidates else "isn't in the group"
+        why = "matches several names" if item.candidates else "isn't in the group"
         parts.append(f":grey_question: “{written}” {why}")
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
 
@@ -223,10 +229,10 @@ def _due(found: Preview, item: Item) -> str:
         past = " :warning: in the past" if item.due < found.today else ""
         return f"due {long_date(item.due)}{past}"
     if item.numbers:
-        return "same date"
+        return "same due date"
     if found.next_meeting:
         return f"due {long_date(found.next_meeting)} (next meeting)"
-    return "no date"
+    return "no due date"
 
 
 def _names(found: Preview, keys: Iterable[str]) -> str:
@@ -248,7 +254,7 @@ def _corrections(found: Preview, start: int) -> Content:
         if item.kind in {ItemKind.DECISION, ItemKind.ACTION}
     }
     add = button("Add an item", NEW_ITEM, *_place(found, len(found.draft.items)))
-    menus = [_menu(CORRECT, "Correct an item", choices)] if choices else []
+    menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
     return ActionsBlock(
         block_id=_block_id(found, start, "correct"), elements=[*menus, add]
     )

@@ -1,4 +1,4 @@
-"""The message that asks for a meeting's notes, and the answers to its buttons."""
+"""The request for a past meeting's notes, and the replies to its buttons."""
 
 from slack_sdk.models.blocks import ButtonElement
 
@@ -36,12 +36,10 @@ def request(found: MissingMinutes) -> Post:
         text += " This is my last reminder."
     buttons = [add_button(sig.id, meeting)]
     if meeting.minutes_status is MinutesStatus.DRAFT:
-        buttons.append(button("Open the draft", MINUTES, meeting.number, sig.id))
+        buttons.append(button("Open draft", MINUTES, meeting.number, sig.id))
     buttons.append(button("No minutes needed", WAIVE, sig.id, meeting.number))
     if meeting.is_coming or meeting.is_assumed_held:
-        buttons.append(
-            button("It did not take place", NOT_HELD, sig.id, meeting.number)
-        )
+        buttons.append(button("It didn't take place", NOT_HELD, sig.id, meeting.number))
     return paragraph(text, *buttons)
 
 
@@ -54,7 +52,7 @@ def waived(sig_id: int, meeting: Meeting) -> Post:
 def not_held(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that a meeting no longer counts as held."""
     text = (
-        f"{named(meeting)} has been marked as cancelled. Anything on its agenda moves "
+        f"{named(meeting)} has been marked as cancelled. Its agenda items will move "
         "to the next meeting."
     )
     return paragraph(text, button("Undo", WAS_HELD, sig_id, meeting.number))
@@ -63,5 +61,5 @@ def not_held(sig_id: int, meeting: Meeting) -> Post:
 def was_held(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that a meeting counts as held again."""
     return paragraph(
-        f"{named(meeting)} counts as held again.", add_button(sig_id, meeting)
+        f"{named(meeting)} has been marked as held again.", add_button(sig_id, meeting)
     )

@@ -1,6 +1,6 @@
-"""Converts the text of notes to Markdown: headings, lists and tables stay as they are.
+"""Convert notes to Markdown, preserving headings, lists and tables.
 
-Everything else is escaped, so the text cannot bring markup of its own into the minutes.
+Everything else is escaped, so the text cannot inject markup into the minutes.
 """
 
 import re
@@ -75,7 +75,7 @@ def _table(lines: Sequence[str]) -> Iterator[str]:
 
 
 def _inline(text: str) -> str:
-    """Escape a line; of its formatting only bold is kept."""
+    """Escape a line, keeping only its bold formatting."""
     parts = []
     for index, part in enumerate(_BOLD.split(text.strip())):
         escaped = str(markdown_inline(part))

@@ -1,4 +1,4 @@
-"""A poll as a message: the question in the channel, its state, the chairs' result."""
+"""Date polls in Slack: the channel post, the personal card and the result."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -32,78 +32,78 @@ CANCEL = "poll_cancel"
 DECIDE = "poll_decide"
 MODES: Mapping[str, str] = {
     "online": "Online",
-    "in_person": "In one place",
-    "hybrid": "Both: in one place and online",
+    "in_person": "In person",
+    "hybrid": "Hybrid",
 }
 RULE = (
-    "One voice per cluster: of several people of a cluster the best answer counts, for "
-    "each time."
+    "Each cluster counts once. If several of its members vote, the most positive "
+    "answer for each time counts."
 )
 TIE_RULE = (
-    "First is the time at which most clusters can come (yes or if need be); if two are "
-    "equal, the one with more yes, then the earlier one."
+    "Times are ranked by how many clusters can attend (yes or if need be). Ties go to "
+    "the time with more yes votes, then to the earlier one."
 )
 _TITLE = 600
 _NAMES = 500
 
 
 def value(poll: Poll, sig_id: int, slot_id: int = 0) -> str:
-    """Return what a button carries: the poll, its group, and one of its times."""
+    """Return a button value: the poll, group and slot ids."""
     return f"{poll.id}:{sig_id}:{slot_id}"
 
 
 def named(poll: Poll) -> str:
-    """Return the poll with its title."""
+    """Return the poll's reference and title in bold."""
     return f"*{poll.ref}: {cut(mrkdwn(poll.title), _TITLE)}*"
 
 
 def facts(poll: Poll) -> str:
-    """Return how long the meeting is, and where."""
-    found = [length(poll.duration_minutes), MODES.get(poll.mode, poll.mode)]
-    return " · ".join(filter(None, (*found, cut(mrkdwn(poll.place), _NAMES))))
+    """Return the meeting's duration, format and location."""
+    parts = [length(poll.duration_minutes), MODES.get(poll.mode, poll.mode)]
+    return " · ".join(filter(None, (*parts, cut(mrkdwn(poll.place), _NAMES))))
 
 
 def when(slot: Slot) -> str:
-    """Return a time as its reader's clock shows it."""
+    """Return a slot's start, which Slack shows in the reader's time zone."""
     return f"*{reader_time(slot.starts_at)}*"
 
 
 def deadline(poll: Poll) -> str:
-    """Return until when people answer."""
+    """Return the voting deadline in the reader's time zone."""
     return reader_time(poll.deadline_at)
 
 
 def counts(board: Board, count: Count) -> str:
-    """Return who can come at a time: clusters, never people."""
+    """Return the votes for one slot, naming clusters but never people."""
     groups = {
         PollAnswer.YES: (":white_check_mark:", count.yes),
         PollAnswer.IF_NEED_BE: (":large_yellow_circle:", count.if_need_be),
         PollAnswer.NO: (":x:", count.no),
     }
-    said = [
-        f"{sign} {len(found)} {answer.word.lower()} ({_named(board, found)})"
-        for answer, (sign, found) in groups.items()
-        if found
+    parts = [
+        f"{emoji} {len(clusters)} {answer.word.lower()} ({_named(board, clusters)})"
+        for answer, (emoji, clusters) in groups.items()
+        if clusters
     ]
-    return " · ".join(said) or "No answer yet."
+    return " · ".join(parts) or "No votes yet."
 
 
 def fairness(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
-    """Say in which places a time is outside working hours; nothing where in none."""
-    found = unsocial(moment, minutes, tuple(zones))
-    early = [f"{city(zone)} ({there:%H:%M})" for zone, there in found.early]
-    late = [f"{city(zone)} (until {there:%H:%M})" for zone, there in found.late]
-    said = [
+    """List the cities where a time is outside working hours, if any."""
+    outside = unsocial(moment, minutes, tuple(zones))
+    early = [f"{city(zone)} ({there:%H:%M})" for zone, there in outside.early]
+    late = [f"{city(zone)} (until {there:%H:%M})" for zone, there in outside.late]
+    parts = [
         f"early for {', '.join(early)}" if early else "",
         f"late for {', '.join(late)}" if late else "",
     ]
-    return cut("; ".join(each for each in said if each), _NAMES)
+    return cut("; ".join(each for each in parts if each), _NAMES)
 
 
 def taking_part(board: Board) -> str:
-    """Return how many clusters have answered."""
+    """Return how many clusters have voted."""
     seats, answered = len(board.tally.seats), len(board.tally.answered)
-    return f"{answered} of {seats} clusters have answered."
+    return f"{answered} of {seats} clusters have voted."
 
 
 def _named(board: Board, keys: Iterable[str]) -> str:
@@ -112,7 +112,7 @@ def _named(board: Board, keys: Iterable[str]) -> str:
 
 
 def city(zone: str) -> str:
-    """Return the place that a zone is called after."""
+    """Return the city that a time zone is named after."""
     return mrkdwn(place_of(zone))
 
 
@@ -120,25 +120,25 @@ FEATURE = "polls"
 _PLACES = "Outside 9:00 to 17:00"
 _CLOSE = Sure(
     "Close the poll now?",
-    "Nobody can answer any more. You choose a time next.",
+    "Voting will end, and you can then select a time.",
     "Yes",
     "No",
 )
 _CANCEL = Sure(
     "Cancel the poll?",
-    "The answers are of no use then, and none is chosen.",
+    "The votes won't be used and no meeting will be scheduled.",
     "Yes",
     "No",
 )
 
 
 def question(board: Board) -> Post:
-    """Return what stands in the channel: the times, the count, how to answer."""
+    """Render the channel post: the times, the votes so far and the vote button."""
     return _shown(board, _answer(board))
 
 
 def card(board: Board) -> Post:
-    """Show one poll to one reader, with what they may do about it."""
+    """Show a poll to one reader, with the buttons available to them."""
     if board.may_lead and board.poll.state is PollState.CLOSED:
         return result(board)
     return _shown(board, _buttons(board))
@@ -151,89 +151,90 @@ def _shown(board: Board, buttons: Iterable[ButtonElement]) -> Post:
 
 
 def result(board: Board) -> Post:
-    """Tell those who lead the group what came out, the winner first."""
+    """Show the result to the chair or secretariat, best time first."""
     poll = board.poll
     if poll.state is not PollState.CLOSED:
         return card(board)
-    head = f"{named(poll)} is closed. {taking_part(board)}"
+    head = f"{named(poll)} has closed. {taking_part(board)}"
     if not board.tally.answered:
-        head += " With no answer there is no winner: give more time, or choose one."
+        head += " You can extend the deadline or select a time yourself."
     elif not _choosable(board):
-        head += " All its times are over: ask for new ones with `/meeting poll`."
+        head += (
+            " All the proposed times have passed. Start a new poll with `/meeting "
+            "poll`."
+        )
     else:
-        head += " Choose a time, and the meeting is made and announced."
+        head += " Select a time and I'll schedule and announce the meeting."
     slots = [_choice(board, count) for count in board.tally.ranked]
     return Post.of(head, slots, _buttons(board), forms.note(f"{TIE_RULE} {RULE}"))
 
 
 def reminder(board: Board) -> Post:
-    """Ask somebody, in private, whose cluster has not answered."""
+    """Privately remind someone whose cluster has not voted."""
     poll = board.poll
     text = (
-        f"Your cluster has not answered {named(poll)} yet. It is open until "
-        f"{deadline(poll)}. One answer per cluster is enough."
+        f"Your cluster hasn't voted in {named(poll)} yet. Voting closes "
+        f"{deadline(poll)}. One vote per cluster is enough."
     )
     return _with_buttons(text, board)
 
 
 def zone_corrected(board: Board) -> Post:
-    """Tell somebody who answered that the times are others than they saw."""
+    """Notify a voter that the poll's time zone, and so its times, have changed."""
     poll = board.poll
     text = (
-        f"The time zone of {named(poll)} was corrected: its times are in "
-        f"{city(poll.zone)} time now. Your answers are kept. Please look whether they "
-        "still hold:"
+        f"The time zone of {named(poll)} has been corrected to {city(poll.zone)} "
+        "time. I've kept your answers, so please check that they still apply:"
     )
     return _with_buttons("\n".join((text, *map(when, poll.slots))), board)
 
 
 def opened(poll: Poll) -> Post:
-    """Say that a poll is on its way."""
+    """Confirm a new poll to its creator."""
     return paragraph(
-        f"{named(poll)} goes to the channel now. I remind those who have not "
-        "answered, in private, and bring you the result at the deadline: "
-        f"{deadline(poll)}. `/meeting poll {poll.number}` shows how it stands."
+        f"I'm posting {named(poll)} in the channel. I'll privately remind anyone who "
+        f"hasn't voted and send you the result when it closes ({deadline(poll)}). To "
+        f"check progress, use `/meeting poll {poll.number}`."
     )
 
 
 def answered(poll: Poll) -> Post:
-    """Say that an answer is in."""
+    """Confirm a vote."""
     return paragraph(
-        f"Thank you, your answer to {named(poll)} is in. You can change it until "
-        f"{deadline(poll)}: press *Answer* again."
+        f"Thank you for voting in {named(poll)}. You can change your answers until "
+        f"{deadline(poll)} by clicking *Vote* again."
     )
 
 
 def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
-    """List the polls, a page at a time."""
+    """Show one page of polls."""
     if not polls:
-        return paragraph(
-            "No polls yet. The chair asks for a date with `/meeting poll`."
-        )
+        return paragraph("No polls yet. The chair can start one with `/meeting poll`.")
     page, lines, rows = pages.Page(polls, offset), [], []
     head = f"*{words.count(page.total, 'poll')}*{page.shown}"
     for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
         lines.append(f"{named(poll)}\n{poll.state.word}{until}")
-        rows.append(section(lines[-1], button("Show", SHOW, value(poll, sig_id))))
+        rows.append(section(lines[-1], button("View", SHOW, value(poll, sig_id))))
     return Post.of(head, rows, page.buttons(FEATURE), text=spoken(head, *lines))
 
 
 def _head(board: Board) -> str:
     poll = board.poll
-    said = {
-        PollState.OPEN: "When can your cluster come? Please answer until "
-        f"{deadline(poll)}.",
-        PollState.CLOSED: "The time for answers is over; the chair chooses now.",
-        PollState.CANCELLED: "This poll was cancelled.",
-        PollState.DECIDED: f"Decided: *{board.meeting_ref}*. "
-        f"`/meeting show {board.meeting_ref}` shows when and where.",
+    status = {
+        PollState.OPEN: f"When can your cluster attend? Vote by {deadline(poll)}.",
+        PollState.CLOSED: "Voting has closed. The chair will now select a time.",
+        PollState.CANCELLED: "This poll has been cancelled.",
+        PollState.DECIDED: (
+            f"The meeting has been scheduled as *{board.meeting_ref}*. For details, "
+            f"use `/meeting show {board.meeting_ref}`."
+        ),
     }[poll.state]
-    return f"{named(poll)}\n{facts(poll)}\n{said}"
+    return f"{named(poll)}\n{facts(poll)}\n{status}"
 
 
 def _about(board: Board, count: Count) -> str:
-    """Return a time, who can come, and for whom it is early or late."""
+    """Describe a slot: its time, its votes and where it is outside working hours."""
     poll = board.poll
     slot = poll.slot(count.slot_id)
     if slot is None:
@@ -246,15 +247,15 @@ def _about(board: Board, count: Count) -> str:
 
 
 def _choice(board: Board, count: Count) -> SectionBlock:
-    """Return a time with the button that makes the meeting."""
+    """Return a slot with the button that schedules the meeting."""
     is_winner = count == board.tally.ranked[0] and bool(board.tally.answered)
     text = _about(board, count)
     if is_winner:
         text = f":trophy: *{_why(board)}*\n{text}"
     if count not in _choosable(board):
-        return section(f"{text}\n_This time is over._")
+        return section(f"{text}\n_This time has passed._")
     choose = button(
-        "Make this the meeting",
+        "Schedule this time",
         DECIDE,
         value(board.poll, board.sig_id, count.slot_id),
         style="primary" if is_winner else None,
@@ -263,13 +264,13 @@ def _choice(board: Board, count: Count) -> SectionBlock:
 
 
 def _why(board: Board) -> str:
-    """Say why the winner is first, where another time is as good."""
+    """Explain why the top slot won, including any tie-break."""
     first, *others = board.tally.ranked
     if not others or first.can_come > others[0].can_come:
-        return "Most clusters can come"
+        return "Suits the most clusters"
     if len(first.yes) > len(others[0].yes):
-        return "As many can come as at another time, and more said yes"
-    return "As good as another time, and earlier"
+        return "Tied on availability, but has more yes votes"
+    return "The earliest of the best times"
 
 
 def _choosable(board: Board) -> Sequence[Count]:
@@ -277,25 +278,25 @@ def _choosable(board: Board) -> Sequence[Count]:
 
 
 def _buttons(board: Board) -> Iterator[ButtonElement]:
-    poll, carried = board.poll, value(board.poll, board.sig_id)
+    poll, button_value = board.poll, value(board.poll, board.sig_id)
     if board.may_answer:
         yield from _answer(board)
     if not board.may_lead or poll.is_ended:
         return
     if poll.is_open:
-        yield button("Close now", CLOSE, carried, sure=_CLOSE)
-    more = "Change the deadline" if poll.is_open else "Give more time"
-    yield button(more, DEADLINE, carried)
-    yield button("Correct the time zone", ZONE, carried)
-    yield button("Cancel the poll", CANCEL, carried, sure=_CANCEL)
+        yield button("Close now", CLOSE, button_value, sure=_CLOSE)
+    more = "Change deadline" if poll.is_open else "Extend deadline"
+    yield button(more, DEADLINE, button_value)
+    yield button("Change time zone", ZONE, button_value)
+    yield button("Cancel poll", CANCEL, button_value, sure=_CANCEL)
 
 
 def _answer(board: Board) -> Iterator[ButtonElement]:
     if board.poll.is_open:
-        carried = value(board.poll, board.sig_id)
-        yield button("Answer", ANSWER, carried, style="primary")
+        button_value = value(board.poll, board.sig_id)
+        yield button("Vote", ANSWER, button_value, style="primary")
 
 
 def _with_buttons(text: str, board: Board) -> Post:
-    shown = button("Show the poll", SHOW, value(board.poll, board.sig_id))
-    return Post.of(text, _answer(board), shown, text=spoken(text))
+    view_button = button("View poll", SHOW, value(board.poll, board.sig_id))
+    return Post.of(text, _answer(board), view_button, text=spoken(text))

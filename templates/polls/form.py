@@ -1,4 +1,4 @@
-"""The forms of polls: a new one, one's own answers, another deadline, another zone."""
+"""Poll modals: create a poll, vote, and change the deadline or time zone."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -27,17 +27,18 @@ MORE = "poll_more"
 _SLOT = "slot_"
 _TIMES = "times"
 _MOVED = (
-    ":warning: The time zone of this poll was corrected while you answered. Your "
-    "answers are below, not saved yet: look at the times again, then press *Save*."
+    ":warning: The poll's time zone was changed while you were voting, so your "
+    "answers haven't been saved yet. Please check the times again and click *Save*."
 )
 
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """What a form is about.
+    """The state of a poll modal.
 
-    ``nonce`` makes a repeated submission the same poll, ``zone`` is the one in which
-    times were shown, ``shown`` and ``generation`` belong to the fields for times.
+    ``nonce`` makes repeated submissions idempotent. ``zone`` is the time zone that the
+    times were shown in. ``shown`` is the number of time fields, and ``generation``
+    changes their ids when they are refilled.
     """
 
     sig_id: Annotated[int, Under("g")] = 0
@@ -50,7 +51,7 @@ class Form(Remembered):
 
 
 def read(view: Mapping[str, Any]) -> tuple[Form, Values]:
-    """Read a form of this feature: what it is about, and what was typed."""
+    """Return a poll modal's state and input."""
     values = forms.read_typed(view)
     for number, time in enumerate(values.pop(_TIMES, ()), start=1):
         values[f"day_{number}"], values[f"time_{number}"] = time.split("T")
@@ -58,25 +59,25 @@ def read(view: Mapping[str, Any]) -> tuple[Form, Values]:
 
 
 def read_answers(values: Values) -> Mapping[int, str]:
-    """Read what was chosen for each time, by its id."""
+    """Return the selected answer for each slot id."""
     return {
-        int(name.removeprefix(_SLOT)): str(said)
-        for name, said in values.items()
-        if name.startswith(_SLOT) and said
+        int(name.removeprefix(_SLOT)): str(answer)
+        for name, answer in values.items()
+        if name.startswith(_SLOT) and answer
     }
 
 
 def short(about: Form, draft: Draft) -> View:
-    """Return the form for a new poll as it starts: which of the times that suit?"""
-    found = {f"{local:%Y-%m-%dT%H:%M}": local for local, _ in draft.times()}
-    if not found:
+    """Return the collapsed modal for a new poll, with suggested times to tick."""
+    suggested = {f"{local:%Y-%m-%dT%H:%M}": local for local, _ in draft.times()}
+    if not suggested:
         return new(about, draft)
     times = forms.ticks(
         _TIMES,
-        "Which times do you ask about?",
-        {each: f"{local:%A %-d %B, %H:%M}" for each, local in found.items()},
-        found,
-        hint="They suit most members. For others press More options.",
+        "Times to offer",
+        {each: f"{local:%A %-d %B, %H:%M}" for each, local in suggested.items()},
+        suggested,
+        hint="These suit most members. For other times, click More options.",
         required=True,
     )
     title, *others = _details(draft)
@@ -84,91 +85,95 @@ def short(about: Form, draft: Draft) -> View:
 
 
 def new(about: Form, draft: Draft) -> View:
-    """Return the whole form for a new poll."""
+    """Return the expanded modal for a new poll."""
     typed, blocks = Typed(draft.values).raw, _details(draft)
     # Slack keeps what an input holds as long as its ids stay the same.
     fresh = f"{forms.VALUE}_{draft.generation}" if draft.generation else forms.VALUE
     for number in range(1, draft.shown + 1):
         day, time = f"day_{number}", f"time_{number}"
         blocks += [
-            forms.day(day, f"Time {number}: day", typed(day), action_id=fresh),
-            forms.time(time, f"Time {number}: time", typed(time), action_id=fresh),
+            forms.day(day, f"Option {number}: date", typed(day), action_id=fresh),
+            forms.time(time, f"Option {number}: time", typed(time), action_id=fresh),
         ]
-    more = [button("More times", MORE, "more")] if draft.shown < MOST_SLOTS else []
+    more = [button("Add more times", MORE, "more")] if draft.shown < MOST_SLOTS else []
     blocks += row(button("Suggest times", SUGGEST, "suggest"), *more)
     return _asking(about, [*blocks, _fairness(draft)])
 
 
 def ballot(about: Form, sheet: Sheet) -> View:
-    """Return the form in which one person answers."""
+    """Return the voting modal."""
     poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
     blocks: list[Content] = [] if sheet.is_saved else [_MOVED]
     blocks.append(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}")
     for number, slot in enumerate(poll.slots, start=1):
-        name, label = f"{_SLOT}{slot.id}", f"Time {number}: can your cluster come?"
-        asked = forms.radios(name, label, answers, sheet.answers.get(slot.id))
-        blocks += [polls.when(slot), asked]
+        name, label = f"{_SLOT}{slot.id}", f"Option {number}: can your cluster attend?"
+        radios = forms.radios(name, label, answers, sheet.answers.get(slot.id))
+        blocks += [polls.when(slot), radios]
     blocks.append(forms.note(polls.RULE))
     return forms.modal(BALLOT, about, blocks, title=poll.ref)
 
 
 def deadline(about: Form, poll: Poll) -> View:
-    """Return the form for another deadline."""
+    """Return the modal for changing the deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
     city = polls.city(poll.zone)
     blocks = (
-        f"{polls.named(poll)}: answers until {polls.deadline(poll)} so far.",
+        f"The current deadline for {polls.named(poll)} is {polls.deadline(poll)}.",
         _deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
-        forms.note(f"What the clocks show in {city}. A closed poll opens again."),
+        forms.note(
+            f"Enter the deadline in {city} time. If the poll has closed, it will "
+            "reopen."
+        ),
     )
     return forms.modal(NEW_DEADLINE, about, blocks, title="Deadline")
 
 
 def zone(about: Form, poll: Poll) -> View:
-    """Return the form for another zone of all times."""
-    said = (
-        f"{polls.named(poll)}: the times keep what the clocks show, in another "
-        "zone. Answers are kept, and those who answered are told."
+    """Return the modal for changing the poll's time zone."""
+    intro = (
+        f"The times in {polls.named(poll)} will stay as written, but in the new time "
+        "zone. I'll keep the votes and notify everyone who has voted."
     )
-    asks = form.zone(poll.zone, hint="Type the name of a large city.")
-    return forms.modal(NEW_ZONE, about, said, asks, title="Time zone")
+    menu = form.zone(poll.zone, hint="Type the name of a large city.")
+    return forms.modal(NEW_ZONE, about, intro, menu, title="Time zone")
 
 
 def _details(draft: Draft) -> list[Block]:
-    """Ask all about a poll but its times."""
+    """Return the inputs for everything except the times."""
     typed, lengths = Typed(draft.values).raw, {str(e): length(e) for e in DURATIONS}
-    called, meet = "What is the meeting called?", "Where do people meet?"
-    link = "If you have one already; it begins with https://"
-    clocks = "All times of this form are what the clocks show there."
+    title_label, format_label = "Meeting title", "Format"
+    link = "If you already have one. It must start with https://"
+    zone_hint = "All times in this form are in this time zone."
     return [
-        forms.text("title", called, typed("title"), limit=TITLE_LIMIT, required=True),
-        forms.menu(
-            "minutes", "How long is it?", lengths, typed("minutes"), required=True
-        ),
-        forms.menu("mode", meet, polls.MODES, typed("mode"), required=True),
         forms.text(
-            "join_url", "Link", typed("join_url"), limit=ADDRESS_LIMIT, hint=link
+            "title", title_label, typed("title"), limit=TITLE_LIMIT, required=True
         ),
-        forms.text("place", "Place", typed("place"), limit=ADDRESS_LIMIT),
-        form.zone(typed("zone"), hint=clocks),
+        forms.menu("minutes", "Duration", lengths, typed("minutes"), required=True),
+        forms.menu("mode", format_label, polls.MODES, typed("mode"), required=True),
+        forms.text(
+            "join_url", "Join link", typed("join_url"), limit=ADDRESS_LIMIT, hint=link
+        ),
+        forms.text("place", "Location", typed("place"), limit=ADDRESS_LIMIT),
+        form.zone(typed("zone"), hint=zone_hint),
         *_deadline(typed("deadline_day"), typed("deadline_time")),
     ]
 
 
 def _deadline(day: str, time: str) -> list[Block]:
     return [
-        forms.day("deadline_day", "Answers until: day", day),
-        forms.time("deadline_time", "Answers until: time", time),
+        forms.day("deadline_day", "Voting deadline: date", day),
+        forms.time("deadline_time", "Voting deadline: time", time),
     ]
 
 
 def _fairness(draft: Draft) -> Block:
-    """Say, once times were suggested, for whom each is early or late."""
+    """Explain the suggest button, or flag suggested times outside working hours."""
     if not draft.generation:
         return forms.note(
-            "_Suggest times_ fills the empty fields: working days that are no public "
-            "holiday, from 9:00 to 17:00 for all members where that is possible."
+            "_Suggest times_ fills the empty fields with working days, avoiding "
+            "public holidays and keeping to 9:00 to 17:00 for all members where "
+            "possible."
         )
     lines = [
         f"{local:%-d %B, %H:%M}: {note}"
@@ -176,12 +181,10 @@ def _fairness(draft: Draft) -> Block:
         if (note := polls.fairness(moment, draft.minutes, draft.zones))
     ]
     if not lines:
-        return forms.note("These times are in working hours for all members.")
-    return section("\n".join(("*Early or late for some:*", *lines)))
+        return forms.note("These times are within working hours for all members.")
+    return section("\n".join(("*Early or late for some members:*", *lines)))
 
 
 def _asking(about: Form, blocks: list[Block]) -> View:
-    view = forms.modal(
-        NEW, about, blocks, title="Ask for a date", submit="Ask the group"
-    )
+    view = forms.modal(NEW, about, blocks, title="Find a date", submit="Post poll")
     return Growing(view, Poll)

@@ -1,4 +1,4 @@
-"""Action items: who does what until when, and what is derived from that."""
+"""The action item model and its derived properties."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -27,7 +27,7 @@ from bot.domain.references import Kind, label
 
 
 class ActionStatus(StrEnum):
-    """Where an action stands; overdue is derived, not a state."""
+    """The status of an action item. Overdue is derived rather than stored."""
 
     OPEN = "open"
     IN_PROGRESS = "in_progress"
@@ -37,9 +37,9 @@ class ActionStatus(StrEnum):
 
 
 FINISHED = frozenset({ActionStatus.DONE, ActionStatus.CANCELLED})
-# Stands for an owner until the action is stored, once for each cluster.
+# Placeholder owner, expanded to one action per cluster when saved.
 ALL_CLUSTERS = "*"
-# The fields that say by a number what an action item belongs to.
+# The fields that link an action item to another record by its number.
 NUMBERED = {
     "meeting": Kind.MEETING,
     "decision": Kind.DECISION,
@@ -49,15 +49,15 @@ NUMBERED = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionItem:
-    """One thing to do. ``owner`` and ``co_owners`` are keys of persons or clusters.
+    """An action item. ``owner`` and ``co_owners`` are person or cluster keys.
 
-    ``due_on``, ``done_on`` and ``snoozed_until`` are dates in the group's home zone.
-    ``meeting``, ``decision`` and ``practice`` are the numbers of what it comes from or
-    belongs to, ``section`` the key of a section of the paper, ``agenda_item`` the id of
-    a point of an agenda; ``permalink`` leads to the message it was made of, with
-    ``said_by`` (a key of a person). ``reason`` is why it is blocked or was cancelled.
-    ``carried`` counts the meetings that left it open; ``recorded_by`` and ``done_by``
-    are ids of persons.
+    ``due_on``, ``done_on`` and ``snoozed_until`` are dates in the group's time zone.
+    ``meeting``, ``decision`` and ``practice`` are the numbers of linked records,
+    ``section`` is the key of a white paper section and ``agenda_item`` an agenda item's
+    id. ``permalink`` points to the source message, whose author's person key is
+    ``said_by``. ``reason`` says why it is blocked or cancelled. ``carried`` counts the
+    meetings that ended with it still open. ``recorded_by`` and ``done_by`` are person
+    ids.
     """
 
     id: int = 0
@@ -89,36 +89,36 @@ class ActionItem:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``A-13``."""
+        """The reference, for example ``A-13``."""
         return label(Kind.ACTION, self.number)
 
     @property
     def links(self) -> dict[str, str]:
-        """The names of what it belongs to, by their fields."""
-        found = {
+        """The references of its linked records, by field name."""
+        references = {
             name: label(kind, number)
             for name, kind in NUMBERED.items()
             if (number := getattr(self, name)) is not None
         }
-        return found | {"section": self.section} if self.section else found
+        return references | {"section": self.section} if self.section else references
 
     @property
     def place(self) -> tuple[bool, date, int]:
-        """Where it stands in a list: by due date, then without one, then the rest."""
+        """The sort key: open actions by due date, then undated ones, then the rest."""
         return not self.is_open, self.due_on or date.max, self.number
 
     def is_overdue(self, today: date) -> bool:
-        """Whether it should have been done before ``today``."""
+        """Whether it is open and was due before ``today``."""
         return self.is_open and self.due_on is not None and self.due_on < today
 
     @property
     def is_open(self) -> bool:
-        """Whether it is still to be done: neither done nor cancelled."""
+        """Whether it is neither done nor cancelled."""
         return self.status not in FINISHED
 
     @property
     def needs_owner(self) -> bool:
-        """Whether nobody has it, though it is still to be done."""
+        """Whether it is open and unassigned."""
         return self.is_open and self.owner is None
 
     @property
@@ -134,11 +134,12 @@ class ActionItem:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shown:
-    """An action as it is shown; ``owner`` is a title or a name, or nothing yet.
+    """An action item with its owners resolved for display.
 
-    ``helpers`` are the names of those who help, ``helper_user_ids`` their accounts in
-    the same order; ``people`` are the ids of the persons who own it or help,
-    ``clusters`` those of the clusters, the owner first. ``copies``: see ``folded``.
+    ``owner`` is a job title or name, or empty if unassigned. ``helpers`` are the
+    co-owners' names and ``helper_user_ids`` their Slack ids, in the same order.
+    ``people`` and ``clusters`` are the ids of the owner and co-owners, owner first. For
+    ``copies``, see ``folded``.
     """
 
     action: ActionItem
@@ -154,14 +155,14 @@ class Shown:
 
     @property
     def is_cluster_owned(self) -> bool:
-        """Whether a cluster owns it, and no person has a part in it."""
+        """Whether a cluster owns it and no person is assigned."""
         return bool(self.action.owner and self.clusters and not self.people)
 
 
 def folded(actions: Iterable[Shown], among: Iterable[Shown]) -> tuple[Shown, ...]:
-    """Return actions with those that several clusters each have as one entry.
+    """Collapse the per-cluster copies of an action into one entry.
 
-    That entry is the first of them, with all of them from ``among`` as its ``copies``.
+    The entry is the first copy, with all its copies from ``among`` in ``copies``.
     """
     groups = defaultdict(list)
     for each in among:

@@ -1,7 +1,7 @@
-"""An action item before it is recorded: read from a line or a message, or chosen.
+"""Draft action items, parsed from a typed line or a Slack message.
 
-``<@U1> and <@U2> send the figures``: whoever is named first owns it, the others in
-front of the text help. Names are written before a colon or "to", or behind an @:
+In ``<@U1> and <@U2> send the figures`` the first mention is the owner and the other
+leading mentions are co-owners. Plain names come before a colon or "to", or after an @:
 ``Anna to send the figures``, ``All: send them``, ``@THC send them``.
 """
 
@@ -30,32 +30,30 @@ _AND = r"(?:[\s,;+]|&amp;|and\b)*"
 _NEXT_ACCOUNT = re.compile(rf"{_AND}{MENTION.pattern}", re.IGNORECASE)
 _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
-# What may stand between whoever does it and what is to be done.
+# Separators allowed between the owner and the task.
 _BETWEEN = re.compile(r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE)
 _REF = re.compile(r"A-[0-9]{1,9}", re.IGNORECASE)
-# Words of the command that are verbs too; behind them stands the name of an action.
+# Subcommands that are also verbs. As subcommands they are followed by a reference.
 VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show")
-# Behind these stands what to look for, so only an article begins a sentence.
+# These are followed by a filter, so only an article marks the start of a task.
 LISTING_VERBS = ("list", "export")
 _ARTICLES = {"the", "a", "an", "our", "their", "his", "her"}
 _CLAUSES = {"who", "what", "which", "where", "how", "every", "any", "each"}
 NO_DAY = frozenset({"none", "no date", "no", "-", "open", "never"})
-_EXAMPLES = "Write it like 3 December, next Friday, in two weeks or 2027-02-19."
-_UNKNOWN = "I do not know the day “{}”."
+_EXAMPLES = "Try something like 3 December, next Friday, in two weeks or 2027-02-19."
+_UNKNOWN = "I don't recognise “{}” as a date."
 _LONGEST = 60
 _LEADING = re.compile(r"\s*(?:<@[UW][A-Z0-9]+(?:\|[^<>]*)?>[\s,:;-]*)+")
 _NOT_IN_TOKEN = re.compile(r"[<>|\s]+")
-_NO_TEXT = "There is no text in this message that I could make an action item of."
+_NO_TEXT = "This message has no text to turn into an action item."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Draft:
-    """What is to be recorded.
+    """An action item that has not been saved yet.
 
-    ``owner`` and ``co_owners`` are Slack accounts; ``cluster`` is the key of a cluster
-    that owns it instead of a person. ``meeting``, ``decision`` and ``practice`` are
-    numbers, ``section`` a key, ``agenda_item`` an id, ``said_by`` the key of whoever
-    wrote the message that ``permalink`` leads to: as in ``ActionItem``.
+    ``owner`` and ``co_owners`` are Slack user ids; ``cluster`` is the key of a cluster
+    that owns it instead. The other fields are as in ``ActionItem``.
     """
 
     title: str = ""
@@ -74,13 +72,13 @@ class Draft:
 
     @property
     def belongs(self) -> bool:
-        """Whether it is known already where it comes from."""
+        """Whether it is already linked to another record."""
         known = (self.meeting, self.decision, self.practice, self.agenda_item)
         return any(each is not None for each in (*known, self.section))
 
 
 class Concern(StrEnum):
-    """What somebody should know of a person before the action is recorded."""
+    """A warning about an assignee, shown before the action is saved."""
 
     NOT_HERE = "not_here"
     GONE = "gone"
@@ -89,7 +87,7 @@ class Concern(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Form:
-    """A draft, and what its form offers to choose from."""
+    """A draft and the options for its modal."""
 
     draft: Draft
     meetings: Sequence[Meeting] = ()
@@ -98,12 +96,12 @@ class Form:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """What a typed line was understood as, for its writer to judge.
+    """The interpretation of a typed line, shown for confirmation.
 
-    ``draft`` has no date where ``when`` is open to question; ``whole`` is the title
-    with the words that were read as a date; ``is_sure``: words such as "by" say that
-    they are one. ``concerns`` are about accounts, ``unknown`` is a name after an @ that
-    nobody has.
+    ``draft`` has no date if ``when`` is ambiguous. ``whole`` is the title including the
+    date phrase, and ``is_sure`` means that a word such as "by" marks that phrase as a
+    date. ``concerns`` are keyed by Slack user id. ``unknown`` is an @name that matches
+    no one.
     """
 
     draft: Draft
@@ -120,7 +118,7 @@ class Proposal:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recorded:
-    """An action as it is stored; ``is_new``: not recorded before by the same act."""
+    """A saved action item. ``is_new`` is False if the request was a repeat."""
 
     shown: Shown
     is_new: bool = True
@@ -129,9 +127,9 @@ class Recorded:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Line:
-    """Who and what: Slack accounts, or the cluster that owns it; and the text.
+    """A parsed line: the task and its owners, as Slack user ids or a cluster.
 
-    ``unknown`` is a word behind an @ that is nobody's name; it stays in the text.
+    ``unknown`` is an @name that matches no one; it stays in the title.
     """
 
     title: str
@@ -144,9 +142,9 @@ class Line:
 
 
 def is_sentence(word: str, rest: str) -> bool:
-    """Whether a word of the command begins what is to be done, as a verb.
+    """Whether a subcommand word is being used as the first verb of a task.
 
-    "start the survey" is something to do, "start A-13" is about an action.
+    "start the survey" is a task; "start A-13" is a subcommand.
     """
     first, _, more = rest.strip().partition(" ")
     if word in LISTING_VERBS:
@@ -157,12 +155,12 @@ def is_sentence(word: str, rest: str) -> bool:
 
 
 def is_name(line: str) -> bool:
-    """Whether a line is the name of an action alone: whoever types it means it."""
+    """Whether the line consists only of an action reference."""
     return bool(_REF.fullmatch(line.strip()))
 
 
 def accounts(typed: str) -> tuple[str, ...]:
-    """Return every account that a line names, each once."""
+    """Return the distinct Slack user ids mentioned in a line."""
     return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(typed)))
 
 
@@ -173,7 +171,7 @@ def read(
     members: Collection[Member] = (),
     names: Mapping[str, str],
 ) -> Line:
-    """Read a line; ``names`` are those of accounts that Slack names by id alone."""
+    """Parse a typed line. ``names`` maps Slack user ids to display names."""
     typed = normalise(typed)
     who, rest = _leading(typed)
     if who:
@@ -190,15 +188,15 @@ def read(
 
 
 def _leading(typed: str) -> tuple[tuple[str, ...], str]:
-    """Return the accounts in front, each once, and what follows them."""
-    found: dict[str, None] = {}
+    """Return the distinct leading mentions and the rest of the line."""
+    user_ids: dict[str, None] = {}
     at = _end(_FOR, typed)
     while match := _NEXT_ACCOUNT.match(typed, at):
-        if not found and not typed[at:].startswith("<@"):
+        if not user_ids and not typed[at:].startswith("<@"):
             break
-        found[match[1]] = None
+        user_ids[match[1]] = None
         at = match.end()
-    return tuple(found), typed[at:] if found else typed
+    return tuple(user_ids), typed[at:] if user_ids else typed
 
 
 def _end(pattern: re.Pattern[str], text: str) -> int:
@@ -207,7 +205,7 @@ def _end(pattern: re.Pattern[str], text: str) -> int:
 
 
 def _text(typed: str, names: Mapping[str, str]) -> str:
-    """Return what was written, with accounts as names."""
+    """Decode Slack markup, replacing mentions with names."""
 
     def named(match: re.Match[str]) -> str:
         name = match[2] or names.get(match[1])
@@ -217,7 +215,7 @@ def _text(typed: str, names: Mapping[str, str]) -> str:
 
 
 def _by_name(text: str, group: OwnerIndex) -> Line:
-    """Read the owners that are written out in front of a text, if there are any."""
+    """Parse any owners written by name at the start of the text."""
     bare = text[_end(_FOR, text) :]
     matches, rest = group.split_line(bare)
     if not matches:
@@ -226,7 +224,9 @@ def _by_name(text: str, group: OwnerIndex) -> Line:
     first, *others = matches
     title, owner = rest[_end(_BETWEEN, rest) :], first.owner
     helpers = tuple(account_of(each.owner) for each in others)
-    if not all(helpers):  # only people can help, so the other names stay in the text
+    if not all(
+        helpers
+    ):  # only people can be co-owners, so keep the other names in the title
         names = ", ".join(each.written for each in others)
         title, helpers = f"{title} (with {names})", ()
     return Line(
@@ -240,40 +240,41 @@ def _by_name(text: str, group: OwnerIndex) -> Line:
 
 
 def account_of(owner: Owner | None) -> str:
-    """Return an owner's Slack id; a cluster and a person outside Slack have none."""
+    """Return an owner's Slack user id, or "" for a cluster or someone not in Slack."""
     return (owner.person.user_id or "") if owner and owner.person else ""
 
 
 def day_meant(words: str, *, today: date, name: str) -> date | None:
-    """Return the day that words mean; None where they say that there is none.
+    """Parse a date phrase, returning None for "no date" and the like.
 
-    ``today`` is the writer's own day, ``name`` the field that an error stands beside.
+    ``today`` is the writer's local date and ``name`` the field that errors refer to.
 
     Raises:
-        InvalidInputError: they mean no day, several, or one that is over.
+        InvalidInputError: The phrase is not a date, is ambiguous or is in the past.
     """
     if words.strip().lower() in NO_DAY:
         return None
     now = dates.Now(day=today)
-    found = dates.read(words, now)
-    if not isinstance(found, dates.Understood):
-        found = dates.read(f"by {words}", now) or found
-    if isinstance(found, dates.Understood):
-        return found.day
+    reading = dates.read(words, now)
+    if not isinstance(reading, dates.Understood):
+        reading = dates.read(f"by {words}", now) or reading
+    if isinstance(reading, dates.Understood):
+        return reading.day
     words = words.strip()[:_LONGEST]
     why = (
-        dates.in_words(replace(found, words=words)) if found else _UNKNOWN.format(words)
+        dates.in_words(replace(reading, words=words))
+        if reading
+        else _UNKNOWN.format(words)
     )
     raise InvalidInputError({name: f"{why} {_EXAMPLES}"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Said:
-    """What a message says, and who wrote it when.
+    """A Slack message that is being saved as an action item.
 
-    ``line`` is what is to be done, as Slack sends it: whoever the message names in
-    front, and its first line. ``whole`` is all of it as people read it. ``named`` and
-    ``author`` are accounts.
+    ``line`` is its leading mentions and first line, in Slack markup. ``whole`` is its
+    full decoded text. ``named`` and ``author`` are Slack user ids.
     """
 
     line: str
@@ -286,10 +287,10 @@ class Said:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Dated:
-    """What a line says of a due date.
+    """The due date found in a line.
 
-    ``was`` is the day that was meant when it was written, where that one is over; the
-    date is then read anew as of today.
+    ``was`` is the date meant when the line was written, if that has passed and the
+    phrase was reinterpreted from today.
     """
 
     found: dates.Found
@@ -298,10 +299,10 @@ class Dated:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Collected:
-    """A message as a draft; ``known`` is the action item that was made of it before.
+    """A draft made from a message. ``known`` is the action already saved from it.
 
-    ``until`` is what was read as its due date, for its reader to judge; the draft has a
-    date only where the words mean one day and no other.
+    ``until`` is the due date found, for the user to confirm. The draft only has a date
+    if the phrase is unambiguous.
     """
 
     draft: Draft
@@ -310,7 +311,7 @@ class Collected:
 
 
 def mentioned(message: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return the accounts whom a message names, in order."""
+    """Return the Slack user ids mentioned in a message, in order."""
     return accounts(str(message.get("text") or ""))
 
 
@@ -320,10 +321,10 @@ def said_in(
     names: Callable[[str], str | None],
     permalink: str = "",
 ) -> Said:
-    """Return what a message says; ``names`` tells what those in it are called.
+    """Parse a Slack message. ``names`` looks up the display name of a user id.
 
     Raises:
-        InvalidInputError: it says nothing at all, such as a picture alone.
+        InvalidInputError: The message has no text, for example only an image.
     """
     text = str(message.get("text") or "")
     raw = clean(MENTION.sub(lambda match: _token(match, names), text))
@@ -343,11 +344,11 @@ def said_in(
 
 
 def dated(title: str, *, written: Now, today: Now) -> Dated:
-    """Read a due date as of the day a line was written, else as of today.
+    """Find a due date relative to when the line was written, or else to today.
 
-    Words such as "by Friday" mean the Friday after they were written while that lies
-    ahead. When it is over, today's reader cannot have meant it, and the words are read
-    anew; a date that would only come again a year later is not, but asked about.
+    "By Friday" means the Friday after the line was written, unless that has passed, in
+    which case the phrase is reinterpreted from today. A date that would next occur a
+    year later is not assumed but flagged as past.
     """
     first = dates.find(title, written)
     reading = first.reading
@@ -370,6 +371,6 @@ def dated(title: str, *, written: Now, today: Now) -> Dated:
 
 
 def _token(match: re.Match[str], names: Callable[[str], str | None]) -> str:
-    """Return a mention with the name that people read."""
+    """Return a mention with its display name filled in."""
     name = _NOT_IN_TOKEN.sub(" ", names(match[1]) or match[2] or match[1]).strip()
     return f"<@{match[1]}|{name or match[1]}>"

@@ -1,4 +1,4 @@
-"""Which action items a list shows, and which a meeting reads out or carries over."""
+"""Filters for action lists, and the actions that a meeting reviews or carries over."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -11,13 +11,13 @@ from bot.domain.meetings import Meeting
 from bot.domain.references import Kind, is_reference, label, parse
 
 _UNKNOWN = (
-    "I do not understand “{}” here. /action list takes open, overdue or all, and then "
-    "meeting M-4 or cluster and a name, for example: /action list all meeting M-4"
+    "I don't recognise “{}” as a filter. Use open, overdue or all, optionally "
+    "followed by a meeting or a cluster. For example: /action list all meeting M-4"
 )
 
 
 class Which(StrEnum):
-    """Which action items by where they stand."""
+    """The status filter of an action list."""
 
     OPEN = "open"
     OVERDUE = "overdue"
@@ -26,9 +26,10 @@ class Which(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filter:
-    """What a list is limited to.
+    """The filter of an action list.
 
-    ``cluster`` is what somebody typed; ``is_mine`` limits it to the reader's own.
+    ``cluster`` is the name as typed. ``is_mine`` limits the list to the reader's
+    actions.
     """
 
     which: Which = Which.OPEN
@@ -48,10 +49,10 @@ class Filter:
 
 
 def read_filter(typed: str, *, is_mine: bool = False) -> Filter:
-    """Read what follows `/action list`: in any order, a cluster last.
+    """Parse the arguments of `/action list`, in any order but with a cluster last.
 
     Raises:
-        InvalidInputError: a word says nothing here; nothing is left out silently.
+        InvalidInputError: A word is not recognised.
     """
     chosen, words = Filter(is_mine=is_mine), typed.split()
     while words:
@@ -71,7 +72,7 @@ def read_filter(typed: str, *, is_mine: bool = False) -> Filter:
 
 
 def stands_in(action: ActionItem, chosen: Filter, *, today: date) -> bool:
-    """Whether a list of this kind shows an action item, whoever owns it."""
+    """Whether an action item matches the status and meeting filters."""
     if chosen.meeting is not None and action.meeting != chosen.meeting:
         return False
     if chosen.which is Which.OVERDUE:
@@ -81,30 +82,30 @@ def stands_in(action: ActionItem, chosen: Filter, *, today: date) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenWork:
-    """What a group has to do, without saying who: ``actions`` are all that are open."""
+    """A group's open action items, with summary counts."""
 
     actions: tuple[ActionItem, ...]
     today: date
 
     @property
     def overdue(self) -> int:
-        """How many should have been done by now."""
+        """The number of overdue actions."""
         return sum(each.is_overdue(self.today) for each in self.actions)
 
     @property
     def without_owner(self) -> int:
-        """How many nobody has taken."""
+        """The number of unassigned actions."""
         return sum(each.owner is None for each in self.actions)
 
     @property
     def without_date(self) -> int:
-        """How many have no day by which they are due."""
+        """The number of actions without a due date."""
         return sum(each.due_on is None for each in self.actions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
-    """A list as one person sees it; ``today`` is a day of the group's home zone."""
+    """A filtered list of action items. ``today`` is in the group's time zone."""
 
     found: Sequence[Shown]
     chosen: Filter
@@ -114,28 +115,27 @@ class Listing:
 
     @property
     def work(self) -> OpenWork:
-        """What of it is still to be done."""
+        """The open actions in the list."""
         actions = tuple(each.action for each in self.found if each.action.is_open)
         return OpenWork(actions=actions, today=self.today)
 
 
-# So often an open action is carried over before the chair hears of it.
+# The chair is alerted once an open action has been carried over this many times.
 RAISED_AFTER = 2
 
 
 def is_raised(action: ActionItem) -> bool:
-    """Whether it was carried over so often that the chair is to look at it."""
+    """Whether it has been carried over often enough to alert the chair."""
     return action.is_open and action.carried >= RAISED_AFTER
 
 
 def left_over(
     actions: Iterable[ActionItem], meeting: Meeting, *, new: Collection[int]
 ) -> tuple[ActionItem, ...]:
-    """Return what a meeting found open on its agenda and leaves to the next one.
+    """Return the open actions that a meeting carries over to the next one.
 
-    That is what was there before it began and was to be done by its day, or has no
-    date. ``new`` are the ids of what was recorded since it began: that is new work,
-    and so is what is due later; neither is carried over yet.
+    These existed before the meeting started and were due by its date or undated.
+    ``new`` holds the ids of actions created since it started, which are excluded.
     """
     day = meeting.starts_local.date()
     return tuple(
@@ -154,11 +154,11 @@ def to_read_out(
     heard: Mapping[int, date],
     last: date | None,
 ) -> tuple[ActionItem, ...]:
-    """Return what was done since the last meeting and not read out yet.
+    """Return the actions completed since the last meeting and not yet reported.
 
-    ``heard`` says when each was read out, by its id; ``last`` is the day of the last
-    meeting that was held: what was done before it is an old story, also where a file
-    brought it in.
+    ``heard`` maps action ids to the date they were reported. ``last`` is the date of
+    the last meeting held; anything completed earlier is left out, even if it was
+    imported later.
     """
     news = [
         each
@@ -173,7 +173,7 @@ def to_read_out(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Raised:
-    """What the chair is to look at; ``meeting`` is the name of one that left it."""
+    """Actions that need the chair's attention, and the meeting that left them open."""
 
     actions: Sequence[Shown]
     today: date

@@ -1,8 +1,8 @@
-"""When people hear of what they are to do: a function of the action and of the time.
+"""The schedule of action reminders and weekly digests, as pure functions.
 
-An action is spoken of three days before it is due and on that day. Later it is only in
-the weekly summary, which has everything that waits for a person. Planning twice plans
-the same: a message is known by a key that says whom it is for and what day it is about.
+An owner is reminded three days before the due date and on the day, or on the Friday
+before if that is a weekend. After that the action only appears in the weekly digest.
+Planning is idempotent: each message's key identifies its recipient and date.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -20,26 +20,27 @@ from bot.domain.meetings.reminders import Due
 from bot.domain.members import Member, speaks_for_a_cluster
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
+from bot.domain.public_holidays import is_working_day
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.sigs import Sig, SigState
 from bot.domain.whitepaper import Section
 
-# What waits for somebody who was asked; who is blocked waits for others.
+# Statuses that get reminders. A blocked action is waiting for someone else.
 ACTIVE = frozenset({ActionStatus.OPEN, ActionStatus.IN_PROGRESS})
 REMINDED_BEFORE = timedelta(days=3)
-# Reminders are planned when their day is near: most actions change before.
+# Plan reminders only shortly before they are due, as most actions change first.
 PLANNED_AHEAD = timedelta(days=8)
 PAUSE = timedelta(weeks=4)
 _MORNING = time(9)
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
-# Monday morning; whoever could not be reached on Monday hears it on Tuesday.
+# The digest goes out on Monday morning, or on Tuesday if Monday was missed.
 _DIGEST_DAYS = 2
 SHOWN = 10
 SHOWN_OTHERS = 5
-# What is further off is counted, and no reason to write.
+# Actions due later than this are only counted and do not trigger a digest.
 COMING = timedelta(days=28)
-# Whether one comes is asked when the meeting is that near.
+# The digest asks for an RSVP once the meeting is this close.
 MEETING_NEAR = timedelta(days=21)
 
 
@@ -52,7 +53,7 @@ class Step(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Task:
-    """What the planner knows of an action; ids are those of the rows."""
+    """The fields of an action item that the reminder planner needs, with row ids."""
 
     id: int
     number: int
@@ -67,7 +68,7 @@ class Task:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Nudge:
-    """A reminder of an action as its reader sees it; not ``is_waiting``: it is over."""
+    """The data for an action reminder. ``is_waiting`` is False once it is obsolete."""
 
     sig: Sig
     shown: Shown
@@ -85,36 +86,38 @@ class Assigned:
 
 
 def owners(task: Task, members: Iterable[Member]) -> tuple[Member, ...]:
-    """Return who is reminded: the owner, or those who speak for the cluster.
+    """Return who is reminded: the owner, or the owning cluster's representatives.
 
-    Whoever only helps is not.
+    Co-owners are not reminded.
     """
     return tuple(each for each in members if owns(task, each))
 
 
 def owns(task: Task, member: Member) -> bool:
-    """Whether an action is this person's, alone or with others of their cluster."""
+    """Whether this person owns the action, directly or as a cluster representative."""
     if task.owner_person_id is not None:
         return task.owner_person_id == member.person.id
     cluster = member.place.cluster_id
-    is_voice = speaks_for_a_cluster(member.place.role)
-    return is_voice and cluster is not None and cluster == task.owner_cluster_id
+    is_representative = speaks_for_a_cluster(member.place.role)
+    return (
+        is_representative and cluster is not None and cluster == task.owner_cluster_id
+    )
 
 
 def is_reachable(member: Member, sig: Sig, day: date) -> bool:
-    """Whether somebody gets private messages of the group on that day.
+    """Whether a member can be sent direct messages on that day.
 
-    Not when the account is deactivated, an external's last day is over, or the group
-    has no channel any more.
+    False if their account is deactivated, their guest access has expired or the group
+    has lost its channel.
     """
     is_there = member.is_in_slack and not is_over(member.place, day)
     return is_there and sig.state is SigState.ACTIVE
 
 
 def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:
-    """Yield the reminders of an action to one who owns it, the earlier first.
+    """Yield an owner's reminders for an action, earliest first.
 
-    Each is of use on its day only, until the quiet hours of that evening.
+    Each expires when quiet hours start on its day.
     """
     if task.status not in ACTIVE or not owns(task, member):
         return
@@ -127,22 +130,31 @@ def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:
 
 
 def steps(task: Task) -> Iterator[tuple[Step, date]]:
-    """Yield the days on which an action is spoken of; never before it wakes again."""
+    """Yield the days on which an action's reminders are sent, respecting its snooze."""
     if task.due_on is None:
         return
     wakes = task.snoozed_until or date.min
-    first = max(task.due_on - REMINDED_BEFORE, wakes)
-    if first < task.due_on:
+    first = max(_weekday(task.due_on - REMINDED_BEFORE, -_DAY), _weekday(wakes, _DAY))
+    # Only a snooze that ends on the weekend of the due date is reminded on a weekend.
+    last = max(_weekday(task.due_on, -_DAY), wakes)
+    if first < last:
         yield Step.SOON, first
-    if wakes <= task.due_on:
-        yield Step.TODAY, task.due_on
+    if last <= task.due_on:
+        yield Step.TODAY, last
+
+
+def _weekday(day: date, step: timedelta) -> date:
+    """Return the day itself or, from a weekend, the next weekday in that direction."""
+    while not is_working_day(day, ()):
+        day += step
+    return day
 
 
 def digest(member: Member, sig: Sig, now: datetime) -> Due | None:
-    """Return the weekly summary that is the next for somebody, or due just now.
+    """Return a member's next weekly digest, which may be due now.
 
-    There is one a week at most: the key names the week (ISO 8601), wherever on earth
-    the person is. After an outage it comes as long as it is of use, never at night.
+    The key contains the ISO 8601 week, so there is at most one a week in any time zone.
+    After an outage it is sent late while still useful, but never at night.
     """
     here = sig.clock_of(member.person.zone)
     today = now.astimezone(here).date()
@@ -159,7 +171,7 @@ def digest(member: Member, sig: Sig, now: datetime) -> Due | None:
 def is_paused(
     paused: Mapping[int, date | None], member: Member, sig: Sig, due_at: datetime
 ) -> bool:
-    """Whether somebody wants no summary then: until a day, or (None) at all."""
+    """Whether the member's digest is paused then. A None end date means turned off."""
     if member.person.id not in paused:
         return False
     until = paused[member.person.id]
@@ -168,19 +180,19 @@ def is_paused(
 
 
 def digest_key(sig_id: int, person_id: int, day: date) -> str:
-    """Return the key of the summary of that day's week."""
+    """Return the outbox key of the digest for that day's week."""
     year, week, _ = day.isocalendar()
     return f"digest:{sig_id}:{year}-W{week:02}:{person_id}"
 
 
 def _awake(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
-    """Return when somebody is reminded on a day, and until when it is of use (UTC).
+    """Return the delivery window for a reminder on a day, in UTC.
 
-    From nine o'clock, or when the quiet hours end; until they begin, or the day ends.
+    It opens at 9:00 or when quiet hours end, and closes when they start or at midnight.
     """
     begin = sig.when_awake(datetime.combine(day, _MORNING, here), here.key)
     if begin.astimezone(here).date() != day:
-        # Quiet from the morning on: then before that.
+        # Quiet hours run from the morning onwards, so send before they start.
         begin = datetime.combine(day, sig.quiet_until, here).astimezone(UTC)
     end = datetime.combine(day + _DAY, time(), here)
     evening = datetime.combine(day, sig.quiet_from, here)
@@ -191,14 +203,13 @@ def _awake(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Digest:
-    """What waits for somebody.
+    """The content of one person's weekly digest.
 
-    ``actions`` are the first, ``more`` the number of the others; ``meeting`` is the
-    next one if they have not said whether they come; ``rounds`` are recommendations
-    to which their cluster has not answered, ``calls`` are questions to all clusters;
-    ``sections`` are those of the paper that they own and nobody has written.
-    ``missed`` is a meeting without their cluster whose minutes have just been posted.
-    ``inbox`` is what needs a decision, for those who lead the group.
+    ``actions`` are the most urgent and ``more`` counts the rest. ``meeting`` is the
+    next meeting if they have not replied. ``rounds`` are recommendations and ``calls``
+    surveys that their cluster has not answered. ``sections`` are their unwritten white
+    paper sections. ``missed`` is a meeting that their cluster missed and whose minutes
+    were just posted. ``inbox`` holds pending decisions, for the chair and secretariat.
     """
 
     sig: Sig
@@ -216,7 +227,7 @@ class Digest:
 
     @property
     def is_empty(self) -> bool:
-        """Whether there is nothing to say."""
+        """Whether there is nothing to report."""
         asked = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
         return not (self.actions or any(asked)) and not (
             self.meeting or self.missed or self.inbox
@@ -225,7 +236,7 @@ class Digest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Setting:
-    """Whether somebody gets the summary; ``until`` is the day from which again."""
+    """A person's digest setting. ``until`` is the day a paused digest resumes."""
 
     sig: Sig
     is_paused: bool = False
@@ -235,11 +246,11 @@ class Setting:
 def to_do(
     owned: Iterable[Task], today: date, *, from_meeting: int = 0
 ) -> tuple[tuple[Task, ...], int]:
-    """Return what to show of somebody's actions, and how many more there are.
+    """Return the actions to show in a digest, and the number of others.
 
-    Those whose day is over come first, then the next, then those without a day.
-    What is blocked, or put off until later, is neither shown nor counted. Those
-    ``from_meeting``, by its id, are shown however far off they are.
+    Overdue actions come first, then upcoming, then undated ones. Blocked and snoozed
+    actions are neither shown nor counted. Those from the meeting with id
+    ``from_meeting`` are shown regardless of their due date.
     """
     waiting = [
         each
@@ -257,8 +268,8 @@ def to_do(
 
 
 def unwritten(owned: Iterable[Section], today: date) -> tuple[Section, ...]:
-    """Return the sections that should be written by now or soon, the first first."""
-    found = [
+    """Return the unwritten sections that are overdue or due soon, earliest first."""
+    due_soon = [
         each
         for each in owned
         if each.is_unwritten
@@ -266,5 +277,5 @@ def unwritten(owned: Iterable[Section], today: date) -> tuple[Section, ...]:
         and (each.due_on or today) <= today + COMING
     ]
     return tuple(
-        sorted(found, key=lambda each: (each.due_on or date.max, each.position))
+        sorted(due_soon, key=lambda each: (each.due_on or date.max, each.position))
     )

@@ -1,4 +1,4 @@
-"""What happens to an action item and is told of it: it decides, and touches nothing."""
+"""The action item state machine and the other pure rules for changing an action."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -13,13 +13,13 @@ from bot.domain.meetings import AgendaItem, Meeting
 from bot.domain.practices import Practice
 from bot.domain.registers.typed import Typed
 
-# Of a reason, and of what shows that it is done.
+# The maximum length, in characters, of a reason or a result.
 MAX_WORDS = 300
 LONGEST_SNOOZE = timedelta(days=366)
 
 
 class Event(StrEnum):
-    """What somebody says of an action item.
+    """An event that changes an action item's status.
 
     ```mermaid
     stateDiagram-v2
@@ -39,9 +39,8 @@ class Event(StrEnum):
         done --> cancelled: cancel
     ```
 
-    Overdue is derived, not a state. Whoever says "done" of something that was blocked
-    says that nothing is in its way any more; that which was cancelled by mistake is
-    reopened.
+    Overdue is derived rather than a status. Completing a blocked action also unblocks
+    it, and one cancelled by mistake can be reopened.
     """
 
     START = "start"
@@ -53,7 +52,7 @@ class Event(StrEnum):
 
 
 class Verb(StrEnum):
-    """What somebody did; the words of the log and of the keys of messages."""
+    """The kind of a change, as stored in the audit log and in outbox keys."""
 
     STARTED = "started"
     DONE = "done"
@@ -73,7 +72,7 @@ class Verb(StrEnum):
 
 
 class Step(NamedTuple):
-    """Where an event leads and from where; ``words`` complete "It cannot be …"."""
+    """A transition's target and sources. ``words`` completes "It can't be …"."""
 
     to: ActionStatus
     sources: Collection[ActionStatus]
@@ -87,7 +86,7 @@ _CANCELLED = ActionStatus.CANCELLED
 STEPS: Mapping[Event, Step] = {
     Event.START: Step(_DOING, {_OPEN}, Verb.STARTED, "started"),
     Event.DONE: Step(_DONE, {_OPEN, _DOING, _BLOCKED}, Verb.DONE, "done"),
-    Event.REOPEN: Step(_OPEN, FINISHED, Verb.REOPENED, "opened again"),
+    Event.REOPEN: Step(_OPEN, FINISHED, Verb.REOPENED, "reopened"),
     Event.BLOCK: Step(_BLOCKED, {_OPEN, _DOING}, Verb.BLOCKED, "blocked"),
     Event.UNBLOCK: Step(_OPEN, {_BLOCKED}, Verb.UNBLOCKED, "unblocked"),
     Event.CANCEL: Step(
@@ -95,16 +94,16 @@ STEPS: Mapping[Event, Step] = {
     ),
 }
 _INSTEAD = {
-    _OPEN: "It is open.",
-    _DOING: "It is in progress.",
-    _BLOCKED: "It is blocked: /action unblock {ref} lets it go on.",
-    _DONE: "It is done: /action reopen {ref} opens it again.",
-    _CANCELLED: "It was cancelled: /action reopen {ref} opens it again.",
+    _OPEN: "It's open.",
+    _DOING: "It's in progress.",
+    _BLOCKED: "It's blocked. To unblock it, use /action unblock {ref}.",
+    _DONE: "It's already done. To reopen it, use /action reopen {ref}.",
+    _CANCELLED: "It has been cancelled. To reopen it, use /action reopen {ref}.",
 }
 
 
 def possible(action: ActionItem) -> tuple[Event, ...]:
-    """Return what can be said of an action item now."""
+    """Return the events allowed in the action's current status."""
     return tuple(each for each in Event if action.status in STEPS[each].sources)
 
 
@@ -116,14 +115,14 @@ def after(
     by: int | None = None,
     words: str = "",
 ) -> ActionItem:
-    """Return an action item after somebody said something of it.
+    """Apply an event to an action item. Repeating an event changes nothing.
 
-    ``by`` is the id of who says it, ``words`` the evidence of what is done, or the
-    reason why it is blocked or cancelled. What was said before changes nothing.
+    ``by`` is the id of the person acting. ``words`` is the result, or the reason for
+    blocking or cancelling.
 
     Raises:
-        InvalidInputError: a reason is missing, or the words are too long.
-        InvalidTransitionError: that cannot be said of it now.
+        InvalidInputError: The reason is missing or the text is too long.
+        InvalidTransitionError: The event is not allowed in the current status.
     """
     step = STEPS[event]
     if action.status is step.to:
@@ -132,7 +131,7 @@ def after(
     is_done, is_over = step.to is _DONE, step.to in FINISHED
     reason = None
     if step.to in {_BLOCKED, _CANCELLED}:
-        reason = checked("reason", words, missing="Say why, in a few words.")
+        reason = checked("reason", words, missing="Please give a short reason.")
     evidence = checked("evidence", words) if is_done else None
     return replace(
         action,
@@ -146,10 +145,10 @@ def after(
 
 
 def checked(name: str, words: str, *, missing: str = "") -> str | None:
-    """Return a reason, or what shows that it is done, as it is stored.
+    """Validate and normalise a reason or a result.
 
     Raises:
-        InvalidInputError: it is too long, or ``missing`` where there is that sentence.
+        InvalidInputError: It is too long, or empty when ``missing`` is given.
     """
     typed = Typed({name: words})
     text = typed.text(name, MAX_WORDS, missing=missing)
@@ -160,45 +159,45 @@ def checked(name: str, words: str, *, missing: str = "") -> str | None:
 def snoozed(
     action: ActionItem, until: date | None, *, today: date, moves_due: bool = False
 ) -> ActionItem:
-    """Return an action item of which nobody is reminded before a day.
+    """Snooze an action item's reminders until a date.
 
-    A snooze ends by the due date; ``moves_due`` puts that date off as well.
+    A snooze cannot outlast the due date unless ``moves_due`` extends that too.
 
     Raises:
-        InvalidInputError: the day is not to come, too far away, or after it is due.
-        InvalidTransitionError: it is finished, so there is nothing to put off.
+        InvalidInputError: The date is past, too far ahead or after the due date.
+        InvalidTransitionError: The action is done or cancelled.
     """
     _require(action, "snoozed", is_possible=action.is_open)
     if until is None:
         return replace(action, snoozed_until=None)
     if until <= today:
-        raise InvalidInputError({"until": "Choose a day after today."})
+        raise InvalidInputError({"until": "Select a date after today."})
     if until > today + LONGEST_SNOOZE:
-        raise InvalidInputError({"until": "Choose a day within a year."})
+        raise InvalidInputError({"until": "Select a date within the next year."})
     if action.due_on is None or until <= action.due_on:
         return replace(action, snoozed_until=until)
     if not moves_due:
         was = "was" if action.due_on < today else "is"
-        said = (
-            f"{action.ref} {was} due on {action.due_on:%-d %B %Y}, so it cannot wait "
-            f"until {until:%-d %B %Y} as it is. Choose an earlier day, or move its due "
-            "date as well: tick that in the form, or type "
-            f"/action due {action.ref} {until}."
+        message = (
+            f"{action.ref} {was} due on {action.due_on:%-d %B %Y}, so it can't be "
+            f"snoozed until {until:%-d %B %Y}. Select an earlier date, or extend the "
+            "due date by ticking the box in the form or with /action due "
+            f"{action.ref} {until}."
         )
-        raise InvalidInputError({"until": said})
+        raise InvalidInputError({"until": message})
     return replace(action, snoozed_until=until, due_on=until)
 
 
 def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
-    """Return an action item with another due date, or none.
+    """Set or clear an action item's due date.
 
     Raises:
-        InvalidInputError: the day is over.
-        InvalidTransitionError: it is finished.
+        InvalidInputError: The date is in the past.
+        InvalidTransitionError: The action is done or cancelled.
     """
-    _require(action, "given another date", is_possible=action.is_open)
+    _require(action, "given a new due date", is_possible=action.is_open)
     if on is not None and on < today and on != action.due_on:
-        raise InvalidInputError({"due_on": "That day is over. Choose one to come."})
+        raise InvalidInputError({"due_on": "That date has passed. Select a later one."})
     until = action.snoozed_until
     if until is not None and on is not None and until > on:
         until = None
@@ -208,12 +207,12 @@ def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
 def assigned(
     action: ActionItem, owner: str | None, co_owners: tuple[str, ...] | None = None
 ) -> ActionItem:
-    """Return an action item of another owner, who is none of its helpers then.
+    """Assign an action item, removing the new owner from its co-owners.
 
     Raises:
-        InvalidTransitionError: it is finished.
+        InvalidTransitionError: The action is done or cancelled.
     """
-    _require(action, "given to somebody else", is_possible=action.is_open)
+    _require(action, "reassigned", is_possible=action.is_open)
     helpers = action.co_owners if co_owners is None else co_owners
     kept = tuple(dict.fromkeys(each for each in helpers if each != owner))
     return replace(action, owner=owner, co_owners=kept)
@@ -221,12 +220,12 @@ def assigned(
 
 def _require(action: ActionItem, words: str, *, is_possible: bool) -> None:
     if not is_possible:
-        said = _INSTEAD[action.status].format(ref=action.ref)
-        raise InvalidTransitionError(f"{action.ref} cannot be {words}. {said}")
+        advice = _INSTEAD[action.status].format(ref=action.ref)
+        raise InvalidTransitionError(f"{action.ref} can't be {words}. {advice}")
 
 
 def is_true(action: ActionItem, verb: Verb) -> bool:
-    """Whether what happened still holds, so that it is worth telling."""
+    """Whether a change still applies, so that its notification is worth sending."""
     if verb in {Verb.DONE, Verb.BLOCKED, Verb.CANCELLED}:
         return action.status is ActionStatus(verb)
     if verb in {Verb.REOPENED, Verb.UNBLOCKED, Verb.MOVED, Verb.ASSIGNED}:
@@ -236,7 +235,7 @@ def is_true(action: ActionItem, verb: Verb) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Notice:
-    """A message to one person; ``by_user_id`` is the account of who did it."""
+    """The data for a change notification. ``by_user_id`` made the change."""
 
     shown: Shown
     verb: Verb
@@ -246,9 +245,9 @@ class Notice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Worked:
-    """What came of a step; ``is_new`` is False where it was so already.
+    """The result of an operation. ``is_new`` is False if nothing changed.
 
-    ``by`` says who had said it before, as an account or a title.
+    ``by`` is then the job title or name of the person who had already made the change.
     """
 
     shown: Shown
@@ -260,10 +259,10 @@ class Worked:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Story:
-    """An action item with what it comes from and belongs to.
+    """An action item with its linked records.
 
-    ``meeting`` is its own, or that of its decision. ``section`` is the title of a
-    section, ``may_work`` says whether the reader may say how it goes on.
+    ``meeting`` is its own meeting or that of its decision. ``section`` is a section's
+    title. ``may_work`` says whether the reader may update the action.
     """
 
     shown: Shown
@@ -279,9 +278,9 @@ class Story:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Around:
-    """What was decided and is to be done because of another thing.
+    """The decisions and action items linked to a record.
 
-    ``points`` are the titles of the points of a meeting's agenda, by their ids.
+    ``points`` maps a meeting's agenda item ids to their titles.
     """
 
     actions: Sequence[Shown]
@@ -291,7 +290,7 @@ class Around:
 
 
 def verb_of(values: Mapping[str, Any]) -> Verb:
-    """Return what the log and the messages say of a change."""
+    """Return the verb that describes a change in the audit log and notifications."""
     steps = (each for each in STEPS.values() if each.to == values.get("status"))
     return next((each.verb for each in steps), Verb.EDITED)
 
@@ -299,30 +298,32 @@ def verb_of(values: Mapping[str, Any]) -> Verb:
 def changed(
     action: ActionItem, values: Mapping[str, Any], *, today: date, by: int | None = None
 ) -> ActionItem:
-    """Return an action item with new values, by the names of its fields.
+    """Apply new field values to an action item, through the usual rules.
 
     Raises:
-        InvalidInputError: a reason is missing, or a day is over.
-        InvalidTransitionError: that cannot be said of it now.
+        InvalidInputError: A reason is missing or a date is in the past.
+        InvalidTransitionError: The change is not allowed in the current status.
     """
-    left = dict(values)
-    status = left.pop("status", action.status)
-    words = str(left.get("evidence" if status is ActionStatus.DONE else "reason") or "")
+    remaining = dict(values)
+    status = remaining.pop("status", action.status)
+    words = str(
+        remaining.get("evidence" if status is ActionStatus.DONE else "reason") or ""
+    )
     if status not in FINISHED:
         action = _moved(action, status, today=today, by=by, words=words)
-    if "due_on" in left:
-        action = due(action, left.pop("due_on"), today=today)
-    if "snoozed_until" in left:
-        action = snoozed(action, left.pop("snoozed_until"), today=today)
-    if {"owner", "co_owners"} & {*left}:
-        owner = left.pop("owner", action.owner)
-        action = assigned(action, owner, left.pop("co_owners", None))
+    if "due_on" in remaining:
+        action = due(action, remaining.pop("due_on"), today=today)
+    if "snoozed_until" in remaining:
+        action = snoozed(action, remaining.pop("snoozed_until"), today=today)
+    if {"owner", "co_owners"} & {*remaining}:
+        owner = remaining.pop("owner", action.owner)
+        action = assigned(action, owner, remaining.pop("co_owners", None))
     action = _moved(action, status, today=today, by=by, words=words)
-    return replace(action, **left)
+    return replace(action, **remaining)
 
 
 def _moved(action: ActionItem, to: ActionStatus, **said: Any) -> ActionItem:
-    """Bring it to another state, where there is no other way by the open one."""
+    """Change the status, going through open if there is no direct transition."""
     if action.status is to:
         return action
     for event in possible(action):

@@ -1,11 +1,11 @@
-"""Points of an agenda: what one may say, what can become of it, and their order.
+"""Agenda items: validation, state machine and ordering.
 
 ::
 
     proposed --accept--> accepted --finish--> done
-    proposed, accepted --defer--> deferred (goes on in the next meeting)
+    proposed, accepted --defer--> deferred (continues in the next meeting)
     proposed, accepted, deferred --withdraw--> withdrawn
-    deferred --it was done after all--> done
+    deferred --covered after all--> done
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -29,21 +29,21 @@ from bot.domain.registers.typed import Typed
 
 
 class AgendaKind(Worded):
-    """What a point of an agenda is about."""
+    """The type of an agenda item."""
 
     OPENING = "opening", "Opening"
     MINUTES_APPROVAL = "minutes_approval", "Approval of minutes"
     ACTION_REVIEW = "action_review", "Review of actions"
-    PRACTICE_PRESENTATION = "practice_presentation", "A practice is presented"
+    PRACTICE_PRESENTATION = "practice_presentation", "Practice presentation"
     DISCUSSION = "discussion", "Discussion"
     DECISION = "decision", "Decision"
-    NETWORK_LIAISON = "network_liaison", "News of other networks"
+    NETWORK_LIAISON = "network_liaison", "News from other networks"
     WHITE_PAPER = "white_paper", "White paper"
     AOB = "aob", "Any other business"
 
 
 class OpeningKind(StrEnum):
-    """With what a meeting opens, in this order, unless it has a point of that kind."""
+    """The standing items, in order. Each is skipped if the agenda has its type."""
 
     MINUTES = AgendaKind.MINUTES_APPROVAL.value
     ACTIONS = AgendaKind.ACTION_REVIEW.value
@@ -51,7 +51,7 @@ class OpeningKind(StrEnum):
 
 
 class Move(IntEnum):
-    """Where a point goes in the order."""
+    """The direction in which an agenda item is moved."""
 
     UP = -1
     DOWN = 1
@@ -61,16 +61,16 @@ TITLE_LIMIT = 120
 LONGEST = 480
 USUAL_MINUTES = 10
 PRESENTATION_MINUTES = 15
-# A group that proposes more than this for one meeting needs a second meeting.
+# A group that needs more items than this needs a second meeting.
 MOST_ITEMS = 60
 TAKES_SPACE = {AgendaState.PROPOSED, AgendaState.ACCEPTED, AgendaState.DONE}
 WAITING = {AgendaState.PROPOSED, AgendaState.ACCEPTED}
 _SET_ASIDE = {AgendaState.DEFERRED, AgendaState.WITHDRAWN}
 OPEN = {*COMING, MeetingStatus.IN_PROGRESS}
-_WRONG_MINUTES = f"Write how many minutes it takes, from 1 to {LONGEST}."
+_WRONG_MINUTES = f"Enter a duration from 1 to {LONGEST} minutes."
 _FULL = (
-    f"This agenda has {MOST_ITEMS} points already. Propose it for the next meeting, "
-    "or ask the chair to withdraw some."
+    f"This agenda already has {MOST_ITEMS} items. Propose yours for the next meeting, "
+    "or ask the chair to remove some."
 )
 _STEPS: Mapping[AgendaState, set[AgendaState]] = {
     AgendaState.PROPOSED: {AgendaState.ACCEPTED, *_SET_ASIDE},
@@ -83,9 +83,9 @@ STATE_WORDS = {each: each.word for each in AgendaState}
 
 
 def split(text: str) -> tuple[str, str]:
-    """Split what follows a command into the name of a meeting and the rest.
+    """Split a command's arguments into a meeting reference and the rest.
 
-    ``M-5 Licence of the paper`` names one; ``5 minutes for news`` does not.
+    ``M-5 Licence of the paper`` names a meeting; ``5 minutes for news`` does not.
     """
     first, _, rest = text.strip().partition(" ")
     is_alone = not rest and (first.isdecimal() or first.lower() == "next")
@@ -95,7 +95,7 @@ def split(text: str) -> tuple[str, str]:
 
 
 def presentation(practice: Practice, cluster: str | None) -> AgendaItem:
-    """Return a point at which a cluster, named by its key, presents a practice."""
+    """Return an agenda item in which the cluster with this key presents a practice."""
     title = f"{practice.ref} {practice.content.title}"
     return AgendaItem(
         position=0,
@@ -108,11 +108,11 @@ def presentation(practice: Practice, cluster: str | None) -> AgendaItem:
 
 
 def read(form: Typed, item: AgendaItem) -> AgendaItem:
-    """Return a point with what its form says, but for what has to be looked up.
+    """Apply a form's input to an agenda item, except for fields that need a lookup.
 
-    What is wrong is noted in the form.
+    Problems are recorded on the form.
     """
-    title = form.line("title", TITLE_LIMIT, missing="Say in a few words what it is.")
+    title = form.line("title", TITLE_LIMIT, missing="Please enter a topic.")
     kind = form.choice("kind", set(AgendaKind)) or AgendaKind.DISCUSSION
     minutes, practice = form.count("minutes"), None
     if minutes is None or not 1 <= minutes <= LONGEST:
@@ -124,78 +124,78 @@ def read(form: Typed, item: AgendaItem) -> AgendaItem:
         except InvalidInputError as error:
             form.complain("practice", str(error))
     if form.raw("person") and form.raw("cluster"):
-        form.complain("cluster", "Choose a person or a cluster, not both.")
+        form.complain("cluster", "Select either a person or a cluster, not both.")
     return replace(
         item, title=title or "", kind=kind, minutes=minutes, practice=practice
     )
 
 
 def after(item: AgendaItem, state: AgendaState) -> AgendaItem:
-    """Return a point in another state; the same state again is no change.
+    """Change an agenda item's state. Setting the same state does nothing.
 
     Raises:
-        InvalidTransitionError: the point cannot get there from where it is.
+        InvalidTransitionError: The transition is not allowed.
     """
     if item.state is state:
         return item
     if state not in _STEPS[item.state]:
         raise InvalidTransitionError(
-            f"“{item.title}” is {item.state.word}, so it cannot be "
-            f"{state.word}. Look at the agenda again: /meeting agenda."
+            f"“{item.title}” is {item.state.word}, so it can't be {state.word}. Use "
+            "/meeting agenda to see the latest version."
         )
     return replace(item, state=state)
 
 
 def possible(item: AgendaItem) -> tuple[AgendaState, ...]:
-    """Return what can become of a point, its present state first."""
+    """Return the item's current state followed by the states it can move to."""
     following = _STEPS[item.state]
     return (item.state, *(each for each in AgendaState if each in following))
 
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:
-    """Whether an agenda can still change: until the meeting is over."""
+    """Whether the agenda can be edited, which it can until the meeting ends."""
     is_over = meeting.status in COMING and meeting.ends_at <= now
     return meeting.status in OPEN and not is_over
 
 
 def require_open(meeting: Meeting, *, now: datetime) -> None:
-    """Let a meeting pass whose agenda can still change.
+    """Check that a meeting's agenda can still be edited.
 
     Raises:
-        InvalidTransitionError: it is over, or cancelled.
+        InvalidTransitionError: The meeting has ended or was cancelled.
     """
     if meeting.status is MeetingStatus.CANCELLED:
         raise InvalidTransitionError(
-            f"{meeting.ref} was cancelled. Propose it for another meeting: "
-            "/meeting list shows them."
+            f"{meeting.ref} has been cancelled. Use /meeting list to find another "
+            "meeting for your item."
         )
     if not is_open(meeting, now=now):
         raise InvalidTransitionError(
-            f"{meeting.ref} is over. /meeting agenda and your words propose a point "
-            "for the next one."
+            f"{meeting.ref} has ended. To propose an item for the next meeting, type "
+            "/meeting agenda followed by your topic."
         )
 
 
 def is_correctable(meeting: Meeting) -> bool:
-    """Whether one can still say what a meeting did that is over."""
+    """Whether a past meeting's agenda can be corrected, until its minutes are final."""
     is_final = meeting.minutes_status is MinutesStatus.APPROVED
     return meeting.status is MeetingStatus.HELD and not is_final
 
 
 def require_space(meeting: Meeting) -> None:
-    """Let a meeting pass whose agenda has room for one more.
+    """Check that the agenda has room for another item.
 
     Raises:
-        InvalidInputError: it has none.
+        InvalidInputError: The agenda is full.
     """
     if len(in_state(meeting, *TAKES_SPACE)) >= MOST_ITEMS:
         raise InvalidInputError({"title": _FULL})
 
 
 def carried(item: AgendaItem, position: int) -> AgendaItem:
-    """Return what goes on of a point in another meeting.
+    """Return the copy of an item that continues in another meeting.
 
-    What was put off by the chair had their word already.
+    An item that the chair deferred counts as accepted.
     """
     is_proposed = item.state is AgendaState.PROPOSED
     state = AgendaState.PROPOSED if is_proposed else AgendaState.ACCEPTED
@@ -207,8 +207,8 @@ def carried(item: AgendaItem, position: int) -> AgendaItem:
 def following(
     meetings: Iterable[Meeting], meeting: Meeting, *, now: datetime
 ) -> Meeting | None:
-    """Return the next meeting after one, of those still to come."""
-    found = [
+    """Return the first upcoming meeting after the given one."""
+    later = [
         each
         for each in meetings
         if each.status in COMING
@@ -216,26 +216,26 @@ def following(
         and each.ends_at > now
         and (each.starts_at, each.number) > (meeting.starts_at, meeting.number)
     ]
-    return min(found, key=lambda each: (each.starts_at, each.number), default=None)
+    return min(later, key=lambda each: (each.starts_at, each.number), default=None)
 
 
 def in_state(meeting: Meeting, *states: AgendaState) -> tuple[AgendaItem, ...]:
-    """Return the points of a meeting that are in one of these states, in order."""
+    """Return a meeting's agenda items in the given states, in order."""
     return _in_order(each for each in meeting.agenda if each.state in states)
 
 
 def listed(meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Return what the meeting goes through, in order."""
+    """Return the accepted and completed agenda items, in order."""
     return in_state(meeting, AgendaState.ACCEPTED, AgendaState.DONE)
 
 
 def last_position(meeting: Meeting) -> int:
-    """Return the position after which a new point comes."""
+    """Return the highest position on the agenda."""
     return max((each.position for each in meeting.agenda), default=0)
 
 
 def place_of(items: Iterable[AgendaItem], item_id: int) -> int:
-    """Return where a point stands among some, from 1; 0 where it is none of them."""
+    """Return an item's 1-based position in the list, or 0 if it is absent."""
     ids = [each.id for each in _in_order(items)]
     return ids.index(item_id) + 1 if item_id in ids else 0
 
@@ -243,20 +243,14 @@ def place_of(items: Iterable[AgendaItem], item_id: int) -> int:
 def moved(
     items: Sequence[AgendaItem], item_id: int, move: Move
 ) -> tuple[AgendaItem, ...]:
-    """Return the same points with one of them a place further up or down.
-
-    The first stays the first when it is moved up, the last the last.
-    """
+    """Move one item up or down by one place, stopping at either end."""
     return placed(items, item_id, place_of(items, item_id) + move)
 
 
 def placed(
     items: Sequence[AgendaItem], item_id: int, place: int
 ) -> tuple[AgendaItem, ...]:
-    """Return the same points with one of them at a place that counts from 1.
-
-    Positions count from 1 without gaps afterwards.
-    """
+    """Move one item to a 1-based position and renumber all items without gaps."""
     chosen = [each for each in items if each.id == item_id]
     rest = [each for each in _in_order(items) if each.id != item_id]
     at = max(place, 1) - 1

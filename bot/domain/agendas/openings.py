@@ -1,4 +1,4 @@
-"""An agenda as it is shown: its points, what the meeting opens with, and the time."""
+"""The agenda as displayed: its items, the standing items and the timing."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -33,7 +33,7 @@ _BLANK = AgendaItem(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Opening:
-    """Something that a meeting opens with, made from what is open; never stored."""
+    """A standing agenda item, derived from the group's open business and not stored."""
 
     kind: OpeningKind
     minutes: int = 5
@@ -46,10 +46,10 @@ class Opening:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Situation:
-    """What is open in a group when an agenda is made.
+    """The group's open business, from which the standing items are derived.
 
-    ``practice`` is the suggestion of the month, ``today`` a day of the home zone,
-    ``done`` what was done since the last meeting and is read out.
+    ``practice`` is the suggested practice of the month, ``today`` is in the group's
+    time zone and ``done`` holds the actions completed since the last meeting.
     """
 
     meetings: tuple[Meeting, ...] = ()
@@ -61,16 +61,16 @@ class Situation:
 
 
 def openings(meeting: Meeting, situation: Situation) -> tuple[Opening, ...]:
-    """Return what a meeting opens with, but for what its agenda has already."""
+    """Return the standing items that the meeting's agenda does not already cover."""
     if meeting.status not in OPEN:
         return ()
-    found = _approval(meeting, situation), _review(situation), _liaison(situation)
+    candidates = _approval(meeting, situation), _review(situation), _liaison(situation)
     planned = {each.kind for each in listed(meeting)}
-    return tuple(each for each in found if each and each.kind not in planned)
+    return tuple(each for each in candidates if each and each.kind not in planned)
 
 
 def suggestion(meeting: Meeting, situation: Situation) -> Practice | None:
-    """Return a practice that somebody could present, if none is to be presented."""
+    """Suggest a practice to present, unless a presentation is already planned."""
     is_planned = any(
         each.practice is not None or each.kind == AgendaKind.PRACTICE_PRESENTATION
         for each in in_state(meeting, *TAKES_SPACE)
@@ -87,7 +87,7 @@ def last_held(known: Iterable[Meeting], before: Meeting) -> Meeting | None:
 
 
 def _approval(meeting: Meeting, situation: Situation) -> Opening | None:
-    """Return the approval of the last minutes, when all have them."""
+    """Return the item for approving the last minutes, if they have been circulated."""
     last = last_held(situation.meetings, meeting)
     if last is None or last.minutes_status is not MinutesStatus.CIRCULATED:
         return None
@@ -95,7 +95,7 @@ def _approval(meeting: Meeting, situation: Situation) -> Opening | None:
 
 
 def _review(situation: Situation) -> Opening | None:
-    """Return the review of actions; by their days, so what is late comes first."""
+    """Return the review of actions, sorted by due date."""
     waiting = [each for each in situation.actions if each.is_open]
     if not waiting and not situation.done:
         return None
@@ -116,19 +116,19 @@ def _liaison(situation: Situation) -> Opening | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Timing:
-    """How long everything takes together, of how many minutes there are."""
+    """The minutes allocated to the agenda and the minutes available."""
 
     planned: int
     available: int
 
     @property
     def overrun(self) -> int:
-        """By how many minutes it is too long."""
+        """The number of minutes by which the agenda overruns."""
         return max(0, self.planned - self.available)
 
 
 def timing(meeting: Meeting, openings: Iterable[Opening] = ()) -> Timing:
-    """Add up what the meeting goes through, and what it opens with."""
+    """Add up the accepted and standing items."""
     planned = sum(each.minutes for each in listed(meeting))
     planned += sum(each.minutes for each in openings)
     return Timing(planned=planned, available=meeting.duration_minutes)
@@ -136,7 +136,7 @@ def timing(meeting: Meeting, openings: Iterable[Opening] = ()) -> Timing:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Presenter:
-    """Who presents: a Slack account where there is one, else a name or a role."""
+    """A presenter: a Slack user if possible, otherwise a name or role."""
 
     name: str
     user_id: str | None = None
@@ -144,13 +144,13 @@ class Presenter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Agenda:
-    """A meeting's agenda; ``presenters`` are by key.
+    """A meeting's agenda as one reader sees it. ``presenters`` is keyed by party key.
 
-    ``suggestion`` is a practice that somebody could present. ``own`` are the ids of
-    the points that the reader proposed; ``is_open``: it can still change, and
-    ``is_running``: the meeting takes place now. ``is_full``: the reader may see what
-    the group knows besides. ``is_stale``: what they pressed was overtaken, and nothing
-    was changed.
+    ``suggestion`` is a practice that could be presented. ``own`` holds the ids of the
+    reader's proposals. ``is_open`` means it can be edited and ``is_running`` that the
+    meeting is in progress. ``is_full`` means the reader may see the group's other
+    records. ``is_stale`` means the reader's change was rejected because the agenda had
+    changed.
     """
 
     meeting: Meeting
@@ -167,26 +167,26 @@ class Agenda:
 
     @property
     def is_correctable(self) -> bool:
-        """Whether one can still say what the meeting did, though it is over."""
+        """Whether the agenda of this past meeting can still be corrected."""
         return is_correctable(self.meeting)
 
     @property
     def points(self) -> tuple[AgendaItem, ...]:
-        """What the meeting goes through, in order."""
+        """The accepted and completed items, in order."""
         return listed(self.meeting)
 
     @property
     def proposed(self) -> tuple[AgendaItem, ...]:
-        """What waits for the chair's word."""
+        """The items waiting for the chair's decision."""
         return in_state(self.meeting, AgendaState.PROPOSED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What the form of a point offers; names by key, short name and slug.
+    """The options for the agenda item modal, as names by key.
 
-    ``item`` has no id while it is new; ``person`` is the account that presents it.
-    Where ``is_full`` is False, the reader may not see the clusters and networks.
+    ``item`` has no id while it is new, and ``person`` is the presenter's Slack user id.
+    If ``is_full`` is False, the reader may not see the clusters and networks.
     """
 
     meeting: Meeting

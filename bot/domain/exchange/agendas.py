@@ -1,4 +1,4 @@
-"""Points of agendas as files hold them, and which of them is which of the group's."""
+"""Agenda items in the exchange format, and matching them to stored items."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -12,18 +12,18 @@ from bot.domain.records import PERSON, Column, Count, Named, Record, Refers
 from bot.domain.references import Kind
 from bot.domain.text import normalise_line
 
-# The place of a point in the agenda of the meeting, from 1.
+# An item's 1-based position on its meeting's agenda.
 POINT = Count(1, 100_000)
-# What the agenda of an older file does not know.
+# Fields that older files do not have.
 _NEWER = ("state", "network")
-# What no file changes of a point that is here.
+# Fields of a stored item that an import never changes.
 _HELD = ("id", "version", "proposed_by", "carried_from_id", "proposer", "carried_from")
 Sign = tuple[str, int]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FromPoint:
-    """A point of the agenda of another meeting."""
+    """A reference to an agenda item of another meeting."""
 
     meeting: Annotated[int, Refers(Kind.MEETING)]
     point: Annotated[int, POINT]
@@ -31,7 +31,7 @@ class FromPoint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PointRecord(AgendaItem):
-    """A point of an agenda, who proposed it, and which one it goes on from."""
+    """An agenda item with its proposer and the item it was carried over from."""
 
     proposer: Annotated[
         str | None, PERSON, Named("proposed_by"), Column("proposed_by")
@@ -51,9 +51,9 @@ lay_out(
 def note_point(
     given: Fields, point: int | None, points: int, name: str = "point"
 ) -> None:
-    """Note a point that is not on an agenda of so many points."""
+    """Record a problem if the position is beyond the end of the agenda."""
     if point is not None and point > points:
-        given.complain(name, f"There is no point {point} on this agenda.")
+        given.complain(name, f"There is no item {point} on this agenda.")
 
 
 @checked.register
@@ -64,16 +64,16 @@ def _from_point(value: FromPoint, given: Fields) -> FromPoint:
 
 
 def filled_agenda(raw: Any, held: Sequence[Json]) -> Any:
-    """Return an agenda with what it leaves out of points that the group knows."""
+    """Fill in fields missing from a file's agenda with those of the stored items."""
     if not isinstance(raw, list):
         return raw
-    found = _pairs(
+    matches = _pairs(
         [_sign(item, place) for place, item in enumerate(raw, start=1)],
         [_sign(item, place) for place, item in enumerate(held, start=1)],
     )
     return [
         item if at is None else item | _newer(held[at], item)
-        for item, at in zip(raw, found, strict=True)
+        for item, at in zip(raw, matches, strict=True)
     ]
 
 
@@ -84,27 +84,27 @@ def _newer(held: Json, item: Json) -> Json:
 def completed_agenda(
     new: Sequence[PointRecord], held: Sequence[PointRecord], decided: Sequence[Decision]
 ) -> tuple[PointRecord, ...]:
-    """Return an agenda whose points are those that the group has.
+    """Merge a file's agenda with the stored one.
 
-    Points that somebody proposed or brought along in Slack, and those that something
-    was decided about, stay at the end when the file does not know them.
+    Stored items missing from the file are kept at the end if they were proposed or
+    carried over in Slack, or have a decision.
     """
-    found = _pairs(
+    matches = _pairs(
         [(item.title, item.position) for item in new],
         [(item.title, item.position) for item in held],
     )
-    points = [
+    items = [
         item if place is None else taken(item, held[place], *_HELD)
-        for item, place in zip(new, found, strict=True)
+        for item, place in zip(new, matches, strict=True)
     ]
     about = {each.agenda_item_id for each in decided}
-    last = max((item.position for item in points), default=0)
+    last = max((item.position for item in items), default=0)
     for place, item in enumerate(held):
         stays = item.proposed_by or item.carried_from_id or item.id in about
-        if stays and place not in found:
+        if stays and place not in matches:
             last = max(last + 1, item.position)
-            points.append(replace(item, position=last))
-    return tuple(points)
+            items.append(replace(item, position=last))
+    return tuple(items)
 
 
 def _sign(item: Any, place: int) -> Sign | None:
@@ -118,15 +118,15 @@ def _sign(item: Any, place: int) -> Sign | None:
 
 
 def _pairs(new: Sequence[Sign | None], held: Sequence[Sign | None]) -> list[int | None]:
-    """Return for each new point which held one it is: of its title, or its place."""
-    found: list[int | None] = [None] * len(new)
+    """Match each new item to the index of a stored one, by title or else position."""
+    matches: list[int | None] = [None] * len(new)
     free = dict(enumerate(held))
     for parts in (slice(0, 2), slice(0, 1), slice(1, 2)):
-        known: dict[Any, list[int]] = {}
+        by_signature: dict[Any, list[int]] = {}
         for place in sorted(free, reverse=True):
-            known.setdefault((free[place] or ())[parts], []).append(place)
+            by_signature.setdefault((free[place] or ())[parts], []).append(place)
         for place, sign in enumerate(new):
-            if sign and found[place] is None and known.get(sign[parts]):
-                found[place] = other = known[sign[parts]].pop()
+            if sign and matches[place] is None and by_signature.get(sign[parts]):
+                matches[place] = other = by_signature[sign[parts]].pop()
                 del free[other]
-    return found
+    return matches

@@ -1,4 +1,4 @@
-"""Meetings with their agendas, notes, minutes and decisions, as files hold them."""
+"""Meetings in the exchange format, with agendas, notes, minutes and decisions."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -63,7 +63,7 @@ _MINUTES = {status: at for at, status in enumerate(MinutesStatus)}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NoteRecord:
-    """Something said in a meeting, and about which point."""
+    """A meeting note and its agenda item."""
 
     position: Annotated[int, POINT]
     point: Annotated[int | None, POINT] = None
@@ -73,7 +73,7 @@ class NoteRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VersionRecord:
-    """A text of minutes; it takes in so many of what the meeting has now."""
+    """A version of the minutes, with counts of the records that it includes."""
 
     revision: Annotated[int, REVISION]
     body: Annotated[str, Verbatim(MAX_BODY), Named("body_md")]
@@ -87,7 +87,7 @@ class VersionRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnswerRecord:
-    """What somebody says about circulated minutes; no text says they look right."""
+    """Feedback on circulated minutes. Empty text means that they look right."""
 
     revision: Annotated[int, REVISION]
     person: Annotated[str | None, PERSON] = None
@@ -96,13 +96,13 @@ class AnswerRecord:
 
     @property
     def name(self) -> str:
-        """What it is known by."""
+        """The natural key used when merging."""
         return f"{self.revision} {self.text}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ApprovalRecord:
-    """Which text was approved, when, by whom and in which meeting."""
+    """Which revision was approved, when, by whom and at which meeting."""
 
     revision: Annotated[int, REVISION]
     approved_on: Annotated[date, Day()]
@@ -122,7 +122,7 @@ class BallotRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionRecord(Decision):
-    """A decision, which point of the agenda it is about, and who voted how."""
+    """A decision with its agenda item and votes."""
 
     point: Annotated[int | None, POINT] = None
     author: Annotated[str | None, PERSON] = None
@@ -133,7 +133,7 @@ class DecisionRecord(Decision):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingRecord(Meeting):
-    """A meeting with what was said, written and decided, and the series it is of."""
+    """A meeting with its notes, minutes, decisions and series."""
 
     agenda: Annotated[tuple[PointRecord, ...], Records(PointRecord)] = ()
     decisions: Annotated[tuple[DecisionRecord, ...], Records(DecisionRecord)] = ()
@@ -163,7 +163,7 @@ lay_out(
 
 @checked.register
 def _decision(decision: DecisionRecord, given: Fields) -> DecisionRecord:
-    if not given.path:  # taken outside of meetings, where there is no agenda
+    if not given.path:  # taken outside a meeting, so there is no agenda
         note_point(given, decision.point, 0)
     return decision
 
@@ -172,7 +172,7 @@ def _decision(decision: DecisionRecord, given: Fields) -> DecisionRecord:
 def _attendance(value: Attendance, given: Fields) -> Attendance:
     for one, other in combinations(("present", "apologies", "absent"), 2):
         for key in sorted({*getattr(value, one)} & {*getattr(value, other)}):
-            given.complain(other, f"{key} is in the list {one} too.")
+            given.complain(other, f"{key} is also listed under {one}.")
     return value
 
 
@@ -187,14 +187,16 @@ def _meeting(meeting: MeetingRecord, given: Fields) -> MeetingRecord:
         note_point(given, note.point, points, f"notes[{place}].point")
     texts = {each.revision for each in meeting.minutes}
     if meeting.approval and meeting.approval.revision not in texts:
-        given.complain("approval.revision", "There are no minutes with this number.")
+        given.complain(
+            "approval.revision", "The minutes have no revision with this number."
+        )
     turn = meeting.series, meeting.occurs_on
     if meeting.series and turn in given.scene.seen:
-        reason = f"{meeting.series} has another meeting of that day."
+        reason = f"{meeting.series} already has a meeting on that day."
         given.complain("occurs_on", reason)
     given.scene.seen.add(turn)
     if len(meeting.guests) > MOST_GUESTS:
-        given.complain("guests", f"Name at most {MOST_GUESTS} guests.")
+        given.complain("guests", f"List no more than {MOST_GUESTS} guests.")
     return replace(
         meeting,
         starts_at=starts_at,
@@ -207,7 +209,7 @@ def _meeting(meeting: MeetingRecord, given: Fields) -> MeetingRecord:
 
 
 def _start(meeting: Meeting, given: Fields) -> datetime:
-    """Return when it starts: local time is the truth; of a doubtful hour the first."""
+    """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
     is_sure = given.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
@@ -218,7 +220,7 @@ def _start(meeting: Meeting, given: Fields) -> datetime:
 
 
 def _keeps(new: Decision, old: Decision) -> bool:
-    """Whether something was decided here that the file knows as proposed only."""
+    """Whether a decision has been taken here but is still proposed in the file."""
     is_open = new.status is DecisionStatus.PROPOSED
     return is_open and old.status is not new.status and old.decided_on is not None
 
@@ -245,7 +247,7 @@ def _kept_decision(
 
 
 def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
-    """Whether a meeting, and its minutes, have gone on in Slack since the file."""
+    """Whether the meeting, and its minutes, have advanced in Slack beyond the file."""
     is_from_slack = old.uid is not None or old.began_at is not None
     return (
         is_from_slack and _STATUS[new.status] < _STATUS[old.status],
@@ -254,7 +256,7 @@ def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
 
 
 def _goes_on(new: MeetingRecord, old: MeetingRecord) -> bool:
-    """Whether no text of the minutes is another one in the file than here."""
+    """Whether all minutes revisions in the file agree with the stored ones."""
     bodies = {each.revision: each.body for each in old.minutes}
     return all(
         bodies.get(each.revision, each.body) == each.body for each in new.minutes
@@ -270,7 +272,7 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         new,
         status=(old if keeps_status else new).status,
         minutes_status=(old if keeps_minutes else new).minutes_status,
-        # RFC 5545, 3.8.4.7 and 3.8.7.4: calendars know a meeting by these.
+        # RFC 5545, 3.8.4.7 and 3.8.7.4: calendars identify a meeting by these.
         uid=old.uid or new.uid,
         sequence=max(new.sequence, old.sequence),
         occurs_on=old.occurs_on if old.series_id else new.occurs_on,
@@ -299,9 +301,9 @@ def _kept_meeting(new: MeetingRecord, old: MeetingRecord, name: str) -> Iterator
     if keeps_minutes:
         here, there = old.minutes_status.value, new.minutes_status.value
         yield (
-            f"The minutes of {name} are {here} here and stay so; the file says {there}."
+            f"The minutes of {name} will stay {here}, although the file says {there}."
         )
     if not _goes_on(new, old):
-        yield another(f"A text of the minutes of {name}")
+        yield another(f"A version of the minutes of {name}")
     for key in not_taken(new.notes, old.notes, "position"):
         yield another(f"Note {key} of {name}")

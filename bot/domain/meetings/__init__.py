@@ -34,11 +34,13 @@ from bot.domain.references import Kind, label
 
 _DAY = 24 * 60  # minutes
 _VOTES = Count(0, 1000)
-_UID = Code(r"[!-~]{1,255}", "Use up to 255 letters, digits and signs, no spaces.")
+_UID = Code(
+    r"[!-~]{1,255}", "Use up to 255 letters, digits and symbols, without spaces."
+)
 
 
 class MeetingStatus(StrEnum):
-    """Where a meeting stands."""
+    """The status of a meeting."""
 
     PLANNED = "planned"
     SCHEDULED = "scheduled"
@@ -47,12 +49,12 @@ class MeetingStatus(StrEnum):
     CANCELLED = "cancelled"
 
 
-# Those of a meeting that has not begun, and is not called off.
+# The statuses of a meeting that has not started or been cancelled.
 COMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
 
 
 class MinutesStatus(StrEnum):
-    """Where a meeting's minutes stand."""
+    """The status of a meeting's minutes."""
 
     NONE = "none"
     DRAFT = "draft"
@@ -61,17 +63,17 @@ class MinutesStatus(StrEnum):
 
 
 class AgendaState(Worded):
-    """What became of a point of an agenda; its word completes "it is ..."."""
+    """The state of an agenda item. Its label completes "it is ..."."""
 
-    PROPOSED = "proposed", "only proposed so far"
+    PROPOSED = "proposed", "proposed"
     ACCEPTED = "accepted", "on the agenda"
     DONE = "done", "done"
-    DEFERRED = "deferred", "put off to the next meeting"
+    DEFERRED = "deferred", "deferred to the next meeting"
     WITHDRAWN = "withdrawn", "withdrawn"
 
 
 class Rsvp(StrEnum):
-    """What a person answers to an invitation."""
+    """A reply to a meeting invitation."""
 
     YES = "yes"
     MAYBE = "maybe"
@@ -80,7 +82,7 @@ class Rsvp(StrEnum):
 
 
 class DecisionStatus(StrEnum):
-    """Where a decision stands; superseded is derived from the link to it."""
+    """The status of a decision. Superseded is derived from its successor's link."""
 
     PROPOSED = "proposed"
     ADOPTED = "adopted"
@@ -90,11 +92,11 @@ class DecisionStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgendaItem:
-    """One point of an agenda; ``presenter`` is a person's or cluster's key.
+    """An agenda item. ``presenter`` is a person or cluster key.
 
-    ``practice`` is a practice's number, ``network`` a network's short name;
-    ``proposed_by`` is the id of a person, ``carried_from_id`` the item that was not
-    finished before.
+    ``practice`` is a practice number and ``network`` a network's short name.
+    ``proposed_by`` is a person id, and ``carried_from_id`` is the unfinished item that
+    this one continues.
     """
 
     id: int = 0
@@ -117,7 +119,7 @@ class AgendaItem:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Votes:
-    """Votes by cluster, one each."""
+    """Vote totals, with one vote per cluster."""
 
     in_favour: Annotated[int, _VOTES, Named("for_")]
     against: Annotated[int, _VOTES]
@@ -126,10 +128,10 @@ class Votes:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """What the group decided; ``supersedes`` is another decision's number.
+    """A group decision. ``supersedes`` is another decision's number.
 
-    ``due_at`` is when a written procedure ends; ``decided_on`` a date of the group's
-    home zone; ``quorum_met`` is None where no quorum was counted.
+    ``due_at`` is the deadline of a written procedure. ``decided_on`` is in the group's
+    time zone. ``quorum_met`` is None if the quorum was not checked.
     """
 
     id: int = 0
@@ -140,25 +142,25 @@ class Decision:
     status: Annotated[DecisionStatus, Choice(DecisionStatus)]
     votes: Annotated[Votes | None, Record(Votes)] = None
     supersedes: Annotated[
-        int | None, Refers(Kind.DECISION), Asks(says="in the place of {}")
+        int | None, Refers(Kind.DECISION), Asks(says="supersedes {}")
     ] = None
     dissent: Annotated[str, Words(2000), Asks()] = ""
     decided_on: Annotated[date | None, Day()] = None
     due_at: Annotated[datetime | None, Moment(), Asks("ends_on")] = None
     quorum_met: Annotated[bool | None, Flag()] = None
-    agenda_item_id: Annotated[int | None, Asks("item", says="about: {}")] = None
+    agenda_item_id: Annotated[int | None, Asks("item", says="agenda item: {}")] = None
     author_id: int | None = None
     version: int = 1
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``D-5``."""
+        """The reference, for example ``D-5``."""
         return label(Kind.DECISION, self.number)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attendance:
-    """Who was there: cluster keys, and keys of external persons."""
+    """Attendance as cluster keys, plus the person keys of invited guests."""
 
     present: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
     apologies: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
@@ -168,13 +170,13 @@ class Attendance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Meeting:
-    """A meeting; local wall time and IANA zone are the truth, UTC is derived.
+    """A meeting. Local time and IANA zone are authoritative; UTC is derived.
 
-    ``occurs_on`` is the day on which its series put it, also after it was moved
-    (RFC 5545's RECURRENCE-ID); ``uid`` and ``sequence`` are those of its invitation,
-    a None ``uid`` is made from the number. ``join_url`` is an https address;
-    ``guests`` are those present whom the group does not know, in the chair's words.
-    ``minutes_waived``: somebody said that it needs no minutes.
+    ``occurs_on`` is its original date in the series, even after rescheduling (RFC
+    5545's RECURRENCE-ID). ``uid`` and ``sequence`` belong to its calendar event; a
+    missing ``uid`` is derived. ``join_url`` is an https URL. ``guests`` are free-text
+    names of attendees from outside the group. ``minutes_waived`` means that no minutes
+    are needed.
     """
 
     id: int = 0
@@ -224,12 +226,11 @@ class Meeting:
 
     @property
     def is_coming(self) -> bool:
-        """Whether nobody has begun it or called it off."""
+        """Whether it has been neither started nor cancelled."""
         return self.status in COMING
 
     @property
     def is_cancelled(self) -> bool:
-        """Whether it was called off."""
         return self.status is MeetingStatus.CANCELLED
 
     @property
@@ -240,7 +241,7 @@ class Meeting:
         return self.status is MeetingStatus.HELD and is_automatic and is_untouched
 
     def at(self, now: datetime) -> "Meeting":
-        """Return it with the status it has by the clock, if nobody started it."""
+        """Return a copy with the status implied by the clock, if no one started it."""
         if not self.is_coming or now < self.starts_at:
             return self
         if now < self.ends_at:
@@ -253,5 +254,5 @@ class Meeting:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``M-4``."""
+        """The reference, for example ``M-4``."""
         return label(Kind.MEETING, self.number)

@@ -1,4 +1,4 @@
-"""The rule of a series of meetings, in the wall time of one zone."""
+"""Recurrence rules for meeting series, evaluated in one time zone's local time."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -29,12 +29,12 @@ from bot.domain.records import (
 )
 from bot.domain.zones import Moment, resolve
 
-# A rule that never comes to a meeting (a holiday each time) is looked at this far.
+# How far to search when a rule never yields a meeting (always a holiday, say).
 _HORIZON = relativedelta(years=30)
 _DAYS_OF_WEEK = 7
-# So many meetings of a series exist beforehand, unless the chair says otherwise.
+# How many meetings of a series are created in advance by default.
 USUAL_AHEAD = 3
-# Minutes before a meeting: the first reminder is four weeks earlier at most.
+# The earliest reminder is four weeks before a meeting, in minutes.
 _LONGEST = 28 * 24 * 60
 
 
@@ -49,13 +49,13 @@ class Cadence(StrEnum):
 class OnHoliday(Worded):
     """What happens to a meeting that falls on a public holiday."""
 
-    SKIP = "skip", "Leave that meeting out"
+    SKIP = "skip", "Skip that meeting"
     NEXT_WORKING_DAY = "next_working_day", "Meet on the next working day"
     ASK = "ask", "Ask me each time"
 
 
 class Fate(StrEnum):
-    """What becomes of one turn of a rule."""
+    """The outcome of one occurrence of a rule."""
 
     MEETS = "meets"
     MEETS_LATER = "meets_later"
@@ -67,15 +67,15 @@ class Fate(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Series:
-    """A rule for meetings.
+    """A meeting series and its recurrence rule.
 
-    Every ``every`` months or weeks: on the ``nth`` (1 to 5, -1 is the last)
-    ``weekday`` (Monday is 0), on ``month_day`` (1 to 31), or on ``weekday`` of the
-    week. ``starts_on`` and ``ends_on`` belong to it; ``local_time`` is wall time in
-    the IANA ``zone``. ``skip_months`` are 1 to 12, ``holiday_countries`` ISO 3166-1
-    alpha-2; ``regions`` are the NUTS codes of the group's clusters, whose holidays
-    count in those countries. ``ahead`` meetings exist beforehand. ``reminder_minutes``
-    are lengths of time before the start; None is the usual ladder.
+    It repeats every ``every`` months or weeks: on the ``nth`` (1 to 5, or -1 for last)
+    ``weekday`` (Monday is 0), on ``month_day`` (1 to 31), or weekly on ``weekday``.
+    ``starts_on`` and ``ends_on`` are inclusive, and ``local_time`` is in the IANA
+    ``zone``. ``skip_months`` are 1 to 12 and ``holiday_countries`` are ISO 3166-1
+    alpha-2 codes. ``regions`` are the NUTS codes of the group's clusters, whose
+    regional holidays also count. ``ahead`` meetings are created in advance.
+    ``reminder_minutes`` are lead times, or None for the defaults.
     """
 
     id: int = 0
@@ -94,10 +94,10 @@ class Series:
     join_url: Annotated[str, Address()] = ""
     place: Annotated[str, Line(200)] = ""
     skip_months: Annotated[
-        tuple[int, ...], Counts(1, 12), Asks(again=True, says="not in {}")
+        tuple[int, ...], Counts(1, 12), Asks(again=True, says="except in {}")
     ] = ()
     holiday_countries: Annotated[
-        tuple[str, ...], Lines(), Asks(again=True, says="public holidays of {}")
+        tuple[str, ...], Lines(), Asks(again=True, says="avoids public holidays in {}")
     ] = ()
     on_holiday: Annotated[OnHoliday, Choice(OnHoliday), Asks(again=True)] = (
         OnHoliday.SKIP
@@ -112,23 +112,22 @@ class Series:
 
     @property
     def holiday_places(self) -> tuple[str, ...]:
-        """Whose public holidays count."""
+        """The countries and regions whose public holidays apply."""
         return public_holidays.places(self.holiday_countries, self.regions)
 
     @property
     def ladder(self) -> tuple[int, ...]:
-        """How many minutes before a meeting the channel is reminded."""
+        """The lead times of the channel reminders, in minutes."""
         return LADDER if self.reminder_minutes is None else self.reminder_minutes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Turn:
-    """One turn of a rule: a meeting, or why there is none.
+    """One occurrence of a rule: a meeting, or the reason there is none.
 
-    ``occurs_on`` is the day of the rule, which names the turn also where the meeting
-    is on a later one; where a month has no such day, it is the month's first.
-    ``moment`` is None when nobody meets; ``wall`` is the time that the rule says, which
-    may not exist on that day.
+    ``occurs_on`` is the rule's date and identifies the occurrence even if the meeting
+    is moved; in a month without that date it is the 1st. ``moment`` is None if there is
+    no meeting. ``wall`` is the rule's local time, which may not exist on that day.
     """
 
     occurs_on: date
@@ -139,14 +138,14 @@ class Turn:
 
 
 def turns(series: Series, *, since: date | None = None) -> Iterator[Turn]:
-    """Return the turns of the rule from a day on, in order, with those left out.
+    """Yield the occurrences from a date onwards, in order, including skipped ones.
 
-    A month without the day (31st, 29 February, a fifth Friday) has no meeting. One
-    that a holiday moves to the next working day is left out when that day would be
-    in a skipped month or reach the next turn: meetings never change their order.
+    A month without the date (the 31st, 29 February, a fifth Friday) has no meeting. A
+    meeting postponed by a holiday is skipped if it would fall in a skipped month or
+    reach the next occurrence, so meetings never change order.
 
     Raises:
-        InvalidInputError: nobody knows the zone of the series any more.
+        InvalidInputError: The series' time zone is no longer known.
     """
     since = since or date.min
     until = min(max(series.starts_on, since) + _HORIZON, series.ends_on or date.max)
@@ -156,12 +155,12 @@ def turns(series: Series, *, since: date | None = None) -> Iterator[Turn]:
 
 
 def meetings(series: Series, *, after: datetime) -> Iterator[Turn]:
-    """Return the turns that lead to a meeting that begins after an instant.
+    """Yield the occurrences whose meeting starts after an instant.
 
     Raises:
-        InvalidInputError: nobody knows the zone of the series any more.
+        InvalidInputError: The series' time zone is no longer known.
     """
-    # A meeting may be some days later than its turn, after holidays.
+    # Holidays can postpone a meeting by several days.
     since = after.date() - timedelta(days=31)
     for turn in turns(series, since=since):
         if turn.moment is not None and turn.moment.starts_at > after:
@@ -169,10 +168,10 @@ def meetings(series: Series, *, after: datetime) -> Iterator[Turn]:
 
 
 def preview(series: Series, *, after: datetime, count: int = 6) -> tuple[Turn, ...]:
-    """Return the next meetings, with the turns between them that are left out.
+    """Return the next meetings and the skipped occurrences between them.
 
     Raises:
-        InvalidInputError: nobody knows the zone of the series any more.
+        InvalidInputError: The series' time zone is no longer known.
     """
     chosen = tuple(islice(meetings(series, after=after), count))
     if not chosen:
@@ -183,9 +182,9 @@ def preview(series: Series, *, after: datetime, count: int = 6) -> tuple[Turn, .
 
 
 def on_day(series: Series, day: date, *, is_last: bool = False) -> Series:
-    """Return the rule that begins on a day, and means what the day stands for.
+    """Start the series on a date and derive its rule from that date.
 
-    13 April 2021 stands for the second Tuesday, or the 13th, or Tuesdays.
+    Depending on the cadence, 13 April 2021 means second Tuesdays, the 13th or Tuesdays.
     """
     nth = -1 if is_last else (day.day - 1) // _DAYS_OF_WEEK + 1
     by_day = series.cadence is Cadence.DAY_OF_MONTH
@@ -199,21 +198,21 @@ def on_day(series: Series, day: date, *, is_last: bool = False) -> Series:
 
 
 def from_the_first(series: Series, *, before: int, after: datetime) -> Series:
-    """Return the rule so many meetings earlier, in step with the day that was typed.
+    """Start the series ``before`` meetings earlier, in step with the entered date.
 
-    The typed day is that of a later meeting; the ``before`` meetings that come sooner
-    follow the rule too. Nothing begins before ``after``.
+    The entered date is that of a later meeting, and the earlier meetings follow the
+    same rule. None starts before ``after``.
     """
-    found, typed = series, series.starts_on
+    shifted, typed = series, series.starts_on
     for steps in count(1):
-        coming = meetings(found, after=after)
+        coming = meetings(shifted, after=after)
         sooner = [*takewhile(lambda turn: turn.occurs_on < typed, coming)]
         earlier, exists = _step(series, typed, -steps * series.every)
         if len(sooner) >= before or earlier < after.date():
             break
         if exists:
-            found = replace(series, starts_on=earlier)
-    return found
+            shifted = replace(series, starts_on=earlier)
+    return shifted
 
 
 def _turn(series: Series, day: date, *, exists: bool) -> Turn:
@@ -221,22 +220,22 @@ def _turn(series: Series, day: date, *, exists: bool) -> Turn:
         return Turn(occurs_on=day, fate=Fate.NO_SUCH_DAY)
     if day.month in series.skip_months:
         return Turn(occurs_on=day, fate=Fate.SKIPPED_MONTH)
-    found = public_holidays.on(day, series.holiday_places)
-    on, fate = day, Fate.ASKS if found else Fate.MEETS
-    if found and series.on_holiday is not OnHoliday.ASK:
+    holidays = public_holidays.on(day, series.holiday_places)
+    on, fate = day, Fate.ASKS if holidays else Fate.MEETS
+    if holidays and series.on_holiday is not OnHoliday.ASK:
         on = public_holidays.next_working_day(day, series.holiday_places)
         fate = Fate.MEETS_LATER
         reached = sum(exists for _, exists in _days(replace(series, starts_on=day), on))
         fits = reached == 1 and on.month not in series.skip_months
         if series.on_holiday is OnHoliday.SKIP or not fits:
-            return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=found)
+            return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=holidays)
     wall = datetime.combine(on, series.local_time)
     moment = resolve(wall, series.zone)
-    return Turn(occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=found)
+    return Turn(occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=holidays)
 
 
 def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:
-    """Return the days of the rule: the first, then every so many weeks or months."""
+    """Yield the rule's dates up to ``until``, each with whether it exists."""
     start = series.starts_on
     near = (_step(series, start, steps) for steps in count())
     first = next(day for day, exists in near if exists and day >= start)
@@ -245,9 +244,9 @@ def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:
 
 
 def _step(series: Series, start: date, steps: int) -> tuple[date, bool]:
-    """Return the day of the rule so many weeks or months on, and whether it exists.
+    """Return the rule's date ``steps`` weeks or months on, and whether it exists.
 
-    Of a month that has none it is the first.
+    For a month without that date, return the 1st.
     """
     name, nth = weekday(series.weekday or 0), series.nth or 1
     if series.cadence is Cadence.WEEKS:

@@ -1,7 +1,7 @@
-"""When a meeting is spoken of before it begins, and after it when minutes are missing.
+"""The schedule of meeting reminders and requests for missing minutes.
 
-Everything here is a function of the meeting and of the time, so planning twice plans
-the same: a message is known by a key that says what it is about and when that begins.
+These are pure functions of the meeting and the time. Planning is idempotent, because
+each message's key identifies its subject and the meeting's start.
 """
 
 from collections.abc import Iterator
@@ -16,14 +16,14 @@ from bot.domain.quorum import Forecast
 from bot.domain.sigs import Sig
 
 _DAY = 24 * 60
-# Answers and items two weeks before, the agenda five days, then the day before and
-# a quarter of an hour.
+# Ask for RSVPs and agenda items two weeks before, post the agenda five days before,
+# then remind a day and 15 minutes before.
 LADDER = (14 * _DAY, 5 * _DAY, _DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
-# Home shows missing minutes for this long; older meetings are history.
+# How long the Home tab flags missing minutes.
 ASKED_FOR = timedelta(days=60)
-# After the request for notes: the two reminders, and when the last one expires.
+# Delays of the two reminders after the request for notes, and of the final expiry.
 _NOTES_REMINDERS = (timedelta(days=3), timedelta(days=8))
 _NOTES_EXPIRE = timedelta(days=14)
 _LINK_WARNING = timedelta(days=3)
@@ -33,7 +33,7 @@ _WITHOUT_MINUTES = {MinutesStatus.NONE, MinutesStatus.DRAFT}
 
 
 class Rung(StrEnum):
-    """What a reminder is for, by how long before the meeting it comes."""
+    """The purpose of a reminder, which depends on its lead time."""
 
     CALL = "call"
     AGENDA = "agenda"
@@ -43,7 +43,7 @@ class Rung(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Occasion:
-    """What the planner knows of a meeting; ``ladder`` are minutes before its start."""
+    """The fields of a meeting that the planner needs. ``ladder`` holds lead times."""
 
     id: int
     number: int
@@ -60,7 +60,7 @@ class Occasion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Due:
-    """When something is said, and when it is of no use any more."""
+    """A planned message: its key, when it is due and when it expires."""
 
     key: str
     due_at: datetime
@@ -69,7 +69,7 @@ class Due:
     def message(
         self, kind: MessageKind, sig: Sig, about: int, to: str | None
     ) -> Message:
-        """Return what a channel or a person is told then about a record."""
+        """Return the outbox message about a record for a channel or person."""
         return Message(
             key=self.key,
             kind=kind,
@@ -83,7 +83,7 @@ class Due:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reminder:
-    """What a reminder says: ``note`` is about clocks that changed, or empty."""
+    """The data for a meeting reminder. ``note`` warns of a clock change, if any."""
 
     meeting: Meeting
     minutes: int
@@ -92,7 +92,7 @@ class Reminder:
 
     @property
     def rung(self) -> Rung:
-        """What it is for."""
+        """The reminder's purpose."""
         return rung(self.minutes)
 
 
@@ -111,7 +111,7 @@ class MissingMinutes:
 
 
 def rung(minutes: int) -> Rung:
-    """Return what a reminder is for that comes so many minutes before."""
+    """Return the purpose of a reminder with this lead time in minutes."""
     if minutes > LADDER[1]:
         return Rung.CALL
     if minutes > LADDER[2]:
@@ -120,11 +120,12 @@ def rung(minutes: int) -> Rung:
 
 
 def reminders(occasion: Occasion) -> Iterator[Due]:
-    """Yield the reminders of a meeting, the earliest first.
+    """Yield a meeting's reminders, earliest first.
 
-    Each is of use until the next one says the same, the last until the meeting begins.
+    Each expires when the next is due, and the last when the meeting starts.
     """
-    # Those of a meeting that passed during an outage stay, to be logged as missed.
+    # Keep the reminders of a meeting that passed during an outage, to log them as
+    # missed.
     if occasion.status not in COMING and occasion.ended_at != occasion.ends_at:
         return
     steps = sorted({each for each in occasion.ladder if each > 0}, reverse=True)
@@ -135,14 +136,14 @@ def reminders(occasion: Occasion) -> Iterator[Due]:
 
 
 def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:
-    """Return the key of a reminder: another start is another reminder."""
+    """Return a reminder's outbox key, which changes with the meeting's start."""
     return f"meeting:{meeting_id}:reminder:{minutes}:{starts_at.astimezone(UTC):%FT%RZ}"
 
 
 def minutes_of(key: str, meeting: Meeting) -> int | None:
-    """Return how long before the start a reminder is; None when it is of another start.
+    """Return a reminder's lead time, or None if the meeting's start has changed.
 
-    So it never speaks of a time that is not the meeting's any more.
+    This keeps a reminder from announcing an outdated time.
     """
     minutes = int(key.split(":", 4)[3])
     same = reminder_key(meeting.id, minutes, meeting.starts_at) == key
@@ -176,7 +177,7 @@ def notes_requests(
 def link_warning(
     meeting: Occasion, sig: Sig, *, reader_id: int, zone: str | None
 ) -> Due:
-    """Return when a chair is told if an online meeting still has no link."""
+    """Plan the warning to a chair that an online meeting has no join link."""
     start = meeting.starts_at
     key = f"meeting:{meeting.id}:link:{int(start.timestamp())}:{reader_id}"
     due = _working_morning(sig, zone, start - _LINK_WARNING, -1)

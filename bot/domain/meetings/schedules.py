@@ -1,4 +1,4 @@
-"""What somebody types to schedule or change meetings, read field by field."""
+"""Parse and validate the forms for scheduling and editing meetings."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -29,42 +29,42 @@ TITLE_LIMIT = 150
 PLACE_LIMIT = 200
 REASON_LIMIT = 300
 MAX_COUNTRIES = 30
-# The least and the most: minutes of a meeting, and meetings that exist beforehand.
+# Bounds for a meeting's duration in minutes, and for meetings created in advance.
 DURATION, AHEAD = (5, 24 * 60), (1, 12)
-# Minutes before a meeting at which the channel can be reminded of it.
+# The reminder lead times on offer, in minutes.
 _HOUR, _A_DAY = 60, 24 * 60
 REMINDERS = (
     *(_A_DAY * days for days in (28, 21, 14, 10, 7, 5, 3, 2, 1)),
     *(3 * _HOUR, _HOUR, 30, 15, 5),
 )
 _FARTHEST = timedelta(days=365 * 10)
-_NO_TIME = "Please choose a time such as 14:00."
+_NO_TIME = "Please select a time, such as 14:00."
 
 
 class Mode(Worded):
-    """How people come together."""
+    """The format of a meeting."""
 
     ONLINE = "online", "Online"
-    PLACE = "in_person", "In one place"
-    HYBRID = "hybrid", "In one place and online"
+    PLACE = "in_person", "In person"
+    HYBRID = "hybrid", "Hybrid"
 
 
 class Repeats(Worded):
-    """How a meeting repeats, said by its first day."""
+    """How a meeting repeats, relative to its first date."""
 
-    ONCE = "once", "Not at all: one meeting"
-    WEEKDAY = "weekday", "Monthly on the same weekday, as second Tuesday"
-    LAST_WEEKDAY = "last_weekday", "Monthly on the last such weekday"
-    DAY = "day", "Monthly on the same day, as the 14th"
-    WEEKS = "weeks", "Weekly on the same weekday"
+    ONCE = "once", "Does not repeat"
+    WEEKDAY = "weekday", "Monthly by weekday (e.g. second Tuesday)"
+    LAST_WEEKDAY = "last_weekday", "Monthly by last weekday (e.g. last Friday)"
+    DAY = "day", "Monthly by date (e.g. the 14th)"
+    WEEKS = "weeks", "Weekly"
 
 
 class Scope(Worded):
-    """Which meetings of a series a change is about."""
+    """Which meetings of a series a change applies to."""
 
-    THIS = "this", "Only this one"
-    FOLLOWING = "following", "This one and all that follow"
-    ALL = "all", "All meetings to come"
+    THIS = "this", "This meeting only"
+    FOLLOWING = "following", "This and all following meetings"
+    ALL = "all", "All upcoming meetings"
 
 
 _CADENCES = {
@@ -77,10 +77,10 @@ _CADENCES = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Schedule:
-    """A meeting, and the rule by which it repeats; no rule: it takes place once.
+    """A meeting and its recurrence. ``series`` is None for a one-off meeting.
 
-    ``turns`` are the next dates that it comes to; ``people`` counts the members by time
-    zone, for a preview.
+    ``turns`` are the next occurrences. ``people`` counts members by time zone, for the
+    preview.
     """
 
     meeting: Meeting
@@ -96,18 +96,18 @@ def new_meeting(**details: Any) -> Meeting:
 
 
 def shared(like: Meeting | Series | Poll) -> dict[str, Any]:
-    """Return the fields that a meeting has in common with its series, or its poll."""
+    """Return the fields that a meeting shares with its series or poll."""
     names = "title", "zone", "duration_minutes", "mode", "join_url", "place"
     return {name: getattr(like, name) for name in names}
 
 
 def beginning(at: Moment | Slot) -> dict[str, Any]:
-    """Return the fields of a meeting that begins then."""
+    """Return the start fields of a meeting at this time."""
     return {"starts_local": at.starts_local, "starts_at": at.starts_at}
 
 
 def by_rule(series: Series, turn: Turn) -> dict[str, Any]:
-    """Return the fields of the meeting of a turn, as its series has them."""
+    """Return the fields of the meeting for one occurrence of a series."""
     wall = datetime.combine(turn.occurs_on, series.local_time)
     moment = turn.moment or zones.resolve(wall, series.zone)
     place = {"series_id": series.id, "occurs_on": turn.occurs_on}
@@ -115,33 +115,33 @@ def by_rule(series: Series, turn: Turn) -> dict[str, Any]:
 
 
 def lacks_link(meeting: Meeting | Occasion) -> bool:
-    """Whether people are to join online and have no link for it."""
+    """Whether an online or hybrid meeting has no join link."""
     return meeting.mode in {Mode.ONLINE, Mode.HYBRID} and not meeting.join_url
 
 
 def is_moved(meeting: Meeting, known: Meeting) -> bool:
-    """Whether a meeting is at another time than it was, or in another zone."""
+    """Whether the meeting's start or time zone has changed."""
     return (meeting.starts_at, meeting.zone) != (known.starts_at, known.zone)
 
 
 def read_meeting(
     form: Typed, *, now: datetime, known: Meeting | None = None
 ) -> Schedule:
-    """Read when and where one meeting is; problems stay in ``form``.
+    """Parse one meeting's time and location, recording problems on ``form``.
 
-    ``known`` is the meeting that is changed: it may stay where it is.
+    ``known`` is the meeting being edited, which may keep a start in the past.
     """
     zone = form.raw("zone")
     if not zones.is_known(zone):
-        form.complain("zone", "Choose a time zone: type the name of a large city.")
+        form.complain("zone", "Select a time zone by typing the name of a large city.")
         zone = "UTC"
-    zone = zones.zone_of(zone).key  # the name that holds now
-    day = form.day("day", missing="Please choose a day.")
+    zone = zones.zone_of(zone).key  # the zone's current name
+    day = form.day("day", missing="Please select a date.")
     clock = form.clock("time", _NO_TIME)
     wall = datetime.combine(day or date(2000, 1, 1), clock or time())
     moment = zones.resolve(wall, zone)
-    title = form.line("title", TITLE_LIMIT, missing="Please give it a title.")
-    length = "Write how many minutes it takes:"
+    title = form.line("title", TITLE_LIMIT, missing="Please enter a title.")
+    length = "Enter a duration in minutes, from"
     details = beginning(moment) | {
         "title": title or "",
         "zone": zone,
@@ -159,7 +159,7 @@ def read_meeting(
 
 
 def read_schedule(form: Typed, *, now: datetime) -> Schedule:
-    """Read a meeting and how it repeats; problems stay in ``form``."""
+    """Parse a meeting and its recurrence, recording problems on ``form``."""
     read = read_meeting(form, now=now)
     repeats = _chosen(form, "repeats", Repeats.ONCE)
     if repeats is Repeats.ONCE:
@@ -168,13 +168,13 @@ def read_schedule(form: Typed, *, now: datetime) -> Schedule:
     day = form.day("day") or now.date()
     is_last = repeats is Repeats.LAST_WEEKDAY
     if is_last and (day + timedelta(days=7)).month == day.month:
-        form.complain("day", f"{day:%-d %B} is not the last {day:%A} of its month.")
+        form.complain("day", f"{day:%-d %B} isn't the last {day:%A} of the month.")
     unit, most = ("weeks", 52) if repeats is Repeats.WEEKS else ("months", 12)
     series = Series(
         **shared(read.meeting),
         cadence=_CADENCES[repeats],
         every=_number(
-            form, "every", (1, most), f"Write a number of {unit} from", usual=1
+            form, "every", (1, most), f"Enter a number of {unit} from", usual=1
         ),
         starts_on=day,
         ends_on=_last_day(form, day),
@@ -182,19 +182,19 @@ def read_schedule(form: Typed, *, now: datetime) -> Schedule:
         skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
         on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),
-        ahead=_number(form, "ahead", AHEAD, "Write a number from", usual=USUAL_AHEAD),
+        ahead=_number(form, "ahead", AHEAD, "Enter a number from", usual=USUAL_AHEAD),
         reminder_minutes=_reminders(form),
     )
     return replace(read, series=on_day(series, day, is_last=is_last))
 
 
 def read_reason(form: Typed, *, missing: str = "") -> str:
-    """Read why something is changed."""
+    """Parse the reason for a change."""
     return form.line("reason", REASON_LIMIT, missing=missing) or ""
 
 
 def typed_of_meeting(meeting: Meeting) -> Filled:
-    """Return a meeting as the form shows it."""
+    """Return a meeting as form values."""
     return {
         "title": meeting.title,
         "day": f"{meeting.starts_local:%Y-%m-%d}",
@@ -208,7 +208,7 @@ def typed_of_meeting(meeting: Meeting) -> Filled:
 
 
 def typed_of_rule(series: Series) -> Filled:
-    """Return how a series repeats as the form shows it."""
+    """Return a series' recurrence as form values."""
     repeats = next(each for each, its in _CADENCES.items() if its is series.cadence)
     is_last = repeats is Repeats.WEEKDAY and series.nth == -1
     return {
@@ -241,7 +241,7 @@ def _number(
 
 
 def _numbers(form: Typed, name: str, offered: Sequence[int]) -> tuple[int, ...]:
-    """Read some numbers of a list, in the order of the list."""
+    """Parse a multi-select of numbers, in the order offered."""
     chosen = form.choices(name, [str(each) for each in offered])
     return tuple(each for each in offered if str(each) in chosen)
 
@@ -250,21 +250,21 @@ def _check_future(form: Typed, moment: Moment, *, now: datetime) -> None:
     local = moment.starts_local
     if moment.starts_at <= now:
         here = now.astimezone(zones.zone_of(moment.zone))
-        said = (
-            f"This is over: in {zones.place_of(moment.zone)} it is {here:%H:%M} on "
-            f"{here:%-d %B %Y} already. Please choose a time to come."
+        message = (
+            f"That time has passed: it's already {here:%H:%M} on {here:%-d %B %Y} in "
+            f"{zones.place_of(moment.zone)}. Please select a later time."
         )
-        form.complain("day", said)
+        form.complain("day", message)
     elif moment.starts_at > now + _FARTHEST:
-        said = f"Is {local.year} right? That is more than ten years from now."
-        form.complain("day", said)
+        message = f"Is {local.year} right? That's more than ten years away."
+        form.complain("day", message)
 
 
 def _last_day(form: Typed, first: date) -> date | None:
     last = form.day("ends_on")
     if last is not None and last < first:
-        said = f"The series would end before it begins on {first:%-d %B %Y}."
-        form.complain("ends_on", said)
+        message = f"The end date is before the first meeting on {first:%-d %B %Y}."
+        form.complain("ends_on", message)
     return last
 
 
@@ -273,16 +273,19 @@ def _countries(form: Typed) -> tuple[str, ...]:
     unknown = [code for code in chosen if code not in public_holidays.countries()]
     if unknown:
         names = ", ".join(COUNTRIES.get(code, code) for code in unknown)
-        said = f"I do not know the public holidays of {names}. Please leave it out."
-        form.complain("holiday_countries", said)
+        message = (
+            f"I don't have public holidays for {names}. Please remove that from the "
+            "list."
+        )
+        form.complain("holiday_countries", message)
     if len(chosen) > MAX_COUNTRIES:
-        said = f"Please choose up to {MAX_COUNTRIES} countries."
-        form.complain("holiday_countries", said)
+        message = f"Please select no more than {MAX_COUNTRIES} countries."
+        form.complain("holiday_countries", message)
     return chosen
 
 
 def _reminders(form: Typed) -> tuple[int, ...] | None:
-    """Read when the channel is reminded; None is the usual ladder."""
+    """Parse the reminder lead times, returning None for the defaults."""
     minutes = _numbers(form, "reminders", REMINDERS)
     is_usual = form.values.get("reminders") is None or minutes == LADDER
     return None if is_usual else minutes

@@ -1,4 +1,4 @@
-"""What people are shown of meetings: lists, cards, previews, and what was changed."""
+"""Read models for meetings: lists, cards, previews and the results of changes."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -14,22 +14,22 @@ from bot.domain.sigs import Sig
 class Which(Worded):
     """Which meetings a list shows."""
 
-    COMING = "coming", "To come"
+    COMING = "coming", "Upcoming"
     PAST = "past", "Past"
     CANCELLED = "cancelled", "Cancelled"
 
 
 class Choice(Worded):
-    """What becomes of a meeting on a public holiday."""
+    """The chair's choice for a meeting that falls on a public holiday."""
 
-    KEEP = "keep", "Keep the day"
-    NEXT_WORKING_DAY = "next", "Next working day"
-    SKIP = "skip", "Skip it"
+    KEEP = "keep", "Keep the date"
+    NEXT_WORKING_DAY = "next", "Move to next working day"
+    SKIP = "skip", "Skip this meeting"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listed:
-    """The meetings of a list, those nearest to now first."""
+    """A list of meetings, nearest to now first."""
 
     which: Which
     meetings: tuple[Meeting, ...]
@@ -38,7 +38,7 @@ class Listed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shown:
-    """One meeting with what its card says of it."""
+    """The data for a meeting's card."""
 
     meeting: Meeting
     series: Series | None = None
@@ -50,7 +50,7 @@ class Shown:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scheduled:
-    """What was scheduled: meetings, and the series they belong to."""
+    """The newly scheduled meetings and their series."""
 
     meetings: tuple[Meeting, ...]
     series: Series | None = None
@@ -59,11 +59,11 @@ class Scheduled:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Changed:
-    """A meeting after a change, or before one that somebody else came before.
+    """The result of changing a meeting.
 
-    ``is_stale``: it was changed since the form was opened; nothing is saved.
-    ``is_new``: this change is what changed it. ``called_off`` are the meetings that
-    went with it, where its series ends.
+    ``is_stale`` means that someone else edited it after the modal was opened, so
+    nothing was saved. ``is_new`` means that this request changed it. ``called_off``
+    holds the meetings cancelled by ending its series.
     """
 
     meeting: Meeting
@@ -75,7 +75,7 @@ class Changed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Versions:
-    """What was seen of a meeting and its series when a form was opened."""
+    """The versions of a meeting and its series when a modal was opened."""
 
     meeting: int = 1
     series: int = 1
@@ -83,13 +83,13 @@ class Versions:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reshaping:
-    """What a change of a series comes to, before or after it is saved.
+    """The effect of changing a series, as a preview or after saving.
 
-    ``placed`` are the meetings of the old rule, each with its turn of the new one, in
-    the same order. One that stays as it is takes a turn too, so that none takes place
-    twice. ``seen`` is what it was worked out from. ``is_stale``: somebody changed the
-    series or the meeting since the form was opened, and nothing is saved. ``people``
-    counts the members by time zone.
+    ``placed`` pairs each meeting of the old rule, in order, with its occurrence in the
+    new one. An unchanged meeting also uses up an occurrence, so that none takes place
+    twice. ``seen`` holds the versions this is based on. ``is_stale`` means that someone
+    else edited the series or meeting, so nothing was saved. ``people`` counts members
+    by time zone.
     """
 
     series: Series
@@ -101,25 +101,25 @@ class Reshaping:
 
     @property
     def kept(self) -> list[Meeting]:
-        """Those that were moved alone, cancelled or held before: they stay."""
+        """The unchanged meetings: individually rescheduled, cancelled or held."""
         return [e for e, _ in self.placed if e.moved_from or not e.is_coming]
 
     @property
     def moved(self) -> list[tuple[Meeting, Turn]]:
-        """Those that follow the new rule, each with its turn."""
+        """The meetings that follow the new rule, each with its occurrence."""
         return [(e, turn) for e, turn in self.placed if turn and e not in self.kept]
 
     @property
     def surplus(self) -> list[Meeting]:
-        """Those that have no place in it any more."""
+        """The meetings that have no occurrence in the new rule."""
         return [e for e, turn in self.placed if not turn and e not in self.kept]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeriesNews:
-    """A series with its meetings, for what is said of it.
+    """The data for an announcement about a series.
 
-    ``meetings`` are those to come, ``called_off`` those that its end cancelled.
+    ``meetings`` are upcoming, and ``called_off`` were cancelled by ending the series.
     """
 
     series: Series
@@ -129,7 +129,7 @@ class SeriesNews:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HolidayQuestion:
-    """A meeting on a public holiday, of which the chair decides."""
+    """A meeting on a public holiday, for the chair to decide on."""
 
     sig_id: int
     meeting: Meeting

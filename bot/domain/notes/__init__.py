@@ -1,4 +1,4 @@
-"""Reads meeting notes by rules: attendance, decisions and actions."""
+"""A rule-based parser for meeting notes: attendance, decisions and actions."""
 
 from bot.domain.notes.matching import match_existing
 from bot.domain.notes.models import (

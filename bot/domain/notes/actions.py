@@ -1,4 +1,4 @@
-"""Reads one action: its owners, its due date, and whether it is done."""
+"""Parse one action from notes: its owners, due date and whether it is done."""
 
 import re
 from dataclasses import dataclass, replace
@@ -143,15 +143,19 @@ class ActionReader:
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:
-        found = dates.find(action.text, dates.Now(day=self.held_on))
-        is_apart = action.text[len(found.title) :].startswith((",", " (", " -", ";"))
-        is_due = (
-            found.is_sure or is_apart or isinstance(found.reading, dates.Understood)
+        extracted = dates.find(action.text, dates.Now(day=self.held_on))
+        is_apart = action.text[len(extracted.title) :].startswith(
+            (",", " (", " -", ";")
         )
-        due = _day(found.reading) if is_due else None
+        is_due = (
+            extracted.is_sure
+            or is_apart
+            or isinstance(extracted.reading, dates.Understood)
+        )
+        due = _day(extracted.reading) if is_due else None
         # "Book the room for the workshop on 3 March" needs its date to make sense.
-        is_cut = due and found.title and (found.is_sure or is_apart)
-        return replace(action, text=found.title if is_cut else action.text, due=due)
+        is_cut = due and extracted.title and (extracted.is_sure or is_apart)
+        return replace(action, text=extracted.title if is_cut else action.text, due=due)
 
 
 def is_done(status: str) -> bool:
@@ -174,7 +178,7 @@ def done_by_number(text: str) -> list[ProposedAction]:
 
 
 def as_sentence(text: str) -> str:
-    """Return the text without stray signs around it, starting with a capital."""
+    """Strip stray punctuation from the text and capitalise it."""
     text = text[:MAX_ITEM_LENGTH].strip(EDGES).removesuffix(".")
     first = text.partition(" ")[0]
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text

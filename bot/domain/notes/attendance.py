@@ -1,4 +1,4 @@
-"""Reads who was present and absent from the lists in the notes."""
+"""Parse the lists of attendees and absentees in meeting notes."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -58,7 +58,7 @@ def read_attendance(placed: Sequence[Placed]) -> tuple[Attendees, Attendees]:
 
 
 def unique(attendees: Iterable[Attendee]) -> Attendees:
-    """Return each person once; namesakes from different organisations are two."""
+    """Remove duplicates, but keep namesakes from different organisations."""
     kept: dict[str, list[Attendee]] = {}
     for each in attendees:
         same = kept.setdefault(fold(each.name), [])
@@ -73,7 +73,7 @@ def unique(attendees: Iterable[Attendee]) -> Attendees:
 
 
 def attendee(entry: str) -> Attendee | None:
-    """Read one name with its organisation; None if it is no name."""
+    """Parse one name and its organisation, or return None if it is not a name."""
     entry = _TAG.sub("", _ADDRESS.sub("", entry[:LONGEST_ENTRY])).strip(" .✓")
     name, *rest = _ORGANISATION.split(entry, maxsplit=1)
     parts = name.split()

@@ -1,4 +1,4 @@
-"""Reads the names in what Teams and Zoom export: attendance reports and transcripts."""
+"""Extract names from Teams and Zoom attendance reports and transcripts."""
 
 import csv
 import re
@@ -17,7 +17,7 @@ _TURNS = (
     rf"(?m)^\[?{_TIME}\]?[ \t]{{1,4}}({_SPEAKER}): ",  # Zoom .txt
     rf"(?m)^(?:#+ |\*\*)?({_SPEAKER})\**[ \t]{{1,9}}{_TIME}(?: |$)",  # Teams .docx
 )
-# Zoom's summary above the names has a column "Participants", which is their number.
+# Zoom's summary table has a "Participants" column that holds a count, not names.
 _NAME = rf"(?!participants){words.NAME}\b"
 _FEWEST_TURNS = 3
 _LINES_PER_TURN = 8
@@ -27,9 +27,10 @@ _INVERTED = re.compile(r"((?:[a-z]+ )*[^\s,(|]+), ([^\s,(|]+(?: [^\s,(|]+)?)( \(
 
 
 def speakers(text: str, *, has_items: bool) -> Attendees | None:
-    """Return who speaks in a transcript; None if the text is no transcript.
+    """Return a transcript's speakers, or None if the text is not a transcript.
 
-    ``has_items``: it marks actions or decisions, which no transcript does.
+    ``has_items`` means that the text marks actions or decisions, which transcripts do
+    not.
     """
     turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
     lines = sum(1 for line in text.split("\n") if line.strip())
@@ -40,13 +41,13 @@ def speakers(text: str, *, has_items: bool) -> Attendees | None:
 
 
 def participants(text: str) -> Attendees | None:
-    """Return the names in an attendance report; None if the text is no such report."""
+    """Return the names in an attendance report, or None if the text is not one."""
     lines = text.split("\n")
     for place, line in enumerate(lines[:_HEADER_LINES]):
         delimiter = max("\t,;|", key=line.count)
         header = [fold(cell) for cell in _cells(line, delimiter)]
         names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
-        # An agenda may have names and durations too, but no second such column.
+        # An agenda may also have names and durations, but not two report columns.
         if names and sum(bool(pattern(words.REPORTED).match(c)) for c in header) > 1:
             return _accounts(_column(lines[place + 1 :], delimiter, names[0]))
     return None
@@ -67,7 +68,7 @@ def _column(lines: list[str], delimiter: str, column: int) -> Iterator[str]:
 
 
 def _accounts(names: Iterable[str]) -> Attendees:
-    """Read names as a call tool shows them: "Berg, Anna (THC)" is Anna Berg."""
+    """Parse display names from a meeting app: "Berg, Anna (THC)" is Anna Berg."""
     entries = []
     for name in dict.fromkeys(names):
         match = _INVERTED.fullmatch(name[:LONGEST_ENTRY])

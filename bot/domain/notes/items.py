@@ -1,4 +1,4 @@
-"""Collects the actions and decisions of the notes, line by line."""
+"""Collect the actions and decisions in meeting notes, line by line."""
 
 import re
 from dataclasses import replace
@@ -35,11 +35,11 @@ _COMMITS = rf" (?:{words.WILL}|{words.WILL_IN_SENTENCE}) "
 
 
 class ItemCollector:
-    """Takes the lines of the notes in order and keeps what they mark or suggest."""
+    """Consumes lines in order and collects the items that they mark or imply."""
 
     def __init__(self, reader: ActionReader) -> None:
         self._reader = reader
-        # Each action has the number of its list, since a list does not repeat itself.
+        # Items carry their list's number, because duplicates only occur across lists.
         self._actions: list[tuple[int, ProposedAction]] = []
         self._decisions: list[tuple[int, ProposedDecision]] = []
         self._guessed_actions: list[ProposedAction] = []
@@ -49,7 +49,7 @@ class ItemCollector:
         self._previous = ""
         self._columns: dict[str, int] | None = None
         self._has_bullets = False
-        # The last action's line, and a name that heads some actions.
+        # The last action's line, and the owner subheading currently in effect.
         self._item: Line | None = None
         self._subheading: tuple[Line, tuple[str, ...]] | None = None
 
@@ -59,7 +59,7 @@ class ItemCollector:
         return max(len(self._actions), len(self._decisions)) > MAX_ITEMS
 
     def add(self, section: Section, line: Line | None) -> None:
-        """Take the next line; None is a heading that starts a section."""
+        """Consume the next line. None stands for a heading that starts a section."""
         if line is None or section is not self._section:
             self._section, self._item, self._subheading = section, None, None
             self._list, self._has_bullets = self._list + 1, False
@@ -74,7 +74,7 @@ class ItemCollector:
         self._previous = line.text
 
     def actions(self) -> tuple[ProposedAction, ...]:
-        """Return the actions; one that a closing list repeats is there once."""
+        """Return the actions, without those repeated in a closing summary."""
         guesses = [(0, guess) for guess in self._guessed_actions]
         return without_repeats(self._actions[:MAX_ITEMS] + guesses)
 
@@ -111,7 +111,7 @@ class ItemCollector:
         return bool(items)
 
     def _add_detail(self, line: Line) -> bool:
-        """Give the last action the owner, date or status in the line after it."""
+        """Apply an owner, date or status on this line to the previous action."""
         if not self._actions or line.level or line.text[MAX_ITEM_LENGTH:]:
             return False
         number, action = self._actions[-1]
@@ -254,6 +254,6 @@ class ItemCollector:
 
 
 def _leaves(heading: Line, line: Line) -> bool:
-    """Whether a line is no longer in the list under somebody's name."""
+    """Whether a line falls outside the list under an owner's subheading."""
     is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
     return heading.is_bullet and is_sibling and line.indent <= heading.indent

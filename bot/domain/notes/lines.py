@@ -1,4 +1,4 @@
-"""Turns pasted text, Markdown or an extracted document into lines with structure."""
+"""Split pasted text, Markdown or an extracted document into structured lines."""
 
 import re
 from collections.abc import Iterator
@@ -78,7 +78,7 @@ class Line:
 
 
 def normalised(text: str) -> str:
-    """Return the text with plain line ends and spaces, and its tabs."""
+    """Normalise line endings and spaces, keeping tabs."""
     return _SPACES.sub(" ", clean_with_tabs(text))
 
 
@@ -107,7 +107,7 @@ def read_lines(text: str) -> list[Line]:
 
 
 def _physical_lines(text: str) -> Iterator[tuple[Line, int]]:
-    """Yield each line that says something with its length, and each underline."""
+    """Yield each non-empty line with its length, and each heading underline."""
     is_apart, follows_rule = True, False
     for raw in _with_table_edges(text.split("\n")):
         content = raw[quote.end() :] if (quote := _QUOTE.match(raw)) else raw
@@ -126,7 +126,7 @@ def _physical_lines(text: str) -> Iterator[tuple[Line, int]]:
 
 
 def _with_table_edges(lines: list[str]) -> Iterator[str]:
-    """Start every row of a Markdown table with a bar, which is optional there."""
+    """Add the optional leading pipe to every row of a Markdown table."""
     in_table = False
     for line, following in zip(lines, [*lines[1:], ""], strict=True):
         is_header = "-|" in following.replace(" ", "") and _TABLE_RULE.fullmatch(
@@ -174,7 +174,7 @@ def _plain(text: str) -> str:
 
 
 def _continues(group: list[Line], line: Line, width: int, *, is_mail: bool) -> bool:
-    """Whether a line is the rest of the one before, which was ``width`` long."""
+    """Whether a line continues the previous one, whose length was ``width``."""
     first, last = group[0], group[-1]
     is_new = line.is_apart or line.is_bullet or line.level or line.cells
     is_over = first.level or first.cells or last.is_bold or last.text.endswith(":")

@@ -1,4 +1,4 @@
-"""Finds what "ACTION:", "(Action Anna)", "Decision:" and the like mark in a line."""
+"""Find items marked by "ACTION:", "(Action Anna)", "Decision:" and similar."""
 
 import re
 from collections.abc import Iterator
@@ -33,7 +33,7 @@ _CLOSING = {"(": ")", "[": "]"}
 
 @dataclass(frozen=True, slots=True)
 class _Marker:
-    """A marker's place, where its item starts, and the owners that it names."""
+    """A marker's match, the offset of its item and the owners that it names."""
 
     match: re.Match[str]
     item_start: int
@@ -143,7 +143,7 @@ def _marks_alone(
 
 
 def _is_task(text: str, reader: ActionReader, *, is_doubtful: bool) -> bool:
-    """Whether the words after "AI:" or "Task 3:" are something to do, not a subject."""
+    """Whether the text after "AI:" or "Task 3:" is a task rather than a topic."""
     if (is_doubtful and starts_with_verb(text)) or reader.people.is_person(text):
         return True
     owners, rest = reader.people.leading(text)

@@ -1,4 +1,4 @@
-"""What the rules find in meeting notes."""
+"""The results of parsing meeting notes."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -9,7 +9,7 @@ MAX_ITEM_LENGTH = 1000
 
 
 class TextKind(StrEnum):
-    """What a text is. Reports and transcripts only tell who attended."""
+    """The type of a text. Reports and transcripts only provide attendance."""
 
     NOTES = "notes"
     ATTENDANCE_REPORT = "attendance_report"
@@ -34,10 +34,10 @@ class ProposedDecision:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedAction:
-    """An action: ``selected`` if the notes mark it as still to be done.
+    """An action, ``selected`` if the notes mark it as still to be done.
 
-    ``owners`` are as written. ``is_review`` means that it stands in a review of earlier
-    actions; ``number`` is 13 if the notes call it A-13.
+    ``owners`` are as written. ``is_review`` means that it appears in a review of
+    earlier actions. ``number`` is 13 if the notes call it A-13.
     """
 
     text: str

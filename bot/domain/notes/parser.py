@@ -1,4 +1,4 @@
-"""Reads a whole text: what kind it is, which meeting it is about, and what it holds."""
+"""Parse a whole text: its type, the meeting it is about and its content."""
 
 import re
 from collections.abc import Sequence
@@ -61,9 +61,9 @@ def parse_notes(
 
 
 def looks_like_notes(text: str) -> float:
-    """Return from 0 to 1 how much a text looks like the record of a meeting.
+    """Score from 0 to 1 how much a text looks like the record of a meeting.
 
-    From 0.5 it is more likely notes, an attendance report or a transcript than not.
+    At 0.5 or above it is probably notes, an attendance report or a transcript.
     """
     notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
     if notes.kind is not TextKind.NOTES:

@@ -1,4 +1,4 @@
-"""Tells names from other words, and finds the owners at the start of an action."""
+"""Distinguish names from other words and find the owners of an action."""
 
 import re
 from collections.abc import Iterable
@@ -30,7 +30,7 @@ _MOST_WORDS = 5
 
 
 class People:
-    """What is known about the names in one text: from its attendees and the group."""
+    """Recognises names in one text, using its attendees and the group's members."""
 
     def __init__(
         self, text: str, attendees: Iterable[Attendee], group: OwnerIndex | None
@@ -57,7 +57,7 @@ class People:
         return bool(self._names)
 
     def is_known(self, name: str) -> bool:
-        """Whether a name is an attendee's, or means somebody in the group."""
+        """Whether a name matches an attendee or someone in the group."""
         if name not in self._known:
             parts = name_words(name)
             is_short = parts and parts[0] in self._names and not parts[2:]
@@ -75,9 +75,9 @@ class People:
         return bool(owners) and all(map(self.is_known, owners))
 
     def names(self, written: str, *, is_certain: bool = False) -> tuple[str, ...]:
-        """Return the owners in a text that holds nothing else, or none.
+        """Return the owners if the text consists only of names, otherwise nothing.
 
-        ``is_certain``: a label or a column says that these are owners.
+        ``is_certain`` means that a label or column identifies the text as owners.
         """
         written = written.strip(EDGES + ".[]")
         if len(written) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(written)):
@@ -95,7 +95,9 @@ class People:
         """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""
         if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
             return owners, task(text[match.end() :])
-        start = fold(text[:MAX_NAME].replace("Will", "Bill"))  # the name is no verb
+        start = fold(
+            text[:MAX_NAME].replace("Will", "Bill")
+        )  # the name Will is not a verb
         for cut in pattern(_AFTER_OWNER).finditer(start):
             head, rest = text[: cut.start()], text[cut.end() :]
             if cut["will"] and rest.startswith("be ") and not self.is_person(head):

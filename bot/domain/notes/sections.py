@@ -1,4 +1,4 @@
-"""Finds the section that each line of the notes belongs to."""
+"""Assign each line of the notes to a section."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -25,10 +25,10 @@ _APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? fro
 
 
 class Section(Enum):
-    """What the lines under a heading are.
+    """The type of the lines under a heading.
 
     MIXED is "Decisions and actions". LIKELY_ACTIONS has other words in its heading, as
-    in "Next steps for the survey", so it may as well be a topic.
+    in "Next steps for the survey", so it could also be a topic.
     """
 
     OTHER = auto()
@@ -84,14 +84,14 @@ def _section_of(heading: str) -> Section | None:
 
 
 def section_of(heading: str) -> Section | None:
-    """Return the section that these words announce; None if they are not known."""
+    """Return the section that a heading introduces, or None if it is not recognised."""
     is_heading = len(heading) <= _LONGEST_HEADING and not _NO_HEADING.search(heading)
     return _section_of(heading) if is_heading else None
 
 
 @dataclass(slots=True)
 class _Open:
-    """A section that has begun. ``in_list``: its heading is one entry of an agenda."""
+    """An open section. ``in_list`` means that its heading is an entry of an agenda."""
 
     section: Section
     heading: Line
@@ -144,7 +144,7 @@ class _Open:
             return not line.cells and line.indent <= first.indent
         if line.is_bullet and (first.is_title or not line.is_numbered):
             return False
-        # Paragraphs of a Word file are all apart, so there the words must tell.
+        # Every Word paragraph is set apart, so rely on the wording instead.
         if self.section in ATTENDANCE:
             is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
         else:

@@ -1,4 +1,4 @@
-"""Reads actions and decisions from the rows of a table."""
+"""Parse actions and decisions from table rows."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -27,7 +27,7 @@ _REFERENCE = re.compile(r"A-0*(\d{1,6})")
 
 
 def read_header(cells: Sequence[str]) -> dict[str, int]:
-    """Return the known columns of a header row by their place."""
+    """Map the recognised columns of a header row to their indexes."""
     columns: dict[str, int] = {}
     if any(len(cell) > _LONGEST_TITLE or _NUMBER.fullmatch(cell) for cell in cells):
         return columns

@@ -1,6 +1,6 @@
-"""The words of minutes in English, French, German, Dutch and Spanish.
+"""The vocabulary of minutes in English, French, German, Dutch and Spanish.
 
-Patterns are written for folded text (see ``fold``): lower case, without accents.
+Patterns match folded text (see ``fold``): lower case, without accents.
 """
 
 import re
@@ -14,13 +14,13 @@ _FOLDING = str.maketrans("\u2019\u2013\u2014", "'--") | str.maketrans(
 
 
 def fold(text: str) -> str:
-    """Return the text in lower case without accents, every character in its place."""
+    """Lower-case the text and strip accents, preserving character offsets."""
     return (text if text.isascii() else text.translate(_FOLDING)).lower()
 
 
 @cache
 def pattern(source: str) -> re.Pattern[str]:
-    """Compile a pattern when it is first used, which keeps the start quick."""
+    """Compile a pattern on first use, to keep start-up fast."""
     return re.compile(source)
 
 
@@ -34,7 +34,7 @@ def _set(words: str) -> frozenset[str]:
     return frozenset(words.split())
 
 
-# What marks an item. The weak words also have other meanings: "Task 3.2", "AI".
+# Item markers. The weak ones also have other meanings: "Task 3.2", "AI".
 ACTION = _any("""action[ -]?items?, action[ -]?points?, actions?, to[ -]?do'?s?,
     aktion(?:en)?, arbeitsauftrag, acties?, actiepunt(?:en)?, accion(?:es)?""")
 WEAK_ACTION = _any("""tasks?, next steps?, follow[ -]?ups?, a faire, taches?, aufgaben?,
@@ -45,7 +45,7 @@ DECISION = _any("""decisions?, decided, resolved, resolutions?, agreed, agreemen
     besluit(?:en)?, beslissing(?:en)?, afspraak, afspraken, acuerdos?, decisiones,
     resolucion(?:es)?""")
 
-# What heads a list, and the words that may stand beside it: "Summary of new actions".
+# List headings, and the filler words allowed around them: "Summary of new actions".
 ACTIONS = _any(f"""{ACTION}, {WEAK_ACTION}, ai'?s, homework, assignments, follow up,
     suites? a donner, d'actions?, nachsten schritte, ma(?:ss|ß)nahmen, pendenzen,
     weiteres vorgehen, arbeitsauftrage, folgeaufgaben, aufgabenverteilung, actielijst,
@@ -189,7 +189,7 @@ VERBS = _set("""accept add address adjust agree align allow analyse analyze anno
     revisit rewrite run schedule see send set share show sign speak start submit suggest
     summarise summarize subscribe support switch sync take talk tell test think track
     transfer try update upgrade upload use verify volunteer vote wait work write""")
-# Words that start a sentence with a capital letter and are nobody's name.
+# Capitalised words that start sentences but are not names.
 NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you they he
     she our my your their if when once then also and but or so not no yes how what who
     why which where some someone somebody anyone nobody need needs maybe perhaps please

@@ -1,18 +1,18 @@
-"""A poll, its times and answers, and how it is counted: one voice per cluster.
+"""Date polls: slots, votes and the tally, with one vote per cluster.
 
-- Several people of a cluster may answer. For each time their best answer counts: one
-  of them who can come is enough for the cluster to be there.
-- Clusters that became one have one voice, that of the cluster they went up in.
-- An answer counts while its author still speaks for the cluster they answered for.
-- The times are ordered by how many clusters can come (yes or if need be), then by how
-  many said yes, then the earlier one comes first. Two that begin at the same moment
-  keep the order in which they were proposed, so there is always one winner.
+- Several members of a cluster may vote. The best answer counts for each slot, since
+  one attendee is enough to represent the cluster.
+- Merged clusters share the vote of their successor.
+- A vote counts only while its author still represents the cluster they voted for.
+- Slots are ranked by how many clusters can attend (yes or if need be), then by yes
+  votes, then by start time, then by the order in which they were proposed, so there
+  is always one winner.
 
-Neither the order in which answers came nor when they came counts.
+The order and timing of votes do not matter.
 
-``open -> closed`` at the deadline or before, ``closed -> open`` when the chair gives
-more time, ``closed -> decided`` when a meeting is made of it; ``open`` and ``closed``
-may be ``cancelled``.
+``open -> closed`` at or before the deadline, ``closed -> open`` when the chair extends
+it, ``closed -> decided`` when a meeting is scheduled; ``open`` and ``closed`` may be
+``cancelled``.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -26,7 +26,7 @@ from bot.domain.zones import Shift, resolve
 
 
 class PollAnswer(Worded):
-    """What one says of a time, the best first."""
+    """An answer for one slot, from best to worst."""
 
     YES = "yes", "Yes"
     IF_NEED_BE = "if_need_be", "If need be"
@@ -35,7 +35,7 @@ class PollAnswer(Worded):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Count:
-    """What the clusters say of one time, by key, each in one of the three at most."""
+    """The keys of the clusters that gave each answer for one slot."""
 
     slot_id: int
     position: int
@@ -46,18 +46,18 @@ class Count:
 
     @property
     def can_come(self) -> int:
-        """How many clusters would be there."""
+        """The number of clusters that could attend."""
         return len(self.yes) + len(self.if_need_be)
 
     @property
     def rank(self) -> tuple[int, int, datetime, int]:
-        """What times are ordered by, the best first; no two of a poll are the same."""
+        """The sort key, best first. It is unique within a poll."""
         return -self.can_come, -len(self.yes), self.starts_at, self.position
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tally:
-    """The counts in the order of the times; ``seats`` are all voices by key."""
+    """The counts in slot order. ``seats`` holds the keys of all voting clusters."""
 
     counts: tuple[Count, ...] = ()
     seats: frozenset[str] = frozenset()
@@ -75,11 +75,11 @@ class Tally:
 
 
 class PollState(Worded):
-    """Where a poll stands; ``decided`` has made a meeting."""
+    """The state of a poll. ``decided`` means that a meeting was scheduled."""
 
     OPEN = "open", "Open"
-    CLOSED = "closed", "Closed, not decided yet"
-    DECIDED = "decided", "Decided"
+    CLOSED = "closed", "Closed, awaiting a decision"
+    DECIDED = "decided", "Meeting scheduled"
     CANCELLED = "cancelled", "Cancelled"
 
 
@@ -95,9 +95,10 @@ class Slot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Poll:
-    """A poll; ``number`` is what people say (``/meeting poll 3``).
+    """A date poll. ``number`` is its public reference (``/meeting poll 3``).
 
-    ``deadline_at`` is aware UTC; ``meeting`` the number of the meeting it made.
+    ``deadline_at`` is in UTC. ``meeting`` is the number of the meeting scheduled from
+    it.
     """
 
     id: int = 0
@@ -110,7 +111,7 @@ class Poll:
     place: Annotated[str, Asks(again=True, says="{}")] = ""
     deadline_at: Annotated[
         datetime,
-        Asks("deadline_day", says="answers until {}"),
+        Asks("deadline_day", says="voting closes {}"),
         Asks("deadline_time", says="{}"),
     ]
     state: PollState = PollState.OPEN
@@ -121,46 +122,46 @@ class Poll:
 
     @property
     def ref(self) -> str:
-        """The name people say."""
+        """The reference, for example ``Poll 3``."""
         return f"Poll {self.number}"
 
     @property
     def is_ended(self) -> bool:
-        """Whether nothing can become of it any more."""
+        """Whether it has been decided or cancelled."""
         return self.state in {PollState.DECIDED, PollState.CANCELLED}
 
     @property
     def is_open(self) -> bool:
-        """Whether it takes answers."""
+        """Whether it accepts votes."""
         return self.state is PollState.OPEN
 
     @property
     def stale(self) -> str:
-        """What is said to somebody who changes it after somebody else did."""
+        """The error message for a conflicting edit."""
         return (
-            f"{self.ref} was changed by somebody else in the meantime. Look at it "
-            f"with /meeting poll {self.number}, then change it again."
+            f"Someone else has just changed {self.ref}. Check it with /meeting poll "
+            f"{self.number} and try again."
         )
 
     def at(self, now: datetime) -> "Poll":
-        """Return the poll as it stands then: over at its deadline, closed or not.
+        """Return the poll as of ``now``, treating it as closed once past its deadline.
 
-        So nobody answers late, however long after the deadline it is closed.
+        This rejects late votes even if the job that closes it has not run yet.
         """
         is_over = self.is_open and now >= self.deadline_at
         return replace(self, state=PollState.CLOSED) if is_over else self
 
     def slot(self, slot_id: int) -> Slot | None:
-        """Return one of its times."""
+        """Return the slot with this id."""
         return next((each for each in self.slots if each.id == slot_id), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ballot:
-    """What a person said of a time; clusters are named by key.
+    """One person's answer for one slot. Clusters are given by key.
 
-    ``cluster`` is the one they answered for, ``speaks_for`` the one they speak for
-    now: None for somebody who left, or lost the voice.
+    ``cluster`` is the one they voted for. ``speaks_for`` is the one they represent now,
+    or None if they have left or are no longer a representative.
     """
 
     slot_id: int
@@ -172,12 +173,11 @@ class Ballot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Board:
-    """A poll as its readers see it.
+    """A poll with its tally, for display.
 
-    ``names`` are those of the clusters by key; ``zones`` say how many of those who
-    may answer live in each zone, ``as_of`` when this was. ``may_lead``: the reader
-    may close and decide it; ``may_answer``: they speak for a cluster.
-    ``meeting_ref`` is what came of it.
+    ``names`` maps cluster keys to names, and ``zones`` counts eligible voters by time
+    zone. ``may_lead`` means that the reader may close and decide it, and ``may_answer``
+    that they represent a cluster. ``meeting_ref`` is the resulting meeting.
     """
 
     sig_id: int
@@ -193,9 +193,9 @@ class Board:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sheet:
-    """A poll with one person's own answers, by the id of the time.
+    """A poll with one person's answers, by slot id.
 
-    One that was sent and is not saved comes back, because the times have moved.
+    ``is_saved`` is False if a submission was rejected because the times had changed.
     """
 
     poll: Poll
@@ -234,9 +234,9 @@ def tally(
 
 
 def instant(local: datetime, zone: str) -> datetime | None:
-    """Return when a wall time is, in UTC; None where the clocks jump over it.
+    """Convert a local time to UTC, or return None if a clock change skips it.
 
-    An hour that comes twice counts the first time, as in RFC 5545, 3.3.5.
+    A repeated hour means its first occurrence, as in RFC 5545, 3.3.5.
     """
-    found = resolve(local, zone)
-    return None if found.shift is Shift.GAP else found.starts_at
+    moment = resolve(local, zone)
+    return None if moment.shift is Shift.GAP else moment.starts_at

@@ -1,6 +1,6 @@
-"""A poll in its form: what that begins with, what is filled in, and how it is read.
+"""The poll form: its defaults, suggested times, parsing and validation.
 
-Each problem is said beside its field.
+Each problem is reported on its own field.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -22,11 +22,11 @@ DURATIONS = (15, 30, 45, 60, 75, 90, 120, 150, 180, 240, 300, 360, 420, 480)
 FEWEST_SLOTS = 2
 MOST_SLOTS = 10
 _FURTHEST = timedelta(days=366)
-_CHOOSE = "Please choose one."
-_PAST = "This is over already. Choose a later time."
-_HALF = "Choose the day and the time, or leave both empty."
-_FEW = "A poll needs at least two times. Give another one here, or press Suggest times."
-_AFTER_SLOTS = "Answers have to be in before the first of the times: {}."
+_CHOOSE = "Please select an option."
+_PAST = "That time has passed. Select a later one."
+_HALF = "Select both a date and a time, or leave both empty."
+_FEW = "A poll needs at least two times. Add another here, or click Suggest times."
+_AFTER_SLOTS = "The deadline must be before the first proposed time ({})."
 USUAL_MINUTES = 60
 _SHOWN = 4
 _MORE = 3
@@ -36,10 +36,10 @@ _CLOSES = "17:00"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Draft:
-    """What was typed so far, with fields for ``shown`` times.
+    """The poll form's input so far, with fields for ``shown`` slots.
 
-    ``generation`` counts how often times were filled in; ``zones`` say how many of
-    those who will be asked live in each zone.
+    ``generation`` counts how often times have been suggested. ``zones`` counts the
+    voters by time zone.
     """
 
     values: Values
@@ -49,34 +49,34 @@ class Draft:
 
     @property
     def zone(self) -> str:
-        """The zone of the times, or nothing."""
+        """The selected time zone, or an empty string."""
         return Typed(self.values).raw("zone")
 
     @property
     def minutes(self) -> int:
-        """How long the meeting is, or is usually."""
+        """The selected duration, or the default."""
         typed = Typed(self.values).raw("minutes")
         return int(typed) if typed in map(str, DURATIONS) else USUAL_MINUTES
 
     @property
     def empty(self) -> list[int]:
-        """The numbers of the times of which nothing was typed."""
+        """The numbers of the slots that are still empty."""
         begun = _begun(Typed(self.values))
         return [number for number in range(1, self.shown + 1) if number not in begun]
 
     def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
-        """Return the wall time of two fields and its moment, where it is complete."""
+        """Return the local and UTC time of a date and a time field, if both are set."""
         typed = Typed(self.values)
         return _wall_time(typed, day, hour, zone=self.zone) if self.zone else None
 
     def times(self) -> Iterator[tuple[datetime, datetime]]:
-        """Return the wall times that are complete, each with its moment."""
+        """Yield the local and UTC time of each complete slot."""
         numbers = range(1, self.shown + 1)
         return filter(None, (self.moment(f"day_{n}", f"time_{n}") for n in numbers))
 
 
 def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> Draft:
-    """Return a new draft: an hour online, a week to answer."""
+    """Return a new draft: one hour, online, with a week to vote."""
     today = now.astimezone(ZoneInfo(zone)).date()
     day = next_working_day(today + timedelta(days=_DAYS_TO_ANSWER - 1), ())
     values = {
@@ -90,7 +90,7 @@ def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> Draft:
 
 
 def typed_of(poll: Poll) -> dict[str, str]:
-    """Return a poll as its form would say it, but for its times."""
+    """Return a poll as form values, without its slots."""
     return {
         "title": poll.title,
         "minutes": str(poll.duration_minutes),
@@ -102,7 +102,7 @@ def typed_of(poll: Poll) -> dict[str, str]:
 
 
 def with_more(draft: Draft) -> Draft:
-    """Return the draft with fields for more times, as far as there is room."""
+    """Add fields for more slots, up to the maximum."""
     shown = draft.shown + _MORE if draft.shown else _SHOWN
     return replace(draft, shown=min(shown, MOST_SLOTS))
 
@@ -110,16 +110,15 @@ def with_more(draft: Draft) -> Draft:
 def with_suggestions(
     draft: Draft, *, zone: str, countries: Collection[str], now: datetime
 ) -> Draft:
-    """Return the draft with its empty times filled in; where none is empty, with more.
+    """Fill the empty slots with suggestions, adding more fields if none is empty.
 
-    The first day is the one after the deadline. ``zone`` is used where none was
-    chosen.
+    Suggestions start the day after the deadline. ``zone`` is the fallback time zone.
     """
     draft = draft if draft.empty else with_more(draft)
     empty, typed = draft.empty, dict(draft.times())
     chosen = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
-    found = suggested(
+    suggestions = suggested(
         zone=chosen,
         minutes=draft.minutes,
         zones=draft.zones,
@@ -128,7 +127,7 @@ def with_suggestions(
         count=len(empty) + len(typed),
     )
     days = {local.date() for local in typed}
-    fresh = [local for local in found if local.date() not in days]
+    fresh = [local for local in suggestions if local.date() not in days]
     values = dict(draft.values) | {"zone": chosen}
     for number, local in zip(empty, fresh, strict=False):
         values[f"day_{number}"] = local.date().isoformat()
@@ -137,13 +136,13 @@ def with_suggestions(
 
 
 def read_poll(values: Values, *, now: datetime) -> Poll:
-    """Return the poll that a form describes, without a number.
+    """Parse the form into an unnumbered poll.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With one message per invalid field.
     """
     typed = Typed(values)
-    title = typed.line("title", TITLE_LIMIT, missing="What is the meeting called?")
+    title = typed.line("title", TITLE_LIMIT, missing="Please enter a title.")
     minutes = typed.choice(
         "minutes", [str(each) for each in DURATIONS], missing=_CHOOSE
     )
@@ -168,25 +167,28 @@ def read_poll(values: Values, *, now: datetime) -> Poll:
 
 
 def read_deadline(values: Values, poll: Poll, *, now: datetime) -> datetime:
-    """Return another deadline for a poll, in the wall time of its zone.
+    """Parse a new deadline, entered in the poll's time zone.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With one message per invalid field.
     """
     typed = Typed(values)
     if all(each.starts_at <= now for each in poll.slots):
-        said = "All times of this poll are over. Ask for new ones: /meeting poll."
-        typed.complain("deadline_day", said)
-    found = _deadline(typed, poll.zone, now, slots=poll.slots)
+        message = (
+            "All the times in this poll have passed. Start a new one with /meeting "
+            "poll."
+        )
+        typed.complain("deadline_day", message)
+    deadline = _deadline(typed, poll.zone, now, slots=poll.slots)
     typed.require()
-    return found or now
+    return deadline or now
 
 
 def read_zone(values: Values) -> str:
-    """Return the zone that was chosen.
+    """Parse the selected time zone.
 
     Raises:
-        InvalidInputError: it is none.
+        InvalidInputError: It is not a known time zone.
     """
     typed = Typed(values)
     zone = _zone(typed)
@@ -195,12 +197,12 @@ def read_zone(values: Values) -> str:
 
 
 def moved(poll: Poll, zone: str, *, now: datetime) -> Poll:
-    """Return the poll in another zone: its times keep what the clocks show.
+    """Move the poll to another time zone, keeping its local times.
 
-    The deadline stays the moment that everybody was told.
+    The deadline stays at the instant that was announced.
 
     Raises:
-        InvalidInputError: a time does not exist there, or comes before the deadline.
+        InvalidInputError: A time does not exist there or precedes the deadline.
     """
     slots = []
     for each in poll.slots:
@@ -210,56 +212,56 @@ def moved(poll: Poll, zone: str, *, now: datetime) -> Poll:
         slots.append(replace(each, starts_at=moment))
     first = min(each.starts_at for each in slots)
     if now < poll.deadline_at and first <= poll.deadline_at:
-        said = (
-            "There the first time would be before the answers are in. Choose an "
-            "earlier deadline first."
+        message = (
+            "In that time zone, the first option would be before the voting deadline. "
+            "Please bring the deadline forward first."
         )
-        raise InvalidInputError({"zone": said})
+        raise InvalidInputError({"zone": message})
     return replace(poll, zone=zone, slots=tuple(slots))
 
 
 def _zone(typed: Typed) -> str:
     if typed.raw("zone") in known_zones():
         return typed.raw("zone")
-    typed.complain("zone", "Type the name of a large city and choose its zone.")
+    typed.complain("zone", "Select a time zone by typing the name of a large city.")
     return ""
 
 
 def _deadline(
     typed: Typed, zone: str, now: datetime, *, slots: tuple[Slot, ...]
 ) -> datetime | None:
-    found = _wall_time(typed, "deadline_day", "deadline_time", zone=zone)
-    if found is None:
-        typed.complain("deadline_day", "Until when can people answer?")
+    parsed = _wall_time(typed, "deadline_day", "deadline_time", zone=zone)
+    if parsed is None:
+        typed.complain("deadline_day", "Please select a voting deadline.")
         return None
-    _, moment = found
+    _, moment = parsed
     if moment <= now:
         typed.complain("deadline_day", _PAST)
     ahead = (each.starts_at for each in slots if each.starts_at > now)
     first = min(ahead, default=None)
     if first is not None and moment >= first:
         local = first.astimezone(ZoneInfo(zone))
-        said = _AFTER_SLOTS.format(f"{local:%-d %B %Y, %H:%M}")
-        typed.complain("deadline_day", said)
+        message = _AFTER_SLOTS.format(f"{local:%-d %B %Y, %H:%M}")
+        typed.complain("deadline_day", message)
     return moment
 
 
 def _slots(typed: Typed, zone: str, now: datetime) -> tuple[Slot, ...]:
-    """Return the times in order; the fields are day_1, time_1, day_2 and so on."""
+    """Parse the slots from the fields day_1, time_1, day_2 and so on, in order."""
     seen: dict[datetime, datetime] = {}
     begun = _begun(typed)
     for number in begun:
         day = f"day_{number}"
-        found = _wall_time(typed, day, f"time_{number}", zone=zone)
-        if found is None:
+        parsed = _wall_time(typed, day, f"time_{number}", zone=zone)
+        if parsed is None:
             continue
-        local, moment = found
+        local, moment = parsed
         if moment <= now:
             typed.complain(day, _PAST)
         elif moment > now + _FURTHEST:
-            typed.complain(day, "That is more than a year ahead.")
+            typed.complain(day, "That's more than a year away.")
         elif local in seen:
-            typed.complain(day, "This time is in the list already.")
+            typed.complain(day, "This time is already in the list.")
         seen[local] = moment
     if len(begun) < FEWEST_SLOTS:
         typed.complain(f"day_{min({1, FEWEST_SLOTS} - {*begun})}", _FEW)
@@ -270,7 +272,7 @@ def _slots(typed: Typed, zone: str, now: datetime) -> tuple[Slot, ...]:
 
 
 def _begun(typed: Typed) -> list[int]:
-    """Return the numbers of the times of which something was typed."""
+    """Return the numbers of the slots with any input."""
     numbers = range(1, MOST_SLOTS + 1)
     return [n for n in numbers if typed.raw(f"day_{n}") or typed.raw(f"time_{n}")]
 
@@ -278,13 +280,13 @@ def _begun(typed: Typed) -> list[int]:
 def _wall_time(
     typed: Typed, day_field: str, time_field: str, *, zone: str
 ) -> tuple[datetime, datetime] | None:
-    """Return a wall time and its moment; None where there is none."""
+    """Return the local and UTC time of two fields, or None if empty or invalid."""
     day, hour = typed.day(day_field), typed.raw(time_field)
     if day is None or not hour:
         if day is not None or hour:
             typed.complain(time_field if day else day_field, _HALF)
         return None
-    clock = typed.clock(time_field, "Write a time like 14:00.")
+    clock = typed.clock(time_field, "Enter a time, such as 14:00.")
     if clock is None:
         return None
     local = datetime.combine(day, clock)
@@ -298,6 +300,6 @@ def _wall_time(
 def _gap(local: datetime, zone: str) -> str:
     city = place_of(zone)
     return (
-        f"On {local:%-d %B %Y} the clocks in {city} jump over {local:%H:%M}: summer "
-        "time begins. Choose another time."
+        f"There's no {local:%H:%M} in {city} on {local:%-d %B %Y}, because the clocks "
+        "go forward. Please select another time."
     )

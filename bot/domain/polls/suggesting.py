@@ -1,4 +1,4 @@
-"""Proposes times for a meeting, and says who would have one early or late."""
+"""Suggest meeting times and find the time zones where they are early or late."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -12,20 +12,20 @@ from bot.domain.public_holidays import is_working_day
 WORK_BEGINS = time(9)
 WORK_ENDS = time(17)
 _HALF_HOUR = timedelta(minutes=30)
-# Nobody looks for a date further away than this; it also ends the search where the
-# holidays of many countries leave few days.
+# The search horizon in days. It also ends the search when the holidays of many
+# countries leave few working days.
 _LONGEST = 120
-# Of the starts that suit all equally well, one early and one late in the day: who
-# can never come in the morning finds a time too.
+# Among equally good starts, alternate between early and late in the day, so that people
+# who are never free in the morning get an option too.
 _PARTS_OF_DAY = (1, 3)
 _PARTS = 4
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unsocial:
-    """Zones in which a time is outside 9:00 to 17:00, each with its wall time.
+    """The time zones in which a meeting falls outside 9:00 to 17:00.
 
-    ``early`` has the wall time of the beginning, ``late`` that of the end.
+    ``early`` pairs each zone with the local start, and ``late`` with the local end.
     """
 
     early: tuple[tuple[str, datetime], ...] = ()
@@ -33,9 +33,9 @@ class Unsocial:
 
 
 def unsocial(starts_at: datetime, minutes: int, zones: Collection[str]) -> Unsocial:
-    """Say in which zones a meeting begins before 9:00 or ends after 17:00.
+    """Find the time zones in which a meeting starts before 9:00 or ends after 17:00.
 
-    In each of them it is one of the two: what is further away from working hours.
+    Each zone is listed once, under whichever is further outside working hours.
     """
     early, late = [], []
     for zone in sorted(zones):
@@ -57,28 +57,27 @@ def suggested(
     after: datetime,
     count: int,
 ) -> tuple[datetime, ...]:
-    """Return wall times of ``zone``, on working days that are no public holiday.
+    """Suggest local times in ``zone`` on the working days following ``after``.
 
-    ``zones`` say how many people live in each; each time is in the working hours of
-    all of them where there is such a time on that day, else where it is outside for
-    as few minutes as possible, counted by person. The first day is the one after
-    ``after``; the days are spread over the week.
+    ``zones`` counts people by time zone. Each time is within everyone's working hours
+    if possible, and otherwise minimises the person-minutes outside them. Each is on a
+    different day.
     """
     first = after.astimezone(ZoneInfo(zone)).date() + timedelta(days=1)
-    coming = (first + timedelta(days=number) for number in range(_LONGEST))
-    days = islice((day for day in coming if is_working_day(day, countries)), count)
+    upcoming = (first + timedelta(days=number) for number in range(_LONGEST))
+    days = islice((day for day in upcoming if is_working_day(day, countries)), count)
     weights = dict(zones) or {zone: 1}
-    found = (
+    starts = (
         _best_of(day, zone, minutes=minutes, zones=weights, part=number % 2)
         for number, day in enumerate(days)
     )
-    return tuple(filter(None, found))
+    return tuple(filter(None, starts))
 
 
 def _best_of(
     day: date, zone: str, *, minutes: int, zones: Mapping[str, int], part: int
 ) -> datetime | None:
-    """Return the start that suits best, in the earlier or the later part of the day."""
+    """Return the best start in the earlier or later part of a day."""
     starts = (datetime.combine(day, time()) + _HALF_HOUR * n for n in range(48))
     costs = {
         local: sum(
@@ -97,16 +96,16 @@ def _best_of(
 
 
 def _there(starts_at: datetime, minutes: int, zone: str) -> tuple[datetime, datetime]:
-    """Return the wall times of beginning and end in a zone."""
+    """Return the local start and end in a time zone."""
     place, ends_at = ZoneInfo(zone), starts_at + timedelta(minutes=minutes)
     begins, ends = starts_at.astimezone(place), ends_at.astimezone(place)
     return begins.replace(tzinfo=None), ends.replace(tzinfo=None)
 
 
 def _outside(begins: datetime, ends: datetime) -> tuple[int, int]:
-    """Return how many minutes it begins too early and ends too late.
+    """Return the minutes before and after working hours.
 
-    Measured on the day on which it begins, so that an end after midnight is late.
+    Both are measured from the start date, so an end after midnight counts as late.
     """
     opens = datetime.combine(begins.date(), WORK_BEGINS)
     closes = datetime.combine(begins.date(), WORK_ENDS)

@@ -1,4 +1,4 @@
-"""Read a row of a table or calendar export as the values of the meeting form."""
+"""Parse a spreadsheet or calendar export row into meeting form values."""
 
 import re
 from datetime import date, datetime, time, tzinfo
@@ -28,10 +28,10 @@ _DAY, _DAWN = 24 * 60, 6
 
 
 def read(row: Reader, *, zone: str) -> dict[str, str]:
-    """Return what the row fills into the form, with its time converted to ``zone``.
+    """Return a row's form values, with its time converted to ``zone``.
 
     Raises:
-        InvalidInputError: it is cancelled, or has no day or no time.
+        InvalidInputError: The meeting is cancelled or has no date or time.
     """
     row.require_not_cancelled()
     day, last = _days(row)
@@ -39,7 +39,7 @@ def read(row: Reader, *, zone: str) -> dict[str, str]:
     start = clocks.read_times(row[source])
     end = clocks.read_times(row["end_time"] or row["end_day"]).hours or start.hours[1:]
     if not start.hours or (start.hours[0] == time() and end in {(), (time(),)}):
-        raise InvalidInputError({"time": "It needs a start time, such as 14:00."})
+        raise InvalidInputError({"time": "Add a start time, such as 14:00."})
     is_night = start.hours[0].hour < _DAWN and not (
         start.zone or "m" in row[source].lower()
     )
@@ -49,7 +49,8 @@ def read(row: Reader, *, zone: str) -> dict[str, str]:
     local = clocks.in_zone(wall, start.zone or _zone(row, source), zone)
     if local != wall:
         row.doubts.append(
-            f"{wall:%H:%M} in the table's time zone is {local:%H:%M} here"
+            f"{wall:%H:%M} in the spreadsheet's time zone is {local:%H:%M} in the "
+            "group's"
         )
     values = {
         "title": row.label("title"),
@@ -61,22 +62,24 @@ def read(row: Reader, *, zone: str) -> dict[str, str]:
 
 
 def _days(row: Reader) -> tuple[date, date]:
-    """Return the first and the last day; a month alone is no day."""
+    """Return the first and last dates. A month on its own is not accepted."""
     text = cells.plain(row["day"], ())[0]
     is_day = len(re.findall(r"\d+", text)) > 1 or re.search(r"(?<!\d)\d\d?(?!\d)", text)
     days = row.days("day") if is_day else ()
     if not days:
-        raise InvalidInputError({"day": "It needs a day, such as 15 March 2027."})
+        raise InvalidInputError({"day": "Add a date, such as 15 March 2027."})
     ends = row.days("end_day")
     if row["end_day"] and not ends:
-        row.doubt("end_day", "is not a date")
+        row.doubt("end_day", "isn't a date")
     return days[0], max((*days, *ends))
 
 
 def _zone(row: Reader, source: str) -> tzinfo | None:
     """Return the zone from its column, a heading, or a line like "Times in UTC"."""
     if row["zone"] and (own := timezones.zone_in(row["zone"])) is None:
-        raise InvalidInputError({"zone": f"I don't know the time zone {row['zone']}."})
+        raise InvalidInputError(
+            {"zone": f"I don't recognise the time zone {row['zone']}."}
+        )
     if row["zone"]:
         return own
     lines = (each for each in row.table.around if _ABOUT_TIMES.search(folded(each)))
@@ -91,12 +94,16 @@ def _minutes(row: Reader, start: datetime, last: date, end: time | None) -> int 
     if end and last > start.date() and whole < _DAY:  # it ends after midnight
         return length or whole
     if last > start.date():
-        row.doubts.append(f"it lasts until {last:%-d %B}; only the first day is saved")
+        row.doubts.append(
+            f"it runs until {last:%-d %B}, but only the first day will be saved"
+        )
     between = clocks.between((start.time(), end)) if end else None
     if (end or row["end_time"]) and not between:
-        row.doubts.append("its end is not a time after its start, and is ignored")
+        row.doubts.append("the end time isn't after the start time and will be ignored")
     if length and between and length != between:
-        row.doubt("duration", "does not match the end time; the duration counts")
+        row.doubt(
+            "duration", "doesn't match the end time, so the end time will be ignored"
+        )
     return length or between
 
 
@@ -106,20 +113,20 @@ def _duration(row: Reader) -> int | None:
         text += " min"
     length = clocks.minutes(text)
     if text and not length:
-        row.doubt("duration", "is not a duration, and is ignored")
+        row.doubt("duration", "isn't a duration and will be ignored")
     return length
 
 
 def _venue(row: Reader) -> dict[str, str]:
-    """Return mode, place and join link; nothing where the row has none of them."""
+    """Return the format, location and join link, or nothing if the row has none."""
     place, link = row["place"], row.address("link")
     if folded(place) in {"tbc", "tbd", "tba"}:
-        row.doubt("place", "is no place yet")
+        row.doubt("place", "isn't a confirmed location")
         place = ""
     label, behind = label_and_link(place)
     if behind and not (_ONLINE.search(folded(label)) or _CALL.match(behind)):
         place = label if _is_physical(label) else place  # a map, not a call
-        row.doubts += [f"the link behind “{label}” is left out"] * (place == label)
+        row.doubts += [f"the link on “{label}” will be ignored"] * (place == label)
     if (inside := _URL.search(place)) and not link:
         place, link = place.replace(inside[0], "").strip(" ,;:"), inside[1]
     elif not link and (link := row.address("place")):
@@ -127,7 +134,7 @@ def _venue(row: Reader) -> dict[str, str]:
     if row["link"] and not row.address("link"):
         is_hint = not place and _ONLINE.search(folded(row["link"]))
         place = row["link"] if is_hint else place
-        row.doubt("link", "is not a web address")
+        row.doubt("link", "isn't a valid link")
     # Calendars export the join link inside the description.
     calls = (_CALL.search(each) for _, each in row.row.others)
     link = link or next((each[0] for each in calls if each), "")

@@ -1,4 +1,4 @@
-"""Action items: recorded, worked on, shown, and reminded of."""
+"""Use cases for action items: creating, updating, listing and reminders."""
 
 from bot.services.actions.common import for_message
 from bot.services.actions.recording import record

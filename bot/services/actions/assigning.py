@@ -1,4 +1,4 @@
-"""Who does it: given to a person or a cluster, or taken by somebody."""
+"""Assign an action item to a person or cluster, or to oneself."""
 
 from bot.domain.actions import Shown, states
 from bot.domain.actions.states import Verb, Worked
@@ -15,21 +15,21 @@ from bot.services.work import Asked, Work, reads, saves
 from storage import actions as rows
 
 _NOT_HERE = (
-    "This person is not in the group yet. Ask them to type /sig members in its "
-    "channel once, or choose somebody else."
+    "This person isn't in the group yet. Ask them to type /sig members in the group's "
+    "channel, or select someone else."
 )
-_GONE = "This account is deactivated. Choose somebody who is there."
+_GONE = "This account has been deactivated. Please select someone else."
 _WHO = (
-    "Say who does it: an @person or the name of a cluster, for example "
-    "/action assign {ref} @somebody"
+    "Who should own it? Mention a person or name a cluster, for example: /action "
+    "assign {ref} @name"
 )
 
 
 @reads(Permission.WORK_ACTION)
 def assign_form(work: Asked, *, number: int) -> tuple[Shown, tuple[Cluster, ...]]:
     """Return an action item, and the clusters that can own it."""
-    found = common.workable(work, number)
-    return found, ordered(work.active_clusters())
+    view = common.workable(work, number)
+    return view, ordered(work.active_clusters())
 
 
 @saves(Permission.WORK_ACTION)
@@ -43,47 +43,49 @@ def assign(
     version: int | None = None,
     names: SlackNames | None = None,
 ) -> Worked:
-    """Give an action item to a person or a cluster; both of the owners hear of it.
+    """Assign an action item and notify the new and previous owners.
 
-    ``typed`` is what follows in the command, as Slack sends it. Whoever sponsors an
-    external hears of it too. ``version`` is the one a form was opened with.
+    ``typed`` is the command's argument in Slack markup. If the new owner is a guest,
+    their sponsor is notified too. ``version`` is the one that the modal was opened
+    with.
     """
     rows.lock(work.session, work.sig.id, number)
-    found = common.workable(work, number, version=version)
+    view = common.workable(work, number, version=version)
     if typed:
         user_id = account_in(typed)
         cluster = None if user_id else _named(work, typed, names or {})
     owner = _key_of(work, user_id) if user_id else cluster
     if owner is None:
-        raise InvalidInputError({"owner": _WHO.format(ref=found.action.ref)})
-    return _give(work, found, owner)
+        raise InvalidInputError({"owner": _WHO.format(ref=view.action.ref)})
+    return _give(work, view, owner)
 
 
 @saves(Permission.RECORD_ACTION)
 def take(work: Asked, *, number: int) -> Worked:
-    """Take an action item that nobody has; whoever may record one may."""
+    """Assign an unowned action item to the caller."""
     rows.lock(work.session, work.sig.id, number)
-    found = common.asked(work, number)
+    view = common.asked(work, number)
     mine = work.directory().people[work.caller.person.id]
-    if found.owner and found.action.owner != mine:
+    if view.owner and view.action.owner != mine:
         raise InvalidTransitionError(
-            f"{found.action.ref} belongs to {common.owner_in_words(found)} by now."
+            f"{view.action.ref} has already been assigned to "
+            f"{common.owner_in_words(view)}."
         )
-    return _give(work, found, mine)
+    return _give(work, view, mine)
 
 
 def _give(work: Asked, old: Shown, owner: str) -> Worked:
-    """Give it, and tell whoever has it now, had it, and sponsors an external."""
-    given = states.assigned(old.action, owner)
-    if given == old.action:
+    """Save the new owner and notify them, the previous owner and any sponsor."""
+    reassigned = states.assigned(old.action, owner)
+    if reassigned == old.action:
         return Worked(shown=old, today=work.today, is_new=False)
-    new = common.store(work, given, Verb.ASSIGNED)
+    new = common.store(work, reassigned, Verb.ASSIGNED)
     members = work.roster()
     receivers = common.readers(new, members)
-    losers = common.readers(old, members) - receivers
+    previous = common.readers(old, members) - receivers
     common.tell(work, new, Verb.ASSIGNED, receivers)
-    common.tell(work, new, Verb.TAKEN_AWAY, losers)
-    sponsors = common.sponsors_of(new, members) - receivers - losers
+    common.tell(work, new, Verb.TAKEN_AWAY, previous)
+    sponsors = common.sponsors_of(new, members) - receivers - previous
     common.tell(work, new, Verb.SPONSORED, sponsors)
     return Worked(shown=new, today=work.today)
 

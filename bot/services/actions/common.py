@@ -1,4 +1,4 @@
-"""What all steps of an action item share: who may, what is stored, who hears of it."""
+"""Shared helpers for action items: access checks, saving and notifications."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, timedelta
@@ -25,88 +25,93 @@ from storage.directory import Directory, directory
 
 _USEFUL = timedelta(days=7)
 _NOBODYS = (
-    "{ref} has no owner yet. If you do it, press “I do it” on its card (/action show "
-    "{ref}); else the chair, the secretariat and editors can change it."
+    "{ref} has no owner yet. To take it on, open it with /action show {ref} and click "
+    "“Assign to me”. Otherwise only the chair, the secretariat and editors can change "
+    "it."
 )
 
 
 def asked(work: Asked, named: str | int) -> Shown:
-    """Return the action item that somebody names; externals see their own only.
+    """Look up an action item by reference or number. Guests only see their own.
 
     Raises:
-        InvalidInputError: it is no such name.
-        NotAllowedError: it is not theirs.
-        NotFoundError: the group has none with this number.
+        InvalidInputError: The reference is malformed.
+        NotAllowedError: The caller may not see it.
+        NotFoundError: The group has no action with this number.
     """
     number = named if isinstance(named, int) else parse(named, Kind.ACTION)
-    found = one(work, rows.find(work.session, work.sig.id, number))
-    if not is_seen(work, found):
+    view = one(work, rows.find(work.session, work.sig.id, number))
+    if not is_seen(work, view):
         raise NotAllowedError(
-            f"There is no action {found.action.ref} of yours. /action mine shows yours."
+            f"{view.action.ref} isn't one of your actions. Use /action mine to see "
+            "yours."
         )
-    return found
+    return view
 
 
 def workable(work: Asked, number: int, *, version: int | None = None) -> Shown:
-    """Return the same if the caller may say how it goes on.
+    """Look up an action item that the caller may update.
 
-    ``version`` is the one that a form was opened with.
+    ``version`` is the one that the modal was opened with.
 
     Raises:
-        NotAllowedError: it belongs to others; the message says who can.
-        StaleVersionError: somebody changed it since.
+        NotAllowedError: It belongs to someone else.
+        StaleVersionError: It has changed since that version.
     """
-    found = asked(work, number)
-    ref, helpers = found.action.ref, ", those who help" if found.helpers else ""
-    if not may_work(work, found):
+    view = asked(work, number)
+    ref, helpers = view.action.ref, ", its co-owners" if view.helpers else ""
+    if not may_work(work, view):
         raise NotAllowedError(
-            f"{ref} belongs to {owner_in_words(found)}. They{helpers}, the chair, the "
-            "secretariat and editors can change it."
-            if found.owner
+            (
+                f"{ref} is assigned to {owner_in_words(view)}. Only its "
+                f"owner{helpers}, the chair, the secretariat and editors can change "
+                "it."
+            )
+            if view.owner
             else _NOBODYS.format(ref=ref)
         )
-    if version not in {None, found.action.version}:
+    if version not in {None, view.action.version}:
         raise StaleVersionError(
-            f"{ref} was changed by somebody else in the meantime. Close this "
-            "form and open it again to see how it stands."
+            f"Someone else has just changed {ref}. Close this form and open it again "
+            "to see the latest version."
         )
-    return found
+    return view
 
 
 def day_of(work: Asked) -> date:
-    """Return the day that the caller has now."""
+    """Return today's date in the caller's time zone."""
     return today_in(work.now, work.caller.person.zone or work.sig.zone)
 
 
 def one(work: Work, action: ActionItem) -> Shown:
-    """Return an action item as it is shown."""
+    """Return the view of one action item."""
     return shown(work.session, work.sig.id, [action])[0]
 
 
 def of_message(work: Work, message: Message) -> Shown | None:
     """Return the action item that a message is about."""
-    found = rows.first(work.session, work.sig.id, id=message.object_id)
-    return one(work, found) if found else None
+    action = rows.first(work.session, work.sig.id, id=message.object_id)
+    return one(work, action) if action else None
 
 
 @tells
 def for_message(work: Work, message: Message) -> Shown | None:
     """Return the action that a message in the channel shows, with its copies."""
-    found = of_message(work, message)
-    return with_copies(work, [found])[0] if found else None
+    view = of_message(work, message)
+    return with_copies(work, [view])[0] if view else None
 
 
 def with_copies(work: Work, actions: Sequence[Shown]) -> tuple[Shown, ...]:
-    """Return actions with those that all clusters have folded into one entry."""
+    """Collapse the per-cluster copies of these actions into single entries."""
     titles = {each.action.title for each in actions if each.is_cluster_owned}
     return folded(actions, those(work, lambda e: e.title in titles) if titles else ())
 
 
 def those(work: Work, which: Callable[[ActionItem], bool]) -> tuple[Shown, ...]:
-    """Return some of the group's action items as they are shown, by number."""
+    """Return views of the group's action items that match a predicate, by number."""
     who = work.directory()
-    known = rows.all_actions(work.session, work.sig.id, who=who)
-    return shown(work.session, work.sig.id, filter(which, known), who=who)
+    actions = rows.all_actions(work.session, work.sig.id, who=who)
+    return shown(work.session, work.sig.id, filter(which, actions), who=who)
 
 
 def shown(
@@ -116,11 +121,11 @@ def shown(
     *,
     who: Directory | None = None,
 ) -> tuple[Shown, ...]:
-    """Return action items as they are shown; few queries, however many they are."""
-    who, known = who or directory(session, sig_id), accounts(session, sig_id)
+    """Return views of action items, using a fixed number of queries."""
+    who, user_ids = who or directory(session, sig_id), accounts(session, sig_id)
     people = {key: each for each, key in who.people.items()}
     clusters = {key: each for each, key in who.clusters.items()}
-    users = {key: known.get(each) for key, each in people.items()}
+    users = {key: user_ids.get(each) for key, each in people.items()}
 
     def show(action: ActionItem) -> Shown:
         owner = action.owner or ""
@@ -141,7 +146,7 @@ def shown(
 
 
 def accounts(session: Session, sig_id: int) -> dict[int, str]:
-    """Return the Slack accounts of the people who are in the group, by their ids."""
+    """Map the ids of the group's active members to their Slack user ids."""
     return {
         each.person.id: each.person.user_id
         for each in member_rows.roster(session, sig_id)
@@ -150,95 +155,93 @@ def accounts(session: Session, sig_id: int) -> dict[int, str]:
 
 
 def is_theirs(work: Asked, found: Shown) -> bool:
-    """Whether the caller owns it, helps, or speaks for a cluster that does."""
+    """Whether the caller, or the cluster they represent, is an owner or co-owner."""
     actor = work.caller.actor
     speaks = actor.role in CLUSTER_VOICES and actor.cluster_id in found.clusters
     return speaks or work.caller.person.id in found.people
 
 
 def is_seen(work: Asked, found: Shown) -> bool:
-    """Whether the caller sees it: externals see only what is theirs."""
+    """Whether the caller may see it. Guests only see their own actions."""
     return work.caller.actor.role is not Role.EXTERNAL or is_theirs(work, found)
 
 
 def may_work(work: Asked, found: Shown) -> bool:
-    """Whether the caller may say how an action item goes on."""
+    """Whether the caller may update an action item."""
     if work.may(Permission.MANAGE_ACTIONS):
         return True
     return work.may(Permission.WORK_ACTION) and is_theirs(work, found)
 
 
 def owner_in_words(found: Shown) -> str:
-    """Return who owns it for a sentence without accounts; titles alone say little."""
-    return "somebody else" if found.owner_user_id else found.owner
+    """Return the owner for plain-text errors, which cannot mention a Slack user."""
+    return "someone else" if found.owner_user_id else found.owner
 
 
 def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
-    """Save a changed action item, with everything that follows from its change.
-
-    The message that shows it says then what is true now.
+    """Save a changed action item, replan its reminders and refresh its channel post.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It was changed after it was read.
     """
     session, sig_id = work.session, work.sig.id
     saved = rows.change(session, sig_id, changed)
     work.log(verb, "action", saved.id)
     reminding.replan(work, [saved.number])
-    found = one(work, saved)
-    # Of an action for all clusters, the channel shows the first copy.
-    first = (*with_copies(work, [found])[0].copies, found)[0].action_id
+    view = one(work, saved)
+    # For an action assigned to all clusters, the channel shows the first copy.
+    first = (*with_copies(work, [view])[0].copies, view)[0].action_id
     posted = outbox.by_key(session, recorded_key(first))
     if posted is not None and work.sig.channel_id is not None:
         key, to = f"action:{saved.id}:refresh:v{saved.version}", posted.recipient
         work.send(MessageKind.ACTION_REFRESH, first, to=to, key=key, until=_USEFUL)
-    return found
+    return view
 
 
 def recorded_key(action_id: int) -> str:
-    """Return the key of the message that shows a new action item."""
+    """Return the outbox key of a new action item's channel post."""
     return f"action:{action_id}:recorded"
 
 
-# The message that shows the action item of another message.
+# Finds the channel post that a refresh message updates.
 recorded_message = earlier(lambda message: recorded_key(message.object_id))
 
 
 def tell(work: Asked, found: Shown, verb: Verb, whom: Iterable[int | None]) -> None:
-    """Tell persons, by their ids, each alone and once, what became of it.
+    """Notify people, given by id, of a change to an action item, once each.
 
-    Whoever did it knows; who has left hears nothing.
+    The caller and anyone who has left are skipped.
     """
-    known, action = accounts(work.session, work.sig.id), found.action
+    user_ids, action = accounts(work.session, work.sig.id), found.action
     for person_id in sorted({each for each in whom if each} - {work.caller.person.id}):
-        to = known.get(person_id)
+        to = user_ids.get(person_id)
         key = f"action:{action.id}:{verb}:v{action.version}:{to}"
         work.send(MessageKind.ACTION_CHANGED, action.id, to=to, key=key, until=_USEFUL)
 
 
 def notify_owners(work: Asked, new: Shown, members: tuple[Member, ...]) -> None:
-    """Tell those who own a new action or help with it; once for many at a time.
+    """Notify the owners and co-owners of a new action, batching several into one.
 
-    A message lists the reader's actions from its own on, so one that is still waiting
+    A notification lists all the reader's actions from its own onwards, so a pending one
     covers this action too.
     """
-    kind, known = MessageKind.ACTIONS_ASSIGNED, accounts(work.session, work.sig.id)
+    kind, user_ids = MessageKind.ACTIONS_ASSIGNED, accounts(work.session, work.sig.id)
     people = {*new.people, *voices(new.clusters, members)} - {work.caller.person.id}
-    for to in sorted(known[each] for each in people if each in known):
+    for to in sorted(user_ids[each] for each in people if each in user_ids):
         if not outbox.lock_pending(work.session, work.sig.id, kind, recipient=to):
             key = f"action:{new.action_id}:new:{to}"
             work.send(kind, new.action_id, to=to, key=key, until=_USEFUL)
 
 
 def readers(shown: Shown, members: tuple[Member, ...]) -> set[int]:
-    """Return the person who owns it, or the people of the cluster that does."""
+    """Return the owner's id, or those of the owning cluster's representatives."""
     if shown.owner_user_id:
         return {*shown.people[:1]}
     return {*voices(shown.clusters[:1], members)} if shown.owner else set()
 
 
 def voices(clusters: tuple[int, ...], members: tuple[Member, ...]) -> tuple[int, ...]:
-    """Return the ids of the people who speak for clusters."""
+    """Return the ids of these clusters' active representatives."""
     return tuple(
         each.person.id
         for each in members
@@ -249,7 +252,7 @@ def voices(clusters: tuple[int, ...], members: tuple[Member, ...]) -> tuple[int,
 
 
 def sponsors_of(shown: Shown, members: tuple[Member, ...]) -> set[int]:
-    """Return the ids of the people who answer for the external that owns it."""
+    """Return the ids of the sponsor's representatives if the owner is a guest."""
     return {
         person_id
         for member in members
@@ -259,10 +262,10 @@ def sponsors_of(shown: Shown, members: tuple[Member, ...]) -> set[int]:
 
 
 def cluster_named(work: Work, typed: str) -> str:
-    """Return the key of the cluster that somebody means.
+    """Return the key of the cluster with this name.
 
     Raises:
-        NotFoundError: none is meant, or several; the message names the nearest.
+        NotFoundError: None or several match. The message suggests the nearest.
     """
     words = [
         (word, each.name, each.key)

@@ -1,4 +1,4 @@
-"""The weekly summary of everything that waits for one person, and who wants none."""
+"""The weekly digest: its content, and pausing or resuming it."""
 
 from collections.abc import Iterator
 
@@ -35,20 +35,20 @@ from storage.whitepaper import sections as section_rows
 
 @tells
 def for_message(work: Work, message: Message) -> Digest | None:
-    """Return what a summary says; None when there is nothing, or nobody to read it.
+    """Load a digest, or return None if it is empty or its reader has left.
 
-    One that was read already says what is left of it, even if that is nothing.
+    A refresh of a delivered digest is returned even if it is empty.
     """
     reader = reader_of(work, message)
     if reader is None or not _is_wanted(work, reader, message):
         return None
-    found = _of_person(work, reader)
+    digest = _of_person(work, reader)
     is_new = message.kind is MessageKind.ACTION_DIGEST
-    return None if is_new and found.is_empty else found
+    return None if is_new and digest.is_empty else digest
 
 
 def _of_person(work: Work, reader: Member) -> Digest:
-    """Return everything that waits for somebody in a group."""
+    """Collect everything that needs one member's attention."""
     missed = _missed(work, reader)
     actions, more = _actions(work, reader, missed)
     asked = _asked(work, reader)
@@ -70,13 +70,13 @@ def _of_person(work: Work, reader: Member) -> Digest:
 
 @reads(Permission.READ_ACTIONS)
 def setting(work: Asked) -> Setting:
-    """Return whether the caller gets the weekly summary."""
+    """Return the caller's digest setting."""
     return _setting(work)
 
 
 @saves(Permission.READ_ACTIONS)
 def pause(work: Asked, *, for_good: bool = False) -> Setting:
-    """Send the caller no weekly summary for four weeks, or until they want it again."""
+    """Pause the caller's digest for four weeks, or turn it off."""
     until = None if for_good else work.today + reminders.PAUSE
     rows.pause(work.session, work.sig.id, work.caller.person.id, until=until)
     reminding.replan_digests(work)
@@ -85,7 +85,7 @@ def pause(work: Asked, *, for_good: bool = False) -> Setting:
 
 @saves(Permission.READ_ACTIONS)
 def resume(work: Asked) -> Setting:
-    """Send the caller the weekly summary again."""
+    """Resume the caller's digest."""
     rows.resume(work.session, work.sig.id, work.caller.person.id)
     reminding.replan_digests(work)
     return _setting(work)
@@ -101,7 +101,7 @@ def _setting(work: Asked) -> Setting:
 
 
 def _is_wanted(work: Work, reader: Member, message: Message) -> bool:
-    """Whether somebody still gets it: one that was read is not taken away."""
+    """Whether the reader still gets the digest. Refreshes are always sent."""
     if message.kind is not MessageKind.ACTION_DIGEST:
         return True
     paused = rows.pauses(work.session, work.sig.id)
@@ -120,10 +120,10 @@ def _actions(
         return (), more
     who = work.directory()
     places = {each.number: place for place, each in enumerate(first)}
-    known = action_rows.all_actions(session, sig_id, who=who)
-    found = [each for each in known if each.number in places]
-    found.sort(key=lambda each: places[each.number])
-    return common.shown(session, sig_id, found, who=who), more
+    actions = action_rows.all_actions(session, sig_id, who=who)
+    selected = [each for each in actions if each.number in places]
+    selected.sort(key=lambda each: places[each.number])
+    return common.shown(session, sig_id, selected, who=who), more
 
 
 def _reviews(work: Work, reader: Member) -> tuple[Practice, ...]:
@@ -134,14 +134,14 @@ def _reviews(work: Work, reader: Member) -> tuple[Practice, ...]:
 
 
 def _asked(work: Work, reader: Member) -> tuple[Member, ...]:
-    """Return among whom this person may be the one who is asked; nobody for most."""
+    """Return the roster if the reader represents a cluster, otherwise nothing."""
     if reader.place.role not in CLUSTER_VOICES or reader.place.cluster_id is None:
         return ()
     return work.roster()
 
 
 def _polls(work: Work, reader: Member, members: tuple[Member, ...]) -> Iterator[Poll]:
-    """Yield the open polls that wait for this person to answer for their cluster."""
+    """Yield the open polls in which this person is asked to vote for their cluster."""
     for poll in poll_rows.polls(work.session, work.sig.id) if members else ():
         if poll.at(work.now).state is PollState.OPEN:
             asked = polls.to_remind(work, poll, members)
@@ -152,7 +152,7 @@ def _polls(work: Work, reader: Member, members: tuple[Member, ...]) -> Iterator[
 def _rounds(
     work: Work, reader: Member, members: tuple[Member, ...]
 ) -> tuple[Proposed, ...]:
-    """Return what waits for the word of the cluster for which this person votes."""
+    """Return the recommendations awaiting this person's reply for their cluster."""
     cluster_id = reader.place.cluster_id or 0
     voter = asked_in_private(members).get(cluster_id)
     if voter is None or voter.person.id != reader.person.id:
@@ -161,7 +161,7 @@ def _rounds(
 
 
 def _meeting(work: Work, reader: Member) -> Meeting | None:
-    """Return the next meeting, if it is near and this person has not answered."""
+    """Return the next meeting, if it is soon and this person has not replied."""
     invited = reader.place.meetings if reader.place.role is Role.EXTERNAL else None
     near = work.now, work.now + rules.MEETING_NEAR
     ahead = [
@@ -177,7 +177,7 @@ def _meeting(work: Work, reader: Member) -> Meeting | None:
 
 
 def _missed(work: Work, reader: Member) -> Meeting | None:
-    """Return the meeting that their cluster missed, if its minutes came last week."""
+    """Return the meeting their cluster missed, if its minutes were posted last week."""
     if reader.place.role not in CLUSTER_VOICES or reader.place.cluster_id is None:
         return None
     monday = week_start(work.now, work.sig.clock_of(reader.person.zone))
@@ -198,11 +198,11 @@ def _missed(work: Work, reader: Member) -> Meeting | None:
 
 
 def _sections(work: Work, reader: Member) -> tuple[Section, ...]:
-    is_voice = reader.place.role in CLUSTER_VOICES
+    is_representative = reader.place.role in CLUSTER_VOICES
     owned = section_rows.owned_by(
         work.session,
         work.sig.id,
         reader.person.id,
-        cluster_id=reader.place.cluster_id if is_voice else None,
+        cluster_id=reader.place.cluster_id if is_representative else None,
     )
     return rules.unwritten(owned, work.today)

@@ -1,4 +1,4 @@
-"""What reminders of action items say, read when they are sent."""
+"""Load the data for action reminders at the time they are sent."""
 
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.listing import OpenWork
@@ -14,10 +14,10 @@ from storage.actions import reminders as rows
 
 @tells
 def for_message(work: Work, message: Message) -> Nudge | None:
-    """Return what a reminder says, or None when its reason is gone.
+    """Load a reminder, or return None if it is obsolete.
 
-    It is gone when the action is done, due on another day or put off, or when it is
-    somebody else's. A reminder that was read already says what became of it.
+    It is obsolete once the action is done, rescheduled, snoozed or reassigned. A
+    refresh of a delivered reminder shows the new status instead.
     """
     key = message.key.partition(AGAIN)[0]
     shown, reader = common.of_message(work, message), reader_of(work, message)
@@ -32,12 +32,12 @@ def for_message(work: Work, message: Message) -> Nudge | None:
 
 @tells
 def assigned_for_message(work: Work, message: Message) -> Assigned | None:
-    """Return the open actions that somebody was given, from the message's own on."""
+    """Return the reader's new open actions, from the message's own onwards."""
     reader = reader_of(work, message)
     if reader is None:
         return None
     me = reader.person.id
-    found = tuple(
+    actions = tuple(
         each
         for each in common.those(
             work, lambda e: e.id >= message.object_id and e.is_open
@@ -45,22 +45,24 @@ def assigned_for_message(work: Work, message: Message) -> Assigned | None:
         if each.action.recorded_by != me
         and (me in each.people or common.voices(each.clusters, (reader,)))
     )
-    return Assigned(sig=work.sig, actions=found, today=work.today) if found else None
+    return (
+        Assigned(sig=work.sig, actions=actions, today=work.today) if actions else None
+    )
 
 
-# The message that a later one brings up to date.
+# Finds the earlier message that a refresh updates.
 earlier_of = earlier(lambda message: message.key.partition(AGAIN)[0])
 
 
 @tells
 def open_work(work: Work, _: Message) -> OpenWork:
-    """Return what a group has to do, for the reminder of its next meeting."""
-    found = action_rows.all_actions(work.session, work.sig.id)
-    actions = sorted((e for e in found if e.is_open), key=lambda each: each.place)
+    """Return the group's open actions, for a meeting reminder."""
+    stored = action_rows.all_actions(work.session, work.sig.id)
+    actions = sorted((e for e in stored if e.is_open), key=lambda each: each.place)
     return OpenWork(actions=tuple(actions), today=work.today)
 
 
 def reader_of(work: Work, message: Message) -> Member | None:
-    """Return whom a private message is for, while they are in the group."""
+    """Return a direct message's recipient, if they are still in the group."""
     theirs = (e for e in work.roster() if e.person.user_id == message.recipient)
     return next(theirs, None)

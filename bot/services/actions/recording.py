@@ -1,4 +1,4 @@
-"""Recording who does what until when: from a line, a message, or a form."""
+"""Create action items from a typed line, a Slack message or the modal."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
@@ -44,26 +44,26 @@ from storage import meetings as meeting_rows
 from storage.mapping import record_of
 
 _MOST_MEETINGS = 50
-# An action recorded later than this is not taken to come from the last meeting.
+# An action created later than this is not linked to the last meeting.
 _FROM_A_MEETING = timedelta(days=7)
 _NO_TEXT = (
-    "Write what is to be done, for example: /action @somebody send the list by 3 "
+    "Please describe the action, for example: /action @name send the list by 3 "
     "December."
 )
-_WHO = {"owner": "Whoever is to do it", "co_owners": "Somebody who is to help"}
+_WHO = {"owner": "The owner", "co_owners": "One of the co-owners"}
 _NOT_HERE = (
-    "{} is not in the group. Ask them to type /sig members in its channel once, or "
-    "choose somebody else."
+    "{} isn't in the group. Ask them to type /sig members in the group's channel, or "
+    "select someone else."
 )
-_GONE = "{} has a deactivated account, or their access is over. Choose somebody else."
-_ONE_OWNER = "Choose either a person or a cluster: an action has one owner."
-_NO_CLUSTER = "This cluster is not in the group any more. Choose another owner."
-_OVER = "That day is over. Choose today or a later one."
+_GONE = "{} has been deactivated or no longer has access. Please select someone else."
+_ONE_OWNER = "An action has one owner. Select either a person or a cluster."
+_NO_CLUSTER = "This cluster is no longer in the group. Please select another owner."
+_OVER = "That date has passed. Select today or a later date."
 
 
 @reads(Permission.RECORD_ACTION)
 def to_record(work: Asked, *, draft: Draft) -> Form:
-    """Return a draft with what its form offers; where it belongs to is preset."""
+    """Return a draft with the modal's options, linked to the current meeting."""
     meetings = [m for m in invited(work) if m.status is not MeetingStatus.CANCELLED]
     meetings.sort(key=lambda each: (each.starts_at, each.number), reverse=True)
     return Form(
@@ -75,18 +75,18 @@ def to_record(work: Asked, *, draft: Draft) -> Form:
 
 @saves(Permission.RECORD_ACTION)
 def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
-    """Store an action; one without an owner is flagged wherever it is shown.
+    """Create an action item. Idempotent on ``source``.
 
-    It is announced in the channel, in its meeting's thread if there is one. One for
-    all clusters is stored once for each. The same ``source`` again is the same action.
+    It is announced in the channel, in its meeting's thread if there is one. An action
+    for all clusters is stored once per cluster.
     """
     checked, session, sig_id = _checked(draft, day_of(work)), work.session, work.sig.id
     is_new = work.is_first("action", source)
-    known = rows.by_source(session, sig_id, source)
-    if known is not None:
-        return Recorded(shown=common.one(work, known), is_new=False)
+    existing = rows.by_source(session, sig_id, source)
+    if existing is not None:
+        return Recorded(shown=common.one(work, existing), is_new=False)
     if not is_new:
-        raise InvalidInputError({"title": "That is recorded already."})
+        raise InvalidInputError({"title": "That action has already been saved."})
     item, keys = _item(work, checked), [checked.cluster or ""]
     if checked.cluster == ALL_CLUSTERS:
         keys = [each.key for each in ordered(work.active_clusters())]
@@ -99,7 +99,7 @@ def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
 
 
 def add(work: Asked, item: ActionItem, *, source: str | None = None) -> Recorded:
-    """Store a checked action, tell its owners and plan its reminders."""
+    """Store a validated action, notify its owners and plan its reminders."""
     stored = common.one(work, rows.add(work.session, work.sig.id, item, source=source))
     work.log("recorded", "action", stored.action_id)
     members = work.roster()
@@ -112,12 +112,12 @@ def add(work: Asked, item: ActionItem, *, source: str | None = None) -> Recorded
 
 
 def is_there(member: Member, day: date) -> bool:
-    """Whether somebody can be given an action."""
+    """Whether a member can be assigned an action."""
     return member.is_active and not is_over(member.place, day)
 
 
 def with_meeting(work: Asked, draft: Draft) -> Draft:
-    """Let a draft that belongs to nothing yet belong to the meeting of now."""
+    """Link an unlinked draft to the current or recent meeting."""
     if draft.belongs:
         return draft
     meeting = open_meeting(work)
@@ -127,10 +127,10 @@ def with_meeting(work: Asked, draft: Draft) -> Draft:
 
 
 def _checked(draft: Draft, today: date) -> Draft:
-    """Return what was typed, made safe to store.
+    """Validate and normalise a draft.
 
     Raises:
-        InvalidInputError: with a sentence for each field that is wrong.
+        InvalidInputError: With one message per invalid field.
     """
     form = Typed({"title": draft.title, "detail": draft.detail})
     title = form.line("title", MAX_TITLE, missing=_NO_TEXT) or ""
@@ -141,17 +141,19 @@ def _checked(draft: Draft, today: date) -> Draft:
         form.complain("due_on", _OVER)
     helpers = tuple(dict.fromkeys(draft.co_owners))
     if len(helpers) > MAX_CO_OWNERS:
-        form.complain("co_owners", f"At most {MAX_CO_OWNERS} people can help.")
+        form.complain(
+            "co_owners", f"An action can have up to {MAX_CO_OWNERS} co-owners."
+        )
     form.require()
     others = tuple(each for each in helpers if each != draft.owner)
     return replace(draft, title=title, detail=detail, co_owners=others)
 
 
 def _item(work: Asked, draft: Draft) -> ActionItem:
-    """Return the action with everybody in it by key.
+    """Build the action item, resolving Slack user ids to keys.
 
     Raises:
-        InvalidInputError: somebody is not in the group, or not there any more.
+        InvalidInputError: An assignee is not an active member of the group.
     """
     who = work.directory()
     if draft.cluster and draft.cluster not in {ALL_CLUSTERS, *who.clusters.values()}:
@@ -184,9 +186,9 @@ def _announce(work: Asked, stored: Shown) -> None:
 
 @reads(Permission.RECORD_ACTION)
 def understand(work: Asked, *, typed: str, names: SlackNames | None = None) -> Proposal:
-    """Return what a line is understood as; nothing is stored.
+    """Interpret a typed line without storing anything.
 
-    ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
+    ``typed`` is in Slack markup, with mentions such as ``<@U1>``.
     """
     day = day_of(work)
     people = {e.person.user_id: e for e in work.roster() if e.person.user_id}
@@ -195,20 +197,20 @@ def understand(work: Asked, *, typed: str, names: SlackNames | None = None) -> P
         typed, clusters=clusters, members=members, names=_names(work, people)
     )
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    found = dates.find(line.title, _seen_from(work, meetings, work.now))
-    draft = with_meeting(work, _draft(line, found))
+    parsed = dates.find(line.title, _seen_from(work, meetings, work.now))
+    draft = with_meeting(work, _draft(line, parsed))
     named = filter(None, (draft.owner, *draft.co_owners))
     concerns = {each: _concern(people.get(each), day) for each in named}
     return Proposal(
         draft=draft,
-        whole=found.whole,
+        whole=parsed.whole,
         today=day,
-        when=found.reading,
+        when=parsed.reading,
         cluster=line.cluster.name if line.cluster else "",
         meeting=next((m for m in meetings if m.number == draft.meeting), None),
         concerns={account: each for account, each in concerns.items() if each},
         unknown=line.unknown,
-        is_sure=found.is_sure,
+        is_sure=parsed.is_sure,
         ambiguous=line.ambiguous,
     )
 
@@ -226,7 +228,7 @@ def _draft(line: Line, found: dates.Found) -> Draft:
 
 
 def _names(work: Asked, people: Mapping[str, Member]) -> dict[str, str]:
-    """Return what to call people in a text: their name, else what they are."""
+    """Map Slack user ids to display names, falling back on job titles."""
     who = work.directory()
     return {
         account: each.person.display_name or who.names[who.people[each.person.id]]
@@ -244,9 +246,9 @@ def _concern(member: Member | None, today: date) -> Concern | None:
 
 
 def _seen_from(work: Asked, meetings: Iterable[Meeting], moment: datetime) -> Now:
-    """Return the caller's day, and that of their next meeting where it takes place.
+    """Return the caller's date and next meeting date as of ``moment``.
 
-    Seen from an earlier moment than now it may have begun since.
+    For a past moment, that meeting may since have started.
     """
     states = {MeetingStatus.SCHEDULED}
     if moment < work.now:
@@ -267,15 +269,15 @@ def _seen_from(work: Asked, meetings: Iterable[Meeting], moment: datetime) -> No
 def collect(
     work: Asked, *, said: Said, source: str, names: SlackNames | None = None
 ) -> Collected:
-    """Return what the form of a message shows: who does what until when.
+    """Build a draft action item from a Slack message.
 
-    It is read as a typed line is. Words such as "by Friday" are read as of the day, for
-    the caller, on which the message was written. Whoever is not in the group is left
-    out, as the form could not be sent.
+    The message is parsed like a typed line, with dates such as "by Friday" relative to
+    the day it was written in the caller's time zone. People outside the group are left
+    out, as they would fail validation.
     """
     session, sig_id, day = work.session, work.sig.id, day_of(work)
-    found = rows.by_source(session, sig_id, source)
-    known = showing.story(work, common.one(work, found)) if found else None
+    existing = rows.by_source(session, sig_id, source)
+    details = showing.story(work, common.one(work, existing)) if existing else None
     roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_there(m, day)}
     line = drafts.read(
@@ -292,34 +294,35 @@ def collect(
     author = accounts.get(said.author, 0) if said.author else 0
     said_by = work.directory().people.get(author)
     draft = _drafted(_given_to(line, said, people), until, said)
-    return Collected(draft=replace(draft, said_by=said_by), until=until, known=known)
+    return Collected(draft=replace(draft, said_by=said_by), until=until, known=details)
 
 
 def _given_to(line: Line, said: Said, people: Collection[str]) -> Line:
-    """Return a line with those of the group alone, and with the one whom it names.
+    """Drop assignees outside the group, and infer the owner from a mention.
 
-    Somebody named amid the text may be the owner where nobody else of the group is.
+    A mention within the text becomes the owner if it is the only group member
+    mentioned.
     """
     helpers = tuple(each for each in line.co_owners if each in people)
     if line.owner:
         owner = line.owner if line.owner in people else ""
         return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
-    there = [each for each in said.named if each in people]
-    is_one = line.cluster is None and len(there) == 1
-    return replace(line, owner=there[0] if is_one else "")
+    mentioned_members = [each for each in said.named if each in people]
+    is_one = line.cluster is None and len(mentioned_members) == 1
+    return replace(line, owner=mentioned_members[0] if is_one else "")
 
 
 def _drafted(line: Line, until: Dated, said: Said) -> Draft:
-    """Return what is to be recorded; a title without some of the words keeps them all.
+    """Build the draft, keeping the full text as its details if the title omits any.
 
-    The words of a date leave the title only where they are surely one.
+    A date phrase is only removed from the title if it is certainly a date.
     """
-    found, is_dated = until.found, isinstance(until.found.reading, Understood)
-    title = found.title if is_dated and found.is_sure else found.whole
+    parsed, is_dated = until.found, isinstance(until.found.reading, Understood)
+    title = parsed.title if is_dated and parsed.is_sure else parsed.whole
     is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated
     return replace(
-        _draft(line, found),
+        _draft(line, parsed),
         title=_cut(title, MAX_TITLE),
         detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
         permalink=said.permalink,

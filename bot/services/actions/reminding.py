@@ -1,8 +1,7 @@
-"""Plans the private reminders of action items, once, whatever happens meanwhile.
+"""Plan action reminders and weekly digests as outbox rows.
 
-What is planned are rows of the outbox, each with a key that names the action, the day
-it is about and whom it is for. So planning again changes nothing, a restart loses
-nothing, and an action that is due on another day gets new ones.
+Each row's key identifies the action, the date and the recipient. Replanning is
+therefore idempotent, a restart loses nothing and a new due date gets new reminders.
 """
 
 from collections.abc import Collection
@@ -23,18 +22,17 @@ from storage.planning import Plan, carry_out
 from storage.sigs import all_sigs
 
 AGAIN = "|"
-# What people read longer ago is not brought up to date any more.
+# Reminders older than this are no longer refreshed.
 _READ = timedelta(days=14)
 _DAY = timedelta(days=1)
 _REMINDER, _DIGEST = MessageKind.ACTION_REMINDER, MessageKind.ACTION_DIGEST
 
 
 def replan(work: Work, numbers: Collection[int] | None = None) -> None:
-    """Plan the reminders of the group's actions anew, after any change of them.
+    """Replan the reminders of the actions with these ``numbers``, or of all actions.
 
-    Of the actions with these ``numbers``, or of all. What their owners have read
-    already says then what is true now. Called in the transaction of the change;
-    calling it again changes nothing.
+    Reminders that were already delivered are refreshed. Call this in the transaction of
+    the change; it is idempotent.
     """
     members = work.roster()
     tasks = rows.tasks(work.session, work.sig.id, numbers=numbers)
@@ -45,14 +43,14 @@ def replan(work: Work, numbers: Collection[int] | None = None) -> None:
 
 
 def replan_digests(work: Work) -> None:
-    """Plan the weekly summaries of a group anew, after somebody paused theirs."""
+    """Replan the group's weekly digests after someone pauses or resumes theirs."""
     carry_out(work.session, _digests(work, work.roster()))
 
 
 def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
-    """Plan for these groups, or all, what time alone brings: reminders, summaries.
+    """Plan upcoming reminders and digests for the given groups, or for all.
 
-    Writes only where something changes.
+    Only opens a write transaction for groups where something changes.
     """
     now = clock()
     with db.read() as session:
@@ -68,8 +66,8 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 
 def _plans(work: Work) -> tuple[Plan, Plan]:
     members = work.roster()
-    # A day more: it may be tomorrow already where somebody lives, or still yesterday.
-    last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + _DAY
+    # The margin covers a weekend, and members' local dates differing from the group's.
+    last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + 3 * _DAY
     tasks = rows.due_between(work.session, work.sig.id, work.today - _DAY, last)
     return _reminders(work, tasks, members), _digests(work, members)
 
@@ -92,7 +90,7 @@ def _reminders(
 
 
 def _digests(work: Work, members: Collection[Member]) -> Plan:
-    """Plan a summary for each person; what it says is seen when it is sent."""
+    """Plan a digest for each member. Its content is loaded when it is sent."""
     sig, now = work.sig, work.now
     paused, kind = rows.pauses(work.session, sig.id), _DIGEST
     wanted = [
@@ -105,10 +103,10 @@ def _digests(work: Work, members: Collection[Member]) -> Plan:
 
 
 def _refresh(work: Work, tasks: Collection[Task], members: Collection[Member]) -> None:
-    """Let what the owners have read about actions say what is true now.
+    """Enqueue refreshes of the reminders and digests that the owners have received.
 
-    Each change has a row of its own: one that waits already may be rendered before
-    this change is saved.
+    Each change gets its own row, because a pending one may be rendered before this
+    change is committed.
     """
     group = work.session, work.sig.id
     for task in tasks:

@@ -1,4 +1,4 @@
-"""Action items that come back in a table: looked at, then changed as one says it."""
+"""Validate and apply changes to action items from an uploaded spreadsheet."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -25,18 +25,18 @@ _DRAFTED = ("title", "detail", "due_on")
 
 @reads(Permission.READ_ACTIONS)
 def parties(work: Asked) -> Mapping[str, str]:
-    """Return the printed names of who may own an action item, by key."""
+    """Map the keys of possible owners to their exported names."""
     return work.directory().names
 
 
 @reads(Permission.READ_ACTIONS)
 def owner_keys(work: Asked, *, names: SlackNames) -> OwnerKeys:
-    """Return what looks up the owners that somebody has typed into a table."""
+    """Return a resolver for owner names typed into a spreadsheet."""
     return OwnerKeys(owners.index_of(work, names), work.directory().people)
 
 
 def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None:
-    """Let pass what may be saved as it is."""
+    """Check that the caller may save this change and that it is valid."""
     if change.record is None:
         require_permission(clock, caller, Permission.RECORD_ACTION)
     else:
@@ -50,14 +50,14 @@ def _check(work: Asked, *, number: int, values: Mapping[str, Any]) -> None:
 
 
 def take(db: Database, clock: Clock, caller: Caller, *, change: Change) -> str:
-    """Save a change, or record what is new, once; return what it is called."""
+    """Save a change or create a new action, idempotently, and return its reference."""
     values, item = dict(change.values), change.record
     if item is None:
-        said = {name: values.pop(name) for name in _DRAFTED if values.get(name)}
+        fields = {name: values.pop(name) for name in _DRAFTED if values.get(name)}
         if values.get("owner") == ALL_CLUSTERS:
-            said["cluster"] = values.pop("owner")
+            fields["cluster"] = values.pop("owner")
         source = f"table:{caller.person.id}:{change.digest}"
-        new = record(db, clock, caller, draft=Draft(**said), source=source)
+        new = record(db, clock, caller, draft=Draft(**fields), source=source)
         item = new.shown.action
         values = values if new.is_new else {}
     if values:

@@ -1,4 +1,4 @@
-"""Shows action items: one in full, those of a thing, lists, what the chair hears."""
+"""Queries for action items: details, related actions, lists and alerts to the chair."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -34,18 +34,18 @@ from storage import whitepaper as paper_rows
 
 @reads(Permission.READ_ACTIONS)
 def show(work: Asked, *, named: str | int) -> Story:
-    """Return an action item with the chain that leads to it."""
+    """Return an action item with its linked records."""
     return story(work, common.asked(work, named))
 
 
 @reads(Permission.WORK_ACTION)
 def to_change(work: Asked, *, number: int) -> Story:
-    """Return an action item that a form is to be about."""
+    """Return an action item that the caller may edit, for a modal."""
     return story(work, common.workable(work, number))
 
 
 def story(work: Asked, found: Shown) -> Story:
-    """Return the chain of an action item, as far as the caller may see it."""
+    """Return an action item with the linked records that the caller may see."""
     session, sig_id, action = work.session, work.sig.id, found.action
     decision = _decision(work, action)
     meeting = _meeting(work, action.meeting or (decision.meeting if decision else None))
@@ -68,10 +68,10 @@ def story(work: Asked, found: Shown) -> Story:
 
 @reads(Permission.READ_ACTIONS)
 def around(work: Asked, *, kind: Kind, number: int) -> Around:
-    """Return what was decided and is to be done because of a meeting, and so on.
+    """Return the decisions and actions linked to a meeting, decision or practice.
 
-    For a decision and a practice the action items that belong to them; for a meeting
-    also its decisions, and what is to be done by them. Externals see what is theirs.
+    A meeting includes its decisions and their actions. Guests only see their own
+    actions.
     """
     meeting = _meeting(work, number) if kind is Kind.MEETING else None
     decisions = tuple[Recorded, ...]()
@@ -94,23 +94,23 @@ def around(work: Asked, *, kind: Kind, number: int) -> Around:
 
 @reads(Permission.READ_ACTIONS)
 def around_section(work: Asked, *, key: str) -> Around:
-    """Return what is to be done for a section of the paper."""
-    found = _seen(work, lambda each: each.section == key)
-    return Around(actions=found, decisions=(), today=work.today)
+    """Return the actions linked to a white paper section."""
+    actions = _seen(work, lambda each: each.section == key)
+    return Around(actions=actions, decisions=(), today=work.today)
 
 
 @reads(Permission.READ_ACTIONS)
 def listed(work: Asked, *, chosen: Filter) -> Listing:
-    """Return the action items of a list; externals see their own."""
-    found = _listed(work, chosen)
+    """Return the action items that match a filter. Guests only see their own."""
+    listing = _listed(work, chosen)
     if chosen.is_mine or chosen.cluster:
-        return found
-    return replace(found, found=common.with_copies(work, found.found))
+        return listing
+    return replace(listing, found=common.with_copies(work, listing.found))
 
 
 @reads(Permission.READ_ACTIONS)
 def export(work: Asked, *, text: str = "") -> Listing:
-    """Return what a file of action items holds: all of them, or those of a filter."""
+    """Return the action items to export: all, or those that match a filter."""
     return _listed(work, read_filter(text or Which.ALL.value))
 
 
@@ -134,20 +134,22 @@ def _seen(work: Asked, which: Callable[[ActionItem], bool]) -> Sequence[Shown]:
 
 
 def _listed(work: Asked, chosen: Filter) -> Listing:
-    """Return the action items of a list, those first that wait the longest."""
+    """Return the matching action items, earliest due date first."""
     sig_id, day = work.sig.id, work.today
-    found = _seen(work, lambda each: stands_in(each, chosen, today=day))
+    actions = _seen(work, lambda each: stands_in(each, chosen, today=day))
     key = common.cluster_named(work, chosen.cluster) if chosen.cluster else ""
-    number = None if found else chosen.meeting
+    number = None if actions else chosen.meeting
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(Kind.MEETING, number)
-        raise NotFoundError(f"There is no meeting {name}. See /meeting list.")
+        raise NotFoundError(
+            f"There's no meeting {name}. Use /meeting list to see them all."
+        )
     if chosen.is_mine:
-        found = [each for each in found if common.is_theirs(work, each)]
+        actions = [each for each in actions if common.is_theirs(work, each)]
     if key:
-        found = [e for e in found if key in {e.action.owner, *e.action.co_owners}]
+        actions = [e for e in actions if key in {e.action.owner, *e.action.co_owners}]
     return Listing(
-        found=tuple(sorted(found, key=lambda each: each.action.place)),
+        found=tuple(sorted(actions, key=lambda each: each.action.place)),
         chosen=chosen,
         today=day,
         sig_id=sig_id,
@@ -158,19 +160,19 @@ def _listed(work: Asked, chosen: Filter) -> Listing:
 def _practice(work: Asked, action: ActionItem) -> Practice | None:
     if action.practice is None:
         return None
-    found = practice_rows.get(work.session, work.sig.id, action.practice)
-    return found if may_read(work.clock, work.caller, found) else None
+    practice = practice_rows.get(work.session, work.sig.id, action.practice)
+    return practice if may_read(work.clock, work.caller, practice) else None
 
 
 @told
 def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
-    """Return what a meeting left open for the second time and is open still."""
+    """Return the open actions that a meeting carried over for the second time."""
     ids = rows.carry_rows(work.session, meeting.id)
     again = common.those(work, lambda it: it.id in ids and it.carried == RAISED_AFTER)
-    if found := [each for each in again if each.action.is_open]:
+    if still_open := [each for each in again if each.action.is_open]:
         return Raised(
             meeting=meeting.ref,
-            actions=common.with_copies(work, found),
+            actions=common.with_copies(work, still_open),
             today=work.today,
         )
     return None
@@ -178,12 +180,12 @@ def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
 
 @tells
 def to_assign_for_message(work: Work, _: Message) -> Raised | None:
-    """Return the open action items that somebody has to find an owner for."""
-    gone = {each.person.id for each in work.roster() if not each.is_active}
-    found = tuple(
+    """Return the open action items that need a new owner."""
+    inactive = {each.person.id for each in work.roster() if not each.is_active}
+    unowned = tuple(
         each
         for each in common.those(work, lambda each: each.is_open)
         if not each.owner
-        or (each.owner_user_id is None and gone.intersection(each.people[:1]))
+        or (each.owner_user_id is None and inactive.intersection(each.people[:1]))
     )
-    return Raised(actions=found, today=work.today) if found else None
+    return Raised(actions=unowned, today=work.today) if unowned else None

@@ -1,4 +1,4 @@
-"""What people say of an action item: done, blocked, later, and what it belongs to."""
+"""Update an action item: its status, due date, snooze, result and links."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
@@ -27,43 +27,42 @@ _LEADERS = Permission.SCHEDULE_MEETINGS.roles
 
 @saves(Permission.WORK_ACTION)
 def done(work: Asked, *, number: int, evidence: str = "") -> Worked:
-    """Say that an action item is done; a second time is told who said it first."""
+    """Mark an action item as done. A repeat reports who did so first."""
     return _say(work, number, Event.DONE, words=evidence)
 
 
 @saves(Permission.WORK_ACTION)
 def start(work: Asked, *, number: int) -> Worked:
-    """Say that somebody has begun with it."""
+    """Mark an action item as in progress."""
     return _say(work, number, Event.START)
 
 
 @saves(Permission.WORK_ACTION)
 def reopen(work: Asked, *, number: int) -> Worked:
-    """Open again what was done or cancelled."""
+    """Reopen a done or cancelled action item."""
     return _say(work, number, Event.REOPEN)
 
 
 @saves(Permission.WORK_ACTION)
 def block(work: Asked, *, number: int, reason: str) -> Worked:
-    """Say that it cannot go on, and why; those who lead the group hear of it."""
+    """Mark an action item as blocked and notify the chair and secretariat."""
     return _say(work, number, Event.BLOCK, words=reason)
 
 
 @saves(Permission.WORK_ACTION)
 def unblock(work: Asked, *, number: int) -> Worked:
-    """Say that nothing is in its way any more."""
     return _say(work, number, Event.UNBLOCK)
 
 
 @saves(Permission.WORK_ACTION)
 def cancel(work: Asked, *, number: int, reason: str) -> Worked:
-    """Say that it is not to be done, and why."""
+    """Cancel an action item, giving a reason."""
     return _say(work, number, Event.CANCEL, words=reason)
 
 
 @saves(Permission.WORK_ACTION)
 def add_evidence(work: Asked, *, number: int, evidence: str) -> Worked:
-    """Note what shows that it is done."""
+    """Save the result of an action item."""
 
     def change(action: ActionItem) -> ActionItem:
         return replace(action, evidence=states.checked("evidence", evidence))
@@ -80,10 +79,9 @@ def snooze(
     words: str = "",
     moves_due: bool = False,
 ) -> Worked:
-    """Let nobody be reminded of it before a day; None: from now on again.
+    """Snooze reminders until a date, or end the snooze if it is None.
 
-    ``words`` are a day as somebody types it. ``moves_due`` puts its due date off as
-    well, where the day is after it.
+    ``words`` is a typed date phrase. ``moves_due`` also extends the due date if needed.
     """
     if words:
         until = day_meant(words, today=common.day_of(work), name="until")
@@ -100,9 +98,9 @@ def move(
     words: str = "",
     version: int | None = None,
 ) -> Worked:
-    """Give it another due date, or none; its owner hears of it from others.
+    """Set or clear the due date, and notify the owner if someone else did so.
 
-    ``words`` are a day as somebody types it; ``version`` is the one a form was opened
+    ``words`` is a typed date phrase. ``version`` is the one that the modal was opened
     with.
     """
     if words:
@@ -113,13 +111,13 @@ def move(
 
 @tells
 def for_notice(work: Work, message: Message) -> Notice | None:
-    """Return what a message to one person tells; None: it is not so any more."""
-    found, verb = common.of_message(work, message), Verb(message.key.split(":")[2])
-    if found is None or not is_true(found.action, verb):
+    """Load a change notification, or return None if it no longer applies."""
+    view, verb = common.of_message(work, message), Verb(message.key.split(":")[2])
+    if view is None or not is_true(view.action, verb):
         return None
-    by = rows.latest_actor(work.session, work.sig.id, found.action.id, verb=verb)
+    by = rows.latest_actor(work.session, work.sig.id, view.action.id, verb=verb)
     account = common.accounts(work.session, work.sig.id).get(by or 0)
-    return Notice(shown=found, verb=verb, today=work.today, by_user_id=account)
+    return Notice(shown=view, verb=verb, today=work.today, by_user_id=account)
 
 
 def changed(
@@ -131,12 +129,12 @@ def changed(
     version: int | None = None,
     is_told: bool = False,
 ) -> Worked:
-    """Change an action item, once; ``is_told``: those whom it concerns hear of it."""
+    """Apply a change idempotently, notifying those affected if ``is_told``."""
     rows.lock(work.session, work.sig.id, number)
-    found = common.workable(work, number, version=version)
-    new = change(found.action)
-    if new == found.action:
-        return _said_before(work, found, verb)
+    view = common.workable(work, number, version=version)
+    new = change(view.action)
+    if new == view.action:
+        return _said_before(work, view, verb)
     stored = common.store(work, new, verb)
     if is_told:
         common.tell(work, stored, verb, _hearers(work, stored, verb))
@@ -144,9 +142,9 @@ def changed(
 
 
 def _hearers(work: Work, found: Shown, verb: Verb) -> Iterator[int | None]:
-    """Yield who has it, who wrote it down, and who can help."""
+    """Yield who to notify: the owners, the creator and, if blocked, the chairs."""
     yield from found.people
-    # What comes from a meeting and is done is reported at the next one.
+    # A completed action from a meeting is reported at the next meeting instead.
     is_reported = verb is Verb.DONE and found.action.meeting is not None
     if verb is not Verb.MOVED and not is_reported:
         yield found.action.recorded_by
@@ -162,7 +160,7 @@ def _say(work: Asked, number: int, event: Event, *, words: str = "") -> Worked:
 
 
 def _said_before(work: Asked, found: Shown, verb: Verb) -> Worked:
-    """Return what is so already, and who said it, if that is known."""
+    """Return the unchanged action, with who had already made the change if known."""
     action, session, sig_id = found.action, work.session, work.sig.id
     by = action.done_by if verb is Verb.DONE else None
     by = by or rows.latest_actor(session, sig_id, action.id, verb=verb)
@@ -178,14 +176,14 @@ def _said_before(work: Asked, found: Shown, verb: Verb) -> Worked:
 
 
 _WHAT = (
-    "Say what it belongs to: a meeting (M-4), a decision (D-5), a practice (P-7) or "
-    "the name of a section of the paper, for example: /action link A-13 D-5"
+    "Link it to a meeting (M-4), a decision (D-5), a practice (P-7) or a white paper "
+    "section. For example: /action link A-13 D-5"
 )
 
 
 @saves(Permission.WORK_ACTION)
 def link(work: Asked, *, number: int, to: str) -> Worked:
-    """Let an action item belong to what somebody names; both ends show it."""
+    """Link an action item to another record."""
     field, wanted = _meant(work, to)
     change = partial(_with, wanted={field: wanted})
     return changed(work, number, change, Verb.LINKED)
@@ -193,7 +191,7 @@ def link(work: Asked, *, number: int, to: str) -> Worked:
 
 @saves(Permission.WORK_ACTION)
 def unlink(work: Asked, *, number: int, to: str) -> Worked:
-    """Take a link away again; one that it does not have changes nothing."""
+    """Remove a link. Does nothing if the action does not have it."""
 
     def change(action: ActionItem) -> ActionItem:
         field, named = _named(to)
@@ -207,9 +205,9 @@ def unlink(work: Asked, *, number: int, to: str) -> Worked:
 def relink(
     work: Asked, *, number: int, typed: Mapping[str, str], version: int | None = None
 ) -> Worked:
-    """Let an action item belong to exactly what a form says, by the names of fields.
+    """Replace an action item's links with those entered in the modal.
 
-    ``version`` is the one the form was opened with.
+    ``version`` is the one that the modal was opened with.
     """
     point = _point(work, typed)
     wanted, problems = dict[str, int | str | None](), dict[str, str]()
@@ -230,7 +228,7 @@ def relink(
 
 
 def _with(action: ActionItem, wanted: Mapping[str, int | str | None]) -> ActionItem:
-    """Return it with other links; of another meeting it is about no point."""
+    """Apply new links, clearing the agenda item if the meeting changes."""
     values: dict[str, Any] = dict(wanted)
     if values.get("meeting", action.meeting) != action.meeting:
         values["agenda_item"] = None
@@ -238,23 +236,23 @@ def _with(action: ActionItem, wanted: Mapping[str, int | str | None]) -> ActionI
 
 
 def _point(work: Asked, typed: Mapping[str, str]) -> int | None:
-    """Return the point of an agenda that a form names, while it is there."""
+    """Return the id of the selected agenda item, checking that it still exists."""
     point = typed.get("point", "")
     if not point:
         return None
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     if point not in {str(each.id) for meeting in meetings for each in meeting.agenda}:
-        said = "This point is not on the agenda any more. Choose another one."
-        raise InvalidInputError({"point": said})
+        message = "This item is no longer on the agenda. Please select another."
+        raise InvalidInputError({"point": message})
     return int(point)
 
 
 def _field(work: Asked, name: str, text: str) -> int | str | None:
-    """Return what a field of the form says; one that is empty says that there is none.
+    """Parse one link field, returning None if it is empty.
 
     Raises:
-        InvalidInputError: it names another kind of thing.
-        NotFoundError: the group has no such thing.
+        InvalidInputError: It refers to a different kind of record.
+        NotFoundError: The record does not exist.
     """
     if not text:
         return None
@@ -262,15 +260,15 @@ def _field(work: Asked, name: str, text: str) -> int | str | None:
         text = label(NUMBERED[name], int(text))
     field, value = _meant(work, text)
     if field != name:
-        raise InvalidInputError({name: f"This is no {name}."})
+        raise InvalidInputError({name: f"That isn't a {name}."})
     return value
 
 
 def _named(text: str) -> tuple[str, int | str]:
-    """Return the field that a name belongs into, and what stands there.
+    """Parse a reference into its link field and value.
 
     Raises:
-        InvalidInputError: it says nothing.
+        InvalidInputError: It is empty or cannot be linked.
     """
     name = text.strip()
     for field, kind in NUMBERED.items():
@@ -283,29 +281,33 @@ def _named(text: str) -> tuple[str, int | str]:
 
 
 def _meant(work: Asked, text: str) -> tuple[str, int | str]:
-    """Return the same, of a thing that the group has.
+    """Parse a reference and check that its record exists.
 
     Raises:
-        InvalidInputError: it says nothing.
-        NotFoundError: the group has no such thing.
+        InvalidInputError: It is empty or cannot be linked.
+        NotFoundError: The record does not exist.
     """
     field, named = _named(text)
     session, sig_id = work.session, work.sig.id
     if isinstance(named, str):
-        known = section_ids(session, sig_id)
-        found = next((each for each in known if each.lower() == named.lower()), None)
-        if found is None:
-            raise NotFoundError(f"There is no section “{named}” in the paper. {_WHAT}")
-        return field, found
+        keys = section_ids(session, sig_id)
+        key = next((each for each in keys if each.lower() == named.lower()), None)
+        if key is None:
+            raise NotFoundError(f"The white paper has no section “{named}”. {_WHAT}")
+        return field, key
     if field == "decision":
         decision_rows.find(session, sig_id, named)
     elif field == "meeting":
         held = meeting_rows.find(session, sig_id, named)
         if held is None or not work.caller.actor.may_attend(named):
             name = label(Kind.MEETING, named)
-            raise NotFoundError(f"There is no meeting {name}. See /meeting list.")
+            raise NotFoundError(
+                f"There's no meeting {name}. Use /meeting list to see them all."
+            )
     else:
         practice = practice_rows.get(session, sig_id, named)
         if not may_read(work.clock, work.caller, practice):
-            raise NotFoundError(f"There is no practice {practice.ref} for you.")
+            raise NotFoundError(
+                f"I can't find a practice {practice.ref} that you have access to."
+            )
     return field, named

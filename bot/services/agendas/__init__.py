@@ -1,4 +1,4 @@
-"""Agendas: read with all that stands on them, proposed to, edited, put in order."""
+"""Use cases for agendas: view, propose, edit and reorder items."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -40,17 +40,17 @@ from storage.practices import outlines
 
 @reads(Permission.READ_MEETINGS)
 def shown(work: Asked, *, text: str) -> Agenda:
-    """Return the agenda of the meeting that the text names, else of the next one."""
+    """Return the agenda of the named meeting, or of the next one."""
     return seen(work, asked(work, text))
 
 
 def seen(work: Asked, meeting: Meeting) -> Agenda:
-    """Return a meeting's agenda with what the caller may see of it, and do about it."""
-    found, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
+    """Return a meeting's agenda with the caller's permissions applied."""
+    agenda, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
     own = (each.id for each in meeting.agenda if each.proposed_by == work.actor_id)
     return replace(
-        found,
-        suggestion=found.suggestion if is_full else None,
+        agenda,
+        suggestion=agenda.suggestion if is_full else None,
         own=frozenset(own),
         is_full=is_full,
         may_order=work.may(Permission.ORDER_AGENDA),
@@ -59,24 +59,21 @@ def seen(work: Asked, meeting: Meeting) -> Agenda:
 
 @told
 def for_message(work: Work, meeting: Meeting, _: Message) -> Agenda | None:
-    """Return the agenda of the meeting that a message is about, as the channel sees it.
-
-    None: the meeting is cancelled, or over.
-    """
+    """Load a meeting's public agenda, or return None if it is cancelled or over."""
     return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
 
 
 def proposal_of(db: Database, message: Message) -> Agenda | None:
-    """Return the agenda on which a message says that something is proposed.
+    """Load the agenda for a notification of proposed items.
 
-    None: the chair has said their word to everything, or the meeting is over.
+    Returns None if no proposals are pending or the meeting is over.
     """
-    found = for_message(db, message)
-    return found if found and found.proposed else None
+    agenda = for_message(db, message)
+    return agenda if agenda and agenda.proposed else None
 
 
 def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
-    """Return everybody who could present a point, by key."""
+    """Return all possible presenters by key."""
     members = work.roster()
     accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
     return {
@@ -88,21 +85,23 @@ def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
 def _agenda(work: Work, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
     who = work.directory()
-    known = practice_rows.numbered(session, sig_id)
+    practices = practice_rows.numbered(session, sig_id)
     actions = action_rows.all_actions(session, sig_id, who=who)
     situation = Situation(
         meetings=meeting_rows.all_meetings(session, sig_id, who=who),
         actions=actions,
         done=reading_out(work, actions, meeting),
         networks=network_rows.networks(session, sig_id),
-        practice=next(iter(waiting(known, outlines.presented(session, sig_id))), None),
+        practice=next(
+            iter(waiting(practices, outlines.presented(session, sig_id))), None
+        ),
         today=work.today,
     )
-    opened = openings(meeting, situation)
+    standing = openings(meeting, situation)
     return Agenda(
         meeting=meeting,
-        timing=timing(meeting, opened),
-        openings=opened,
+        timing=timing(meeting, standing),
+        openings=standing,
         suggestion=suggestion(meeting, situation),
         presenters=presenters(work, who),
         is_open=rules.is_open(meeting, now=work.now),
@@ -111,17 +110,17 @@ def _agenda(work: Work, meeting: Meeting) -> Agenda:
 
 
 _NOT_YOURS = (
-    "Only the chair and the secretariat change what is on the agenda. What you propose "
-    "you can change yourself until they accept it."
+    "Only the chair and secretariat can change the agenda. You can edit your own "
+    "proposals until they're accepted."
 )
 _NO_SUGGESTION = (
-    "There is a presentation on the agenda already, or no practice waits for its turn. "
-    "Look at it again: /meeting agenda."
+    "Either a presentation is already on the agenda or there's no practice left to "
+    "present. Use /meeting agenda to see the latest version."
 )
 _USEFUL = timedelta(days=7)
 _NOT_HERE = (
-    "This person is not in the group yet. Choose their cluster, or ask them to type "
-    "/meeting in the group's channel first."
+    "This person isn't in the group yet. Select their cluster instead, or ask them to "
+    "type /meeting in the group's channel first."
 )
 _NOT_OFFERED = {
     PracticeStatus.DRAFT,
@@ -132,27 +131,27 @@ _NOT_OFFERED = {
 
 @reads(Permission.PROPOSE_AGENDA)
 def choices(work: Asked, *, text: str, suggested: bool = False) -> Choices:
-    """Return what the form of a new point offers, for the meeting the text names.
+    """Return the modal options for a new item on the named meeting's agenda.
 
-    ``suggested``: filled in with the practice that somebody could present.
+    ``suggested`` pre-fills a presentation of the suggested practice.
     """
     meeting = asked(work, text)
     require_open(meeting, now=work.now)
-    found = _choices(work, meeting)
+    options = _choices(work, meeting)
     if not suggested:
-        return replace(found, person=work.caller.person.user_id)
+        return replace(options, person=work.caller.person.user_id)
     practice = seen(work, meeting).suggestion
     if practice is None:
         raise NotFoundError(_NO_SUGGESTION)
     key = work.directory().key_of(None, practice.cluster_id)
-    return replace(found, item=rules.presentation(practice, key))
+    return replace(options, item=rules.presentation(practice, key))
 
 
 @saves(Permission.PROPOSE_AGENDA)
 def propose(work: Asked, *, number: int, nonce: str, typed: Values) -> Agenda:
-    """Add a point to a meeting's agenda; the same nonce adds it once.
+    """Add an item to a meeting's agenda. Idempotent on ``nonce``.
 
-    What those who lead propose is accepted at once.
+    Items from the chair or secretariat are accepted immediately.
     """
     alone(work.session)
     meeting = numbered(work, number)
@@ -170,10 +169,10 @@ def propose(work: Asked, *, number: int, nonce: str, typed: Values) -> Agenda:
 
 @reads(Permission.PROPOSE_AGENDA)
 def editable(work: Asked, *, item_id: int) -> Choices:
-    """Return a point with what its form offers."""
+    """Return an agenda item with its modal options."""
     meeting, item = _theirs(work, item_id)
-    known = presenters(work, work.directory())
-    person = known[item.presenter].user_id if item.presenter else None
+    by_key = presenters(work, work.directory())
+    person = by_key[item.presenter].user_id if item.presenter else None
     return replace(_choices(work, meeting), item=item, person=person)
 
 
@@ -181,14 +180,14 @@ def editable(work: Asked, *, item_id: int) -> Choices:
 def edit(
     work: Asked, *, item_id: int, version: int, typed: Values
 ) -> Edited[AgendaItem]:
-    """Save what the form of a point says: its text, what becomes of it, its place."""
+    """Save an agenda item's details, state and position."""
     alone(work.session)
     form = Typed(typed)
     meeting, stored = _theirs(work, item_id)
     changed = _decided(work, form, _read(work, form, to=stored))
     place = _place(form, meeting, stored)
     if changed == stored and place is None:
-        return Edited(stored=stored)  # nothing new, or the same save twice
+        return Edited(stored=stored)  # unchanged, or a repeated submission
     if stored.version != version:
         return Edited(stored=stored, typed=changed)
     rows.change(work.session, work.sig.id, changed)
@@ -203,26 +202,26 @@ def edit(
 
 @saves(Permission.ORDER_AGENDA)
 def accept(work: Asked, *, item_id: int, version: int) -> Agenda:
-    """Take a proposal onto the agenda; accepting it twice is accepting it once."""
+    """Accept a proposed item. Idempotent."""
     return _become(work, item_id, version, AgendaState.ACCEPTED)
 
 
 @saves(Permission.ORDER_AGENDA)
 def finish(work: Asked, *, item_id: int, version: int) -> Agenda:
-    """Note that a point is done; what is not done goes on in the next meeting.
+    """Mark an item as done, so that it is not carried over.
 
-    After the meeting too, until its minutes are approved: what went on in the next
-    meeting is withdrawn there.
+    This also works after the meeting, until its minutes are approved; the copy in the
+    next meeting is then withdrawn.
     """
     return _become(work, item_id, version, AgendaState.DONE)
 
 
 @saves(Permission.ORDER_AGENDA)
 def move(work: Asked, *, item_id: int, version: int, to: Move) -> Agenda:
-    """Move a point a place up or down.
+    """Move an item up or down by one place.
 
-    The version is the one that the caller saw the point at: a second click on the
-    same button moves nothing, nor does one on what somebody else moved meanwhile.
+    ``version`` is the one that the caller saw, so a double click or a concurrent move
+    has no effect.
     """
     alone(work.session)
     meeting, item = _found(work, item_id)
@@ -250,7 +249,7 @@ def _become(work: Asked, item_id: int, version: int, state: AgendaState) -> Agen
 
 
 def _decided(work: Asked, form: Typed, item: AgendaItem) -> AgendaItem:
-    """Read what becomes of a point: theirs can be withdrawn by whoever proposed it."""
+    """Apply the selected state. A proposer may only withdraw their own item."""
     chosen = form.raw("state")
     if chosen not in set(AgendaState):
         return item
@@ -262,7 +261,7 @@ def _decided(work: Asked, form: Typed, item: AgendaItem) -> AgendaItem:
 
 
 def _place(form: Typed, meeting: Meeting, item: AgendaItem) -> int | None:
-    """Read the place that a point goes to, where it is in order and is to move."""
+    """Return the selected position if the item is accepted and it has changed."""
     chosen, now = form.raw("place"), rules.place_of(listed(meeting), item.id)
     is_place = now and chosen.isascii() and chosen.isdecimal()
     return int(chosen) if is_place and int(chosen) != now else None
@@ -277,7 +276,7 @@ def _found(work: Asked, item_id: int) -> tuple[Meeting, AgendaItem]:
 
 
 def _theirs(work: Asked, item_id: int) -> tuple[Meeting, AgendaItem]:
-    """Return a point that the caller may change now."""
+    """Return an agenda item that the caller may edit now."""
     meeting, item = _found(work, item_id)
     is_own = item.proposed_by == work.actor_id and item.state is AgendaState.PROPOSED
     if not is_own and not work.may(Permission.ORDER_AGENDA):
@@ -287,7 +286,7 @@ def _theirs(work: Asked, item_id: int) -> tuple[Meeting, AgendaItem]:
 
 
 def _blank(work: Asked, meeting: Meeting) -> AgendaItem:
-    """Return a point with nothing but its place, and the caller to present it."""
+    """Return an empty item at the end of the agenda, presented by the caller."""
     person_id, leads = work.caller.person.id, work.may(Permission.ORDER_AGENDA)
     return AgendaItem(
         position=rules.last_position(meeting) + 1,
@@ -301,7 +300,7 @@ def _blank(work: Asked, meeting: Meeting) -> AgendaItem:
 
 
 def _tell_leaders(work: Asked, meeting: Meeting) -> None:
-    """Tell those who lead, in one place and once an hour, that something waits."""
+    """Notify the chair and secretariat of proposals, at most once an hour."""
     places = [work.sig.chairs_channel_id]
     if work.sig.chairs_channel_id is None:
         places = [e.user_id for e in work.people_with(Permission.ORDER_AGENDA.roles)]
@@ -313,7 +312,7 @@ def _tell_leaders(work: Asked, meeting: Meeting) -> None:
 
 
 def _choices(work: Asked, meeting: Meeting) -> Choices:
-    """Return what the form of a point offers to the caller."""
+    """Return the caller's options for the agenda item modal."""
     is_full = work.may(Permission.READ_GROUP)
     clusters = work.active_clusters() if is_full else ()
     networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
@@ -327,47 +326,48 @@ def _choices(work: Asked, meeting: Meeting) -> Choices:
 
 
 def _read(work: Asked, form: Typed, *, to: AgendaItem) -> AgendaItem:
-    """Return a point with what the form says, or raise ``InvalidInputError``.
+    """Apply the form to an agenda item, or raise ``InvalidInputError``.
 
-    Whoever may not see the clusters and networks cannot name them, and leaves alone
-    what others have named.
+    A caller who may not see clusters and networks cannot set or clear them.
     """
     item = rules.read(form, to)
     if item.practice is not None and item.practice != to.practice:
         _check_practice(work, form, item.practice)
     if work.may(Permission.READ_GROUP):
-        known = network_rows.networks(work.session, work.sig.id)
-        network = form.choice("network", {to.network or "", *(e.slug for e in known)})
+        networks = network_rows.networks(work.session, work.sig.id)
+        network = form.choice(
+            "network", {to.network or "", *(e.slug for e in networks)}
+        )
         item = replace(item, network=network, presenter=_presenter(work, form, to))
     form.require()
     return item
 
 
 def _check_practice(work: Asked, form: Typed, number: int) -> None:
-    """Let a practice pass that the caller may read, and that is still there."""
+    """Check that the practice exists, is current and is visible to the caller."""
     try:
-        found = practice_rows.get(work.session, work.sig.id, number)
+        practice = practice_rows.get(work.session, work.sig.id, number)
     except NotFoundError:
-        found = None
-    if found is None or not may_read(work.clock, work.caller, found):
-        said = f"There is no practice P-{number} that you can read."
-        form.complain("practice", f"{said} /practice list shows them.")
-    elif found.status in _NOT_OFFERED:
-        form.complain("practice", f"{found.ref} is not there any more.")
+        practice = None
+    if practice is None or not may_read(work.clock, work.caller, practice):
+        message = f"I can't find a practice P-{number} that you have access to."
+        form.complain("practice", f"{message} Use /practice list to see them all.")
+    elif practice.status in _NOT_OFFERED:
+        form.complain("practice", f"{practice.ref} is no longer available.")
 
 
 def _presenter(work: Asked, form: Typed, item: AgendaItem) -> str | None:
-    """Read who presents a point, by their key."""
+    """Return the key of the selected presenter."""
     who = work.directory()
     if account := form.raw("person"):
         people = member_rows.in_group(work.session, work.sig.id, user_id=account)
-        found = next((who.people.get(each.id) for each in people), None)
-        if found is None:
+        key = next((who.people.get(each.id) for each in people), None)
+        if key is None:
             form.complain("person", _NOT_HERE)
-        return found
+        return key
     if cluster := form.choice("cluster", who.clusters.values()):
         return cluster
-    # Somebody known by role only has no account that the form could show.
+    # Someone known only by role has no Slack account for the form to show.
     if item.presenter and item.presenter in who.people.values():
         return None if presenters(work, who)[item.presenter].user_id else item.presenter
     return None

@@ -1,8 +1,8 @@
-"""What a meeting leaves over: points that go on in the next one, actions it hears of.
+"""Carry unfinished agenda items and open actions over to the next meeting.
 
-Open actions stand on every agenda anyway. Here is noted what each meeting leaves over
-and what was read out in it, so that nothing is read out twice and the chair hears of
-what is carried over again and again.
+Open actions appear on every agenda anyway. This module records which ones each meeting
+left open or reported as done, so that none is reported twice and the chair is alerted
+to repeated carry-overs.
 """
 
 from dataclasses import replace
@@ -24,15 +24,15 @@ from storage.database import alone
 
 _CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
 _USEFUL = timedelta(days=14)
-# Time for the notes to come in: they may report the actions as done.
+# Allow time for the notes to arrive, as they may report the actions as done.
 _NOTES_EXPECTED = timedelta(days=3)
 
 
 def carry_over(work: Work, meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Put off what a meeting did not finish, and take it up in the next one.
+    """Defer a meeting's unfinished items and copy them to the next meeting.
 
-    Where no other meeting is planned it waits for one: see ``pick_up``. Doing it
-    again changes nothing. Returns the points as they stand in other meetings now.
+    If there is no next meeting they wait for one; see ``pick_up``. Idempotent. Returns
+    the new copies.
     """
     alone(work.session)
     current = meeting_rows.find(work.session, work.sig.id, meeting.number)
@@ -42,17 +42,16 @@ def carry_over(work: Work, meeting: Meeting) -> tuple[AgendaItem, ...]:
 
 
 def pick_up(work: Work) -> tuple[AgendaItem, ...]:
-    """Let everything that was put off go on in the meeting that follows, if one does.
+    """Copy all deferred items to the following meeting, where there is one.
 
-    For whoever puts a point off, and for whoever adds a meeting. Doing it again
-    changes nothing.
+    Call this after deferring an item or adding a meeting. Idempotent.
     """
     alone(work.session)
     return _take_up(work)
 
 
 def take_back(work: Work, item: AgendaItem) -> None:
-    """Withdraw what goes on of a point in a meeting to come: it was done after all."""
+    """Withdraw the carried-over copy of an item that was covered after all."""
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
         for each in rules.in_state(meeting, *rules.WAITING):
             if each.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
@@ -61,21 +60,21 @@ def take_back(work: Work, item: AgendaItem) -> None:
 
 
 def close(work: Work, meeting: Meeting) -> None:
-    """Note what actions a meeting that ends leaves over and heard of; once.
+    """Record which actions a meeting left open or reported as done. Idempotent.
 
-    The chair is told, alone, of what was carried over for the second time.
+    The chair is privately notified of actions carried over for the second time.
     """
     session, sig = work.session, work.sig
-    known = action_rows.all_actions(session, sig.id)
-    heard = reading_out(work, known, meeting)
+    actions = action_rows.all_actions(session, sig.id)
+    reported = reading_out(work, actions, meeting)
     already = action_rows.carry_rows(session, meeting.id)
     new = action_rows.recorded_since(session, sig.id, meeting.starts_at)
-    left = left_over(known, meeting, new=new)
+    left = left_over(actions, meeting, new=new)
     action_rows.carry(
         session,
         meeting.id,
         left_open=[each.id for each in left],
-        read_out=[each.id for each in heard],
+        read_out=[each.id for each in reported],
     )
     due = work.now if meeting.began_at else work.now + _NOTES_EXPECTED
     if any(each.carried + 1 == RAISED_AFTER for each in left if each.id not in already):
@@ -101,7 +100,7 @@ def reopened(work: Work, meeting: Meeting) -> Meeting:
 def reading_out(
     work: Work, known: tuple[ActionItem, ...], meeting: Meeting
 ) -> tuple[ActionItem, ...]:
-    """Return what a meeting hears of as done: noted once it is over, until then new."""
+    """Return the completed actions that a meeting reports, fixed once it is held."""
     if meeting.status is MeetingStatus.HELD:
         ids = action_rows.read_out_in(work.session, meeting.id)
         return tuple(each for each in known if each.id in ids)
@@ -116,15 +115,18 @@ def reading_out(
 
 
 def _take_up(work: Work, *, ended: int = 0) -> tuple[AgendaItem, ...]:
-    """Carry what was put off, and what nobody decided on before its meeting ended."""
+    """Copy deferred items, and proposals still pending when their meeting ended."""
     session, sig_id = work.session, work.sig.id
     who = work.directory()
-    known = meeting_rows.all_meetings(session, sig_id, who=who)
-    taken = {item.carried_from_id for each in known for item in each.agenda}
-    ends = {each.number: rules.last_position(each) for each in known}
+    meetings = meeting_rows.all_meetings(session, sig_id, who=who)
+    taken = {item.carried_from_id for each in meetings for item in each.agenda}
+    ends = {each.number: rules.last_position(each) for each in meetings}
     added = []
-    for meeting in known:
-        to, left = rules.following(known, meeting, now=work.now), [AgendaState.DEFERRED]
+    for meeting in meetings:
+        to, left = (
+            rules.following(meetings, meeting, now=work.now),
+            [AgendaState.DEFERRED],
+        )
         if meeting.number == ended or meeting.status is MeetingStatus.HELD:
             left.append(AgendaState.PROPOSED)
         for item in rules.in_state(meeting, *left):

@@ -1,7 +1,7 @@
-"""A meeting's calendar file: with what is said of it, on request, and by e-mail.
+"""Send a meeting's calendar file: with announcements, on request and by email.
 
-Each key carries the meeting's sequence, which every change raises: one file for each
-change, and a file that a later change overtook is not sent any more.
+Each outbox key contains the meeting's sequence number, so every change sends one file
+and a superseded file is never sent.
 """
 
 from dataclasses import replace
@@ -21,49 +21,49 @@ from storage import meetings as meeting_rows
 from storage.calendars import Guest
 from storage.database import Database
 
-# The schemes by which the worker finds who delivers what does not go as a message.
+# Recipient schemes that tell the worker to deliver a file or an email.
 FILE = messages.FILE
 MAIL = "mail"
 
 
 def mailbox(person_id: int) -> str:
-    """Return the recipient of an e-mail: whom it goes to, not the address.
+    """Return the outbox recipient for emailing a person.
 
-    The address is looked up when it is sent, so it is the present one, and is kept
-    in one place only.
+    The address is looked up at send time, so it is current and stored in only one
+    place.
     """
     return f"{MAIL}:{person_id}"
 
 
 def person_of(recipient: str) -> int:
-    """Return who gets an e-mail."""
+    """Return the person id of an email recipient."""
     return int(recipient.removeprefix(f"{MAIL}:"))
 
 
-# A meeting of a series is announced, and so sent by e-mail, this long before.
+# A meeting in a series is announced and emailed this long in advance.
 _ANNOUNCED_BEFORE = timedelta(days=28)
 _NOTE, _MAIL = MessageKind.MEETING_FILE_NOTE, MessageKind.MEETING_MAIL
 _GIVEN = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 
 
 def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
-    """Return when people hear of a meeting: of one of a series four weeks before."""
+    """Return when a meeting is announced: now, or four weeks ahead in a series."""
     if meeting.series_id is None:
         return now
     return max(now, meeting.starts_at - _ANNOUNCED_BEFORE)
 
 
 def enclose(work: Work, meeting: Meeting, *, notice: Message) -> None:
-    """Let the file of a meeting follow a notice about it, in the notice's thread.
+    """Attach a meeting's calendar file to the thread of an announcement.
 
-    Called in the transaction of the change; again it changes nothing. Whoever took an
-    earlier file gets the new one too, and who is invited by e-mail an e-mail.
+    Also sends it to everyone who requested an earlier file, and to email guests. Call
+    this in the transaction of the change; it is idempotent.
     """
     rows.keep_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     if notice.recipient:  # a group may have no channel yet
         _send_file(work, meeting, notice, key=_key(meeting, "ics", "channel"))
-    takers = rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
-    for user_id in sorted(takers):
+    subscribers = rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
+    for user_id in sorted(subscribers):
         give(work, meeting, user_id=user_id, due=notice.due_at, asked="")
     for guest in rows.by_mail(work.session, work.sig.id):
         _mail(work, meeting, guest, due=notice.due_at)
@@ -72,12 +72,12 @@ def enclose(work: Work, meeting: Meeting, *, notice: Message) -> None:
 def give(
     work: Work, meeting: Meeting, *, user_id: str, due: datetime, asked: str
 ) -> bool:
-    """Send somebody the file in their direct message with the bot: a line, then it.
+    """Send someone a short note and the calendar file by direct message.
 
-    ``asked`` tells what they asked for from other times; without it a change is told.
+    ``asked`` distinguishes one request from another, and is empty for an update.
 
     Returns:
-        False when this was asked for before.
+        False if this request was made before.
     """
     key = _key(meeting, "ics", f"{user_id}:{asked}")
     is_new = outbox.by_key(work.session, key) is None
@@ -88,19 +88,19 @@ def give(
 
 
 def _mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
-    """Send somebody without Slack a meeting that they may come to, once a change."""
+    """Email a guest a meeting that they are invited to, once per change."""
     person_id, invited_to = guest.member.person.id, guest.member.place.meetings
     if invited_to is not None and meeting.number not in invited_to:
         return
     key, until = _key(meeting, "mail", person_id), _useful_until(meeting, due)
     mailboxes.ensure(work.session, work.sig.id, person_id)
-    # Nobody who was not invited for a while, or to this one, got it then.
+    # Revive an email that was cancelled while the guest was not invited.
     rows.send_again(work.session, key, due=due)
     work.send(_MAIL, meeting.id, to=mailbox(person_id), key=key, due=due, until=until)
 
 
 def catch_up(work: Work, guest: Guest) -> None:
-    """Send now what others were sent already; the rest comes with its announcement."""
+    """Email a new guest the meetings already announced, and schedule the rest."""
     for meeting in meetings.all_meetings(work.session, work.sig.id):
         if is_told(meeting, now=work.now):
             _mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
@@ -110,16 +110,17 @@ def catch_up(work: Work, guest: Guest) -> None:
 def file_for_message(
     work: Work, meeting: Meeting, message: Message
 ) -> Invitation | None:
-    """Return what a file says; None when a change overtook it, or the meeting began.
+    """Load a calendar file, or return None if it should no longer be sent.
 
-    Or when it is for somebody who may not see the meeting any more.
+    That is the case if the meeting has changed or started, or the recipient may no
+    longer see it.
     """
     return invitation_of(work, meeting) if _may_have(work, meeting, message) else None
 
 
 @told
 def note_for_message(work: Work, meeting: Meeting, message: Message) -> Meeting | None:
-    """Return the meeting that a line above a file speaks of; None as for the file."""
+    """Load the meeting for the note above a calendar file, if that is sent."""
     return meeting if _may_have(work, meeting, message) else None
 
 
@@ -127,16 +128,16 @@ def note_for_message(work: Work, meeting: Meeting, message: Message) -> Meeting 
 def mail_for_message(
     work: Work, meeting: Meeting, message: Message
 ) -> tuple[Invitation, str] | None:
-    """Return what an e-mail says and where it goes; None when its reason is gone.
+    """Load an invitation and its email address, or return None if it is obsolete.
 
-    Nobody hears of the end of what they never heard of.
+    A cancellation is only sent to people who received the invitation.
     """
     if not _is_current(work, meeting, message):
         return None
     session, person_id = work.session, person_of(message.recipient)
     emails = {e.member.person.id: e.email for e in rows.by_mail(session, work.sig.id)}
-    heard = rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
-    if meeting.is_cancelled and message.recipient not in heard:
+    invited = rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
+    if meeting.is_cancelled and message.recipient not in invited:
         return None
     if person_id not in emails or not _may_see(work, meeting, person_id):
         return None
@@ -145,7 +146,7 @@ def mail_for_message(
 
 
 def invitation_of(work: Work, meeting: Meeting) -> Invitation:
-    """Return what calendars are told of a meeting now."""
+    """Return the current calendar event for a meeting."""
     return Invitation(
         meeting=meeting,
         sig=work.sig,
@@ -176,13 +177,13 @@ def _key(meeting: Meeting, what: str, whom: str | int) -> str:
 
 
 def _is_current(work: Work, meeting: Meeting, message: Message) -> bool:
-    """Say whether the meeting has not begun, nor changed since the key was made."""
+    """Whether the meeting has neither started nor changed since the key was created."""
     is_same = message.key.split(":")[1:4:2] == [str(meeting.id), str(meeting.sequence)]
     return is_same and is_told(meeting, now=work.now)
 
 
 def _may_have(work: Work, meeting: Meeting, message: Message) -> bool:
-    """Say whether a file may still go there: in the channel, or to who may see it."""
+    """Whether the file is current and goes to the channel or someone who may see it."""
     if not _is_current(work, meeting, message):
         return False
     place = message.recipient.removeprefix(f"{FILE}:")
@@ -202,20 +203,20 @@ def _may_see(work: Work, meeting: Meeting, person_id: int) -> bool:
 
 
 def group_of(db: Database, meeting_id: int) -> int | None:
-    """Return the group of a meeting: a button in a direct message says only which."""
+    """Return a meeting's group id, which buttons in direct messages do not carry."""
     with db.read() as session:
-        found = meeting_rows.find_by_id(session, meeting_id)
-    return found[0] if found else None
+        row = meeting_rows.find_by_id(session, meeting_id)
+    return row[0] if row else None
 
 
 @saves(Permission.READ_MEETINGS)
 def take(work: Asked, *, meeting_id: int) -> Given:
-    """Send the caller the file of a meeting of their group, in private.
+    """Send the caller a meeting's calendar file by direct message.
 
-    Once a day however often they press, unless its agenda is another one by then;
-    every other change comes by itself.
+    It is sent at most once a day unless the agenda has changed. Other changes are sent
+    automatically.
     """
-    missing = "There is no such meeting in this group any more."
+    missing = "That meeting no longer exists in this group."
     return _give(work, with_id(work, meeting_id, missing=missing))
 
 
@@ -227,9 +228,13 @@ def take_named(work: Asked, *, text: str) -> Given:
 
 def _give(work: Asked, meeting: Meeting) -> Given:
     if meeting.is_cancelled or not is_told(meeting, now=work.now):
-        what = "is cancelled" if meeting.is_cancelled else "is over, or has begun"
-        said = f"{meeting.ref} {what}, so there is nothing to put in a calendar."
-        raise InvalidInputError({"meeting": said})
+        what = (
+            "has been cancelled"
+            if meeting.is_cancelled
+            else "has already started or ended"
+        )
+        message = f"{meeting.ref} {what}, so there's nothing to add to your calendar."
+        raise InvalidInputError({"meeting": message})
     rows.keep_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     user_id = str(work.caller.person.user_id)
     which = f"{work.today}:{invitation_of(work, meeting).sequence}"

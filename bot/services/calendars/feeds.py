@@ -1,7 +1,7 @@
-"""The secret address of a person's calendar: given, changed, switched off, read.
+"""Personal calendar feeds: create, renew, turn off and read the secret link.
 
-The secret has 256 random bits and is shown once; what is stored is its SHA-256. A
-slow hash would protect nothing more: nobody can guess 256 bits.
+The secret has 256 random bits and is shown once; only its SHA-256 is stored. A slow
+hash would add nothing, as 256 bits cannot be guessed.
 """
 
 import hashlib
@@ -23,37 +23,36 @@ from storage import sigs
 from storage.database import Database
 
 _BYTES = 32
-# Enough of the hash to tell one address from the next; it opens nothing.
+# Enough of the hash to tell links apart. It grants no access.
 _MARK = 16
 _STALE = (
-    "This was done already. Type /meeting calendar to see how your calendar stands."
+    "Your calendar link has already been changed. Type /meeting calendar to check it."
 )
 
 
 @saves(Permission.READ_MEETINGS)
 def open_feed(work: Asked) -> Feed:
-    """Give the caller an address; where they have one, say that they do."""
-    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
-    return Feed(sig=work.sig, mark=known[:_MARK]) if known else _make(work, seen=None)
+    """Create the caller's feed, or return the existing one without its secret."""
+    token = rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    return Feed(sig=work.sig, mark=token[:_MARK]) if token else _make(work, seen=None)
 
 
 @saves(Permission.READ_MEETINGS)
 def renew(work: Asked, *, mark: str) -> Feed:
-    """Give the caller another address; the one of this ``mark`` stops at once.
+    """Replace the caller's feed link. The one with this ``mark`` stops working.
 
     Raises:
-        StaleVersionError: the caller changed it meanwhile, for example by pressing
-            twice.
+        StaleVersionError: It has already been replaced, for example by a double click.
     """
-    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
-    if (known or "")[:_MARK] != mark:
+    token = rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    if (token or "")[:_MARK] != mark:
         raise StaleVersionError(_STALE)
-    return _make(work, seen=known)
+    return _make(work, seen=token)
 
 
 @saves(Permission.READ_MEETINGS)
 def switch_off(work: Asked) -> Feed:
-    """Let the caller's address stop; a second time changes nothing."""
+    """Turn off the caller's feed. Idempotent."""
     person_id = work.caller.person.id
     if rows.remove(work.session, work.sig.id, person_id):
         work.log("switched_off", "calendar", person_id)
@@ -61,18 +60,18 @@ def switch_off(work: Asked) -> Feed:
 
 
 def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
-    """Return the calendar that a secret opens; None when it opens none.
+    """Return the calendar for a secret, or None if it is unknown.
 
-    None also when its owner left the group, or an external's last day is over.
+    Also returns None if its owner has left the group or their guest access has expired.
     """
     token = _hash(secret)
     with db.read() as session:
-        found = rows.find(session, token)
-        # What is not known is compared too, so that both take the same time.
-        known = found[2] if found else _hash("")
-        if not hmac.compare_digest(known, token) or found is None:
+        row = rows.find(session, token)
+        # Compare unknown secrets too, so that both cases take the same time.
+        expected = row[2] if row else _hash("")
+        if not hmac.compare_digest(expected, token) or row is None:
             return None
-        calendar = _calendar(session, clock, sig_id=found[0], person_id=found[1])
+        calendar = _calendar(session, clock, sig_id=row[0], person_id=row[1])
     if calendar and (new := [e for e in calendar.entries if e.meeting.uid is None]):
         with db.begin() as session:
             for each in new:
@@ -96,10 +95,10 @@ def _hash(secret: str) -> str:
 def _calendar(
     session: Session, clock: Clock, *, sig_id: int, person_id: int
 ) -> Calendar | None:
-    """Return what somebody may see; what is cancelled vanishes from it.
+    """Return the meetings that a person may see, leaving out cancelled ones.
 
-    Whoever reads a calendar takes what it holds now in place of what it held; many
-    programs go on showing an entry that only says it is cancelled.
+    Subscribers replace their copy with the feed's content, and many apps keep showing
+    an event that is merely marked as cancelled.
     """
     actor = member_rows.actor(session, sig_id, person_id)
     sig = sigs.get(session, sig_id)

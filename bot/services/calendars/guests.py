@@ -1,4 +1,4 @@
-"""Externals without Slack: invited to meetings by e-mail, in the name of a cluster."""
+"""Guests without Slack, invited to meetings by email on behalf of a cluster."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -26,20 +26,20 @@ from storage import members as member_rows
 from storage.calendars import Guest
 from storage.database import Database
 
-_NAME_MISSING = "Please write a name or a role, such as hospital pharmacist."
-_NOT_THERE = "This guest is not invited any more."
+_NAME_MISSING = "Please enter a name or role, such as hospital pharmacist."
+_NOT_THERE = "This guest is no longer invited."
 
 
 def form(db: Database, clock: Clock, caller: Caller) -> InvitationForm:
-    """Return what the form of an invitation by e-mail offers."""
+    """Return the options for the email invitation modal."""
     return invitation_form(db, clock, caller=caller)
 
 
 @reads(Permission.INVITE_EXTERNAL)
 def listed(work: Asked) -> Guests:
-    """Return the guests whom the caller may decide about, by name.
+    """Return the guests that the caller may manage, sorted by name.
 
-    An address is shown to nobody else.
+    No one else sees their addresses.
     """
     group = people.load(work.session, work.sig)
     organisations = external_rows.organisations(work.session, work.sig.id)
@@ -55,14 +55,14 @@ def listed(work: Asked) -> Guests:
 
 
 def invite(db: Database, clock: Clock, caller: Caller, *, typed: Values) -> MailGuest:
-    """Invite somebody by e-mail to the meetings there are and will be.
+    """Invite someone to current and future meetings by email.
 
-    The address says who it is: the same one again changes what they are invited for,
-    and sends nothing twice.
+    The address identifies the guest: inviting it again updates the invitation and sends
+    nothing twice.
 
     Raises:
-        InvalidInputError: with a sentence per field.
-        NotAllowedError: the caller may not invite, or another cluster invited them.
+        InvalidInputError: With one message per invalid field.
+        NotAllowedError: The caller may not invite, or another cluster invited them.
     """
     offered, reading = form(db, clock, caller), Typed(typed)
     email = _email(reading)
@@ -77,25 +77,25 @@ def invite(db: Database, clock: Clock, caller: Caller, *, typed: Values) -> Mail
 def _invite(work: Asked, *, terms: Terms, name: str, email: str) -> MailGuest:
     group = people.lock(work.session, work.sig.id)
     guests = rows.guests(work.session, work.sig.id)
-    known = next((e for e in guests if e.email.casefold() == email.casefold()), None)
-    if known is not None:
+    existing = next((e for e in guests if e.email.casefold() == email.casefold()), None)
+    if existing is not None:
         reader = group.member(work.caller.person.id)
-        rules.require_sponsor(reader, known.member.place)
-    person_id = _store(work, terms, known=known, name=name, email=email)
+        rules.require_sponsor(reader, existing.member.place)
+    person_id = _store(work, terms, known=existing, name=name, email=email)
     guest = _found(work, person_id)
     catch_up(work, guest)
-    verb = "invited" if known is None else "changed_invitation"
+    verb = "invited" if existing is None else "changed_invitation"
     work.log(verb, "person", person_id)
     return _shown(guest, terms.organisation)
 
 
 @saves(Permission.INVITE_EXTERNAL)
 def end(work: Asked, *, person_id: int) -> MailGuest:
-    """End a guest's invitation and forget their address; twice is once.
+    """End a guest's invitation and delete their address. Idempotent.
 
     Raises:
-        NotAllowedError: another cluster invited them.
-        NotFoundError: there is no such guest.
+        NotAllowedError: Another cluster invited them.
+        NotFoundError: There is no such guest.
     """
     group = people.lock(work.session, work.sig.id)
     guest = _found(work, person_id)
@@ -109,9 +109,11 @@ def end(work: Asked, *, person_id: int) -> MailGuest:
 
 
 def _email(reading: Typed) -> str:
-    given = reading.line("email", EMAIL_LIMIT, missing="Please write their address.")
+    address = reading.line(
+        "email", EMAIL_LIMIT, missing="Please enter an email address."
+    )
     try:
-        return read_address(given or "")
+        return read_address(address or "")
     except InvalidInputError as error:
         reading.complain("email", error.fields["email"])
     return ""

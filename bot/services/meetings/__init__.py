@@ -1,4 +1,4 @@
-"""Meetings: which one somebody means, among those they may see, and who has a voice."""
+"""Look up the meetings that a caller may see, and the clusters that have a vote."""
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
@@ -25,17 +25,17 @@ T = TypeVar("T")
 COMING = meetings.COMING
 _NEXT = {"", "next"}
 _NO_CLUSTER = (
-    "You speak for no cluster, so you have no voice here. The chair can give you a "
-    "place: /sig members."
+    "You don't represent a cluster, so you can't vote. The chair can add you to one "
+    "with /sig members."
 )
 
 
 def asked(work: Asked, text: str) -> Meeting:
-    """Return the meeting called ``M-4``, or with no name the running or next one.
+    """Return the meeting named in the text, or else the current or next one.
 
     Raises:
-        InvalidInputError: the text is not such a name.
-        NotFoundError: the group has no such meeting, or the caller is not invited.
+        InvalidInputError: The text is not a meeting reference.
+        NotFoundError: There is no such meeting, or the caller is not invited.
     """
     if text.strip().lower() in _NEXT:
         return _coming(work)
@@ -46,21 +46,21 @@ def numbered(work: Asked, number: int) -> Meeting:
     """Return a meeting by its number.
 
     Raises:
-        NotFoundError: the group has no such meeting, or the caller is not invited.
+        NotFoundError: There is no such meeting, or the caller is not invited.
     """
     return _attended(work, rows.find(work.session, work.sig.id, number), number)
 
 
 def with_id(work: Asked, meeting_id: int, *, missing: str) -> Meeting:
-    """Return the same by the id that a button carries, or say that it is missing."""
-    found = only(rows.all_meetings(work.session, work.sig.id, id=meeting_id), missing)
-    return _attended(work, found, found.number)
+    """Return a meeting by its id, or raise with the message ``missing``."""
+    meeting = only(rows.all_meetings(work.session, work.sig.id, id=meeting_id), missing)
+    return _attended(work, meeting, meeting.number)
 
 
 def invited(work: Asked) -> list[Meeting]:
     """Return the meetings of the group that the caller may attend."""
-    known = rows.all_meetings(work.session, work.sig.id)
-    return [each for each in known if work.caller.actor.may_attend(each.number)]
+    all_meetings = rows.all_meetings(work.session, work.sig.id)
+    return [each for each in all_meetings if work.caller.actor.may_attend(each.number)]
 
 
 def series_of(work: Work, meeting: Meeting) -> Series | None:
@@ -70,7 +70,7 @@ def series_of(work: Work, meeting: Meeting) -> Series | None:
 
 @dataclass(frozen=True, slots=True)
 class Seats:
-    """The clusters of a group, each with one voice; those that became one have one."""
+    """A group's clusters for voting purposes. Merged clusters share one vote."""
 
     clusters: tuple[Cluster, ...]
     lineage: Lineage
@@ -78,32 +78,32 @@ class Seats:
 
     @property
     def active(self) -> list[str]:
-        """The keys of those that still exist under their name."""
+        """The keys of the active clusters."""
         return [e.key for e in self.clusters if e.status is OrganisationStatus.ACTIVE]
 
     @property
     def voting(self) -> list[str]:
-        """The same without those that a newcomer added and no chair has confirmed."""
+        """The active clusters, except those that the chair has yet to confirm."""
         waiting = {each.key for each in self.clusters if each.id in self.unconfirmed}
         return [key for key in self.active if key not in waiting]
 
     def key_of(self, cluster_id: int | None) -> str:
-        """Return the key of a cluster, or nothing."""
+        """Return a cluster's key, or an empty string."""
         return next((each.key for each in self.clusters if each.id == cluster_id), "")
 
     @property
     def names(self) -> dict[str, str]:
-        """What each is called today, by its key."""
+        """Each cluster's current name, by key."""
         return {each.key: self.lineage.name(each.key) for each in self.clusters}
 
     def voice_of(self, cluster_id: int | None) -> str | None:
-        """Return the key of the cluster that speaks for this one today."""
+        """Return the key of the cluster that now votes for this one."""
         return self.lineage.voice(self.key_of(cluster_id))
 
     def to_ask(
         self, silent: Collection[str], members: Iterable[Member]
     ) -> list[Member]:
-        """Return who votes for each of these voices, as far as they can be reached."""
+        """Return the reachable representative of each of these clusters."""
         return [
             each
             for cluster_id, each in asked_in_private(members).items()
@@ -112,14 +112,14 @@ class Seats:
 
 
 def seats_of(work: Work) -> Seats:
-    """Return the clusters of a group, and what became of which."""
+    """Return a group's clusters with their merger history."""
     session, sig_id = work.session, work.sig.id
     unconfirmed = proposals.without_vote(session, sig_id)
     return Seats(work.clusters(), lineage(session, sig_id), unconfirmed)
 
 
 def cluster_of(work: Asked) -> Cluster:
-    """Return the cluster for which the caller speaks today."""
+    """Return the cluster that the caller currently represents."""
     seats = seats_of(work)
     voice = seats.voice_of(work.caller.actor.cluster_id)
     for each in seats.clusters:
@@ -137,7 +137,7 @@ def voting_cluster_of(work: Asked) -> Cluster:
 
 
 def count_of(work: Work, keys: Iterable[str]) -> Count:
-    """Return how many voices these clusters are, and how many a quorum needs."""
+    """Count these clusters against the quorum."""
     seats, percent = seats_of(work), work.sig.quorum_percent
     waiting = set(seats.active) - set(seats.voting)
     keys = [key for key in keys if key not in waiting]
@@ -145,7 +145,7 @@ def count_of(work: Work, keys: Iterable[str]) -> Count:
 
 
 def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:
-    """Let a function find what a message says of its meeting, while that is there."""
+    """Decorate a message loader so that it receives its meeting, if that exists."""
 
     def run(work: Work, message: Message) -> T | None:
         found = rows.all_meetings(work.session, work.sig.id, id=message.object_id)
@@ -155,14 +155,14 @@ def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:
 
 
 def _coming(work: Asked) -> Meeting:
-    """Return the meeting that runs now, else the next one."""
+    """Return the meeting in progress, or else the next one."""
     mine = invited(work)
     running = [each for each in mine if each.status is MeetingStatus.IN_PROGRESS]
     ahead = [each for each in mine if each.is_coming and each.ends_at > work.now]
     chosen = running or ahead
     if not chosen:
         raise NotFoundError(
-            "No meeting is planned. The chair schedules one with /meeting schedule."
+            "No meeting is scheduled. The chair can add one with /meeting schedule."
         )
     return min(chosen, key=lambda each: (each.starts_at, each.number))
 
@@ -170,7 +170,7 @@ def _coming(work: Asked) -> Meeting:
 def _attended(work: Asked, found: Meeting | None, number: int) -> Meeting:
     if found is None or not work.caller.actor.may_attend(number):
         raise NotFoundError(
-            f"There is no meeting {label(Kind.MEETING, number)} that you are invited "
-            "to. /meeting list shows yours."
+            f"I can't find a meeting {label(Kind.MEETING, number)} that you're "
+            "invited to. Use /meeting list to see your meetings."
         )
     return found

@@ -1,4 +1,4 @@
-"""Adds a meeting, moves, cancels and reopens it, or lets it rest on a holiday."""
+"""Create, reschedule, cancel and restore single meetings."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -19,11 +19,11 @@ from storage import meetings as rows
 from storage.meetings import series as series_rows
 
 NOT_HELD = "It did not take place."
-_WHICH = "Which one? /meeting list cancelled shows those that were cancelled."
+_WHICH = "Which meeting? Use /meeting list cancelled to see the cancelled ones."
 
 
 def create(work: Work, meeting: Meeting) -> Meeting:
-    """Add one meeting with its announcement and its reminders; return it numbered."""
+    """Create a meeting with its announcement and reminders, and return it numbered."""
     added = rows.add(work.session, work.sig.id, meeting)
     work.log("scheduled", "meeting", added.id)
     telling.announce(work, added)
@@ -34,7 +34,7 @@ def create(work: Work, meeting: Meeting) -> Meeting:
 
 @reads(Permission.SCHEDULE_MEETINGS)
 def editable(work: Asked, *, text: str) -> Changed:
-    """Return a meeting that can be moved or cancelled, with its series."""
+    """Return a meeting that can be rescheduled or cancelled, with its series."""
     meeting = asked(work, text)
     _require_coming(meeting)
     return Changed(meeting=meeting, series=series_of(work, meeting))
@@ -42,11 +42,11 @@ def editable(work: Asked, *, text: str) -> Changed:
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def move(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
-    """Give one meeting another time, place or title; of a series, this one alone."""
+    """Change one meeting's time, location or title, leaving its series as it is."""
     stored = numbered(work, number)
     new, reason = _read(work, stored, typed)
     if new == replace(stored, starts_local=new.starts_local):
-        return Changed(meeting=stored)  # nothing new, or the same save twice
+        return Changed(meeting=stored)  # unchanged, or a repeated submission
     _require_coming(stored)
     if stored.version != version:
         return Changed(meeting=stored, is_stale=True)
@@ -66,7 +66,7 @@ def move(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
 
 @reads(Permission.SCHEDULE_MEETINGS)
 def check_move(work: Asked, *, number: int, typed: Values) -> Changed:
-    """Look at what was typed before the whole series follows it."""
+    """Validate the form before the change is applied to the whole series."""
     stored = numbered(work, number)
     _read(work, stored, typed)
     _require_coming(stored)
@@ -75,7 +75,7 @@ def check_move(work: Asked, *, number: int, typed: Values) -> Changed:
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def cancel(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
-    """Call a meeting off, with a reason; again changes nothing."""
+    """Cancel a meeting, giving a reason. Idempotent."""
     reason = read_why(typed)
     stored = numbered(work, number)
     if stored.is_cancelled:
@@ -89,15 +89,15 @@ def cancel(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def mark_not_held(work: Asked, *, number: int) -> Meeting:
-    """Cancel a past meeting without an announcement; its agenda moves to the next."""
+    """Cancel a past meeting without an announcement, and carry over its agenda."""
     stored = numbered(work, number)
     if stored.is_cancelled:
         return stored
     _require_coming(stored)
     if stored.starts_at > work.now:
         raise InvalidTransitionError(
-            f"{stored.ref} has been moved to {stored.starts_local:%-d %B %Y}. To "
-            f"cancel it, type /meeting cancel {stored.ref}."
+            f"{stored.ref} has been rescheduled to {stored.starts_local:%-d %B %Y}. "
+            f"To cancel it, use /meeting cancel {stored.ref}."
         )
     stored = carrying.reopened(work, stored)
     return call_off(work, stored, reason=NOT_HELD, is_told=False)
@@ -128,14 +128,14 @@ def set_link(work: Asked, *, number: int, typed: Values) -> tuple[Meeting, ...]:
         linked = replace(each, join_url=url)
         if each.sequence or calendars.announced_at(each, now=work.now) <= work.now:
             apply(work, linked, kind=MessageKind.MEETING_CHANGED)
-        else:  # its announcement is still to come, and will have the link
+        else:  # not announced yet, so the announcement will include the link
             rows.change(work.session, work.sig.id, linked)
     return tuple(changed)
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def reopen(work: Asked, *, text: str) -> Changed:
-    """Let a cancelled meeting take place after all; again changes nothing."""
+    """Restore a cancelled meeting. Idempotent."""
     if not text.strip():
         raise InvalidInputError({"reference": _WHICH})
     stored = asked(work, text)
@@ -145,7 +145,8 @@ def reopen(work: Asked, *, text: str) -> Changed:
     is_undone = stored.cancelled_reason == NOT_HELD
     if stored.starts_at <= work.now and not is_undone:
         raise InvalidTransitionError(
-            f"The time of {stored.ref} is over. /meeting schedule plans another."
+            f"{stored.ref} is in the past, so it can't be restored. Use /meeting "
+            "schedule to add a new meeting."
         )
     again = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
     saved = apply(work, again, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone)
@@ -154,9 +155,9 @@ def reopen(work: Asked, *, text: str) -> Changed:
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def decide(work: Asked, *, number: int, choice: Choice) -> Changed:
-    """Keep a meeting on a holiday, move it to the next working day, or cancel it.
+    """Keep a meeting on a holiday, move it to the next working day or cancel it.
 
-    Once it was decided, or the meeting changed otherwise, it stays as it is.
+    Does nothing once the meeting has been decided on or otherwise changed.
     """
     meeting = numbered(work, number)
     if not meeting.is_coming or meeting.sequence or meeting.starts_at <= work.now:
@@ -166,8 +167,10 @@ def decide(work: Asked, *, number: int, choice: Choice) -> Changed:
         return Changed(meeting=meeting)
     series, day = series_of(work, meeting), meeting.starts_local.date()
     among = series.holiday_places if series else ()
-    said = "; ".join(f"{e.name} ({e.where})" for e in public_holidays.on(day, among))
-    reason = f"Public holiday: {said}."[:300]
+    holidays = "; ".join(
+        f"{e.name} ({e.where})" for e in public_holidays.on(day, among)
+    )
+    reason = f"Public holiday: {holidays}."[:300]
     if choice is Choice.SKIP:
         return Changed(meeting=call_off(work, meeting, reason=reason), is_new=True)
     hour = series.local_time if series else meeting.starts_local.time()
@@ -181,10 +184,7 @@ def decide(work: Asked, *, number: int, choice: Choice) -> Changed:
 def call_off(
     work: Work, meeting: Meeting, *, reason: str, is_told: bool = True
 ) -> Meeting:
-    """Cancel a meeting; ``is_told``: with a notice of its own.
-
-    What stood on its agenda goes on in the next one.
-    """
+    """Cancel a meeting and carry over its agenda. ``is_told`` announces it."""
     cancelled = replace(
         meeting, status=MeetingStatus.CANCELLED, cancelled_reason=reason
     )
@@ -197,9 +197,9 @@ def call_off(
 def apply(
     work: Work, meeting: Meeting, *, kind: MessageKind, is_told: bool = True
 ) -> Meeting:
-    """Save a change of one meeting, post one notice, and plan its reminders anew.
+    """Save a change to a meeting, announce it and replan its reminders.
 
-    Calendars take the change because of its sequence (RFC 5546, 2.1.4).
+    The incremented sequence makes calendars accept the change (RFC 5546, 2.1.4).
     """
     numbered_up = replace(meeting, sequence=meeting.sequence + 1)
     saved = rows.change(work.session, work.sig.id, numbered_up)
@@ -211,10 +211,10 @@ def apply(
 
 
 def read_why(typed: Values) -> str:
-    """Read why something is called off; that has to be said."""
+    """Parse the required reason for a cancellation."""
     form = Typed(typed)
     reason = read_reason(
-        form, missing="Please say why in a few words: everybody reads it."
+        form, missing="Please give a short reason. It will be posted in the channel."
     )
     form.require()
     return reason
@@ -229,12 +229,13 @@ def _read(work: Work, meeting: Meeting, typed: Values) -> tuple[Meeting, str]:
 
 
 def _require_coming(meeting: Meeting) -> None:
-    """Raise unless a meeting can still be moved or cancelled."""
+    """Raise unless a meeting can still be rescheduled or cancelled."""
     if meeting.is_coming or meeting.is_assumed_held:
         return
-    said = {
-        MeetingStatus.CANCELLED: "was cancelled. /meeting reopen "
-        f"{meeting.ref} lets it take place after all.",
-        MeetingStatus.IN_PROGRESS: "has begun. /meeting end closes it.",
-    }.get(meeting.status, "was held; that cannot be changed any more.")
-    raise InvalidTransitionError(f"{meeting.ref} {said}")
+    problem = {
+        MeetingStatus.CANCELLED: (
+            f"has been cancelled. To restore it, use /meeting reopen {meeting.ref}."
+        ),
+        MeetingStatus.IN_PROGRESS: "has already started. To end it, use /meeting end.",
+    }.get(meeting.status, "has already taken place and can't be changed.")
+    raise InvalidTransitionError(f"{meeting.ref} {problem}")

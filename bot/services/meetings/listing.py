@@ -1,4 +1,4 @@
-"""Lists the meetings of a group, and reads one."""
+"""Queries that list a group's meetings or return one."""
 
 from datetime import datetime
 
@@ -15,18 +15,18 @@ from storage.database import Database
 @reads(Permission.READ_MEETINGS)
 def listed(work: Asked, *, which: Which) -> Listed:
     """Return the meetings that the caller may attend."""
-    found = [each for each in invited(work) if _kind(each, work.now) is which]
-    found.sort(
+    meetings = [each for each in invited(work) if _kind(each, work.now) is which]
+    meetings.sort(
         key=lambda each: (each.starts_at, each.number),
         reverse=which is not Which.COMING,
     )
     may_schedule = work.may(Permission.SCHEDULE_MEETINGS)
-    return Listed(which=which, meetings=tuple(found), may_schedule=may_schedule)
+    return Listed(which=which, meetings=tuple(meetings), may_schedule=may_schedule)
 
 
 @reads(Permission.READ_MEETINGS)
 def show(work: Asked, *, text: str) -> Shown:
-    """Return the meeting called ``M-4``; with no name the running or next one."""
+    """Return the named meeting, or else the current or next one."""
     meeting = asked(work, text)
     return Shown(
         meeting=meeting,
@@ -39,10 +39,12 @@ def show(work: Asked, *, text: str) -> Shown:
 
 
 def for_card(db: Database, sig_id: int, meeting: Meeting) -> Shown:
-    """Return what the card of a meeting says that the whole channel reads."""
+    """Return the data for a meeting's public card."""
     with db.read() as session:
         sig = sig_rows.get(session, sig_id)
-        work = Work(session=session, sig=sig, now=meeting.starts_at)  # any time does
+        work = Work(
+            session=session, sig=sig, now=meeting.starts_at
+        )  # the time is not used
         return Shown(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
 
 

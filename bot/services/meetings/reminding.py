@@ -1,8 +1,8 @@
-"""Plans what is said before and after a meeting, once, whatever happens meanwhile.
+"""Plan the messages sent before and after a meeting, as outbox rows.
 
-What is planned are rows of the outbox, each with a key that names the meeting, what
-is said and the time it is about. So planning again changes nothing, a restart loses
-nothing, and a meeting that was moved gets new ones.
+Each row's key identifies the meeting, the message and the meeting's time. Replanning is
+therefore idempotent, a restart loses nothing and a rescheduled meeting gets new
+reminders.
 """
 
 from collections.abc import Collection, Iterator
@@ -26,24 +26,23 @@ from storage.meetings import series as rows
 from storage.planning import Plan, carry_out, changes, compared, still_waiting
 from storage.sigs import all_sigs
 
-# Whoever writes the minutes; where there is no secretariat, the chair.
+# The minute-takers: the secretariat or, if there is none, the chair.
 _WRITERS = ((Role.SECRETARIAT,), (Role.CHAIR,), (Role.VICE_CHAIR,))
 _HOSTS = ((Role.CHAIR,), (Role.VICE_CHAIR, Role.SECRETARIAT))
 
 
 def replan(work: Work, numbers: Collection[int] | None = None) -> None:
-    """Plan the reminders of the group's meetings anew, after any change of them.
+    """Replan the reminders of the meetings with these ``numbers``, or of all.
 
-    Of the meetings with these ``numbers``, or of all. Called in the transaction of
-    the change; calling it again changes nothing.
+    Call this in the transaction of the change; it is idempotent.
     """
     carry_out(work.session, _plan(work, numbers, is_change=True))
 
 
 def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
-    """Plan for these groups, or all, what time alone brings and what is missing.
+    """Plan upcoming and missing reminders for the given groups, or for all.
 
-    Writes only where something changes.
+    Only opens a write transaction for groups where something changes.
     """
     now = clock()
     with db.read() as session:
@@ -58,10 +57,9 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 
 @told
 def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | None:
-    """Return what a reminder says, or None when its reason is gone.
+    """Load a reminder, or return None if it is obsolete.
 
-    It is gone when the meeting is cancelled, has begun, or begins at another time
-    than the one the reminder is about.
+    It is obsolete once the meeting is cancelled, started or rescheduled.
     """
     minutes = rules.minutes_of(message.key, meeting)
     if minutes is None:
@@ -83,12 +81,12 @@ def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | No
 def missing_minutes_for_message(
     work: Work, meeting: Meeting, message: Message
 ) -> MissingMinutes | None:
-    """Return the meeting whose notes are asked for; None once that is settled."""
+    """Load a request for notes, or return None if they are no longer needed."""
     for reader in writers(work):
-        asked = rules.notes_requests(
+        requests = rules.notes_requests(
             meeting, work.sig, reader_id=reader.id, zone=reader.zone
         )
-        for step, due in enumerate(asked):
+        for step, due in enumerate(requests):
             if due.key == message.key:
                 return MissingMinutes(sig=work.sig, meeting=meeting, step=step)
     return None
@@ -104,19 +102,19 @@ def missing_link_for_message(
 
 
 def writers(work: Work) -> list[Person]:
-    """Return who writes the minutes and can be reached in Slack."""
+    """Return the minute-takers who can be reached in Slack."""
     return first_with(work.roster(), *_WRITERS)
 
 
 def _plan(
     work: Work, numbers: Collection[int] | None = None, *, is_change: bool
 ) -> Plan:
-    """Compare what is wanted with what is planned; what was begun stays as it is."""
+    """Diff the wanted messages against the outbox, leaving those being sent alone."""
     session, sig, now = work.session, work.sig, work.now
-    found = rows.occasions(session, sig.id, numbers=numbers, now=now, lock=is_change)
+    meetings = rows.occasions(session, sig.id, numbers=numbers, now=now, lock=is_change)
     roster = work.roster()
-    wanted = [message for each in found for message in _wanted(work, each, roster)]
-    planned = still_waiting(session, sig.id, rows.KINDS, [each.id for each in found])
+    wanted = [message for each in meetings for message in _wanted(work, each, roster)]
+    planned = still_waiting(session, sig.id, rows.KINDS, [each.id for each in meetings])
     return compared(session, wanted, planned, change=changes, now=now)
 
 
@@ -138,7 +136,7 @@ def _wanted(
             meeting, sig, reader_id=each.id, zone=each.zone
         ):
             if due.not_after > now:
-                said = due.message(
+                request = due.message(
                     MessageKind.MINUTES_MISSING, sig, meeting.id, each.user_id
                 )
-                yield replace(said, due_at=max(due.due_at, now))
+                yield replace(request, due_at=max(due.due_at, now))

@@ -1,4 +1,4 @@
-"""Changes or ends a series from one of its meetings on."""
+"""Change or end a series from one of its meetings onwards."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -19,14 +19,14 @@ from storage import meetings as meeting_rows
 from storage import trail
 from storage.meetings import series as rows
 
-_ALONE = "This meeting belongs to no series. Change it alone."
-_ONCE = "Choose how it repeats. To end a series, use /meeting cancel."
-_SURPLUS = "The series has no meeting on this day any more."
+_ALONE = "This meeting isn't part of a series, so edit it on its own."
+_ONCE = "Select how the series repeats. To end it, use /meeting cancel."
+_SURPLUS = "This date is no longer part of the series."
 
 
 @reads(Permission.SCHEDULE_MEETINGS)
 def preview(work: Asked, *, number: int, scope: Scope, typed: Values) -> Reshaping:
-    """Return what a change of the series comes to."""
+    """Return the effect of a change to a series, without saving it."""
     return _plan(work, numbered(work, number), scope, typed)[0]
 
 
@@ -34,10 +34,10 @@ def preview(work: Asked, *, number: int, scope: Scope, typed: Values) -> Reshapi
 def save(
     work: Asked, *, number: int, scope: Scope, seen: Versions, nonce: str, typed: Values
 ) -> Reshaping:
-    """Let a new rule take the place of the old one; the same nonce does it once.
+    """Replace a series' rule with a new one. Idempotent on ``nonce``.
 
-    What was held, cancelled or moved alone stays as it is; the others keep their
-    numbers and follow. The old rule ends the day before.
+    Meetings that were held, cancelled or individually rescheduled are unchanged. The
+    others keep their numbers and follow the new rule. The old rule ends the day before.
     """
     session, sig_id = work.session, work.sig.id
     source = f"reshape:{sig_id}:{nonce}"
@@ -60,13 +60,13 @@ def save(
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def end(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
-    """Call off a meeting and all that follow it in its series; twice is once."""
+    """Cancel a meeting and all that follow it in its series. Idempotent."""
     reason = changing.read_why(typed)
     meeting = numbered(work, number)
     first = _day_of(meeting)
     old = rows.lock(work.session, work.sig.id, meeting.series_id or 0)
     if old.ends_on is not None and old.ends_on < first:
-        return Changed(meeting=meeting)  # the same twice
+        return Changed(meeting=meeting)  # a repeated submission
     if meeting.version != version:
         return Changed(meeting=meeting, is_stale=True)
     rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
@@ -87,7 +87,7 @@ def end(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
 def _plan(
     work: Work, meeting: Meeting, scope: Scope, typed: Values
 ) -> tuple[Reshaping, Series]:
-    """Return what a change comes to, and the old rule as it ends then."""
+    """Return the effect of a change, and the old series with its new end date."""
     old = series_of(work, meeting)
     if old is None:
         raise InvalidInputError({"day": _ALONE})
@@ -116,7 +116,7 @@ def _plan(
 
 
 def _follow(work: Work, plan: Reshaping, *, reason: str) -> None:
-    """Announce a new rule, and let the meetings of the old one follow it."""
+    """Announce the new rule and move the old rule's meetings to it."""
     session, sig_id, new = work.session, work.sig.id, plan.series
     news = telling.of_series(work, new, MessageKind.SERIES_ANNOUNCED)
     for meeting, turn in plan.moved:
@@ -126,7 +126,7 @@ def _follow(work: Work, plan: Reshaping, *, reason: str) -> None:
         telling.with_series(work, saved, news=news)
         reminding.replan(work, [saved.number])
     for meeting, taken in plan.placed:
-        if taken and meeting in plan.kept:  # it stays as it is, and takes its turn
+        if taken and meeting in plan.kept:  # unchanged, but it uses up its occurrence
             kept = replace(meeting, series_id=new.id, occurs_on=taken.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
@@ -135,10 +135,10 @@ def _follow(work: Work, plan: Reshaping, *, reason: str) -> None:
 
 
 def _day_of(meeting: Meeting) -> date:
-    """Return the day on which its rule put a meeting.
+    """Return a meeting's original date in its series.
 
     Raises:
-        InvalidInputError: it belongs to no series.
+        InvalidInputError: It is not part of a series.
     """
     if meeting.series_id is None or meeting.occurs_on is None:
         raise InvalidInputError({"scope": _ALONE})

@@ -1,7 +1,7 @@
-"""Schedules a meeting or a series, and keeps the next meetings of a series ready.
+"""Schedule meetings and series, and create each series' next meetings in advance.
 
-A zone may get another name, and a country may give up changing its clocks. The wall
-time in its zone is the truth of a meeting; its instant is worked out anew.
+A time zone can be renamed or change its rules. A meeting's local time is authoritative,
+so its UTC start is recalculated when that happens.
 """
 
 import logging
@@ -41,13 +41,16 @@ from storage.meetings import series as rows
 
 logger = logging.getLogger(__name__)
 _USUAL_MINUTES = 90
-_NEVER = "This rule never comes to a meeting. Please look at its days and its months."
-_WHY = "The rules of this time zone have changed; the clocks there show the same hour."
+_NEVER = (
+    "These settings don't produce any meetings. Please check the dates and the months "
+    "to skip."
+)
+_WHY = "The rules for this time zone have changed. The local start time stays the same."
 
 
 @reads(Permission.SCHEDULE_MEETINGS)
 def blank(work: Asked) -> Filled:
-    """Return the form as it is before anything is typed: as it was last time."""
+    """Return the form's defaults, based on the last meeting and series."""
     sig = sigs.get(work.session, work.sig.id)
     meeting = meeting_rows.last(work.session, work.sig.id)
     series = next(reversed(rows.of_group(work.session, work.sig.id)), None)
@@ -70,13 +73,13 @@ def blank(work: Asked) -> Filled:
 
 @reads(Permission.SCHEDULE_MEETINGS)
 def preview(work: Asked, *, typed: Values) -> Schedule:
-    """Return what the form comes to: the next dates, and what to know of them."""
+    """Return the next dates that the form would produce, without saving."""
     return replace(_read(work, typed), people=people_by_zone(work))
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def schedule(work: Asked, *, nonce: str, typed: Values) -> Scheduled:
-    """Save a meeting, or a series with its first ones; the same nonce does it once."""
+    """Save a meeting, or a series with its first meetings. Idempotent on ``nonce``."""
     read = _read(work, typed)
     source = f"schedule:{work.sig.id}:{nonce}"
     if not trail.first_time(work.session, source, work.now):
@@ -91,46 +94,48 @@ def schedule(work: Asked, *, nonce: str, typed: Values) -> Scheduled:
 
 
 def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
-    """Make the meetings that the group's series should have by now.
+    """Create the meetings that the group's series should have by now.
 
-    Calling it again, or in two processes at once, makes nothing twice: each series is
-    locked, and each of its days has one meeting, whatever became of it.
+    This is idempotent and safe to run concurrently: each series is locked and has at
+    most one meeting per date, whatever that meeting's status.
     """
     work = Work(session=session, sig=sigs.get(session, sig_id), now=now)
     _follow(work)
-    made: list[Meeting] = []
+    created: list[Meeting] = []
     for series in rows.of_group(session, sig_id):
         if series.ends_on is not None and series.ends_on < now.date():
             continue
         if not zones.is_known(series.zone):
-            # It must not keep the other groups waiting; its card says what to do.
-            logger.warning("Series %s: no time zone of this name", series.id)
+            # Do not hold up other groups. The meeting's card explains how to fix it.
+            logger.warning("Series %s has an unknown time zone", series.id)
             continue
-        made += _top_up(work, series)
-    return tuple(made)
+        created += _top_up(work, series)
+    return tuple(created)
 
 
 def next_turns(work: Work, series: Series) -> tuple[Turn, ...]:
-    """Return the next dates of a rule; one that has none is refused."""
+    """Return a rule's next occurrences, raising if it has none."""
     if turns := recurrence.preview(series, after=work.now):
         return turns
     raise InvalidInputError({"repeats": _NEVER})
 
 
 def people_by_zone(work: Work) -> Mapping[str, int]:
-    """Count the members of a group by their time zone; unknown ones are at home."""
+    """Count a group's members by time zone, defaulting to the group's own."""
     return Counter(member.person.zone or work.sig.zone for member in work.roster())
 
 
 def _follow(work: Work) -> None:
-    """Let the group's series and its meetings to come follow the present database.
+    """Update series and upcoming meetings to the current time zone database.
 
-    Again changes nothing. What nobody can work out stays as it is.
+    Idempotent. Anything in an unknown time zone is left as it is.
     """
     session, sig_id = work.session, work.sig.id
     for name in rows.zones(session, sig_id):
         if zones.is_known(name) and (today := zones.zone_of(name).key) != name:
-            logger.info("Group %s: the time zone %s is %s now", sig_id, name, today)
+            logger.info(
+                "Group %s: time zone %s has been renamed to %s", sig_id, name, today
+            )
             rows.rename_zone(session, sig_id, old=name, new=today)
     for number, wall, zone, stored in rows.coming(session, sig_id, work.now):
         true = zones.resolve(wall, zone).starts_at if zones.is_known(zone) else stored
@@ -140,27 +145,27 @@ def _follow(work: Work) -> None:
 
 
 def _top_up(work: Work, series: Series) -> tuple[Meeting, ...]:
-    """Make the meetings that one series lacks; nobody else does so meanwhile."""
+    """Create one series' missing meetings, under a lock."""
     if not _missing(work, series):
-        return ()  # most of the time, and without waiting for a lock
+        return ()  # the usual case, which needs no lock
     locked = rows.lock(work.session, work.sig.id, series.id)
-    made = []
+    created = []
     for turn in _missing(work, locked):
         added = changing.create(work, new_meeting(**by_rule(locked, turn)))
         if turn.fate is Fate.ASKS:
             telling.ask_about_holiday(work, added)
-        made.append(added)
-    return tuple(made)
+        created.append(added)
+    return tuple(created)
 
 
 def _missing(work: Work, series: Series) -> list[Turn]:
-    """Return the turns that should have a meeting by now; cancelled ones count not."""
-    there = rows.days(work.session, work.sig.id, series.id)
+    """Return the occurrences that need a meeting. Cancelled ones do not count."""
+    existing = rows.days(work.session, work.sig.id, series.id)
     missing, ready = [], 0
     for turn in recurrence.meetings(series, after=work.now):
-        if turn.occurs_on not in there:
+        if turn.occurs_on not in existing:
             missing.append(turn)
-        ready += there.get(turn.occurs_on, MeetingStatus.SCHEDULED) in COMING
+        ready += existing.get(turn.occurs_on, MeetingStatus.SCHEDULED) in COMING
         if ready >= series.ahead:
             break
     return missing

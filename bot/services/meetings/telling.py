@@ -1,7 +1,7 @@
-"""Tells the channel of meetings: planned, moved, cancelled, on again.
+"""Announce new, rescheduled, cancelled and restored meetings in the channel.
 
-Each change is told once: its key carries the meeting's sequence, which every change
-raises, and a notice that a later change overtook is not sent.
+Each change is announced once. Its outbox key contains the meeting's sequence number, so
+an announcement superseded by a later change is not sent.
 """
 
 from datetime import date, datetime, timedelta
@@ -34,22 +34,22 @@ _NOTICES = (
 
 
 def announce(work: Work, meeting: Meeting) -> None:
-    """Let the channel know of a new meeting: one of a series four weeks before."""
+    """Announce a new meeting, four weeks in advance if it is part of a series."""
     due = calendars.announced_at(meeting, now=work.now)
     _post(work, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
 
 
 def changed(work: Work, meeting: Meeting, *, kind: MessageKind) -> None:
-    """Let the channel know of a change, in place of what was not yet said."""
+    """Announce a change, replacing any unsent announcement."""
     _drop(work, meeting)
     _post(work, meeting, kind=kind, due=work.now)
 
 
 def with_series(work: Work, meeting: Meeting, *, news: Message) -> None:
-    """Let a meeting follow ``news`` of its series, which move it or call it off.
+    """Update a meeting that was rescheduled or cancelled by ``news`` of its series.
 
-    Calendars are told where somebody heard of it. What was to be said of the meeting
-    later is said later, if it takes place.
+    A calendar file is sent if the meeting was already announced. Otherwise its
+    announcement is replanned, if it still takes place.
     """
     if not _drop(work, meeting):
         calendars.enclose(work, meeting, notice=news)
@@ -58,16 +58,16 @@ def with_series(work: Work, meeting: Meeting, *, news: Message) -> None:
 
 
 def of_series(work: Work, series: Series, kind: MessageKind) -> Message:
-    """Let the channel know of a new rule, or that a series ends."""
+    """Announce a new rule or the end of a series."""
     channel = sigs.get(work.session, work.sig.id).channel_id
     key = f"series:{series.id}:{kind.value}:channel"
     return work.send(kind, series.id, to=channel, key=key, until=_USEFUL)
 
 
 def ask_about_holiday(work: Work, meeting: Meeting) -> None:
-    """Ask those who lead what to do about a meeting on a public holiday.
+    """Ask the chair and secretariat about a meeting on a public holiday.
 
-    The question waits for their morning.
+    The question is held back during their quiet hours.
     """
     for leader in work.people_with(_LEADERS):
         kind = MessageKind.MEETING_HOLIDAY
@@ -77,7 +77,7 @@ def ask_about_holiday(work: Work, meeting: Meeting) -> None:
 
 @told
 def for_message(_: Work, meeting: Meeting, message: Message) -> Meeting | None:
-    """Return the meeting as a notice finds it; None when a change overtook it."""
+    """Load an announcement's meeting, or return None if it has been superseded."""
     is_told = message.key == _key(meeting, message.kind, meeting.sequence)
     is_cancelled = message.kind is MessageKind.MEETING_CANCELLED
     is_true = meeting.is_cancelled if is_cancelled else meeting.is_coming
@@ -88,28 +88,28 @@ def for_message(_: Work, meeting: Meeting, message: Message) -> Meeting | None:
 def overtaken_for_message(
     _: Work, meeting: Meeting, message: Message
 ) -> Meeting | None:
-    """Return the meeting of which an earlier message is out of date."""
+    """Load the meeting for replacing an outdated announcement."""
     sequence = message.key.rpartition(_OVERTAKEN)[2]
     return meeting if int(sequence) == meeting.sequence else None
 
 
-# The earlier message that is out of date.
+# Finds the outdated announcement.
 overtaken = earlier(lambda message: message.key.rpartition(_OVERTAKEN)[0])
 
 
 @tells
 def series_for_message(work: Work, message: Message) -> SeriesNews | None:
-    """Return a series as a notice finds it; None when it has no meetings any more."""
+    """Load a series announcement, or return None if the series has no meetings."""
     series = series_rows.find(work.session, work.sig.id, id=message.object_id)
     if series is None:
         return None
-    of_it = sorted(meetings_of(work, series), key=lambda e: (e.starts_at, e.number))
+    meetings = sorted(meetings_of(work, series), key=lambda e: (e.starts_at, e.number))
     last = series.ends_on or date.max
     news = SeriesNews(
         series=series,
-        meetings=tuple(each for each in of_it if each.is_coming),
+        meetings=tuple(each for each in meetings if each.is_coming),
         called_off=tuple(
-            e for e in of_it if e.is_cancelled and e.occurs_on and e.occurs_on > last
+            e for e in meetings if e.is_cancelled and e.occurs_on and e.occurs_on > last
         ),
     )
     is_end = message.kind is MessageKind.SERIES_ENDED
@@ -120,7 +120,7 @@ def series_for_message(work: Work, message: Message) -> SeriesNews | None:
 def question_for_message(
     work: Work, meeting: Meeting, _: Message
 ) -> HolidayQuestion | None:
-    """Return what a chair is asked; None once the meeting was changed or cancelled."""
+    """Load the holiday question, unless the meeting was changed or cancelled."""
     if not meeting.is_coming or meeting.sequence:
         return None
     series = series_of(work, meeting)
@@ -129,7 +129,7 @@ def question_for_message(
 
 
 def meetings_of(work: Work, series: Series) -> tuple[Meeting, ...]:
-    """Return the meetings that a series has put on its days, by number."""
+    """Return a series' meetings, by number."""
     session, sig_id = work.session, work.sig.id
     return rows.all_meetings(session, sig_id, series_id=series.id, occurs_on=Not(None))
 
@@ -139,12 +139,12 @@ def _key(meeting: Meeting, kind: MessageKind, sequence: int) -> str:
 
 
 def _drop(work: Work, meeting: Meeting) -> bool:
-    """Cancel what was not yet said of a meeting; say whether there was something.
+    """Cancel a meeting's unsent announcements and return whether there were any.
 
-    What was said already is changed: it shall not invite people to a time that is gone.
+    Those already posted are replaced, so that they do not show an outdated time.
     """
-    said = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
-    for key, place in said.items():
+    posted = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
+    for key, place in posted.items():
         kind, new = (
             MessageKind.MEETING_OVERTAKEN,
             f"{key}{_OVERTAKEN}{meeting.sequence}",

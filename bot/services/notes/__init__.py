@@ -1,1 +1,1 @@
-"""Meeting notes: read into a draft, corrected in a preview, and saved as minutes."""
+"""Import meeting notes: parse them, edit the preview and save them as minutes."""

@@ -1,4 +1,4 @@
-"""Keeps a draft of notes while its preview is checked and corrected."""
+"""Store a draft of notes while its preview is being checked and edited."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -23,8 +23,8 @@ from storage import minutes_drafts as rows
 from storage.database import alone
 
 _GONE = (
-    "This preview is no longer open: it has been saved, discarded or replaced, or is "
-    "over 30 days old. /meeting minutes shows the minutes."
+    "This preview is no longer available. It was saved, discarded or replaced, or is "
+    "more than 30 days old. Use /meeting minutes to see the minutes."
 )
 _FORWARD_USEFUL = timedelta(days=14)
 
@@ -38,7 +38,7 @@ def read(
     file_name: str = "",
     held: int | date | None = None,
 ) -> NotesDraft:
-    """Return the draft of a text; ``held`` is its meeting's number or day, if known."""
+    """Parse a text into a draft. ``held`` is its meeting's number or date, if known."""
     return replace(
         reading.read(work, text, names=names, held=held), file_name=file_name
     )
@@ -58,7 +58,7 @@ def tick(work: Asked, *, token: str, ticks: Mapping[int, bool]) -> Preview:
 
 @saves(Permission.WRITE_MINUTES)
 def choose_owner(work: Asked, *, token: str, index: int, key: str) -> Preview:
-    """Answer the question who an ambiguous name means."""
+    """Resolve an ambiguous owner name."""
     draft = load(work, token)
     item = draft.items[index]
     if key in item.candidates:
@@ -87,10 +87,10 @@ def correct(work: Asked, *, token: str, index: int, typed: Values) -> Preview:
 def change_meeting(
     work: Asked, *, token: str, typed: Values
 ) -> tuple[Preview, int | date | None]:
-    """Correct the attendance or the meeting.
+    """Change the draft's attendance or meeting.
 
-    Also returns the number or day of another meeting for which the text has to be read
-    again, since its dates and its known actions depend on the meeting.
+    If the meeting changes, also return its number or date. The text must then be parsed
+    again, because due dates and matching actions depend on the meeting.
     """
     draft, form = load(work, token), Typed(typed)
     clusters = list(work.directory().clusters.values())
@@ -98,7 +98,11 @@ def change_meeting(
     held = _held(work, form)
     is_other = held != (draft.meeting or draft.held_on)
     if is_other and not (draft.text or draft.is_attendance_only):
-        form.complain("meeting", "These replies belong to this meeting's thread.")
+        form.complain(
+            "meeting",
+            "These notes come from this meeting's thread, so they can't be moved to "
+            "another.",
+        )
     form.require()
     excused = tuple(each for each in apologies if each not in present)
     attendance = replace(draft.attendance, present=present, apologies=excused)
@@ -119,10 +123,10 @@ def discard(work: Asked, *, token: str) -> None:
 
 @saves(Permission.READ_MINUTES)
 def forward(work: Asked, *, token: str) -> tuple[str, ...]:
-    """Hand a draft to those who write the minutes; return their Slack ids."""
+    """Forward a draft to the minute-takers and return their Slack user ids."""
     draft, writers = load(work, token), reminding.writers(work)
     if not writers:
-        raise NotFoundError("The group has no chair or secretariat in Slack right now.")
+        raise NotFoundError("The group currently has no chair or secretariat in Slack.")
     rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     for each in writers:
         rows.save(work.session, work.sig.id, each.id, draft)
@@ -142,7 +146,7 @@ def forwarded_for_message(work: Work, message: Message) -> tuple[str, Preview] |
 
 @reads(Permission.WRITE_MINUTES)
 def owner_choices(work: Asked, *, names: SlackNames) -> dict[str, str]:
-    """Return everybody who can own an action, as labels by key."""
+    """Return all possible action owners, as labels by key."""
     who = work.directory()
     choices = {ALL_CLUSTERS: "All clusters"}
     for each in work.roster():
@@ -156,7 +160,7 @@ def owner_choices(work: Asked, *, names: SlackNames) -> dict[str, str]:
 
 
 def load(work: Asked, token: str) -> NotesDraft:
-    """Return the caller's draft; nobody else changes it until the commit."""
+    """Return the caller's draft, locked until the commit."""
     alone(work.session)
     draft = rows.find(work.session, work.sig.id, work.caller.person.id, token)
     if draft is None:
@@ -165,7 +169,7 @@ def load(work: Asked, token: str) -> NotesDraft:
 
 
 def preview_of(work: Work, draft: NotesDraft) -> Preview:
-    """Return a draft with what its preview shows of the group."""
+    """Return a draft with the group data that its preview needs."""
     who, past = work.directory(), reading.past_meetings(work)
     meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
     people = [each.person for each in work.roster() if each.person.id in who.people]
@@ -202,9 +206,9 @@ def _held(work: Work, form: Typed) -> int | date:
     number = form.raw("meeting")
     if number in {str(each.number) for each in reading.past_meetings(work)}:
         return int(number)
-    day = form.day("day", missing="Please choose the day of the meeting.")
+    day = form.day("day", missing="Please select the date of the meeting.")
     if day and day > work.today:
-        form.complain("day", "That day is in the future. When did you meet?")
+        form.complain("day", "That date is in the future. When did you meet?")
     return day or work.today
 
 

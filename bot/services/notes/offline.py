@@ -1,4 +1,4 @@
-"""Previews of notes for the command line; they store nothing."""
+"""Previews of notes for the command line. Nothing is stored."""
 
 from dataclasses import replace
 from datetime import date
@@ -16,21 +16,21 @@ from bot.services.work import Asked, reads
 def preview(
     work: Asked, *, text: str, names: SlackNames, name: str, held: int | None
 ) -> Preview:
-    """Return what saving the file ``name`` would do, with people under their names.
+    """Preview the file ``name``, showing people by name rather than as mentions.
 
     Raises:
-        NotFoundError: the meeting numbered ``held`` has not taken place.
+        NotFoundError: The meeting numbered ``held`` has not taken place.
     """
     if held is not None and not reading.chosen(reading.past_meetings(work), held):
-        raise NotFoundError(f"There is no meeting M-{held} that has taken place.")
+        raise NotFoundError(f"M-{held} does not exist or has not taken place yet.")
     draft = replace(reading.read(work, text, names=names, held=held), file_name=name)
-    shown = drafts.preview_of(work, draft)
-    named = {key: names[user] for key, user in shown.accounts.items() if user in names}
-    return replace(shown, names={**shown.names, **named})
+    result = drafts.preview_of(work, draft)
+    named = {key: names[user] for key, user in result.accounts.items() if user in names}
+    return replace(result, names={**result.names, **named})
 
 
 def without_group(text: str, today: date) -> Preview:
-    """Return what a text says when there is no group to look anybody up in."""
+    """Preview a text without a group to resolve names against."""
     notes = parse_notes(text, held_on=today)
     decisions = [
         Item(kind=ItemKind.DECISION, text=each.text, selected=each.selected)

@@ -1,4 +1,4 @@
-"""Turns a text into a draft: its meeting, attendance, decisions and actions."""
+"""Parse a text into a draft: its meeting, attendance, decisions and actions."""
 
 import uuid
 from collections.abc import Iterable, Iterator, Sequence
@@ -32,36 +32,39 @@ from storage import meetings as meeting_rows
 from storage import minutes as minutes_rows
 from storage.directory import Directory
 
-_EMPTY = "There's no text to read. Paste the notes, or add the file that has them."
+_EMPTY = "There's no text to read. Paste the notes or attach a file."
 _TOO_LONG = (
-    "These notes are too long for minutes: I can take about 150 pages. Nothing has "
-    "been saved. Please send them without their annexes."
+    "These notes are longer than my limit of about 150 pages, so nothing has been "
+    "saved. Please send them without their annexes."
 )
 _MOST_STRANGERS = 30
 
 
 def past_meetings(work: Work) -> tuple[Meeting, ...]:
-    """Return the meetings that can have notes, today's included, the latest first."""
-    found = [
+    """Return the meetings that can have notes, including today's, latest first."""
+    meetings = [
         each
         for each in meeting_rows.all_meetings(work.session, work.sig.id)
         if not each.is_cancelled
         and (not each.at(work.now).is_coming or each.starts_local.date() <= work.today)
     ]
-    # One that has begun comes before one that is later today.
-    found.sort(key=lambda e: (not e.at(work.now).is_coming, e.starts_at), reverse=True)
-    return tuple(found)
+    # A meeting that has started ranks before one later today.
+    meetings.sort(
+        key=lambda e: (not e.at(work.now).is_coming, e.starts_at), reverse=True
+    )
+    return tuple(meetings)
 
 
 def read(
     work: Work, text: str, *, names: SlackNames, held: int | date | None = None
 ) -> NotesDraft:
-    """Return the draft of a text, together with the notes its meeting already has.
+    """Parse a text into a draft, together with its meeting's existing notes.
 
-    ``held`` is the number or the day of the meeting; without it the text decides.
+    ``held`` is the meeting's number or date. Without it, the meeting is inferred from
+    the text.
 
     Raises:
-        InvalidInputError: there is nothing to read, or too much.
+        InvalidInputError: The text is empty or too long.
     """
     text, index = clean_with_tabs(text).strip(), owners.index_of(work, names)
     past = past_meetings(work)
@@ -118,7 +121,7 @@ def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
 
 
 def _merged(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
-    """Add what the thread says and the notes do not."""
+    """Add the items from the thread that are missing from the notes."""
 
     def is_new(new: Sequence[str], known: Iterable[str]) -> list[bool]:
         return [each is None for each in match_existing(new, dict(enumerate(known)))]
@@ -139,9 +142,10 @@ def _merged(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
 def _attendance(
     work: Work, parsed: ParsedNotes, index: OwnerIndex, meeting: Meeting | None
 ) -> tuple[Attendance, tuple[str, ...]]:
-    """Return who attended, and the attendees whom the group does not know.
+    """Return the attendance and any unrecognised attendees.
 
-    A list in the notes replaces what is stored; a report or a transcript adds to it.
+    A list in the notes replaces the stored attendance; a report or transcript adds to
+    it.
     """
     stored = meeting.attendance if meeting else Attendance()
     people = work.directory().people
@@ -186,7 +190,7 @@ def _items(
     *,
     has_text: bool,
 ) -> tuple[Item, ...]:
-    """Return the proposals, each linked to the stored record that it repeats."""
+    """Return the proposed items, each linked to any stored record it duplicates."""
     who, number = work.directory(), meeting.number if meeting else 0
     stored = action_rows.all_actions(work.session, work.sig.id, who=who)
     titles = {each.number: each.title for each in stored}

@@ -1,4 +1,4 @@
-"""Saves a draft in one transaction: attendance, decisions, actions and the minutes."""
+"""Save a draft in one transaction: attendance, decisions, actions and minutes."""
 
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
@@ -38,7 +38,7 @@ from storage import meetings as meeting_rows
 from storage import minutes as minutes_rows
 from storage import minutes_drafts as rows
 
-# Writes the minutes from what is recorded and the text of the notes.
+# Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[Record, str], str]
 _LEFT_OUT = "Not in the corrected minutes."
 _USUAL_START, _USUAL_MINUTES = time(10), 90
@@ -52,10 +52,11 @@ def save(
     compose: Compose,
     ticks: Mapping[int, bool] | None = None,
 ) -> Imported:
-    """Save the ticked items of the caller's draft, and post the minutes.
+    """Save the ticked items of the caller's draft and post the minutes.
 
-    What repeats a stored decision or action updates it, so the same notes can be saved
-    again. An attendance report or a transcript changes only the attendance.
+    An item that duplicates a stored decision or action updates it, so the same notes
+    can be saved again. An attendance report or a transcript only changes the
+    attendance.
     """
     draft = drafts.load(work, token).ticked(ticks or {})
     meeting = _held_meeting(work, draft)
@@ -89,9 +90,9 @@ def save(
 
 
 def _held_meeting(work: Asked, draft: NotesDraft) -> Meeting:
-    """Return the draft's meeting, closed; one that was never scheduled is added."""
-    known = reading.chosen(reading.past_meetings(work), draft.held_on)
-    number = draft.meeting or (known or _add_meeting(work, draft.held_on)).number
+    """Return the draft's meeting as held, creating it if it was never scheduled."""
+    existing = reading.chosen(reading.past_meetings(work), draft.held_on)
+    number = draft.meeting or (existing or _add_meeting(work, draft.held_on)).number
     minutes_rows.lock(work.session, work.sig.id, number)
     meeting = numbered(work, number)
     if meeting.status is not MeetingStatus.HELD and not meeting.is_cancelled:
@@ -134,13 +135,13 @@ def _save_decisions(
 ) -> Counter[str]:
     stored, counts = {each.number: each for each in meeting.decisions}, Counter[str]()
     items = [each for each in chosen if each.kind is ItemKind.DECISION]
-    # Matched again: somebody may have saved the same notes since the preview.
+    # Match again, as someone may have saved the same notes since the preview.
     for index, item in enumerate(rules.link_decisions(items, meeting.decisions)):
-        known = next(
+        existing = next(
             (stored[e] for e in item.numbers or items[index].numbers if e in stored),
             None,
         )
-        if known is None:
+        if existing is None:
             new = Decision(
                 number=0,
                 text=item.text,
@@ -155,9 +156,11 @@ def _save_decisions(
             )
             work.log("recorded", "decision", added.decision.id)
             counts["decisions"] += 1
-        elif known.text != item.text and known.kind == DecisionKind.CONSENSUS:
-            reworded = decisions.store(work, replace(known, text=item.text), "reworded")
-            stored[known.number] = reworded.decision
+        elif existing.text != item.text and existing.kind == DecisionKind.CONSENSUS:
+            reworded = decisions.store(
+                work, replace(existing, text=item.text), "reworded"
+            )
+            stored[existing.number] = reworded.decision
             counts["updated"] += 1
     return counts
 
@@ -195,11 +198,11 @@ def _save_action(
 ) -> Counter[str]:
     """Add an action, once per cluster if it is for all, or update the stored ones."""
     if any(each.meeting != meeting.number for each in stored):
-        # Tracked since an earlier meeting: only a new date is news.
+        # It belongs to an earlier meeting, so only update its due date.
         moved = [replace(e, due_on=item.due) for e in stored if is_dated and e.is_open]
         return Counter(updated=_update(work, stored, moved))
-    known = work.directory().names
-    keys = tuple(each for each in item.owners if each in known)
+    names = work.directory().names
+    keys = tuple(each for each in item.owners if each in names)
     wanted: Sequence[str | None] = keys[:1]
     helpers = keys[1:]
     if ALL_CLUSTERS in item.owners:
@@ -243,16 +246,14 @@ def _save_action(
 def _update(
     work: Asked, stored: Sequence[ActionItem], changed: Sequence[ActionItem]
 ) -> bool:
-    """Store the actions that differ, tell a new owner, and say whether any did."""
+    """Save the changed actions, notify new owners and return whether any changed."""
     before = {each.number: each for each in stored}
     different = [each for each in changed if each != before[each.number]]
     for each in different:
         is_reassigned = each.owner != before[each.number].owner
-        shown = common.store(work, each, Verb.ASSIGNED if is_reassigned else Verb.MOVED)
+        view = common.store(work, each, Verb.ASSIGNED if is_reassigned else Verb.MOVED)
         if is_reassigned and each.is_open:
-            common.tell(
-                work, shown, Verb.ASSIGNED, common.readers(shown, work.roster())
-            )
+            common.tell(work, view, Verb.ASSIGNED, common.readers(view, work.roster()))
     return bool(different)
 
 

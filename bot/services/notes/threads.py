@@ -1,4 +1,4 @@
-"""Keeps the replies in a meeting's threads as its notes."""
+"""Save the replies in a meeting's Slack threads as its notes."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -29,7 +29,7 @@ class Thread:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reply:
-    """What somebody wrote in a thread; ``source`` identifies the message."""
+    """A thread reply. ``source`` identifies the Slack message."""
 
     source: str
     user_id: str
@@ -38,11 +38,10 @@ class Reply:
 
 @reads(Permission.READ_MINUTES)
 def of_meeting(work: Asked, *, number: int) -> tuple[Thread, ...]:
-    """Return the threads to read; none once the minutes are approved.
+    """Return the threads to read, or none once the minutes are approved.
 
-    Only those who write minutes collect replies.
-
-    Under an invitation or a reminder, earlier replies are about attending, not notes.
+    Only minute-takers collect replies. Under an invitation or reminder, replies from
+    before the meeting are about attendance and are ignored.
     """
     if not work.may(Permission.WRITE_MINUTES):
         return ()
@@ -76,11 +75,11 @@ def keep(work: Asked, *, number: int, replies: Iterable[Reply]) -> int:
     people = {each.person.user_id: each.person.id for each in work.roster()}
     for each in replies:
         text, source = normalise(each.text), f"reply:{meeting.id}:{each.source}"
-        known = rows.by_source(work.session, source)
-        if not text or (known and known.text == text):
+        existing = rows.by_source(work.session, source)
+        if not text or (existing and existing.text == text):
             continue
-        if known:
-            rows.save(work.session, replace(known, text=text))
+        if existing:
+            rows.save(work.session, replace(existing, text=text))
         else:
             new = Note(
                 meeting_id=meeting.id, text=text, author_id=people.get(each.user_id)

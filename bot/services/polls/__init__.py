@@ -1,4 +1,4 @@
-"""Polls for a date: asked, answered, closed, corrected, cancelled, decided."""
+"""Use cases for date polls: create, vote, close, correct, cancel and decide."""
 
 import re
 from collections.abc import Mapping
@@ -39,18 +39,20 @@ from storage import sigs
 from storage.rsvps import Reply
 
 _NUMBER = re.compile(r"(?:poll\s*)?#?0*([1-9]\d{0,8})", re.ASCII | re.IGNORECASE)
-_WHICH = "Which poll? Write its number, for example /meeting poll 3."
+_WHICH = "Which poll? Enter its number, for example /meeting poll 3."
 _PAST = (
-    "This time is over already. Choose a later one, or ask for new ones with "
-    "/meeting poll."
+    "That time has passed. Select a later one, or start a new poll with /meeting poll."
 )
-_NOTHING = "Say something about at least one of the times."
+_NOTHING = "Please answer for at least one of the times."
 _STATES: Mapping[PollState, str] = {
-    PollState.CLOSED: "{ref} is closed: the time for answers is over, and the chair "
-    "chooses now. /meeting poll {number} shows how it stands.",
-    PollState.DECIDED: "{ref} is decided already. /meeting poll {number} shows what "
-    "came of it.",
-    PollState.CANCELLED: "{ref} was cancelled, so there is nothing to answer any more.",
+    PollState.CLOSED: (
+        "{ref} has closed and the chair will now select a time. To see the votes, use "
+        "/meeting poll {number}."
+    ),
+    PollState.DECIDED: (
+        "{ref} has already been decided. To see the result, use /meeting poll {number}."
+    ),
+    PollState.CANCELLED: "{ref} has been cancelled, so there's no need to vote.",
 }
 _REPLIES = {
     PollAnswer.YES: Rsvp.YES,
@@ -61,13 +63,13 @@ _REPLIES = {
 
 @reads(Permission.READ_RSVP)
 def listed(work: Asked) -> tuple[Poll, ...]:
-    """Return the polls of the group as they stand now, the newest first."""
+    """Return the group's polls with their current state, newest first."""
     return tuple(each.at(work.now) for each in rows.polls(work.session, work.sig.id))
 
 
 @reads(Permission.READ_RSVP)
 def numbered(work: Asked, *, text: str) -> Board:
-    """Return a poll by the number that somebody typed."""
+    """Return a poll by its number as typed."""
     typed = _NUMBER.fullmatch(text.strip())
     if typed is None:
         raise InvalidInputError({"poll": _WHICH})
@@ -76,41 +78,41 @@ def numbered(work: Asked, *, text: str) -> Board:
 
 @reads(Permission.READ_RSVP)
 def shown(work: Asked, *, poll_id: int) -> Board:
-    """Return a poll."""
+    """Return a poll by its id."""
     return board(work, rows.get(work.session, work.sig.id, poll_id))
 
 
 @reads(Permission.POLL_DATES)
 def blank(work: Asked) -> Draft:
-    """Return what a form starts with: as it was last time, and times that suit all."""
+    """Return the form's defaults: the last poll's settings and suggested times."""
     draft = rules.blank(work.sig.zone, zones=zones_of(work), now=work.now)
-    if known := rows.polls(work.session, work.sig.id):
-        usual = again(rules.typed_of(known[0]), Poll)
+    if earlier_polls := rows.polls(work.session, work.sig.id):
+        usual = again(rules.typed_of(earlier_polls[0]), Poll)
         draft = replace(draft, values={**draft.values, **usual})
     return _suggested(work, draft)
 
 
 @reads(Permission.POLL_DATES)
 def more(work: Asked, *, values: Values, shown: int) -> Draft:
-    """Return what was typed with fields for more times."""
+    """Return the form's input with fields for more times."""
     return rules.with_more(Draft(values=values, shown=shown, zones=zones_of(work)))
 
 
 @reads(Permission.POLL_DATES)
 def suggest(work: Asked, *, values: Values, shown: int) -> Draft:
-    """Return what was typed with times filled in that suit the members."""
-    known = values if values.get("zone") in known_zones() else {**values, "zone": None}
-    return _suggested(work, Draft(values=known, shown=shown, zones=zones_of(work)))
+    """Return the form's input with suggested times filled in."""
+    valid = values if values.get("zone") in known_zones() else {**values, "zone": None}
+    return _suggested(work, Draft(values=valid, shown=shown, zones=zones_of(work)))
 
 
 @saves(Permission.POLL_DATES)
 def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
-    """Store a poll and ask the channel; the same form again is the same poll."""
+    """Create a poll and post it in the channel. Idempotent on ``nonce``."""
     session, sig_id = work.session, work.sig.id
     source = f"{sig_id}:{nonce}"
-    sigs.lock(session, sig_id)  # numbers follow one another
-    if known := rows.first(session, sig_id, source=source):
-        return known
+    sigs.lock(session, sig_id)  # keeps poll numbers sequential
+    if existing := rows.first(session, sig_id, source=source):
+        return existing
     new = replace(rules.read_poll(values, now=work.now), author_id=work.actor_id)
     poll = rows.add(session, sig_id, new, source=source)
     work.log("opened", "poll", poll.id)
@@ -120,13 +122,13 @@ def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
 
 @reads(Permission.POLL_DATES)
 def to_change(work: Asked, *, poll_id: int) -> Poll:
-    """Return a poll of which the deadline or the zone may be changed."""
+    """Return a poll whose deadline or time zone can be changed."""
     return _alive(rows.get(work.session, work.sig.id, poll_id).at(work.now))
 
 
 @saves(Permission.POLL_DATES)
 def close(work: Asked, *, poll_id: int) -> Board:
-    """End a poll now; one that is closed already stays so."""
+    """Close a poll now. Idempotent."""
     poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
     if poll.at(work.now).is_open:
         closed = replace(poll, state=PollState.CLOSED, deadline_at=work.now)
@@ -136,7 +138,7 @@ def close(work: Asked, *, poll_id: int) -> Board:
 
 @saves(Permission.POLL_DATES)
 def extend(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
-    """Set another deadline; a closed poll takes answers again."""
+    """Change the deadline, reopening the poll if it has closed."""
     poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
     deadline = rules.read_deadline(values, poll, now=work.now)
     extended = replace(poll, state=PollState.OPEN, deadline_at=deadline)
@@ -148,9 +150,9 @@ def extend(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
 
 @saves(Permission.POLL_DATES)
 def correct_zone(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
-    """Put all times into another zone: the clocks show the same, answers are kept.
+    """Move the poll to another time zone, keeping its local times and votes.
 
-    Those who answered are told.
+    Everyone who has voted is notified.
     """
     poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
     zone = rules.read_zone(values)
@@ -163,7 +165,7 @@ def correct_zone(work: Asked, *, poll_id: int, version: int, values: Values) -> 
 
 @saves(Permission.POLL_DATES)
 def cancel(work: Asked, *, poll_id: int) -> Board:
-    """Give a poll up; one that was cancelled before stays so."""
+    """Cancel a poll. Idempotent."""
     poll = rows.lock(work.session, work.sig.id, poll_id)
     if poll.state is not PollState.CANCELLED:
         poll = _save(
@@ -174,16 +176,16 @@ def cancel(work: Asked, *, poll_id: int) -> Board:
 
 @saves(Permission.POLL_DATES)
 def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
-    """Make a meeting of one of the times; once it is made, nothing changes any more.
+    """Schedule a meeting at one of the poll's times, which ends the poll.
 
-    The answers for that time become the replies to the meeting.
-    Of two chairs who choose at the same moment the second sees what the first chose.
+    The votes for that time become the meeting's RSVPs. If two chairs choose at once,
+    the second sees the first one's choice.
     """
     poll = rows.lock(work.session, work.sig.id, poll_id)
     if poll.state is PollState.DECIDED:
         return board(work, poll)
     slot = _choosable(work, poll.at(work.now), slot_id)
-    made = changing.create(work, new_meeting(**shared(poll), **beginning(slot)))
+    meeting = changing.create(work, new_meeting(**shared(poll), **beginning(slot)))
     clusters = {each.person.id: each.place.cluster_id for each in work.roster()}
     for each in rows.ballots(work.session, work.sig.id, poll.id):
         if each.slot_id == slot.id and each.person_id in clusters:
@@ -192,14 +194,14 @@ def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
                 cluster_id=clusters[each.person_id],
                 answer=_REPLIES[each.answer],
             )
-            rsvp_rows.answer(work.session, made.id, reply)
-    decided = replace(poll, state=PollState.DECIDED, meeting=made.number)
-    return board(work, _save(work, decided, "decided", meeting_id=made.id))
+            rsvp_rows.answer(work.session, meeting.id, reply)
+    decided = replace(poll, state=PollState.DECIDED, meeting=meeting.number)
+    return board(work, _save(work, decided, "decided", meeting_id=meeting.id))
 
 
 @reads(Permission.ANSWER_POLL)
 def sheet(work: Asked, *, poll_id: int) -> Sheet:
-    """Return the poll with the caller's own answers, to be filled in."""
+    """Return the poll with the caller's answers, for the voting modal."""
     _cluster_of(work)
     poll = _open(work, rows.get(work.session, work.sig.id, poll_id))
     answers = rows.answers_of(work.session, poll.id, work.caller.person.id)
@@ -210,54 +212,57 @@ def sheet(work: Asked, *, poll_id: int) -> Sheet:
 def answer(
     work: Asked, *, poll_id: int, zone: str, answers: Mapping[int, str]
 ) -> Sheet:
-    """Store what the caller says, in place of what they said before.
+    """Replace the caller's answers, given by slot id.
 
-    ``answers`` are by the id of the time; ``zone`` is the one in which the times were
-    shown: where it was corrected since, nothing is saved and they look again.
+    ``zone`` is the time zone that the times were shown in. If it has changed since,
+    nothing is saved and the caller is asked to check again.
     """
     session, sig_id, cluster_id = work.session, work.sig.id, _cluster_of(work)
     poll = _open(work, rows.lock(session, sig_id, poll_id))
-    said = _read(poll, answers)
+    parsed = _read(poll, answers)
     if zone != poll.zone:
-        return Sheet(poll=poll, answers=said, is_saved=False)
+        return Sheet(poll=poll, answers=parsed, is_saved=False)
     before = rows.ballots(session, sig_id, poll_id)
     person_id = work.caller.person.id
-    rows.answer(session, poll, said, person_id=person_id, cluster_id=cluster_id)
+    rows.answer(session, poll, parsed, person_id=person_id, cluster_id=cluster_id)
     if rows.ballots(session, sig_id, poll_id) != before:
         changed(work, poll, "answered")
-    return Sheet(poll=poll, answers=said)
+    return Sheet(poll=poll, answers=parsed)
 
 
 def _suggested(work: Work, draft: Draft) -> Draft:
-    """Fill in times that are no public holiday: as set, else of the clusters.
+    """Suggest times, avoiding public holidays.
 
-    Their regions count too.
+    The countries come from the group's settings or else its clusters. The clusters'
+    regional holidays count too.
     """
     sig, clusters = work.sig, work.active_clusters()
-    known = sig.holiday_countries or sorted({each.country for each in clusters})
-    among = places(known, (each.nuts for each in clusters))
+    countries = sig.holiday_countries or sorted({each.country for each in clusters})
+    among = places(countries, (each.nuts for each in clusters))
     return rules.with_suggestions(draft, zone=sig.zone, countries=among, now=work.now)
 
 
 def _save(work: Work, poll: Poll, verb: str, **links: int) -> Poll:
-    """Store a step, log it, plan anew what is said, and show it where it stands."""
+    """Save and log a change, replan the poll's messages and refresh its posts."""
     saved = rows.save(work.session, poll, **links)
     changed(work, saved, verb)
     return saved
 
 
 def _alive(poll: Poll) -> Poll:
-    """Let a poll pass that is not over."""
+    """Check that a poll is neither decided nor cancelled."""
     if poll.is_ended:
-        said = f"{poll.ref} is over: /meeting poll {poll.number} shows what came of it."
-        raise InvalidTransitionError(said)
+        message = (
+            f"{poll.ref} has ended. To see the result, use /meeting poll {poll.number}."
+        )
+        raise InvalidTransitionError(message)
     return poll
 
 
 def _open(work: Work, poll: Poll) -> Poll:
-    """Let a poll pass that takes answers now."""
-    if said := _STATES.get(poll.at(work.now).state):
-        raise InvalidTransitionError(said.format(ref=poll.ref, number=poll.number))
+    """Check that a poll accepts votes."""
+    if message := _STATES.get(poll.at(work.now).state):
+        raise InvalidTransitionError(message.format(ref=poll.ref, number=poll.number))
     return poll
 
 
@@ -268,11 +273,11 @@ def _require_version(poll: Poll, version: int) -> None:
 
 def _choosable(work: Work, poll: Poll, slot_id: int) -> Slot:
     if _alive(poll).is_open:
-        said = f"{poll.ref} is still open. Close it first, then choose a time."
-        raise InvalidTransitionError(said)
+        message = f"{poll.ref} is still open. Close it before selecting a time."
+        raise InvalidTransitionError(message)
     slot = poll.slot(slot_id)
     if slot is None:
-        raise NotFoundError(f"{poll.ref} has no such time.")
+        raise NotFoundError(f"That time isn't one of the options in {poll.ref}.")
     if slot.starts_at <= work.now:
         raise InvalidTransitionError(_PAST)
     return slot
@@ -283,16 +288,15 @@ def _read(poll: Poll, answers: Mapping[int, str]) -> Mapping[int, PollAnswer]:
         raise InvalidInputError({f"slot_{poll.slots[0].id}": _NOTHING})
     for slot_id, word in answers.items():
         if poll.slot(slot_id) is None or word not in set(PollAnswer):
-            said = "Choose yes, if need be or no."
-            raise InvalidInputError({f"slot_{slot_id}": said})
+            message = "Select yes, if need be or no."
+            raise InvalidInputError({f"slot_{slot_id}": message})
     return {slot_id: PollAnswer(word) for slot_id, word in answers.items()}
 
 
 def _cluster_of(work: Asked) -> int:
     if work.caller.actor.cluster_id is None:
         raise NotAllowedError(
-            "A poll counts one voice per cluster, and I do not know which cluster you "
-            "speak for. Please ask the chair or the secretariat to enter it: they "
-            "find you under /sig members."
+            "Polls count one vote per cluster, and I don't know which cluster you "
+            "represent. Please ask the chair or secretariat to set it in /sig members."
         )
     return work.caller.actor.cluster_id

@@ -1,8 +1,7 @@
-"""Plans what is said about a poll, and says it: reminders, the end, the result.
+"""Plan and load a poll's messages: reminders, closing and the result.
 
-Everything is a row of the outbox, so a restart loses nothing and says nothing twice.
-The keys of reminders and of the end carry the deadline: with another deadline they
-are others.
+All are outbox rows, so a restart loses and repeats nothing. The keys of the reminders
+and the closing messages contain the deadline, so a new deadline gets new ones.
 """
 
 import uuid
@@ -28,7 +27,7 @@ _REMINDED_BEFORE = timedelta(days=1)
 _PLANNED = (MessageKind.POLL_REMINDER, MessageKind.POLL_OVER, MessageKind.POLL_RESULT)
 _TO_CHAIRS = {MessageKind.POLL_RESULT, MessageKind.POLL_RESULT_REFRESH}
 _SENT = (MessageState.SENT, MessageState.CLAIMED)
-# A word about a zone that reaches somebody later than this is of no use.
+# How long a notification of a time zone change stays useful.
 _USEFUL = timedelta(days=7)
 
 
@@ -41,10 +40,10 @@ def announce(work: Work, poll: Poll) -> None:
 
 
 def changed(work: Work, poll: Poll, verb: str) -> None:
-    """Log a step, plan anew what is said, and show how the poll stands now.
+    """Log a change, replan the poll's messages and refresh its posts.
 
-    It is shown in the channel, and in the results of the chairs. Each change has a row
-    of its own: one that waits already may be rendered before this change is saved.
+    Those are the channel post and the chairs' results. Each change gets its own row,
+    because a pending one may be rendered before this change is committed.
     """
     work.log(verb, "poll", poll.id)
     _replan(work, poll)
@@ -58,7 +57,7 @@ def changed(work: Work, poll: Poll, verb: str) -> None:
 
 
 def tell_zone(work: Work, poll: Poll) -> None:
-    """Tell those who answered that the times are in another zone than they saw."""
+    """Notify everyone who has voted that the time zone has changed."""
     answered, kind = rows.answerers(work.session, poll.id), MessageKind.POLL_ZONE
     wanted = [
         Due(
@@ -75,11 +74,11 @@ def tell_zone(work: Work, poll: Poll) -> None:
 
 @settles
 def for_message(work: Work, message: Message) -> Board | None:
-    """Return the poll that a message speaks of, or None when its reason is gone.
+    """Load a message's poll, or return None if the message is obsolete.
 
-    What is due at the deadline closes the poll: it is in the outbox since the poll
-    was opened, so it needs nobody to press anything, and no other clock. A message is
-    sent when it is due or later, so that is in the past.
+    Loading a message that is due at the deadline also closes the poll. That message is
+    enqueued when the poll opens and is never sent early, so no separate timer is
+    needed.
     """
     poll = rows.lock(work.session, work.sig.id, message.object_id)
     if poll.at(work.now) != poll:
@@ -92,17 +91,17 @@ def for_message(work: Work, message: Message) -> Board | None:
     return replace(board(work, poll), may_lead=may_lead, may_answer=poll.is_open)
 
 
-# The message in the channel that shows the poll.
+# Finds the poll's channel post.
 announcement_of = earlier(lambda message: _channel_key(message.object_id))
-# The result that a chair got, of which a message tells the news.
+# Finds the result sent to a chair, which a refresh message updates.
 result_of = earlier(lambda message: message.key.partition("|")[0])
 
 
 def board(work: Work, poll: Poll) -> Board:
-    """Return a poll with its counts, as whoever asks sees it, or else everybody."""
+    """Return a poll with its tally, and the caller's permissions if there is one."""
     seats = seats_of(work)
     counted = _count(work, poll, seats)
-    found = Board(
+    view = Board(
         sig_id=work.sig.id,
         poll=poll.at(work.now),
         tally=counted,
@@ -112,27 +111,24 @@ def board(work: Work, poll: Poll) -> Board:
         meeting_ref=label(Kind.MEETING, poll.meeting) if poll.meeting else "",
     )
     if not isinstance(work, Asked):
-        return found
+        return view
     votes = work.may(Permission.ANSWER_POLL) and bool(work.caller.actor.cluster_id)
-    return replace(found, may_lead=work.may(Permission.POLL_DATES), may_answer=votes)
+    return replace(view, may_lead=work.may(Permission.POLL_DATES), may_answer=votes)
 
 
 def to_remind(work: Work, poll: Poll, members: Iterable[Member]) -> list[Member]:
-    """Return who is asked again: of each cluster that is silent, the one who votes."""
+    """Return the representative of each cluster that has not voted."""
     seats = seats_of(work)
     return seats.to_ask(_count(work, poll, seats).silent, members)
 
 
 def zones_of(work: Work) -> Mapping[str, int]:
-    """Return how many of those who may answer live in each zone.
-
-    Of whom nobody knows where, they live in the group's home zone.
-    """
+    """Count the eligible voters by time zone, defaulting to the group's own."""
     return Counter(each.zone or work.sig.zone for each in _voices(work))
 
 
 def _is_true(work: Work, message: Message, poll: Poll) -> bool:
-    """Whether a message is still true when it is sent."""
+    """Whether a message still applies at the time it is sent."""
     members, user_id = work.roster(), message.recipient
     reader = next((each for each in members if each.person.user_id == user_id), None)
     match message.kind:
@@ -151,7 +147,7 @@ def _is_true(work: Work, message: Message, poll: Poll) -> bool:
 
 
 def _replan(work: Work, poll: Poll) -> None:
-    """Plan reminders, the end and the result anew; doing it again changes nothing."""
+    """Replan the reminders, closing and result messages. Idempotent."""
     poll, members = poll.at(work.now), work.roster()
     wanted = [*_reminders(work, poll, members)] if poll.is_open else []
     wanted += [] if poll.is_ended else _ends(work, poll, members)
@@ -160,25 +156,25 @@ def _replan(work: Work, poll: Poll) -> None:
 
 
 def _reminders(work: Work, poll: Poll, members: Iterable[Member]) -> Iterator[Message]:
-    """Yield one word to each, a day before the deadline.
+    """Yield one reminder per representative, a day before the deadline.
 
-    Who hears of a poll, or of more time, less than a day before is not reminded.
+    There is none if the poll was opened or extended less than a day before it.
     """
     kind, ends = MessageKind.POLL_REMINDER, poll.deadline_at
-    said = outbox.MESSAGES.all(work.session, object_id=poll.id, kind=kind)
+    planned = outbox.MESSAGES.all(work.session, object_id=poll.id, kind=kind)
     for each in to_remind(work, poll, members):
         key = f"poll:{poll.id}:reminder:{int(ends.timestamp())}:{each.person.id}"
         at = work.sig.when_awake(ends - _REMINDED_BEFORE, each.person.zone)
-        if at > work.now or key in {message.key for message in said}:
+        if at > work.now or key in {message.key for message in planned}:
             due = Due(key=key, due_at=at, not_after=ends)
             yield due.message(kind, work.sig, poll.id, each.person.user_id)
 
 
 def _ends(work: Work, poll: Poll, members: Iterable[Member]) -> Iterator[Message]:
-    """Yield what happens at the deadline: the channel's count, the chairs' result.
+    """Yield the messages due at the deadline: the final count and the result.
 
-    Those who lead get it in their private channel, or each of them where there is
-    none.
+    The result goes to the chairs' private channel or, if there is none, to each of
+    them.
     """
     sig, stamp = sigs.get(work.session, work.sig.id), int(poll.deadline_at.timestamp())
     readers = {"chairs": sig.chairs_channel_id}
@@ -198,7 +194,7 @@ def _count(work: Work, poll: Poll, seats: Seats) -> Tally:
 
 
 def _voices(work: Work) -> list[Person]:
-    """Return those who may answer: active people who speak for a cluster."""
+    """Return the eligible voters: active cluster representatives."""
     return [
         each.person
         for each in work.roster()
@@ -209,7 +205,7 @@ def _voices(work: Work) -> list[Person]:
 
 
 def _leads(member: Member) -> bool:
-    """Whether somebody hears of the result and decides."""
+    """Whether a member receives the result and may decide."""
     return member.is_active and member.place.role in Permission.POLL_DATES.roles
 
 
