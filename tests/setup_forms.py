@@ -33,7 +33,7 @@ def fill(person, values):
 
 def change(slack, person, part):
     """Open a part of the settings, from their overview."""
-    person.press(person.view, "Change", value=str(part))
+    person.press(person.view, "Edit", value=str(part))
     slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
 
 
