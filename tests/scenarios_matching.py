@@ -13,6 +13,7 @@ from scenarios_forms import seen
 CHANNEL = "CSIG"
 TEXT = "A hospital that tries our remote ECG service for six months"
 FITTING = "Test beds for remote monitoring in two hospitals, nurses included"
+MATCHES = "Matching offers and requests"
 
 
 def seated(slack, convenor):
@@ -47,11 +48,11 @@ def state(slack, person, kind, text, **values):
     person.fill({"kind": kind, "theme": "telehealth", "text": text} | values)
     outcome = person.submit()
     assert outcome.errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "Saved until"))
+    slack.wait_until(lambda: seen(person, CHANNEL, "Saved and open until"))
 
 
 def match(slack, person):
-    before = len(seen(person, CHANNEL, "that fit"))
+    before = len(seen(person, CHANNEL, MATCHES))
     person.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, "that fit")) > before)
-    return seen(person, CHANNEL, "that fit")[-1]
+    slack.wait_until(lambda: len(seen(person, CHANNEL, MATCHES)) > before)
+    return seen(person, CHANNEL, MATCHES)[-1]

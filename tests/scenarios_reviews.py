@@ -40,7 +40,7 @@ def told(person, words):
     return seen(person, f"D{person.id.removeprefix('U')}", words)
 
 
-def review(slack, person, answers, words="Would you", *, remarks=None):
+def review(slack, person, answers, words="Could you", *, remarks=None):
     """Open the form from the newest direct message with these words and send it."""
     slack.wait_until(lambda: told(person, words))
     person.press(told(person, words)[-1], "Review")
