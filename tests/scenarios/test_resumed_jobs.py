@@ -5,12 +5,14 @@ from datetime import timedelta
 
 import pytest
 from clocks import Clock
+from printed_paper import photo
 from sqlmodel import select
 
 from bot.domain.jobs import MAX_ATTEMPTS
 from bot.jobs import job as requests
 from bot.jobs.leases import JobLeases
 from storage.tables import JobRow
+from templates.jobs import INTERRUPTED
 from templates.privacy import SEND, SENDING, SHOW
 from templates.spreadsheets import TAKE
 
@@ -209,3 +211,21 @@ def test_only_one_process_takes_a_job_over(database, clock):
     assert not first.note(job.key)
     first.finish(job.key)
     assert second.note(job.key)
+
+
+def test_an_interrupted_image_upload_is_reported(slack, convenor, start):
+    chair = slack.person("UCHAIR")
+    chair.command("/whitepaper", "logo", channel="CSIG")
+    slack.wait_until(lambda: chair.view)
+    chair.fill({"file": [chair.new_file("logo.jpg", photo())], "alt": "Our logo"})
+    convenor.deps.slow.shutdown()  # as when the process is told to stop
+    chair.submit()
+    wait_for(lambda: stored(convenor))
+    convenor.close()
+
+    second = start()
+    slack.wait_until(lambda: not second.problems())
+    second.tick()
+
+    wait_for(lambda: not stored(second))
+    assert [each.text for each in chair.messages("CSIG")].count(INTERRUPTED) == 1
