@@ -1,0 +1,22 @@
+"""One search index for all records; pausing a person's messages."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from storage.migrations import growing
+
+revision = "0021"
+down_revision = "0020"
+
+
+def upgrade() -> None:
+    # ``storage.migrate`` builds the new index after the last migration. The old one is
+    # no longer updated, so it must not keep any text. Its table stays because the
+    # previous release writes to it during a rolling update.
+    op.execute("DELETE FROM practice_search")
+    with growing.more("person") as table:
+        table.empty(sa.Date(), "paused_until")
+
+
+def downgrade() -> None:
+    growing.drop("person", "paused_until")

@@ -1,0 +1,207 @@
+"""Queries of the search index; both databases return the same hits in the same order.
+
+Neither ``bm25`` nor ``ts_rank`` is used: they rank differently, and they unpack every
+matching document. Ranking here needs only the lists of documents that have each token.
+
+Values are bound, and tokens contain only ASCII letters and digits (``words.fold``).
+"""
+# ruff: noqa: S608 - the statements are built from constants
+
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise, product
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.search import RecordKind, Scope, Zone
+from bot.domain.search.similarity import Variant
+from bot.domain.words import SearchQuery
+from storage.search.indexing import state_name
+
+_ZONE_WEIGHTS = {Zone.TITLE: 1.0, Zone.SUMMARY: 0.75, Zone.FACTS: 0.7, Zone.BODY: 0.5}
+# How many index entries a search for nearest matches may read. In a large group the
+# commonest words are left out, which carry the least weight anyway.
+_MAX_POSTINGS = 4000
+_RETIRED_WEIGHT = 0.6
+# A record with this many distinct words scores half as much as a very short one.
+_HALVING_SIZE = 1500
+_MIN_SHARE_OF_BEST = 0.4
+# PostgreSQL underestimates the cost of unpacking a tsvector, and would scan the table.
+_USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off"
+_COLUMNS = "d.kind, d.record_id, d.revision"
+_NEWEST_FIRST = "d.day DESC, d.kind, d.record_id DESC"
+
+
+class Match(NamedTuple):
+    """Identifies a matching document."""
+
+    kind: str
+    record_id: int
+    revision: int
+
+
+class Searcher:
+    """Runs the queries of one search, within what the user may read."""
+
+    def __init__(self, session: Session, scope: Scope) -> None:
+        self._connection, self._scope = session.connection(), scope
+        self._is_sqlite = self._connection.dialect.name == "sqlite"
+        self._in_scope = _condition(scope)
+        if not self._is_sqlite:
+            self._connection.exec_driver_sql(_USE_INDEXES)
+
+    def exact(self, query: SearchQuery, limit: int) -> set[Match]:
+        """Return up to ``limit`` records that have every word, in no order."""
+        return set(self._matches(self._within(query, Zone.BODY), "", limit))
+
+    def ranked(self, query: SearchQuery, limit: int) -> list[Match]:
+        """Return the best records that have every word.
+
+        First come those with all words in the title, then within title and summary, and
+        so on, newest first in each tier; retired records come last. Each tier is read
+        only if the earlier ones did not fill the page.
+        """
+        tiers = [self._within(query, zone) for zone in Zone]
+        but_not = "NOT" if self._is_sqlite else "& !"
+        tiers[1:] = [f"({b}) {but_not} ({a})" for a, b in pairwise(tiers)]
+        matches: list[Match] = []
+        for retired, tier in product(("NOT", ""), tiers):
+            if len(matches) < limit:
+                rest = f"AND {retired} d.is_retired ORDER BY {_NEWEST_FIRST}"
+                matches += self._matches(tier, rest, limit - len(matches))
+        return matches
+
+    def vocabulary(
+        self, fragments: Collection[str], words: Collection[str]
+    ) -> tuple[Mapping[str, int], int]:
+        """Return document counts for these words and for those with these fragments.
+
+        The second value is the number of documents in the group.
+        """
+        listed = "SELECT value AS word FROM json_each(:words)"
+        if not self._is_sqlite:
+            listed = "SELECT json_array_elements_text(CAST(:words AS json)) AS word"
+        rows = self._run(
+            f"SELECT d.word, d.documents FROM {self._matching('search_word', ':query')} "
+            "WHERE d.sig_id = :sig_id UNION ALL "
+            f"SELECT d.word, d.documents FROM ({listed}) w "
+            "CROSS JOIN search_word d WHERE d.word = w.word AND d.sig_id = :sig_id "
+            "UNION ALL SELECT '', count(*) FROM search_document WHERE sig_id = :sig_id",
+            query=self._any(map(self._token, sorted(fragments))),
+            words=json.dumps(sorted(words)),
+        )
+        counts = {row[0]: row[1] for row in rows}
+        return counts, counts.pop("")
+
+    def nearest(self, variants: Sequence[Variant], limit: int) -> list[Match]:
+        """Return the records that score highest, summing each term's best match."""
+        probes = [
+            [each.term, self._token(f"{zone}{each.word}"), round(1000 * each.weight * w)]
+            for each in _affordable(variants)
+            for zone, w in _ZONE_WEIGHTS.items()
+        ]
+        if self._is_sqlite:
+            source = (
+                "(SELECT json_extract(value, '$[0]') AS term, "
+                "json_extract(value, '$[1]') AS token, "
+                "json_extract(value, '$[2]') AS weight FROM json_each(:probes)) p "
+                "CROSS JOIN"
+            )
+        else:
+            source = (
+                "(SELECT value ->> 0 AS term, value ->> 1 AS token, "
+                "CAST(value ->> 2 AS integer) AS weight "
+                "FROM json_array_elements(CAST(:probes AS json))) p CROSS JOIN LATERAL"
+            )
+        document = f"{_COLUMNS}, d.day, d.size, d.is_retired"
+        rows = self._run(
+            f"SELECT {_COLUMNS}, sum(d.weight) * {_HALVING_SIZE}.0 "
+            f"/ ({_HALVING_SIZE} + d.size) "
+            f"* CASE WHEN d.is_retired THEN {_RETIRED_WEIGHT} ELSE 1 END AS score "
+            f"FROM (SELECT {document}, max(p.weight) AS weight FROM {source} "
+            f"{self._matching('search_document', 'p.token')} WHERE {self._in_scope} "
+            f"GROUP BY {document}, p.term) d "
+            f"GROUP BY {document} ORDER BY score DESC, {_NEWEST_FIRST} LIMIT :limit",
+            probes=json.dumps(probes),
+            limit=limit,
+        )
+        least = _MIN_SHARE_OF_BEST * float(rows[0].score) if rows else 0
+        return [Match(*row[:3]) for row in rows if row.score >= least]
+
+    def _matches(self, query: str, rest: str, limit: int) -> list[Match]:
+        rows = self._run(
+            f"SELECT {_COLUMNS} FROM {self._matching('search_document', ':query')} "
+            f"WHERE {self._in_scope} {rest} LIMIT :limit",
+            query=query,
+            limit=limit,
+        )
+        return list(map(Match._make, rows))
+
+    def _matching(self, table: str, query: str) -> str:
+        """Return a FROM clause of the matching rows as ``d``, read from the index."""
+        if self._is_sqlite:  # CROSS JOIN fixes the order of the tables
+            return f"{table}_fts({query}) f CROSS JOIN {table} d ON d.id = f.rowid"
+        # OFFSET stops the planner from choosing another index.
+        condition = f"tokens @@ CAST({query} AS tsquery)"
+        return f"(SELECT * FROM {table} WHERE {condition} OFFSET 0) d"
+
+    def _within(self, query: SearchQuery, last: Zone) -> str:
+        """Return the query for all words, in any zone up to ``last``."""
+        zones = [zone for zone in Zone if zone <= last]
+        return (" AND " if self._is_sqlite else " & ").join(
+            self._any(
+                self._token(f"{zone}{word}", is_prefix=word == query.prefix)
+                for zone in zones
+            )
+            for word in query.words
+        )
+
+    def _token(self, token: str, *, is_prefix: bool = False) -> str:
+        if self._is_sqlite:
+            return f'"{token}"' + " *" * is_prefix
+        return f"'{token}'" + ":*" * is_prefix
+
+    def _any(self, tokens: Iterable[str]) -> str:
+        return f"({(' OR ' if self._is_sqlite else ' | ').join(tokens)})"
+
+    def _run(self, statement: str, **values: Any) -> Sequence[sa.Row[Any]]:
+        scope = self._scope
+        values |= {"sig_id": scope.sig_id, "person_id": scope.reach.person_id}
+        return self._connection.execute(sa.text(statement), values).all()
+
+
+def _affordable(variants: Sequence[Variant]) -> Iterator[Variant]:
+    """Yield the heaviest variant, and as many others as ``_MAX_POSTINGS`` allows."""
+    spent = 0
+    for each in variants:
+        if not spent or spent + each.documents <= _MAX_POSTINGS:
+            spent += each.documents
+            yield each
+
+
+def _condition(scope: Scope) -> str:
+    """Return the SQL condition that the user may read document ``d``."""
+    states = _literals(sorted(map(state_name, scope.reach.others)))
+    # Of a practice, the newest version that they may read.
+    is_own = "d.record_id IN (SELECT id FROM practice WHERE author_id = :person_id)"
+    readable = (
+        f"CASE WHEN d.newer_state = '' THEN d.state IN ({states}) OR {is_own} "
+        f"ELSE d.state IN ({states}) AND d.newer_state NOT IN ({states}) "
+        f"AND NOT {is_own} END"
+    )
+    kinds = ["false"]
+    for kind in sorted(scope.kinds):
+        condition = f"d.kind = '{kind}'"
+        if kind in scope.only:
+            ids = ", ".join(f"{each:d}" for each in (0, *scope.only[kind]))
+            condition += f" AND d.record_id IN ({ids})"
+        if kind is RecordKind.PRACTICE:
+            condition += f" AND {readable}"
+        kinds.append(condition)
+    return f"d.sig_id = :sig_id AND ({' OR '.join(kinds)})"
+
+
+def _literals(values: Iterable[str]) -> str:
+    return ", ".join(f"'{each}'" for each in values)
