@@ -13,8 +13,8 @@ from sqlmodel import Session
 from bot.domain.clock import system_clock
 from bot.domain.errors import NotSavedError, UnavailableError
 from storage.engines import WRITING, make_engine, printable, read_url
-from storage.practices.indexing import index_missing
-from storage.tables import metadata
+from storage.search import indexing
+from storage.tables import metadata, search
 from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
@@ -74,6 +74,7 @@ def replace(
     """Begin anew with a schema, ``fill`` it, bring it up to date; all or nothing."""
     with _changing(database_url) as connection:
         rest = " CASCADE" if connection.dialect.name == "postgresql" else ""
+        search.drop(connection)
         for name in (*metadata.tables, WORDS, _VERSION.name):
             connection.exec_driver_sql(f'DROP TABLE IF EXISTS "{name}"{rest}')
         _migrate(connection, revision)
@@ -120,15 +121,19 @@ def _migrate(connection: sa.Connection, to: str, *, is_back: bool = False) -> No
     settings = config.Config(attributes={"connection": connection})
     settings.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))
     settings.set_main_option("path_separator", "os")
+    # SQLite alters a table by copying it, which would lose the index's triggers.
+    if is_back or revision_of(connection) != head():
+        search.drop(connection)
     try:
         (command.downgrade if is_back else command.upgrade)(settings, to)
     except util.CommandError as error:
         raise UnavailableError(_NEWER) from error
     _check_references(connection)
+    if revision_of(connection) == head() and not search.exists(connection):
+        search.create(connection)
     if to == "head":
-        # Practices may have been stored before there was a search.
         with Session(connection) as session:
-            index_missing(session)
+            indexing.refresh(session)
 
 
 @contextmanager

@@ -61,6 +61,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
         "notice_version": "the privacy notice is shown again",
         "notice_seen_at": "the privacy notice is shown again",
         "is_reminded": "what somebody chose for their own reminders; personal",
+        "paused_until": "how long someone paused their messages; personal",
         "key": "a person has a key in each group",
     },
     "practice": _LOCKED

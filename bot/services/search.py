@@ -19,7 +19,8 @@ from bot.domain.search import (
 from bot.domain.text import normalise_line
 from bot.domain.words import SearchQuery, parse_query
 from bot.services.callers import Caller, require_access
-from bot.services.practices import chosen_ids, reach_of
+from bot.services.practices.choosing import let_pass
+from bot.services.practices.reading import reach_of
 from bot.services.work import Asked
 from storage.database import Database
 from storage.search import indexing, records

@@ -15,6 +15,7 @@ from storage.mapping import record_of
 from storage.privacy import finding, redacting, register
 from storage.privacy.finding import OUTBOX
 from storage.privacy.register import PERSON
+from storage.search import indexing
 from storage.statements import update_rows
 from storage.tables import (
     ClusterRow,
@@ -59,6 +60,7 @@ def erase(
     if signs.account:
         redacting.replace_account(session, sig_id, signs.account, f"X{pseudonym}")
     _drop_if_nowhere(session, sig_id, person)
+    indexing.refresh(session)
     session.expire_all()
     team = session.get_one(SigRow, sig_id).team_id
     session.add(
@@ -85,6 +87,7 @@ def erase_group(session: Session, sig_id: int) -> None:
         run(sa.delete(table).where(register.of_group(table, sig_id)))
     for person in people:
         _drop_if_nowhere(session, sig_id, person)
+    indexing.refresh(session)
     session.add(ErasureRow())
 
 

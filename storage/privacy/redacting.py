@@ -9,9 +9,9 @@ from sqlmodel import Session
 from bot.domain.privacy import Signs
 from bot.domain.text import digest
 from bot.domain.whitepaper import EditionState
-from storage.practices.indexing import index_missing, reindex
 from storage.privacy import register
 from storage.privacy.register import Condition
+from storage.search import indexing
 from storage.statements import delete_rows
 from storage.tables import PracticeSearchRow
 from storage.tables.personal import Holds
@@ -20,7 +20,6 @@ from storage.tables.personal import Holds
 _SUMMED = {"body", "markdown"}
 _ROWS_PER_BATCH = 100
 _WHOLE_PAPERS = {"edition", "paper_import"}  # one row is a batch
-_NAMED_IN_SEARCH_INDEX = {"theme", "network", "organisation"}
 
 
 class RowVersion(NamedTuple):
@@ -65,11 +64,11 @@ def redact(session: Session, sig_id: int, batch: Batch, signs: Signs) -> None:
     where = _within(batch) & _editable(table, sig_id)
     changed = _replace(session, table, Holds.SAID, where, signs.taken_out)
     if changed and table.name == "practice_revision":
+        # The previous release may have indexed them during a rolling update.
         practices = {row["practice_id"] for row in changed}
         delete_rows(session, PracticeSearchRow, practice_id=practices)
-        index_missing(session)
-    elif changed and table.name in _NAMED_IN_SEARCH_INDEX:
-        reindex(session, sig_id)
+    if changed:
+        indexing.refresh(session)
 
 
 def replace_account(session: Session, sig_id: int, account: str, by: str) -> None:

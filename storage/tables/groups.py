@@ -125,6 +125,7 @@ class PersonRow(Table, WithId, Versioned, table=True):
     notice_version: Made[str | None] = None
     notice_seen_at: datetime | None = None
     is_reminded: bool = True
+    paused_until: date | None = None
 
 
 class MembershipRow(Table, Versioned, table=True):

@@ -25,6 +25,7 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.privacy import Period, Use
+from storage.tables import search
 from storage.tables.columns import (
     Json,
     OfGroup,
@@ -246,5 +247,5 @@ def is_declared(name: str | None, kind: str, _parents: Any) -> bool:
 
     Not at what is made beside the table; FTS5 keeps its words in tables of its own.
     """
-    is_words = kind == "table" and str(name).startswith(WORDS)
+    is_words = kind == "table" and str(name).startswith((WORDS, search.PREFIX))
     return not is_words and (kind, name) != ("index", WORDS_INDEX)

@@ -21,6 +21,10 @@ SIG = (
         Permission.READ_STATUS,
     ),
     Line(
+        "/sig search vouchers",
+        "search practices, minutes, decisions, actions, surveys and the white paper",
+    ),
+    Line(
         "/sig members",
         "list members and guests, and their roles",
         Permission.READ_MEMBERS,

@@ -12,7 +12,7 @@ PRACTICE = (
     Line("/practice list", "list the group's practices"),
     Line(
         "/practice search prescription Estonia",
-        "search practices; takes the same filters as `list`",
+        "search practices; you can add the filters of `list` at the end",
     ),
     Line("/practice show P-7", "read a practice"),
     Line("/practice mine", "list your practices, or continue a draft"),

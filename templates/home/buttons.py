@@ -30,6 +30,8 @@ SCHEDULE = "home_schedule"
 ASK_FOR_PRACTICES = "home_ask_for_practices"
 # Runs the command recognised in a plain-language request, once it is confirmed.
 WISHES = ("home_wish", "home_other_wish")
+# Opens a search result; the button carries the whole command.
+OPEN = "search_open"
 COMMANDS: Mapping[str, str] = {
     NEW_ACTION: "/action",
     PROPOSE: "/practice new",
@@ -44,7 +46,7 @@ COMMANDS: Mapping[str, str] = {
     INBOX: "/practice review",
     SCHEDULE: "/meeting schedule",
     ASK_FOR_PRACTICES: "/sig ask practices about what works well in your region",
-    **dict.fromkeys(WISHES, ""),
+    **dict.fromkeys((*WISHES, OPEN), ""),
 }
 
 

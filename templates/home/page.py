@@ -18,7 +18,7 @@ from slack_sdk.models.views import View
 from bot.domain.home import Home, OwnSection, Page, Part, Screen
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import SectionState
-from templates import forms, options, privacy, rsvps, status
+from templates import search, forms, options, privacy, rsvps, status
 from templates.actions.words import DONE, SHOW, SNOOZE
 from templates.documents.words import long_date
 from templates.forms import note
@@ -72,10 +72,11 @@ def _blocks(screen: Screen, sig: Sig) -> Iterator[Content]:
         yield from row(buttons.start(sig.id))
     elif screen.home.is_unfolded:
         less = button("Less", buttons.BEFORE, Part.REST, 0)
-        yield from (*short.lines(screen.home, less), *_rest(screen.home))
+        yield from (*short.lines(screen.home, less), search.field(sig.id))
+        yield from _rest(screen.home)
     else:
         more = button("More", buttons.AFTER, Part.REST, 1)
-        yield from short.lines(screen.home, more)
+        yield from (*short.lines(screen.home, more), search.field(sig.id))
 
 
 def _choice(groups: Sequence[Sig], chosen: Sig) -> Block:
