@@ -35,6 +35,7 @@ from handlers import (
     reviews,
     rsvps,
     schemes,
+    search,
     shortcuts,
     sigs,
     spreadsheets,
@@ -82,6 +83,7 @@ FEATURES = (
     decisions,
     actions,
     home,
+    search,
     shortcuts,
     greetings,
 )

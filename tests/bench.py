@@ -28,6 +28,7 @@ from bot.domain.practices import LIMITS, Practice
 from bot.domain.sigs import Person
 from bot.services import exchange, practices, whitepaper
 from bot.services.members import Caller
+from bot.services.search import refresh_index, search
 from bot.services.work import Asked
 from storage import exchange as exchange_rows
 from storage import migrate
@@ -40,7 +41,7 @@ from processes import ROOT
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
 Times = list[float]
 # What people type: a word that most practices have, two words, its beginning, a word
-# that few have, letters with accents, what is nowhere.
+# that few have, letters with accents, what is nowhere, mistakes, another language.
 QUERIES = {
     "search: health": "health",
     "search: digital prescription": "digital prescription",
@@ -48,6 +49,12 @@ QUERIES = {
     "search: hospital region Estonia": "hospital region Estonia",
     "search: sähköinen": "sähköinen",
     "search: nowhere": "nowhere",
+    "search: vouchre sheme": "vouchre sheme",
+    "search: elektronisches Rezept Krankenhaus": "elektronisches Rezept Krankenhaus",
+    "search: when did we talk about robots?": "when did we talk about robots?",
+    "search: a sentence of seven content words": (
+        "regional hospitals buying digital services from foreign companies"
+    ),
 }
 ALL = "all of these in turn"
 OUTSIDE = "search: health, by an external member"
@@ -65,14 +72,14 @@ def main() -> None:
             PARTS[part](Path(name), arguments.rounds)
 
 
-def search(folder: Path, rounds: int) -> None:
+def searching(folder: Path, rounds: int) -> None:
     """Find practices among 10,000 by words, and those that one looks like."""
     figures = {"SQLite": found_in(f"sqlite:///{folder}/search.db", rounds)}
     with postgres.server() as server:
         if server:
             with postgres.new_database(server) as url:
                 figures["PostgreSQL"] = found_in(url, rounds)
-    print(f"\n{'among 10,000 practices, ms (p50 / p99)':<44}", end="")
+    print(f"\n{'among 10,000 records, ms (p50 / p99)':<44}", end="")
     print("".join(f"{name:>18}" for name in figures))
     for what in figures["SQLite"]:
         shown = (percentiles(times[what]) for times in figures.values())
@@ -88,6 +95,7 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
         entries = tuple(Entry(value=record_of(PracticeRecord, each)) for each in many)
         document = Document(lists={"practices": entries})
         exchange_rows.save(session, sig.id, document=document)
+    refresh_index(database)
     with database.begin() as session:  # what a server does by itself after a while
         session.connection().exec_driver_sql("ANALYZE")
     gc.collect()
@@ -98,11 +106,11 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
     times = {what: [] for what in (*QUERIES, ALL, OUTSIDE, ALIKE)}
     for number in range(rounds):
         for what, words in QUERIES.items():
-            took = timed(lambda words=words: practices.search(**who, words=words))
+            took = timed(lambda words=words: search(**who, words=words))
             times[what].append(took)
             times[ALL].append(took)
         other = who | {"caller": external}
-        took = timed(lambda other=other: practices.search(**other, words="health"))
+        took = timed(lambda other=other: search(**other, words="health"))
         times[OUTSIDE].append(took)
         content = replace(many[number].content, summary="Quite another summary.")
         if number < SLOW_ROUNDS:
@@ -160,7 +168,7 @@ PARTS = {
     "paper": bench_papers.formats,
     "growth": bench_papers.growth,
     "home": home_tab,
-    "search": search,
+    "search": searching,
     "publications": bench_records.printing,
     "erasing": bench_records.erasing,
 }

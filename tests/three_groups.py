@@ -14,7 +14,6 @@ from sqlmodel import AutoString
 from who_may.building import build
 from who_may.scene import Scene
 
-from storage.practices import indexing
 from storage.tables import metadata
 
 ELSEWHERE = "TELSEWHERE"
@@ -50,8 +49,6 @@ def three(database) -> tuple[Scene, Scene, Scene]:
         connection = session.connection()
         for table, row, sig_id in owned(connection):
             _mark(connection, table, row, words[sig_id])
-        for scene in scenes:
-            indexing.reindex(session, scene.sig.id)
     return scenes
 
 

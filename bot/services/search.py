@@ -19,7 +19,7 @@ from bot.domain.search import (
 from bot.domain.text import normalise_line
 from bot.domain.words import SearchQuery, parse_query
 from bot.services.callers import Caller, require_access
-from bot.services.practices.choosing import let_pass
+from bot.services.practices import chosen
 from bot.services.practices.reading import reach_of
 from bot.services.work import Asked
 from storage.database import Database
@@ -58,15 +58,17 @@ def search(
     """
     require_access(clock, caller)
     kinds, text = split_kinds(words)
-    filters = ""
+    only: dict[RecordKind, list[int]] = {}
     if start := _PRACTICE_FILTERS.search(text):
         text, filters = text[: start.start()], text[start.start() :]
-        kinds = frozenset({RecordKind.PRACTICE})
+        practices = chosen(db, clock, caller, filters=filters).practices
+        only[RecordKind.PRACTICE] = [each.id for each in practices]
+        kinds = frozenset(only)
     query = parse_query(text)
     refresh_index(db)
     with db.read() as session:
         work = Asked.by(caller, session, clock())
-        searcher = Searcher(session, _scope(work, kinds, filters))
+        searcher = Searcher(session, _scope(work, kinds, only))
         offset = max(0, offset)
         exact = searcher.exact(query, max(MAX_COUNT, offset + PAGE) + 1)
         offset = min(offset, max(0, len(exact) - 1) // PAGE * PAGE)
@@ -82,10 +84,10 @@ def search(
         )
 
 
-def _scope(work: Asked, kinds: Collection[RecordKind], filters: str) -> Scope:
-    actor, only = work.caller.actor, {}
-    if filters:
-        only[RecordKind.PRACTICE] = chosen_ids(work, filters)
+def _scope(
+    work: Asked, kinds: Collection[RecordKind], only: dict[RecordKind, list[int]]
+) -> Scope:
+    actor = work.caller.actor
     if actor.role is Role.EXTERNAL:
         only[RecordKind.ACTION] = records.action_ids(work.session, actor.person_id)
         if actor.meetings is not None:

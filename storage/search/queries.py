@@ -98,7 +98,11 @@ class Searcher:
     def nearest(self, variants: Sequence[Variant], limit: int) -> list[Match]:
         """Return the records that score highest, summing each term's best match."""
         probes = [
-            [each.term, self._token(f"{zone}{each.word}"), round(1000 * each.weight * w)]
+            [
+                each.term,
+                self._token(f"{zone}{each.word}"),
+                round(1000 * each.weight * w),
+            ]
             for each in _affordable(variants)
             for zone, w in _ZONE_WEIGHTS.items()
         ]

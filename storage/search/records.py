@@ -109,7 +109,9 @@ def _practices(session: Session, ids: Ids) -> Iterator[SearchRecord]:
         if (sig_id := practice.sig_id) not in labels:
             themes = columns(session, ThemeRow.slug, ThemeRow.label, sig_id=sig_id)
             networks = columns(session, NetworkRow.slug, NetworkRow.name, sig_id=sig_id)
-            labels[sig_id] = Labels(dict(map(tuple, themes)), dict(map(tuple, networks)))
+            labels[sig_id] = Labels(
+                dict(map(tuple, themes)), dict(map(tuple, networks))
+            )
         when = practice.submitted_at or created[practice.id]
         yield practice_record(practice, labels[sig_id], when)
 
@@ -143,7 +145,9 @@ def _minutes(session: Session, ids: Ids) -> Iterator[SearchRecord]:
 
 def _meeting_dates(session: Session, rows: Sequence[Any]) -> Mapping[int, Any]:
     ids = [row.meeting_id for row in rows if row.meeting_id]
-    return dict(map(tuple, columns(session, MeetingRow.id, MeetingRow.starts_at, id=ids)))
+    return dict(
+        map(tuple, columns(session, MeetingRow.id, MeetingRow.starts_at, id=ids))
+    )
 
 
 def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
@@ -152,7 +156,12 @@ def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     for row in rows:
         when = row.decided_on or dates.get(row.meeting_id, row.created_at)
         yield _numbered(
-            RecordKind.DECISION, Kind.DECISION, row, "dissent", title=row.text, when=when
+            RecordKind.DECISION,
+            Kind.DECISION,
+            row,
+            "dissent",
+            title=row.text,
+            when=when,
         )
 
 

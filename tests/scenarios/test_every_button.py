@@ -223,6 +223,11 @@ def _forged(sig_id):
         "home_before": "actions:0",
         "home_after": "actions:10",
         **dict.fromkeys(_OF_HOME, f'{{"g": {sig_id}, "a": "M-1"}}'),
+        **dict.fromkeys(
+            ("search_page_before", "search_page_after", "search_everything"),
+            f'{{"g": {sig_id}, "q": "health", "o": 10}}',
+        ),
+        "search_open": f'{{"g": {sig_id}, "a": "/meeting show M-1"}}',
         "practice_search_before": '{"q": "health", "o": 0}',
         "practice_search_after": '{"q": "health", "o": 5}',
         **dict.fromkeys(

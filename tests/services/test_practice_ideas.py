@@ -10,6 +10,7 @@ from sqlmodel import select
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.outbox import MessageKind
 from bot.domain.practices import Idea, PracticeStatus
+from bot.services.search import search
 from bot.services import practices
 from storage import outbox
 from storage import whitepaper as papers
@@ -51,8 +52,8 @@ def test_an_idea_is_numbered_announced_and_read_by_the_group(board):
     assert said.recipient == "CSIG"
     given = board.database, board.clock, board.people["observer"]
     assert practices.listed(*given) == (idea,)
-    (hit,) = practices.search(*given, words="patient").hits
-    assert hit.practice == idea
+    (hit,) = search(*given, words="patient").hits
+    assert hit.record.practice == idea
     assert practices.chosen(*given, filters="status:idea").practices == (idea,)
 
 

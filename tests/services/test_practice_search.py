@@ -9,13 +9,16 @@ from hypothesis import strategies as st
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Role
 from bot.domain.practices import Declaration, Visibility
-from bot.domain.practices.search import Labels, fold, is_query, passages, words_of
+from bot.domain.practices.search import Labels, passages
+from bot.domain.words import fold, is_query, words_of
+from bot.services import search as service
+from dataclasses import replace
 from bot.domain.sigs import Sig
 from bot.services import practices, themes
 from storage import clusters, sigs
 from storage import themes as theme_rows
-from storage.practices import indexing
-from storage.practices import search as rows
+from storage.search import records
+from bot.domain.search import RecordKind
 
 from factories import NOW, a_content
 from groups import a_caller, the_sample_group
@@ -38,14 +41,20 @@ def chair(database, sig):
     return a_caller(database, sig, Role.CHAIR)
 
 
+def search(database, clock, *, caller, words, offset=0):
+    """Return the exact matches among the practices."""
+    page = service.search(
+        database, clock, caller, words=f"in:practices {words}", offset=offset
+    )
+    return replace(page, hits=tuple(hit for hit in page.hits if hit.is_exact))
+
+
 def found(database, caller, words):
     """Return the names of everything that is found, over all pages."""
-    names, page = [], practices.search(database, clock, caller=caller, words=words)
+    names, page = [], search(database, clock, caller=caller, words=words)
     while len(names) < page.total:
-        page = practices.search(
-            database, clock, caller=caller, words=words, offset=len(names)
-        )
-        names += [hit.practice.ref for hit in page.hits]
+        page = search(database, clock, caller=caller, words=words, offset=len(names))
+        names += [hit.record.ref for hit in page.hits]
     return names
 
 
@@ -73,14 +82,14 @@ def test_both_databases_find_the_same_in_the_same_order(database, chair):
 
 
 def test_eprescription_practices_are_found_by_words_of_any_field(database, chair):
-    with database.read() as session:
-        labels = indexing.labels_of(session, chair.sig.id)
     listed = practices.listed(database, clock, caller=chair)
     about = [each for each in listed if "eprescription" in each.content.themes]
 
     assert len(about) == 5
     for practice in about:
-        texts = [text for _, text in passages(practice, labels) if words_of(text)]
+        with database.read() as session:
+            (record,) = records.load(session, RecordKind.PRACTICE, [practice.id])
+        texts = [record.title, *(e.text for e in record.passages if words_of(e.text))]
         assert len(texts) > 12
         for words in (long_words(text) or text for text in texts):
             assert practice.ref in found(database, chair, words)
@@ -205,8 +214,8 @@ def test_an_accepted_practice_that_is_edited_is_found_as_each_reader_sees_it(
     assert found(database, external, "apiary") == []
     assert found(database, chair, "apiary") == [practice.ref]
     assert found(database, chair, "beehive") == []
-    hit = practices.search(database, clock, caller=external, words="beehive").hits[0]
-    assert hit.practice.content.title == "Beehive journal"
+    hit = search(database, clock, caller=external, words="beehive").hits[0]
+    assert hit.record.practice.content.title == "Beehive journal"
 
 
 def test_what_is_gone_comes_after_everything_else(database, sig, chair):
@@ -279,7 +288,7 @@ def test_signs_of_query_languages_are_harmless(database, chair):
             assert found(database, chair, words) == found(database, chair, plain)
         else:
             with pytest.raises(InvalidInputError):
-                practices.search(database, clock, caller=chair, words=words)
+                search(database, clock, caller=chair, words=words)
 
 
 @settings(
@@ -289,7 +298,7 @@ def test_signs_of_query_languages_are_harmless(database, chair):
 @given(words=st.text(max_size=60))
 def test_whatever_is_typed_is_answered(database, chair, words):
     if is_query(words):
-        page = practices.search(database, clock, caller=chair, words=words)
+        page = search(database, clock, caller=chair, words=words)
         assert len(page.hits) == min(page.total, 10)
 
 
@@ -297,19 +306,19 @@ def test_pages_do_not_repeat_and_one_beyond_the_last_is_the_last(database, chair
     names = found(database, chair, "health")
     assert len(names) == len(set(names)) == 23
 
-    page = practices.search(database, clock, caller=chair, words="health", offset=990)
+    page = search(database, clock, caller=chair, words="health", offset=990)
     assert (page.total, page.offset) == (len(names), 20)
-    assert [hit.practice.ref for hit in page.hits] == names[20:]
-    nothing = practices.search(database, clock, caller=chair, words="bees", offset=10)
+    assert [hit.record.ref for hit in page.hits] == names[20:]
+    nothing = search(database, clock, caller=chair, words="bees", offset=10)
     assert (nothing.total, nothing.offset, nothing.hits) == (0, 0, ())
 
 
 def test_where_counting_stops_all_are_found_page_by_page(database, chair, monkeypatch):
     every = found(database, chair, "health")
-    monkeypatch.setattr(rows, "COUNTED", 4)
+    monkeypatch.setattr(service, "MAX_COUNT", 4)
 
-    first = practices.search(database, clock, caller=chair, words="health")
-    beyond = practices.search(database, clock, caller=chair, words="health", offset=990)
+    first = search(database, clock, caller=chair, words="health")
+    beyond = search(database, clock, caller=chair, words="health", offset=990)
 
     assert (first.total, len(first.hits)) == (11, 10)  # there is another page
     assert found(database, chair, "health") == every

@@ -28,10 +28,10 @@ from bot.services import (
     privacy,
     whitepaper,
 )
+from bot.services.search import search
 from bot.services.upkeep import Upkeep
 from storage import archives, members, sigs
 from storage.database import open_database
-from storage.practices.indexing import reindex
 from storage.privacy import erasing, register
 from storage.privacy.finding import TEXTS
 from storage.statements import update_rows
@@ -363,7 +363,7 @@ def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, 
     assert {*drafts_left} == {*range(11)}
     assert "ller" not in str(dump(database)["sig"])
     assert "Müller" not in normalize("NFC", str(dump(database)) + paper(scene).markdown)
-    assert not scene.do(practices.search, "chair", words="Müller").hits
+    assert not scene.do(search, "chair", words="Müller").hits
 
 
 class Watched:
@@ -383,7 +383,6 @@ def test_externals_do_not_learn_the_cluster_of_an_anonymous_practice(scene):
         run = session.connection().execute
         run(sa.update(TEXTS).values(attribution="anonymous", organisation="A clinic"))
         run(sa.text("UPDATE organisation SET name = 'Quayside ' || id"))
-        reindex(session, scene.sig.id)
 
     def seen_by(who):
         found = (
@@ -396,7 +395,7 @@ def test_externals_do_not_learn_the_cluster_of_an_anonymous_practice(scene):
 
     assert seen_by("external") == {(None, None)}
     assert "Quayside" in str(seen_by("member"))
-    assert not scene.do(practices.search, "external", words="Quayside").hits
+    assert not scene.do(search, "external", words="Quayside").hits
 
 
 def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():

@@ -36,7 +36,9 @@ from bot.domain.practices.beginning import (
 from bot.domain.practices.checks import changed_fields, check_details
 from bot.domain.practices.listing import Filters
 from bot.domain.practices.outside import read
-from bot.domain.practices.search import Found, Labels, hit_of, is_query, parse_query
+from bot.domain.words import is_query
+from templates import search
+from search_pages import a_page
 from bot.domain.practices.texts import with_document
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
@@ -200,9 +202,7 @@ def test_slack_shows_text(arrived):
 
 
 def found_by(text, practice):
-    query = parse_query(" ".join(text[:150].split()[:12]))
-    hit = hit_of(practice, Labels({}, {}), query)
-    return listing.found(Found(query=query, total=1, hits=(hit,)))
+    return search.results(a_page(" ".join(text[:150].split()[:12]), practice))
 
 
 def test_no_cell_of_the_table_is_a_formula_and_every_row_is_whole(arrived):

@@ -1,6 +1,7 @@
 """What each use case asks that App Home is made of, or that keeps forms."""
 
 from who_may.asking import Case, Sifts, Table, Theirs, asks
+from who_may.table_practices import SHOWS
 
 from bot.domain.permissions import Permission
 
@@ -19,6 +20,7 @@ HOME: Table = {
     "first_steps.invite": (
         asks(Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}),
     ),
+    "search.search": (Case(SHOWS, lambda _scene, _who: {"words": "accepted about"}),),
     "inbox.read": (Case(_INBOX),),
     "home.read": (
         Case(

@@ -53,6 +53,7 @@ OTHERS = {
     "practices.collecting.take_in_for": OPERATOR,
     "reports.read_for": OPERATOR,
     "reviews.asked": CHECKED,
+    "search.refresh_index": WORKER,
     "sigs.channels.follow": SLACK,
     "sigs.channels.greet": SLACK,
     "sigs.channels.homes": SLACK,

@@ -127,9 +127,6 @@ READING: Table = {
     "practices.reading.of_group": (
         Case(Helper(words="lets pass what is of the group")),
     ),
-    "practices.reading.search": (
-        Case(SHOWS, lambda _s, _w: {"words": "accepted about"}),
-    ),
     "practices.reading.reach_of": (
         Case(Helper(words="tells which states the caller reads")),
     ),

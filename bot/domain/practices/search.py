@@ -48,7 +48,9 @@ def passages(practice: Practice, labels: Labels) -> Iterator[tuple[str, str]]:
     """Yield the name and text of each searchable field; none is about the author."""
     content = practice.content
     # The form fills in the cluster's name as the organisation.
-    is_giveaway = practice.is_anonymous and content.organisation == practice.cluster_name
+    is_giveaway = (
+        practice.is_anonymous and content.organisation == practice.cluster_name
+    )
     for name in _TEXTS:
         if getattr(content, name) and not (is_giveaway and name == "organisation"):
             yield name, readable_text(content, name)

@@ -1,4 +1,4 @@
-"""Searching practices: folding, questions, and the passage that is shown."""
+"""Search: folding, queries, similar words, and the passage that is shown."""
 
 import re
 from dataclasses import fields
@@ -8,23 +8,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices import Funding, PracticeContent
-from bot.domain.practices.search import (
-    MAX_QUERY,
-    MAX_WORDS,
-    Labels,
-    excerpt,
-    hit_of,
-    is_query,
-    parse_query,
-    passages,
-    terms_of,
-    words_of,
-)
+from bot.domain.practices import Attribution, Funding, PracticeContent
+from bot.domain.practices.search import passages
+from bot.domain.search import RecordKind, Zone, split_kinds
+from bot.domain.search.glossary import related_words
+from bot.domain.search.similarity import fragments, similarity
+from bot.domain.words import MAX_QUERY, MAX_WORDS, excerpt, is_query, parse_query, words_of
+from search_pages import LABELS, hit_of, record_of
 
 from factories import a_content, a_practice
 
-LABELS = Labels({"eprescription": "ePrescription and medication"}, {"net": "ScanBalt"})
 
 
 def test_accents_capitals_scripts_and_punctuation_do_not_matter():
@@ -47,17 +40,14 @@ def test_every_text_is_found_by_its_own_words(text):
         query = parse_query(text)
 
         assert set(query.words) <= set(words_of(query.text))
-        assert query.met_by(words_of(query.text)) == set(query.words)
 
 
 @given(st.text("eE-– xéh1'"), st.text("eE-– xéh1'", min_size=1, max_size=20))
-def test_the_fast_count_of_words_leaves_none_out(text, typed):
-    if is_query(typed):
-        query = parse_query(typed)
+def test_the_quick_test_for_words_misses_no_passage(text, typed):
+    if is_query(typed) and set(parse_query(typed).words) & set(words_of(text)):
+        content = PracticeContent(title="Title", summary="Summary", evidence=text)
 
-        counted = len(query.met_by(words_of(text)))
-        assert query.count_in(text, more_than=0) == counted
-        assert query.count_in(text, more_than=counted) in {0, counted}
+        assert hit_of(a_practice(content=content), typed).field == "evidence"
 
 
 @given(st.text())
@@ -74,11 +64,11 @@ def test_a_word_of_three_thousand_letters_is_found_by_its_beginning():
 @pytest.mark.parametrize(
     ("typed", "said"),
     [
-        pytest.param("", "What shall I look for?", id="nothing"),
-        pytest.param("?!*", "In “?!*” there is no word", id="punctuation"),
-        pytest.param("x" * 201, "That is 201 characters", id="long"),
-        pytest.param(" ".join("abcdefghijklm"), "That is 13 words", id="many words"),
-        pytest.param("\u0301" * 150, "there is no word", id="accents alone"),
+        pytest.param("", "Enter a few words", id="nothing"),
+        pytest.param("?!*", "Enter a few words", id="punctuation"),
+        pytest.param("x" * 201, "up to 200 characters", id="long"),
+        pytest.param(" ".join(map(str, range(13))), "up to 12", id="many words"),
+        pytest.param("\u0301" * 150, "Enter a few words", id="accents alone"),
     ],
 )
 def test_what_cannot_be_searched_is_answered_with_what_to_do(typed, said):
@@ -87,21 +77,24 @@ def test_what_cannot_be_searched_is_answered_with_what_to_do(typed, said):
 
 
 def test_the_last_word_may_be_a_beginning_when_it_says_something():
-    assert parse_query("digital presc").is_open
-    assert not parse_query("vitamin a").is_open
-    assert not parse_query("P-123").is_open
+    assert parse_query("digital presc").prefix
+    assert not parse_query("vitamin a").prefix
+    assert not parse_query("P-123").prefix
     assert MAX_WORDS == 12
 
 
-def test_words_stand_where_they_weigh_most():
+def test_each_word_counts_in_its_most_significant_zone():
     content = a_content(networks=("net",), evidence="Voucher, voucher, VOUCHER.")
-    terms = terms_of(a_practice(content=content, cluster_name="Cluster Alpha"), LABELS)
+    zones = record_of(a_practice(content=content, cluster_name="Cluster Alpha")).zones()
 
-    assert {"digital", "prescriptions", "p7"} <= set(terms.title)
-    assert {"dispense"} <= set(terms.summary)
-    assert {"estonia", "alpha", "scanbalt", "medication"} <= set(terms.facts)
-    assert {"eprescription", "voucher"} <= set(terms.facts)
-    assert {"interactions", "mandate"} <= set(terms.rest)
+    expected = {
+        Zone.TITLE: "digital prescriptions p7",
+        Zone.SUMMARY: "dispense",
+        Zone.FACTS: "estonia alpha scanbalt medication eprescription voucher",
+        Zone.BODY: "interactions mandate",
+    }
+    for zone, words in expected.items():
+        assert {zones[word] for word in words.split()} == {zone}
 
 
 # What is chosen from a list has `/practice list`; the author is not what it is about.
@@ -136,16 +129,15 @@ def test_formatting_is_no_part_of_a_word():
         formatted=("evidence",),
     )
 
-    hit = hit_of(a_practice(content=content), LABELS, parse_query("e-prescription day"))
+    hit = hit_of(a_practice(content=content), "e-prescription day")
     assert hit.field == "evidence"
-    assert next(text for text, is_hit in hit.parts if is_hit) == "e-prescription"
+    assert next(text for text, is_hit in hit.passage if is_hit) == "e-prescription"
 
 
 def test_what_only_describes_the_author_is_not_searched():
     content = a_content(submitter_role="Beekeeper")
-    terms = terms_of(a_practice(content=content, author_name="Somebody"), LABELS)
+    words = record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
 
-    words = {*terms.title, *terms.summary, *terms.facts, *terms.rest}
     assert not words & {"beekeeper", "somebody"}
 
 
@@ -156,14 +148,14 @@ def test_the_passage_with_most_of_the_words_is_shown():
         )
     )
 
-    hit = hit_of(practice, LABELS, parse_query("paper gone"))
+    hit = hit_of(practice, "paper gone")
 
     assert hit.field == "evidence"
-    assert [text for text, is_hit in hit.parts if is_hit] == ["paper", "gone."]
+    assert [text for text, is_hit in hit.passage if is_hit] == ["paper", "gone."]
 
 
 def test_a_hit_in_the_title_alone_shows_the_summary():
-    hit = hit_of(a_practice(), LABELS, parse_query("pharmacies digital"))
+    hit = hit_of(a_practice(), "pharmacies digital")
 
     assert hit.field == "summary"
 
@@ -171,7 +163,7 @@ def test_a_hit_in_the_title_alone_shows_the_summary():
 def test_an_excerpt_shows_what_stands_around_the_hit():
     text = f"{'before ' * 40}the Élan {'after ' * 40}"
 
-    parts = excerpt(text, parse_query("elan"))
+    parts = excerpt(text, {"elan"})
 
     assert parts[0][0].startswith("… before")
     assert parts[1] == ("Élan", True)
@@ -184,8 +176,60 @@ def test_an_excerpt_says_nothing_that_is_not_in_the_text(text, typed):
     if is_query(typed):
         shown = [
             word
-            for part, _ in excerpt(text, parse_query(typed))
+            for part, _ in excerpt(text, set(parse_query(typed).words))
             for word in part.split()
         ]
 
         assert {*shown} <= {*text.split(), "…"}
+
+
+def test_a_question_is_searched_by_its_content_words():
+    assert parse_query("When did we talk about vouchers?").words == ("vouchers",)
+    assert parse_query("IT and AI in care").words == ("it", "ai", "care")
+    assert parse_query("to be").words == ("to", "be")
+
+
+def test_kinds_are_selected_anywhere_in_the_text():
+    kinds, rest = split_kinds("IN:Decision licence in:minutes log-in:failed")
+
+    assert kinds == {RecordKind.DECISION, RecordKind.MINUTES}
+    assert rest.split() == ["licence", "log-in:failed"]
+    with pytest.raises(InvalidInputError, match="in:practices, in:minutes"):
+        split_kinds("licence in:cupboard")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "vouchers voucher",
+        "merging merger",
+        "dorne drone",
+        "hosptial hospital",
+        "diagnostyka diagnostics",
+        "validazione validation",
+        "telemedizinplattform platform",
+    ],
+)
+def test_similar_words_share_a_fragment_and_outrank_unrelated_ones(words):
+    typed, word = words.split()
+
+    assert fragments(typed) & fragments(word)
+    assert similarity(typed, word) > 0.5 > similarity(typed, "meeting")
+
+
+def test_numbers_are_never_similar():
+    assert similarity("2026", "2027") == similarity("p12", "p13") == 0
+
+
+def test_a_compound_is_related_to_each_of_its_parts():
+    assert [each[0] for each in related_words("gesundheitsdaten")] == ["health", "data"]
+    assert "sme" in related_words("companies")[0]
+    assert related_words("beehive") == ()
+
+
+def test_an_anonymous_practice_is_not_found_by_its_cluster_as_its_organisation():
+    content = a_content(organisation="Quayside", attribution=Attribution.ANONYMOUS)
+
+    record = record_of(a_practice(content=content, cluster_name="Quayside"))
+
+    assert "quayside" not in record.zones()

@@ -7,20 +7,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.domain.practices import LIMITS, PracticeStatus
-from bot.domain.practices.search import COUNTED, Found, Labels, hit_of, parse_query
+from bot.domain.search import MAX_COUNT
+from search_pages import a_page
+from templates import search
 from bot.domain.text import normalise_line
 from bot.playground.checks import check_message
 from templates.practices import listing as views
 
-from factories import a_content, a_practice
-
-LABELS = Labels({}, {})
+from factories import NOW, a_content, a_practice
 
 
-def a_page(words, *practices, total=None, offset=0):
-    query = parse_query(words)
-    hits = tuple(hit_of(each, LABELS, query) for each in practices)
-    return Found(query=query, total=total or len(hits), offset=offset, hits=hits)
+
 
 
 def rows(post):
@@ -38,10 +35,10 @@ def buttons(post):
 def test_a_hit_is_marked_beside_the_name_of_its_field():
     practice = a_practice(content=a_content(evidence="Now (2019) *all* drugs, mostly."))
 
-    (row,) = rows(views.found(a_page("drugs", practice)))
+    (row,) = rows(search.results(a_page("drugs", practice)))
 
     assert "*P-7* Digital prescriptions" in row.text.text
-    assert "— 🇪🇪 Estonia, accepted" in row.text.text
+    assert f"{NOW:%-d %B %Y} · accepted" in row.text.text
     assert "_Evidence:_ Now (2019) *\u200ball* *drugs*, mostly." in row.text.text
     assert row.accessory.text.text == "Read"
 
@@ -50,7 +47,7 @@ def test_what_somebody_wrote_pings_nobody():
     nasty = "<!channel> & `@here` *bold* <https://evil.example|click>"
     practice = a_practice(content=a_content(title=nasty, summary=f"{nasty} drugs"))
 
-    post = views.found(a_page("drugs", practice))
+    post = search.results(a_page("drugs", practice))
 
     shown = post.text + str([block.to_dict() for block in post.blocks])
     assert "<!channel>" not in shown
@@ -61,7 +58,7 @@ def test_what_somebody_wrote_pings_nobody():
 def test_a_draft_goes_on_and_a_practice_without_a_title_says_so():
     content = a_content(title="")
     (row,) = rows(
-        views.found(
+        search.results(
             a_page(
                 "paper",
                 a_practice(content=content, number=None, status=PracticeStatus.DRAFT),
@@ -69,46 +66,46 @@ def test_a_draft_goes_on_and_a_practice_without_a_title_says_so():
         )
     )
 
-    assert "*draft* _without a title_ — 🇪🇪 Estonia, a draft" in row.text.text
+    assert "*draft* (untitled)" in row.text.text
     assert row.accessory.text.text == "Continue"
 
 
 def test_the_buttons_keep_the_words_and_the_place():
     practice = a_practice()
-    post = views.found(a_page("päper “x”", *[practice] * 10, total=35, offset=10))
+    post = search.results(a_page("päper “x”", *[practice] * 10, total=35, offset=10))
 
-    assert "*35 practices* with “päper “x””, 11 to 20." in post.text
-    earlier, later = buttons(post)["Earlier"], buttons(post)["Later"]
-    assert views.read_asked(earlier.value) == ("päper “x”", 0)
-    assert views.read_asked(later.value) == ("päper “x”", 20)
+    assert "*35 results* for “päper “x””, 11 to 20." in post.text
+    earlier, later = buttons(post)["Previous"], buttons(post)["Next"]
+    assert search.read_button(earlier.value) == (1, "päper “x”", 0)
+    assert search.read_button(later.value) == (1, "päper “x”", 20)
     assert earlier.action_id != later.action_id
 
 
 def test_the_first_page_has_no_earlier_and_the_last_no_later():
     practice = a_practice()
 
-    assert set(buttons(views.found(a_page("paper", *[practice] * 10, total=11)))) == {
-        "Later"
+    assert set(buttons(search.results(a_page("paper", *[practice] * 10, total=11)))) == {
+        "Next"
     }
     assert set(
-        buttons(views.found(a_page("paper", practice, total=11, offset=10)))
-    ) == {"Earlier"}
-    assert buttons(views.found(a_page("paper", practice))) == {}
+        buttons(search.results(a_page("paper", practice, total=11, offset=10)))
+    ) == {"Previous"}
+    assert buttons(search.results(a_page("paper", practice))) == {}
 
 
 def test_of_very_many_nobody_is_told_how_many():
     practice = a_practice()
-    post = views.found(a_page("paper", *[practice] * 10, total=COUNTED + 1, offset=490))
+    post = search.results(a_page("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490))
 
-    assert "*More than 500 practices* with “paper”, 491 to 500." in post.text
-    assert set(buttons(post)) == {"Earlier", "Later"}
+    assert "*More than 500 results* for “paper”, 491 to 500." in post.text
+    assert set(buttons(post)) == {"Previous", "Next"}
 
 
 def test_nothing_found_says_what_to_try():
-    post = views.found(a_page("bees & <honey>"))
+    post = search.results(a_page("bees & <honey>"))
 
-    assert "no practice with “bees &amp; &lt;honey&gt;”" in post.text
-    assert "`/practice list`" in post.text
+    assert "No results for “bees &amp; &lt;honey&gt;”" in post.text
+    assert "Try other words" in post.text
 
 
 @settings(max_examples=50)
@@ -124,7 +121,7 @@ def test_slack_takes_every_page(texts, more):
     )
     page = a_page("word", *[a_practice(content=content)] * 10, total=99, offset=20)
 
-    check_message(as_slack_gets_it(views.found(page)))
+    check_message(as_slack_gets_it(search.results(page)))
     check_message(as_slack_gets_it(views.offer(more or "x")))
 
 
@@ -140,7 +137,7 @@ def test_free_text_is_offered_as_a_title_and_as_a_search():
     )
     begin, look = buttons(post).values()
     assert views.read_beginning(begin.value).title == "Remote heart check in <villages>"
-    assert views.read_asked(look.value) == ("Remote heart check in <villages>", 0)
+    assert search.read_button(look.value) == (None, "Remote heart check in <villages>", 0)
 
 
 def test_what_is_no_question_is_only_offered_as_a_title():
