@@ -23,7 +23,7 @@ from bot.playground.site import Triggers
 from bot.services import exchange
 from storage.database import Database, open_database
 from storage.migrate import upgrade
-from storage.tables import metadata
+from storage.tables import metadata, search
 
 import postgres
 from factories import NOW
@@ -169,7 +169,8 @@ def _new_postgresql(server: str) -> Iterator[str]:
 @pytest.fixture(scope="session")
 def clear_postgresql(migrated_postgresql) -> Iterator[Callable[[], None]]:
     """Empties the tables."""
-    with postgres.clearing(migrated_postgresql, list(metadata.tables)) as clear:
+    tables = [*metadata.tables, *search.TABLES]
+    with postgres.clearing(migrated_postgresql, tables) as clear:
         yield clear
 
 

@@ -14,7 +14,7 @@ import time_machine
 
 from bot.domain.clock import system_clock
 from storage.database import Database
-from storage.tables import metadata
+from storage.tables import metadata, search
 
 _BEFORE = timedelta(minutes=10)
 _KEPT: dict[tuple[bool, object], tuple[Any, Any]] = {}
@@ -73,7 +73,7 @@ def _keep_rows(database: Database) -> tuple[dict[str, bytes], list[Any]]:
     rows = {}
     with database.read() as session:
         cursor = session.connection().connection.cursor()
-        for name in metadata.tables:
+        for name in (*metadata.tables, *search.TABLES):
             with cursor.copy(f"COPY {name} TO STDOUT (FORMAT binary)") as copying:
                 rows[name] = b"".join(copying)
         return rows, cursor.execute(_COUNTERS).fetchall()

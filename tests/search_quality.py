@@ -3,6 +3,7 @@
 Each line of the file has a query, its language and the right records ("P-3,P-7"),
 separated by tabs. A query counts if a right record is among the first three hits.
 """
+# ruff: noqa: T201 - it reports on the terminal
 
 import sys
 import tempfile

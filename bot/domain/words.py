@@ -7,7 +7,7 @@ treated as words, never as query syntax.
 
 import re
 import unicodedata
-from collections.abc import Set
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
@@ -37,7 +37,7 @@ _STOP_WORDS = """
     decide decided discuss discussed mention mentioned said say talk talked
     auf aus bei das dem den der des die ein eine einen einer fur haben im ist mit und
     uber von vom wann wie wir zu zum zur gesprochen besprochen beschlossen entschieden
-    au aux avec avons d dans de du en et l la le les nous par pour qu quand que sur un
+    au aux avec avons dans de du en et la le les nous par pour qu quand que sur un
     une parle
     al con cuando del el las los para por sobre una y hablamos decidimos
     abbiamo che da dei degli della delle di e gli il nel nella per quando su sul sulla
@@ -133,7 +133,7 @@ def joined_words_of(text: str) -> list[str]:
     return _WORD.findall(folded)
 
 
-def excerpt(text: str, wanted: Set[str]) -> tuple[Span, ...]:
+def excerpt(text: str, wanted: AbstractSet[str]) -> tuple[Span, ...]:
     """Return the text around the first wanted word, or else its beginning."""
     words = text.split()
     matches = (at for at, word in enumerate(words) if _is_match(word, wanted))
@@ -157,7 +157,7 @@ def excerpt(text: str, wanted: Set[str]) -> tuple[Span, ...]:
     return tuple(spans)
 
 
-def _is_match(word: str, wanted: Set[str]) -> bool:
+def _is_match(word: str, wanted: AbstractSet[str]) -> bool:
     return not wanted.isdisjoint(_parts_of(word))
 
 

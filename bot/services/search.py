@@ -27,7 +27,9 @@ from storage.search import indexing, records
 from storage.search.queries import Match, Searcher
 
 _MIN_NEAREST = 3
-_PRACTICE_FILTERS = re.compile(r"(?<!\S)(?:theme|country|cluster|status):", re.I)
+_PRACTICE_FILTERS = re.compile(
+    r"(?<!\S)(?:theme|country|cluster|status):", re.IGNORECASE
+)
 # Practices are not listed: everyone reads their own and the public ones.
 _PERMISSIONS = {
     RecordKind.MINUTES: Permission.READ_MINUTES,

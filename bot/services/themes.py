@@ -15,7 +15,6 @@ from bot.services.registers import Register, added_before
 from bot.services.work import Asked, reads, saves
 from storage import themes as rows
 from storage.database import alone
-from storage.practices.indexing import reindex
 
 _SLUG = 40
 
@@ -62,7 +61,6 @@ def edit(work: Asked, *, record_id: int, version: int, typed: Values) -> Edited[
         if stored.version != version:
             return Edited(stored=stored, typed=changed)
         rows.save_words(session, changed)
-        reindex(session, sig_id)
         work.log("edited", "theme", changed.id)
     if stored.merged_into is None and order != tuple(each.slug for each in active):
         rows.reorder(session, sig_id, order)
@@ -80,7 +78,6 @@ def merge(work: Asked, *, record_id: int, into: str) -> ThemeCard:
     theme = rows.lock(work.session, work.sig.id, record_id)
     if theme.merged_into is None:
         rows.merge(work.session, theme, _target(work, theme, into))
-        reindex(work.session, work.sig.id)
         work.log("merged", "theme", theme.id)
     elif theme.merged_into != into:
         raise InvalidTransitionError(
@@ -98,7 +95,6 @@ def undo_merge(work: Asked, *, record_id: int) -> ThemeCard:
     if theme.merged_into is not None:
         _require_parting(work, theme)
         rows.part(work.session, theme)
-        reindex(work.session, work.sig.id)
         work.log("parted", "theme", theme.id)
     return _card(work, record_id)
 

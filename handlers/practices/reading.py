@@ -25,10 +25,6 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "export", then=_export)
     on.word(COMMAND, "suggest", then=_suggest)
     on.action(listing.BEFORE, listing.AFTER, then=_turn)
-    on.word(COMMAND, "search", "find", then=_search)
-    on.action(
-        listing.WORDS, listing.FOUND_BEFORE, listing.FOUND_AFTER, then=_turn_found
-    )
     on.word(COMMAND, "compare", then=_compare)
     on.action(buttons.COMPARE, then=_compare_pressed)
     on.action(changes.FIRST, changes.SECOND, then=_version)
@@ -101,16 +97,6 @@ def _export(ask: Ask, asked: str) -> None:
         )
 
     ask.send_files(make, files.sending(kind, len(selection.practices)))
-
-
-def _search(ask: Ask, words: str) -> None:
-    ask.tell(listing.found(ask.read(practices.search, words=words)))
-
-
-def _turn_found(ask: Ask) -> None:
-    words, offset = listing.read_asked(ask.value)
-    page = ask.read(practices.search, words=words, offset=offset)
-    ask.tell(listing.found(page), instead=True)
 
 
 def _compare(ask: Ask, typed: str) -> None:

@@ -16,7 +16,6 @@ from storage import sigs
 from storage.conditions import Not
 from storage.mapping import read, record_of, values_of
 from storage.networks import network_ids
-from storage.practices.indexing import index
 from storage.practices.loading import load
 from storage.queries import Query, column, only
 from storage.statements import (
@@ -65,7 +64,7 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     if new is None:
         existing = load(session, sig_id=practice.sig_id, form=nonce)
         return only(existing, "There is no such draft.")
-    return _add_text(session, replace(practice, id=new), is_new=True)
+    return _add_text(session, replace(practice, id=new))
 
 
 def save_draft(session: Session, practice: Practice) -> Practice:
@@ -131,7 +130,7 @@ def revise(session: Session, before: Practice, after: Practice) -> Practice:
     after = replace(after, id=before.id, revision=before.revision + 1)
     changes = _workflow(after) | {"revision": after.revision}
     _advance(session, before, changes)
-    return _add_text(session, after, is_new=False)
+    return _add_text(session, after)
 
 
 def by_nonce(session: Session, sig_id: int, nonce: str) -> Practice | None:
@@ -220,12 +219,10 @@ def set_consent(
         insert_record(session, ConsentRow, consent, **owner)
 
 
-def _add_text(session: Session, practice: Practice, *, is_new: bool) -> Practice:
+def _add_text(session: Session, practice: Practice) -> Practice:
     which = {"practice_id": practice.id, "revision": practice.revision}
     text_id = insert_record(session, PracticeRevisionRow, practice.content, **which)
-    stored = _with_links(session, practice, text_id)
-    index(session, stored, is_new=is_new)
-    return stored
+    return _with_links(session, practice, text_id)
 
 
 def _change_draft(
@@ -243,8 +240,7 @@ def _change_draft(
         (text_id,) = column(session, PracticeRevisionRow.id, **which)
         for table in (PracticeThemeRow, PracticeNetworkRow):
             delete_rows(session, table, revision_id=text_id)
-        stored = _with_links(session, practice, text_id)
-    index(session, stored)
+        return _with_links(session, practice, text_id)
     return stored
 
 

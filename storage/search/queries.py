@@ -27,7 +27,7 @@ _MAX_POSTINGS = 4000
 _RETIRED_WEIGHT = 0.6
 # A record with this many distinct words scores half as much as a very short one.
 _HALVING_SIZE = 1500
-_MIN_SHARE_OF_BEST = 0.4
+_MIN_SHARE_OF_BEST = 0.3
 # PostgreSQL underestimates the cost of unpacking a tsvector, and would scan the table.
 _USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off"
 _COLUMNS = "d.kind, d.record_id, d.revision"
@@ -83,8 +83,9 @@ class Searcher:
         listed = "SELECT value AS word FROM json_each(:words)"
         if not self._is_sqlite:
             listed = "SELECT json_array_elements_text(CAST(:words AS json)) AS word"
+        similar = self._matching("search_word", ":query")
         rows = self._run(
-            f"SELECT d.word, d.documents FROM {self._matching('search_word', ':query')} "
+            f"SELECT d.word, d.documents FROM {similar} "
             "WHERE d.sig_id = :sig_id UNION ALL "
             f"SELECT d.word, d.documents FROM ({listed}) w "
             "CROSS JOIN search_word d WHERE d.word = w.word AND d.sig_id = :sig_id "

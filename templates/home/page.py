@@ -18,7 +18,7 @@ from slack_sdk.models.views import View
 from bot.domain.home import Home, OwnSection, Page, Part, Screen
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import SectionState
-from templates import search, forms, options, privacy, rsvps, status
+from templates import forms, options, privacy, rsvps, search, status
 from templates.actions.words import DONE, SHOW, SNOOZE
 from templates.documents.words import long_date
 from templates.forms import note
@@ -51,7 +51,7 @@ _STATES = {
 
 
 def view(screen: Screen, *, notice: str = "") -> View:
-    """Return the Home view; ``notice`` is the last click's result, as escaped mrkdwn."""
+    """Return the Home view; ``notice`` is the last click's result, already escaped."""
     sig = screen.sig
     blocks = blocks_of(_blocks(screen, sig) if sig else _NOWHERE)
     if notice:

@@ -195,7 +195,7 @@ def review(task: Task) -> SectionBlock:
 def poll(asked: Poll, sig_id: int) -> SectionBlock:
     """Show a poll that the user has not answered."""
     text = f"{poll_words.named(asked)}\nCloses {reader_time(asked.deadline_at)}"
-    open_button = button("Reply", poll_words.ANSWER, poll_words.value(asked, sig_id))
+    open_button = button("Vote", poll_words.ANSWER, poll_words.value(asked, sig_id))
     return _row(text, open_button)
 
 

@@ -5,15 +5,14 @@ Free text can be either a search or the title of a new practice.
 
 import json
 from collections.abc import Mapping, Sequence
-from functools import partial
 from typing import Any
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from bot.domain.practices import LIMITS, Practice, PracticeContent
 from bot.domain.practices.listing import Filters
-from bot.domain.practices.search import COUNTED, PAGE, Found, Hit, is_query
 from bot.domain.text import normalise, normalise_line
+from bot.domain.words import is_query
 from templates import pages
 from templates.help import nearest
 from templates.labels import country
@@ -30,19 +29,9 @@ FOUND_AFTER = "practice_search_after"
 WORDS = "practice_search_words"
 BEGIN = "practice_begin_with"
 _COMMAND = "/practice"
-_EXCERPT = 700
 _SHOWN = 200
 # Slack's limit for a button value (https://docs.slack.dev/reference/block-kit).
 _BUTTON = 2000
-_SIGNS = set("*_~`")
-# What is called otherwise where it was found, or is no field.
-_NAMES = {
-    "title_original": "Title in its own language",
-    "stakeholders": "Stakeholders",
-    "organisation": "Organisation",
-    "cluster": "Cluster",
-    "funding": "Funding",
-}
 
 
 def listing(
@@ -123,32 +112,6 @@ def _title(practice: Practice) -> str:
     return cut(title, _TITLE) or "_Untitled_"
 
 
-def found(page: Found) -> Post:
-    """List one page of what was found, each with the words around the first hit."""
-    if not page.hits:
-        return _not_found(page.query.text)
-    asked = f"“{mrkdwn(page.query.text)}”"
-    head = f"*1 practice* with {asked}."
-    if page.total > 1:
-        many = str(page.total) if page.is_counted else f"More than {COUNTED}"
-        head = f"*{many} practices* with {asked}"
-        head += f", {page.offset + 1} to {page.offset + len(page.hits)}."
-    rows = [_hit(hit) for hit in page.hits]
-    lines = (f"*{e.practice.ref}* {_title(e.practice)}" for e in page.hits)
-    actions, value = (FOUND_BEFORE, FOUND_AFTER), partial(_kept, page.query.text)
-    turning = pages.turning(actions, page.offset, page.total, value=value, size=PAGE)
-    return Post.of(head, rows, turning, text="\n".join((head, *lines)))
-
-
-def _not_found(typed: str) -> Post:
-    """Say that nothing was found, and what to try."""
-    return paragraph(
-        f"I found no practice with “{mrkdwn(typed)}”. Try fewer words, or only the "
-        "beginning of one: `presc` finds _prescription_. All words must be there; "
-        "capitals and accents do not matter. `/practice list` shows every practice."
-    )
-
-
 def offer(typed: str) -> Post:
     """Ask whether free text is the title of a new practice or a search."""
     shown = cut(mrkdwn(normalise_line(typed)), _SHOWN)
@@ -178,12 +141,6 @@ def read_beginning(value: str) -> PracticeContent:
     return PracticeContent(title=start[:limit], description=normalise(text))
 
 
-def read_asked(value: str) -> tuple[str, int]:
-    """Read what a button asks for: the words and the place in the list."""
-    asked = read_value(value)
-    return str(asked.get("q", "")), int(asked.get("o", 0))
-
-
 def _kept(text: str, offset: int = 0) -> str:
     """Encode text and an offset as a button value within Slack's length limit."""
     value = ""
@@ -194,22 +151,3 @@ def _kept(text: str, offset: int = 0) -> str:
         if cut(value, _BUTTON) == value:
             break
     return value
-
-
-def _hit(hit: Hit) -> SectionBlock:
-    marked = " ".join(_bold(e) if is_hit else mrkdwn(e) for e, is_hit in hit.parts)
-    where = (
-        marked and f"_{_NAMES.get(hit.field) or words.heading(hit.field)}:_ {marked}"
-    )
-    text = f"{_line(hit.practice)}\n{cut(where, _EXCERPT)}"
-    return section(text, buttons.opening(hit.practice))
-
-
-def _bold(word: str) -> str:
-    """Return the word in bold, its punctuation outside, where Slack would show that."""
-    letters = [at for at, sign in enumerate(word) if sign.isalnum()]
-    start, end = (letters[0], letters[-1] + 1) if letters else (0, 0)
-    core = word[start:end]
-    if not core or _SIGNS & set(word):
-        return mrkdwn(word)
-    return f"{mrkdwn(word[:start])}*{mrkdwn(core)}*{mrkdwn(word[end:])}"

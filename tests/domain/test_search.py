@@ -6,6 +6,7 @@ from dataclasses import fields
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from search_pages import LABELS, hit_of, record_of
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import Attribution, Funding, PracticeContent
@@ -13,11 +14,16 @@ from bot.domain.practices.search import passages
 from bot.domain.search import RecordKind, Zone, split_kinds
 from bot.domain.search.glossary import related_words
 from bot.domain.search.similarity import fragments, similarity
-from bot.domain.words import MAX_QUERY, MAX_WORDS, excerpt, is_query, parse_query, words_of
-from search_pages import LABELS, hit_of, record_of
+from bot.domain.words import (
+    MAX_QUERY,
+    MAX_WORDS,
+    excerpt,
+    is_query,
+    parse_query,
+    words_of,
+)
 
 from factories import a_content, a_practice
-
 
 
 def test_accents_capitals_scripts_and_punctuation_do_not_matter():
@@ -78,7 +84,7 @@ def test_what_cannot_be_searched_is_answered_with_what_to_do(typed, said):
 
 def test_the_last_word_may_be_a_beginning_when_it_says_something():
     assert parse_query("digital presc").prefix
-    assert not parse_query("vitamin a").prefix
+    assert not parse_query("vitamin d3").prefix
     assert not parse_query("P-123").prefix
     assert MAX_WORDS == 12
 
@@ -136,7 +142,9 @@ def test_formatting_is_no_part_of_a_word():
 
 def test_what_only_describes_the_author_is_not_searched():
     content = a_content(submitter_role="Beekeeper")
-    words = record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
+    words = (
+        record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
+    )
 
     assert not words & {"beekeeper", "somebody"}
 

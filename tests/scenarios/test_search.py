@@ -47,7 +47,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
     member.close_view()
 
     first = ask(slack, member, "search Health")
-    assert "*21 results* for “Health”, 1 to 10." in first.text
+    assert "*21 results* for “Health” in practices, 1 to 10." in first.text
     member.press(first, "Next")
     slack.wait_until(lambda: "11 to 20." in answers(member)[-1].text)
     second = answers(member)[-1]
@@ -67,7 +67,7 @@ def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
 
     answer = ask(slack, other, "search heart villages")
 
-    assert "*1 result* for “heart villages”." in answer.text
+    assert "*1 result* for “heart villages” in practices." in answer.text
     assert f"P-1 {STEP_1['title']}" in answer.text.replace("*", "")
 
 
@@ -90,7 +90,7 @@ def test_free_text_becomes_the_beginning_of_a_practice(slack, convenor):
     answer = ask(slack, member, "Remote heart check & more")
 
     slack.faults.duplicate_next()
-    member.press(answer, "Share it as a practice")
+    member.press(answer, "Share as a practice")
     slack.wait_until(lambda: member.view is not None)
 
     assert typed_in(member.view, "what") == "Remote heart check & more"
@@ -101,7 +101,7 @@ def test_free_text_is_looked_for(slack, sample):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "Paperless prescription")
 
-    member.press(answer, "Look for it")
+    member.press(answer, "Search")
     slack.wait_until(lambda: "*1 result* for" in answers(member)[-1].text)
 
     assert names(answers(member)[-1])[0] == "P-23"
@@ -110,7 +110,7 @@ def test_free_text_is_looked_for(slack, sample):
 def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     answer = ask(slack, member, "Beehives on hospital roofs")
-    member.press(answer, "Share it as a practice")
+    member.press(answer, "Share as a practice")
     slack.wait_until(lambda: member.view is not None)
     ask_more(slack, member)
     member.press(member.view, "Save and finish later")
@@ -124,8 +124,6 @@ def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, conv
 
     typed = member.view["state"]["values"]["title"]["value"]["value"]
     assert typed == "Beehives on hospital roofs"
-
-
 
 
 @pytest.mark.parametrize("role", ["UMEMBER", "UCHAIR"])
@@ -152,7 +150,8 @@ def test_the_field_on_home_shows_hits_that_open(slack, sample):
     member.choose(member.home, "Search", "A-3")
     slack.wait_until(lambda: "*1 result* for “A-3”" in str(member.view))
     member.press(member.view, "Open")
-    slack.wait_until(lambda: "A-3" in str(member.view) and "result" not in str(member.view))
+    slack.wait_until(lambda: "*1 result*" not in str(member.view))
+    assert "A-3" in str(member.view)
 
     assert slack.complaints == []
 

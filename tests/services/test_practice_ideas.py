@@ -10,8 +10,8 @@ from sqlmodel import select
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.outbox import MessageKind
 from bot.domain.practices import Idea, PracticeStatus
-from bot.services.search import search
 from bot.services import practices
+from bot.services.search import search
 from storage import outbox
 from storage import whitepaper as papers
 from storage.tables import OutboxRow

@@ -1,6 +1,7 @@
 """Practices found by words: the sample group's, by every reader, on both databases."""
 
 import re
+from dataclasses import replace
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -10,15 +11,14 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Role
 from bot.domain.practices import Declaration, Visibility
 from bot.domain.practices.search import Labels, passages
-from bot.domain.words import fold, is_query, words_of
-from bot.services import search as service
-from dataclasses import replace
+from bot.domain.search import RecordKind
 from bot.domain.sigs import Sig
+from bot.domain.words import fold, is_query, words_of
 from bot.services import practices, themes
+from bot.services import search as service
 from storage import clusters, sigs
 from storage import themes as theme_rows
 from storage.search import records
-from bot.domain.search import RecordKind
 
 from factories import NOW, a_content
 from groups import a_caller, the_sample_group

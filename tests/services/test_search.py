@@ -1,5 +1,6 @@
 """Search across all kinds of records: permissions, freshness and nearest matches."""
 
+import re
 from contextlib import suppress
 from pathlib import Path
 
@@ -101,7 +102,8 @@ def test_deleting_a_person_empties_the_index_without_waiting_for_a_search(scene)
         run("UPDATE meeting_note SET text = 'Thanks to Ines Quayle'")
         run(
             "UPDATE practice_revision SET title = 'Wasps' WHERE practice_id IN "  # noqa: S608
-            f"(SELECT id FROM practice WHERE number IS NULL AND author_id = {author.id})"
+            "(SELECT id FROM practice WHERE number IS NULL "
+            f"AND author_id = {author.id})"
         )
     refresh_index(scene.database)
     assert {"quayle", "wasps", "bees"} <= indexed_words()
@@ -112,7 +114,7 @@ def test_deleting_a_person_empties_the_index_without_waiting_for_a_search(scene)
 
 
 def test_exact_matches_come_first_and_inflections_follow(database, member):
-    page = search(database, clock, member, words="in:practices vouchers")
+    page = search(database, clock, member, words="in:practices hospitals")
 
     flags = [hit.is_exact for hit in page.hits]
     assert flags == sorted(flags, reverse=True)
@@ -120,7 +122,7 @@ def test_exact_matches_come_first_and_inflections_follow(database, member):
     assert len({hit.record.ref for hit in page.hits}) == len(flags)
     for hit in page.hits:
         marked = [text for text, is_match in (*hit.title, *hit.passage) if is_match]
-        assert "voucher" in str(marked).lower()
+        assert re.search("hospital|clinic", str(marked).lower())
 
 
 def test_the_filters_of_the_list_narrow_a_search(database, member):

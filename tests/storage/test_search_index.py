@@ -1,8 +1,9 @@
 """The search index follows every change, whatever code made it."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 from exchange_files import take, the_corpus
-from concurrent.futures import ThreadPoolExecutor
 
 from bot.domain.permissions import Role
 from bot.services.search import refresh_index, search
@@ -45,7 +46,7 @@ def contents(database):
         if database.is_sqlite:
             tokens = "(SELECT tokens FROM {}_fts WHERE rowid = d.id)"
         return [
-            sorted(run(f"SELECT {names}, {tokens.format(table)} FROM {table} d").all())
+            sorted(run(f"SELECT {names}, {tokens.format(table)} FROM {table} d").all())  # noqa: S608
             for table, names in (
                 ("search_document", "kind, record_id, revision, state, day, size"),
                 ("search_word", "sig_id, word, documents"),

@@ -24,6 +24,7 @@ from hostile_texts import (
     assert_slack_shows_text,
 )
 from paper_readers import READERS, folded
+from search_pages import a_page
 
 from bot.domain.clusters import Theme
 from bot.domain.errors import InvalidInputError
@@ -36,12 +37,11 @@ from bot.domain.practices.beginning import (
 from bot.domain.practices.checks import changed_fields, check_details
 from bot.domain.practices.listing import Filters
 from bot.domain.practices.outside import read
-from bot.domain.words import is_query
-from templates import search
-from search_pages import a_page
 from bot.domain.practices.texts import with_document
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
+from bot.domain.words import is_query
+from templates import search
 from templates.practices import asides, cards, changes, files, listing, news
 from templates.practices.form import Form
 

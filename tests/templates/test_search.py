@@ -5,19 +5,16 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from search_pages import a_page
 
 from bot.domain.practices import LIMITS, PracticeStatus
 from bot.domain.search import MAX_COUNT
-from search_pages import a_page
-from templates import search
 from bot.domain.text import normalise_line
 from bot.playground.checks import check_message
+from templates import search
 from templates.practices import listing as views
 
 from factories import NOW, a_content, a_practice
-
-
-
 
 
 def rows(post):
@@ -84,9 +81,9 @@ def test_the_buttons_keep_the_words_and_the_place():
 def test_the_first_page_has_no_earlier_and_the_last_no_later():
     practice = a_practice()
 
-    assert set(buttons(search.results(a_page("paper", *[practice] * 10, total=11)))) == {
-        "Next"
-    }
+    assert set(
+        buttons(search.results(a_page("paper", *[practice] * 10, total=11)))
+    ) == {"Next"}
     assert set(
         buttons(search.results(a_page("paper", practice, total=11, offset=10)))
     ) == {"Previous"}
@@ -95,7 +92,9 @@ def test_the_first_page_has_no_earlier_and_the_last_no_later():
 
 def test_of_very_many_nobody_is_told_how_many():
     practice = a_practice()
-    post = search.results(a_page("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490))
+    post = search.results(
+        a_page("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490)
+    )
 
     assert "*More than 500 results* for “paper”, 491 to 500." in post.text
     assert set(buttons(post)) == {"Previous", "Next"}
@@ -137,12 +136,16 @@ def test_free_text_is_offered_as_a_title_and_as_a_search():
     )
     begin, look = buttons(post).values()
     assert views.read_beginning(begin.value).title == "Remote heart check in <villages>"
-    assert search.read_button(look.value) == (None, "Remote heart check in <villages>", 0)
+    assert search.read_button(look.value) == (
+        None,
+        "Remote heart check in <villages>",
+        0,
+    )
 
 
 def test_what_is_no_question_is_only_offered_as_a_title():
-    assert set(buttons(views.offer("!?"))) == {"Share it as a practice"}
-    assert set(buttons(views.offer("word " * 60))) == {"Share it as a practice"}
+    assert set(buttons(views.offer("!?"))) == {"Share as a practice"}
+    assert set(buttons(views.offer("word " * 60))) == {"Share as a practice"}
 
 
 def test_a_slip_is_offered_as_the_command_that_was_meant():
@@ -152,7 +155,7 @@ def test_a_slip_is_offered_as_the_command_that_was_meant():
 @pytest.mark.parametrize("text", ["short", "word " * 60, "x" * 400])
 def test_a_text_that_is_no_title_is_kept_whole(text):
     content = views.read_beginning(
-        buttons(views.offer(text))["Share it as a practice"].value
+        buttons(views.offer(text))["Share as a practice"].value
     )
 
     assert len(content.title) <= LIMITS["title"]

@@ -7,8 +7,8 @@ triggers a question; the author decides.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from bot.domain.practices.search import joined_words_of
 from bot.domain.practices.values import PracticeContent
+from bot.domain.words import joined_words_of
 
 # Title and summary carry most weight. Organisation and country alone prove nothing,
 # because one hospital can have many practices.

@@ -11,21 +11,21 @@ from functools import lru_cache
 _MIN_PREFIX = 4
 _MIN_INFIX = 5
 _ENTRIES = """
-health healthcare: gesundheit sante salud sanita sanidad salute gezondheid zdrow tervis
-    tervey halsa halso sundhed helse saude veselib sveikat zdrav;
-care: pflege versorgung soin cuidado atencion asistencia assistenza cura cure zorg opiek
-    hoold hoito hoiva vard pleje omsorg;
+health healthcare: gesundheit sante salud sanita sanidad salute gezondheid zdrow
+    tervis tervey halsa halso sundhed helse saude veselib sveikat zdrav;
+care: pflege versorgung soin cuidado atencion asistencia assistenza cura cure zorg
+    opiek hoold hoito hoiva vard pleje omsorg;
 hospital clinic: krankenhaus klinik spital hopita ospedal ziekenhui szpital haigla
     sairaal sjukhus sygehus sykehus slimnic ligonin nemocnic;
 outpatient ambulatory: ambulan ambulator poliklini przychodn oppenvard;
-doctor physician clinician gp: arzt aerzt medecin medico medici huisarts arts lekar arst
-    laakar lakare laege;
+doctor physician clinician gp: arzt aerzt medecin medico medici huisarts arts lekar
+    arst laakar lakare laege;
 nurse: infirmi enfermer verpleeg pielegniar sairaanhoit sjukskot sygeplej;
 patient: pacient pazient pacjen patsien potila doente utente;
-citizen resident population: burger citoyen ciudadan cittadin obywatel kodanik kansalai
-    borger invanar bevolk poblacion popolazion;
-elderly older senior ageing aged pensioner: altere aeltere alte senior agee ages ancian
-    mayores anzian ouderen bejaard starsz eaka vanhu ikaant aldre aeldre idoso;
+citizen resident population: burger citoyen ciudadan cittadin obywatel kodanik
+    kansalai borger invanar bevolk poblacion popolazion;
+elderly older senior ageing aged pensioner: altere aeltere alte senior agee ages
+    ancian mayores anzian ouderen bejaard starsz eaka vanhu ikaant aldre aeldre idoso;
 child children paediatric: kind enfant nino bambin dziec laps barn crianc;
 prescription eprescription prescribe prescribable: rezept erezept verschreib verordn
     ordonnance receta ricett recept erecept voorschri retsept resept receit prescri;
@@ -37,9 +37,10 @@ record journal file ehr chart: akte dossier historia expediente cartell fascicol
 diet nutrition food meal malnutrition eating malnourished: ernahr essen aliment comida
     dieta nutri voeding zywien odzyw toit ravinto ruoka kost ernaering;
 gene genetic genome genomic dna: geen genet genom erbgut;
-biobank sample specimen tissue: biobanq biobanc biopan probe echantillon muestra campion
-    monster probk tessut gewebe tejido;
-personalised personalized precision tailored individual: personalis personaliz maatwerk;
+biobank sample specimen tissue: biobanq biobanc biopan probe echantillon muestra
+    campion monster probk tessut gewebe tejido;
+personalised personalized precision tailored individual: personalis personaliz
+    maatwerk;
 diagnostic diagnosis: diagnos;
 disease illness condition: krankheit maladie enfermedad malatti ziekte chorob haigus;
 treatment therapy: behandl traitement tratamiento trattament behandel leczeni terapi;
@@ -48,8 +49,9 @@ mental psychiatric: psychi psiqui geestelijk;
 prevention preventive: vorsorge profilakt;
 remote telemedicine telehealth distance: fern distan afstand zdaln telemed teleme kaug;
 home: zuhause hause domicil hogar casa thuis dom domu domow kodu koti hjem hemma;
-monitor measure track indicator statistic: messen messung gemessen uberwach mesur suivi
-    medir medid medicion seguimiento misur meten meting gemeten pomiar mierz seuran;
+monitor measure track indicator statistic: messen messung gemessen uberwach mesur
+    suivi medir medid medicion seguimiento misur meten meting gemeten pomiar mierz
+    seuran;
 digital electronic online: elektroni electroni elettroni numerique cyfrow sahkoi digi;
 paperless: papierlo papierloz dematerial desmaterial;
 paper: papier papel carta paber papper papir;
@@ -79,8 +81,8 @@ network hub: netz reseau red redes rete reti netwerk siec vorgustik verkosto nat
 partnership cooperation collaboration alliance consortium: zusammenarbeit kooperat
     partner partenari colabor collabor cooper alianza samenwerk wspolprac koostoo
     yhteisty samarbe;
-joint shared common together: gemeinsam commun conjoint conjunt compartid comun congiunt
-    condivis gezamenlijk gedeeld wspoln uhine yhtei;
+joint shared common together: gemeinsam commun conjoint conjunt compartid comun
+    congiunt condivis gezamenlijk gedeeld wspoln uhine yhtei;
 merge merger consolidation consolidate combine unite amalgamation: fusion zusammenschl
     zusammenleg verschmelz regroup fusie samenvoeg fuzj polacz laczeni uhinem yhdist
     sammanslag sammenlaeg fusao accorpa;
@@ -88,34 +90,38 @@ cocreation creation codesign participatory: cocrea cocriac kokreat codisen copro
     coconcep wspoltworz koosloo yhteiskehit samskab samskap;
 voucher coupon: gutschein cheque bon bono buon vale waardebon tegoedbon osak seteli;
 fund funding finance grant subsidy money: forder foerder finanz financ zuschuss
-    subvenc subvent subsidi ayuda sovvenz dotacj finans rahast rahoit geld argent dinero;
+    subvenc subvent subsidi ayuda sovvenz dotacj finans rahast rahoit geld argent
+    dinero;
 pay payment: zahl bezahl payer paie pago paga betal betaal plac platn maks;
 reimbursement reimburse insurance insurer: erstatt krankenkass versicher rembours
     reembols rimbors vergoed verzeker refundac ubezpiecz huvit korvau ersattning;
-cost price budget: kosten cout prix coste precio costo costi prezz prijs koszt haushalt;
-procurement purchase buy bought tender: beschaff einkauf ausschreib vergabe achat achet
-    compra licitac appalt acquist inkoop aanbested zakup zamowien przetarg hank upphandl;
+cost price budget: kosten cout prix coste precio costo costi prezz prijs koszt
+    haushalt;
+procurement purchase buy bought tender: beschaff einkauf ausschreib vergabe achat
+    achet compra licitac appalt acquist inkoop aanbested zakup zamowien przetarg hank
+    upphandl;
 need demand challenge problem: bedarf herausforder besoin defi necesidad reto desafio
     demand bisogn fabbisogn sfid behoefte uitdaging potrzeb wyzwan vajadus tarve behov;
 solution solve: losung loesung soluc soluz oploss rozwiaz lahendus ratkais;
-export abroad foreign international overseas: ausland etranger extranjer exterior estero
-    buitenland zagranic granica eksport esporta vienti ulkoma utland udland;
-border crossborder transnational: grenz frontier frontal fronter grens transgranicz piiri
-    rajat grans graense;
-country national nationwide countrywide: land landes bundesweit pays pais nacional paese
-    paesi nazional landelijk kraj ogolnopol riik riikli kansalli;
+export abroad foreign international overseas: ausland etranger extranjer exterior
+    estero buitenland zagranic granica eksport esporta vienti ulkoma utland udland;
+border crossborder transnational: grenz frontier frontal fronter grens transgranicz
+    piiri rajat grans graense;
+country national nationwide countrywide: land landes bundesweit pays pais nacional
+    paese paesi nazional landelijk kraj ogolnopol riik riikli kansalli;
 region regional interregional: regio wojewodz piirkon alue;
 authority government ministry administration: behord regierung gouvern autorit autorid
     gobierno governo overhe wladz urzad rzad myndighe;
 public: offentlich publi pubblic openba avalik julki offentlig;
 market: markt marche mercad mercato rynek rynk turg markkin marknad;
-marketing promotion promote advertising: vermarkt werbung promoc promoz reklam turundus;
+marketing promotion promote advertising: vermarkt werbung promoc promoz reklam
+    turundus;
 service: dienst servic serviz uslug teenus palvelu tjanst;
-test testbed pilot trial experiment: erprob versuch essai prueba ensayo prova speriment
-    proef pilota katse kokeilu forsog;
+test testbed pilot trial experiment: erprob versuch essai prueba ensayo prova
+    speriment proef pilota katse kokeilu forsog;
 laboratory lab: labo;
-validation validate evaluation assessment assess evaluate: bewert prufung evalua valuta
-    beoordel ocen walidac hinda arvioi utvarder;
+validation validate evaluation assessment assess evaluate: bewert prufung evalua
+    valuta beoordel ocen walidac hinda arvioi utvarder;
 label certification certificate certify seal: siegel zertifi sello marchio bollino
     keurmerk certyfik;
 quality: qualit calidad kwaliteit jakosc kvalite laatu;
@@ -123,7 +129,8 @@ level tier stage: stufe ebene niveau nivel livell poziom tase taso niva;
 framework: rahmen cadre marco quadro kader stelsel ramy;
 mandatory compulsory obligatory required: pflicht obligat obbligat verplicht obowiaz
     kohustus pakolli obrigat;
-law regulation legal legislation: gesetz loi reglement ley legge wet wetgeving ustaw praw;
+law regulation legal legislation: gesetz loi reglement ley legge wet wetgeving ustaw
+    praw;
 licence license copyright: lizenz licenc licenz licentie litsents;
 survey questionnaire: umfrage befrag fragebogen enquete sondage encuesta cuestionario
     sondagg indagin vragenlijst ankiet kusitlus kysely enkat inquerito aptauj;

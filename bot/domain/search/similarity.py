@@ -35,7 +35,7 @@ _MIN_STEM = 4
 _MIN_PART = 5
 _MIN_SIMILARITY = 0.5
 _MIN_OVERLAP = 66
-_MIN_TYPO_SIMILARITY = 0.7
+_MIN_TYPO_SIMILARITY = 0.75
 _PART_SIMILARITY = 0.62
 _RELATED_SIMILARITY = 0.88
 _MAX_VARIANTS = 12
@@ -96,7 +96,8 @@ def similarity(typed: str, word: str) -> float:
     if len(shorter) < _MIN_STEM:
         return 0
     ratings = [0.0]
-    if (stem := Prefix.similarity(first, second)) >= _MIN_STEM:
+    stem = Prefix.similarity(first, second)
+    if stem >= max(_MIN_STEM, min(_MIN_PART, len(shorter) - 1)):
         ratings.append(0.15 + 0.8 * 2 * stem / (len(first) + len(second)))
     close = max(map(OSA.normalized_similarity, (typed, first), (word, second)))
     if close >= _MIN_TYPO_SIMILARITY:

@@ -44,7 +44,6 @@ from bot.services.practices.reading import (
     remember,
     require_possible,
     require_steppable,
-    search,
     version,
 )
 from bot.services.practices.sharing import complete, draft_from_text, share

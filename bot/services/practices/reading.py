@@ -22,15 +22,7 @@ from bot.domain.practices.practice import (
     after,
     is_possible,
 )
-from bot.domain.practices.search import (
-    PAGE,
-    Found,
-    Labels,
-    Query,
-    Reach,
-    hit_of,
-    parse_query,
-)
+from bot.domain.practices.search import Reach
 from bot.domain.practices.values import PracticeContent
 from bot.services.callers import Caller, require_access, require_permission
 from bot.services.work import Asked, reads
@@ -40,7 +32,6 @@ from storage import themes as theme_rows
 from storage.database import Database
 from storage.practices import loading
 from storage.practices import search as index
-from storage.practices.indexing import labels_of
 from storage.practices.loading import texts
 
 
@@ -321,21 +312,6 @@ class LookAlike(NamedTuple):
     score: float
 
 
-@reads(None)
-def search(work: Asked, *, words: str, offset: int = 0) -> Found:
-    """Return a page of the practices with all these words that the caller may read.
-
-    What they have and what is still their draft is found too. A page beyond the last
-    one is the last one.
-    """
-    query = parse_query(words)
-    found = _page(work, query, offset=max(0, offset))
-    if not found.hits and offset > 0:
-        last = max(0, found.total - 1) // PAGE * PAGE
-        found = _page(work, query, offset=last)
-    return found
-
-
 def look_alikes(
     work: Asked, content: PracticeContent, *, besides: int | None = None
 ) -> tuple[LookAlike, ...]:
@@ -364,14 +340,3 @@ def remember(db: Database) -> None:
     with db.read() as session:
         for sig in sigs.all_sigs(session):
             index.folded_gists(session, index.shown(session, sig.id, reach=reach))
-
-
-def _page(work: Asked, query: Query, *, offset: int) -> Found:
-    session, reach = work.session, reach_of(work.clock, work.caller)
-    total, matches = index.find(
-        session, work.sig.id, query, reach=reach, limit=PAGE, offset=offset
-    )
-    loaded = texts(session, [practice_id for practice_id, _ in matches])
-    labels = labels_of(session, work.sig.id) if matches else Labels({}, {})
-    hits = tuple(hit_of(loaded[match], labels, query) for match in matches)
-    return Found(query=query, total=total, offset=offset, hits=hits)
