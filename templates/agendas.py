@@ -57,7 +57,7 @@ _LONG = (
 )
 _MEANWHILE = (
     ":warning: Someone else edited this item while you were typing. It now reads: "
-    "*{}*, {} minutes, {}. Your version is below; click *Save* again to keep it."
+    "*{}*, {} minutes, {}. Your version is below; select *Save* again to keep it."
 )
 _ASIDE = {
     AgendaState.PROPOSED: ":bulb: Proposed: ",

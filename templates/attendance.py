@@ -17,7 +17,7 @@ _SUGGESTED = (
 )
 _MEANWHILE = (
     ":warning: Someone else saved the attendance while you were typing. Your version "
-    "is below; click *Save* again to keep it. This is what they saved:"
+    "is below; select *Save* again to keep it. This is what they saved:"
 )
 _MENUS = {
     "present": ("Clusters present", "Include clusters that sent a substitute."),

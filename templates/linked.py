@@ -18,7 +18,7 @@ from templates.privacy.words import ELSEWHERE
 
 SEND, NOTHING = "send", "nothing"
 COMING = {"yes": "Yes", "maybe": "Maybe", "no": "No"}
-_SUITS = {"yes": "Yes", "if_need_be": "If needed", "no": "No"}
+_SUITS = {"yes": "Yes", "if_need_be": "If need be", "no": "No"}
 _CHANGE = "Your answer has been saved. To change it, open the link again."
 
 

@@ -27,7 +27,7 @@ _NEXT = {
 }
 SENDING = Sending(
     making="Preparing the full preview…",
-    done="Here's the full preview. To import the table, click *Save* in the summary.",
+    done="Here's the full preview. To import the table, select *Save* in the summary.",
     refused="Slack won't let me upload the full preview here.",
     uncertain="The full preview may not have arrived. Please try again.",
 )
@@ -150,7 +150,7 @@ def _parts(plan: Plan) -> Iterator[tuple[str, Sequence[str]]]:
         unknown = [f"“{e.heading}”" for e in table.columns if e.heading and not e.key]
         skipped = [f"Columns: {', '.join(unknown)}"] if unknown else []
         skipped += _refusals(table.rows)
-        skipped += [f"Not a record: {each}" for each in table.left]
+        skipped += [f"Not imported: {each}" for each in table.left]
         parts = {
             f"{table.sheet or 'This table'}, read as {table.kind.word}": [
                 *[guess] * table.is_guess,

@@ -99,7 +99,9 @@ def screen(status: Status) -> Post:
 def _schedule_button(status: Status) -> ButtonElement | None:
     if status.meeting is not None or status.leaders is None:
         return None
-    return home_buttons.button("Schedule meeting", home_buttons.SCHEDULE, status.sig.id)
+    return home_buttons.button(
+        "Schedule a meeting", home_buttons.SCHEDULE, status.sig.id
+    )
 
 
 def _practice_button(status: Status) -> ButtonElement | None:

@@ -13,6 +13,7 @@ import typer
 
 from bot.cli.demo_group import CHANNEL
 from bot.cli.story import Stage, chapter, expect, save_draft
+from bot.domain.public_holidays import next_working_day
 from bot.playground.people import Person
 from bot.playground.server import Playground
 from bot.scopes import SAVE_SHORTCUT
@@ -124,12 +125,12 @@ def _set_up(stage: Stage, chair: Person) -> None:
     checklist = stage.answer(chair, "Get started")
     stage.says(chair, "names the group and sees:", checklist.text)
     chair.press(checklist, "Schedule")
-    day = (stage.watch.now() + timedelta(weeks=2)).date().isoformat()
+    day = next_working_day(stage.watch.now().date() + timedelta(days=13), ())
     _submit(
         stage,
         chair,
         "meeting_schedule",
-        {"day": day, "time": "14:00", "join_url": _LINK},
+        {"day": day.isoformat(), "time": "14:00", "join_url": _LINK},
     )
     while chair.view is not None:  # the preview of the dates
         expect(not chair.submit().errors, "the monthly meeting")

@@ -183,11 +183,11 @@ def _propose(stage: Stage, secretariat: Person) -> None:
     stage.view(secretariat, _POINT)
     secretariat.fill({"minutes": "10"})
     expect(not secretariat.submit().errors, "the agenda")
-    agenda = stage.answer(secretariat, _POINT, "minutes are planned")
+    agenda = stage.answer(secretariat, _POINT, "minutes allocated")
     lines = [
         line
         for line in agenda.text.splitlines()
-        if any(part in line for part in ("Agenda of", "planned", _POINT))
+        if any(part in line for part in ("Agenda for", "allocated", _POINT))
     ]
     narration = "enters a duration and sees the agenda:"
     stage.says(secretariat, narration, "\n".join(lines))
@@ -199,8 +199,8 @@ def _attend(stage: Stage, member: Person) -> None:
     shown = stage.answer(member, YES, "Add to my calendar")
     stage.says(member, "sees:", shown.text)
     member.press(shown, YES)
-    answered = stage.answer(member, "Your answer")
-    stage.says(member, "presses [Yes] and sees privately:", answered.text)
+    answered = stage.answer(member, "You're attending")
+    stage.says(member, "presses [Attending] and sees privately:", answered.text)
     if stage.meets_at is not None:
         stage.watch.put_forward(stage.meets_at - timedelta(days=1))
         stage.tick()

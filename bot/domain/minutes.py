@@ -377,5 +377,5 @@ def approved(meeting: Meeting) -> MinutesStatus:
         return MinutesStatus.APPROVED
     raise InvalidTransitionError(
         f"The minutes of {meeting.ref} haven't been circulated yet. Open them with "
-        f"/meeting minutes {meeting.ref} and click Circulate first."
+        f"/meeting minutes {meeting.ref} and select Circulate first."
     )

@@ -11,7 +11,7 @@ from bot.domain.text import MENTION, normalise_line, too_long
 REPRESENTED_LIMIT = 120
 _WHO = "Select your substitute above, or enter their name."
 _ONE = "Select a person or enter a name, not both."
-_YOU = "That's you. If you're going yourself, click Attending instead."
+_YOU = "That's you. If you're going yourself, select Attending instead."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -116,8 +116,7 @@ def notice(found: Notice) -> Post:
         Verb.ASSIGNED: f"{by} assigned *{action.ref}* to you.",
         Verb.TAKEN_AWAY: f"{by} reassigned *{action.ref}* to {owner}.",
         Verb.SPONSORED: (
-            f"{by} assigned *{action.ref}* to {owner}, a guest sponsored by your "
-            "cluster."
+            f"{by} assigned *{action.ref}* to {owner}, a guest invited by your cluster."
         ),
     }.get(found.verb, f"{by} updated *{action.ref}*.")
     details = words.line(shown, found.today)

@@ -163,7 +163,7 @@ def _rounds(found: Digest) -> Iterator[Content]:
         until = f" by {reader_time(asked.round.closes_at)}" if asked.round else ""
         text = (
             "Please give your cluster's position on "
-            f"{recommendation_words.named(asked)}{until}. No reply counts as "
+            f"{recommendation_words.named(asked)}{until}. Silence counts as "
             "agreement."
         )
         yield section(text, recommendations.open_button(asked))

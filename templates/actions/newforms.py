@@ -156,7 +156,7 @@ def thanks(recorded: Recorded) -> Post:
     if not shown.owner:
         text += "\nAnyone can volunteer for it, or the chair can assign it."
     if recorded.told:
-        text += "\nI've notified the cluster that sponsors this guest."
+        text += "\nI've notified the cluster that invited this guest."
     offers = () if shown.owner else (words.TAKE, words.ASSIGN)
     return paragraph(text, *(words.button(each, shown) for each in offers))
 

@@ -55,7 +55,7 @@ _CONCERNS = {
         "channel, or select “Edit” and choose someone else."
     ),
     Concern.GONE: ("<@{}> has left the group. Select “Edit” and choose someone else."),
-    Concern.EXTERNAL: "<@{}> is a guest, so I'll notify their sponsor too.",
+    Concern.EXTERNAL: "<@{}> is a guest, so I'll also notify the inviting cluster.",
 }
 WHICH = "action_which_group"
 NO_LINK = (

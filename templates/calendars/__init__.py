@@ -29,7 +29,7 @@ _RENEW = Sure(
 )
 NO_ADDRESS = paragraph(
     "Calendar subscriptions aren't set up here yet. Your Convenor administrator can "
-    "turn them on with the CONVENOR_URL setting. In the meantime, click *Add to my "
+    "turn them on with the CONVENOR_URL setting. In the meantime, select *Add to my "
     "calendar* under any meeting."
 )
 

@@ -238,7 +238,7 @@ def saved(offer: Offer) -> Post:
         matching.statement(offer),
         button("Edit", EDIT, place),
         button("Close", CLOSE, place),
-        button("View ours", SHOW[Shown.OURS], Shown.OURS, 0),
+        button("View our list", SHOW[Shown.OURS], Shown.OURS, 0),
     )
 
 

@@ -45,14 +45,14 @@ def proposed(news: News) -> Post:
         return paragraph(text, confirm_button(proposal), decline)
     by = news.decided_by.user_id if news.decided_by else None
     is_accepted = proposal.state is ProposalState.ACCEPTED
-    done = "confirmed its vote" if is_accepted else "declined it"
+    done = "confirmed it" if is_accepted else "declined it"
     return paragraph(f"{text} {_who(by)} {done}.")
 
 
 def confirm_button(proposal: Proposal) -> ButtonElement:
     """Return the button that gives a new cluster its vote."""
     value = _proposal_value(proposal)
-    return button("Confirm its vote", ADD_CLUSTER, value, style="primary")
+    return button("Confirm cluster", ADD_CLUSTER, value, style="primary")
 
 
 def _proposal_value(proposal: Proposal) -> str:

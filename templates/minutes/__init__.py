@@ -49,7 +49,7 @@ NO_CANVAS = paragraph(
     "I can't create canvases in this workspace, so I'll send you files instead."
 )
 TOO_LONG = (
-    "These minutes are too long to edit in Slack. Click Download, edit the text on "
+    "These minutes are too long to edit in Slack. Select Download, edit the text on "
     "your computer and upload it here."
 )
 _WHOLE = "The file will replace the whole text. Earlier versions are kept."
@@ -92,7 +92,7 @@ def card(
 ) -> Post:
     """Show the minutes to one person, with the buttons available to them."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
-    more = "_Click Download to read the rest._"
+    more = "_Select Download to read the rest._"
     shown: list[Content] = [some(pieces(_untitled(text), _PIECE), _SHOWN, more)]
     for each in record.corrections[:5] if may_write else ():
         shown.append(
@@ -120,7 +120,7 @@ def _state(record: Record) -> str:
     if record.revision > 1:
         text += f" (version {record.revision})"
     if record.approval is None and record.agreed:
-        text += f"; {count(record.agreed, 'person says', 'people say')} they look right"
+        text += f"; confirmed by {count(record.agreed, 'person', 'people')}"
     if record.corrections:
         text += f"; {count(len(record.corrections), 'open correction')}"
     return f"{text}."
@@ -146,7 +146,7 @@ def _buttons(
 
 
 def _answers(record: Record) -> Iterator[ButtonElement]:
-    yield button("Looks right", RIGHT, _value(record))
+    yield button("Looks good", RIGHT, _value(record))
     yield button("Suggest a correction", CORRECT, _value(record))
 
 
@@ -165,9 +165,9 @@ def public(shown: tuple[Record, int]) -> Post:
     lead = f"{title}\nPlease check them. {_state(record)}"
     body = "".join(each.body for each in record.versions if each.revision == revision)
     parts = pieces(_untitled(body), _PIECE)
-    last = "_Click Read minutes to see the rest._" if len(parts) > _SHOWN else ""
+    last = "_Select Read minutes to see the rest._" if len(parts) > _SHOWN else ""
     if revision != record.revision:
-        last = "_There's a newer version. Click Read minutes to see it._"
+        last = "_There's a newer version. Select Read minutes to see it._"
     return Post.of(lead, parts[:_SHOWN], last, _answers(record), read)
 
 
@@ -255,7 +255,7 @@ def sending(record: Record) -> Sending:
         done=f"Here are the minutes of {ref}, as a text file and a web page.",
         refused=f"{NO_PERMISSION} files:write.",
         uncertain=(
-            "Slack didn't confirm the upload. If the files don't appear here, click "
+            "Slack didn't confirm the upload. If the files don't appear here, select "
             "Download again."
         ),
         not_made=NOT_MADE,
@@ -302,7 +302,7 @@ def text_form(
 def file_form(base: Base, lead: str = _WHOLE) -> View:
     """Return the modal for uploading the whole text as a file."""
     label, endings = "Minutes (Markdown)", ("md", "markdown", "txt")
-    hint = "A .md file. Click Download on the minutes to get the current text."
+    hint = "A .md file. Select Download on the minutes to get the current text."
     file = uploads.ask(FILE, label, endings, hint=hint, required=True)
     return _form(FILE_FORM, base, (lead, file))
 

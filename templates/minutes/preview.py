@@ -129,19 +129,19 @@ def _warnings(found: Preview) -> Iterator[str]:
         other = "another meeting or date" if found.meetings else "another date"
         yield (
             f"There's no meeting on {long_date(draft.held_on)}, so saving will add "
-            f"one. Click *Change* to select {other}."
+            f"one. Select *Change* to choose {other}."
         )
     elif found.is_locked:
         yield (
             f"The minutes of {meeting.ref} have been approved and can't be edited. If "
-            "these notes are for another meeting, click *Change*."
+            "these notes are for another meeting, select *Change*."
         )
     else:
         if draft.stated_on and draft.stated_on != draft.held_on:
             yield (
                 f"These notes are dated {long_date(draft.stated_on)}, but "
                 f"{meeting.ref} was on {long_date(draft.held_on)}. If they're for "
-                "another meeting, click *Change*."
+                "another meeting, select *Change*."
             )
         if draft.text and meeting.minutes_status is not MinutesStatus.NONE:
             yield (

@@ -202,7 +202,7 @@ def answered(poll: Poll) -> Post:
     """Confirm a vote."""
     return paragraph(
         f"Thank you for voting in {named(poll)}. You can change your answers until "
-        f"{deadline(poll)} by clicking *Vote* again."
+        f"{deadline(poll)} by selecting *Vote* again."
     )
 
 

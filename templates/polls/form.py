@@ -28,7 +28,7 @@ _SLOT = "slot_"
 _TIMES = "times"
 _MOVED = (
     ":warning: The poll's time zone was changed while you were voting, so your "
-    "answers haven't been saved yet. Please check the times again and click *Save*."
+    "answers haven't been saved yet. Please check the times again and select *Save*."
 )
 
 
@@ -74,10 +74,10 @@ def short(about: Form, draft: Draft) -> View:
         return new(about, draft)
     times = forms.ticks(
         _TIMES,
-        "Times to offer",
+        "Proposed times",
         {each: f"{local:%A %-d %B, %H:%M}" for each, local in suggested.items()},
         suggested,
-        hint="These suit most members. For other times, click More options.",
+        hint="These suit most members. For other times, select More options.",
         required=True,
     )
     title, *others = _details(draft)

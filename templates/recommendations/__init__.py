@@ -32,7 +32,7 @@ _SAID = {
     Stance.LIVE_WITH: "can live with it",
     Stance.OBJECT: "objects",
 }
-_RULES = "Each cluster has one vote, and no reply counts as agreement."
+_RULES = "Each cluster has one vote. Silence counts as agreement."
 _ANEW = "Your reply hasn't been saved. Here's the current version:"
 _COUNT = Sure(
     "Close consultation now?",

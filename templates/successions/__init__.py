@@ -102,7 +102,7 @@ def consequences(preview: Preview) -> Iterator[str]:
         )
     if stock.externals:
         many = count(stock.externals, "guest", "guests")
-        yield f"{many} will be sponsored by {successor}."
+        yield f"{many} will be hosted by {successor}."
     if stock.offers:
         many = count(stock.offers, "open offer or request", "open offers and requests")
         yield f"{many} will be transferred to {successor}."

@@ -127,7 +127,7 @@ def roles(about: About, found: Crediting) -> View:
     above it.
     """
     counted = _listed(found.counted) if found.counted else "none yet"
-    who = "Your roles" if found.is_own else f"Roles of <@{found.user_id}>"
+    who = "Your roles" if found.is_own else f"Roles for <@{found.user_id}>"
     options = {str(role): role.word for role in CreditRole}
     chosen = found.roles if found.refused is None else found.refused
     hint = "Leave empty for no roles."

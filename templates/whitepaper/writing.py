@@ -51,7 +51,7 @@ _HINT = (
 )
 _COMPOSED = (
     "I drafted this from the practices and recommendations. Once you save it, I'll "
-    "stop updating it. To go back to my version, save an empty text."
+    "stop updating it. To go back to my version, clear the text and save."
 )
 _STALE = (
     ":warning: *Someone else saved this section while you were editing.* Their "

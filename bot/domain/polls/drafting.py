@@ -25,7 +25,7 @@ _FURTHEST = timedelta(days=366)
 _CHOOSE = "Please select an option."
 _PAST = "That time has passed. Select a later one."
 _HALF = "Select both a date and a time, or leave both empty."
-_FEW = "A poll needs at least two times. Add another here, or click Suggest times."
+_FEW = "A poll needs at least two times. Add another here, or select Suggest times."
 _AFTER_SLOTS = "The deadline must be before the first proposed time ({})."
 USUAL_MINUTES = 60
 _SHOWN = 4

@@ -58,7 +58,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     decisions = group.decision_log(snapshot, shown)
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = group.cluster_profiles(snapshot, printed)
-    sections = with_annex(_sections(snapshot), "offers", "needs and offers", offers)
+    sections = with_annex(_sections(snapshot), "offers", "offers and requests", offers)
     is_default = outline.has_default_title(paper, snapshot.group_name)
     document = Document(
         title=outline.default_title(snapshot.group_name) if is_default else paper.title,

@@ -120,9 +120,7 @@ def meeting_log(
         day, attendance = meeting.starts_local.date(), meeting.attendance
         discloses = _names_more_than(meeting.title, shown)
         yield MeetingEntry(
-            meeting=replace(meeting, title="Meeting of the group")
-            if discloses
-            else meeting,
+            meeting=replace(meeting, title="Group meeting") if discloses else meeting,
             clusters_present=len(snapshot.lineage.voices_on(attendance.present, day)),
             externals_present=len(attendance.external_present),
             decisions=tuple(

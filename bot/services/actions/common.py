@@ -25,7 +25,7 @@ from storage.directory import Directory, directory
 
 _USEFUL = timedelta(days=7)
 _NOBODYS = (
-    "{ref} has no owner yet. To take it on, open it with /action show {ref} and click "
+    "{ref} has no owner yet. To take it on, open it with /action show {ref} and select "
     "“Assign to me”. Otherwise only the chair, the secretariat and editors can change "
     "it."
 )
