@@ -73,7 +73,8 @@ def _expected(forecast: Forecast, names: Mapping[str, str]) -> Iterator[str]:
         ("No reply yet", forecast.silent),
     ):
         if named := sorted((names.get(key, key) for key in keys), key=str.casefold):
-            yield f"*{title}:* {cut(mrkdwn(', '.join(named)), _LIST)}"
+            separator = "; " if any("," in name for name in named) else ", "
+            yield f"*{title}:* {cut(mrkdwn(separator.join(named)), _LIST)}"
 
 
 def own(answer: Rsvp | None, represented_by: str) -> str:
