@@ -29,6 +29,23 @@ _TELLING = (
     *("meeting", "answer", "text"),
 )
 _FEW, _WORDS = 3, 60
+# Display names for the kinds of data. The keys are those of the JSON copy.
+_LABELS = {
+    "work for the group": "contributions to the group",
+    "answers for the cluster": "survey answers",
+    "notes of messages sent": "records of messages sent",
+    "own settings": "personal settings",
+    "unsent texts": "unsaved drafts",
+    "log of changes": "audit log",
+    "Slack id, name and time zone": "Slack ID, name and time zone",
+    "agenda points": "agenda items",
+    "answers to invitations": "replies to invitations",
+    "answers to polls": "poll votes",
+    "needs, offers and introductions": "offers, requests and introductions",
+    "work on the paper": "white paper contributions",
+    "texts of practices": "practice versions",
+    "help with action items": "co-owned action items",
+}
 
 
 def notice(group: str, uses: Uses, keeping: Keeping) -> Parts:
@@ -49,7 +66,10 @@ def notice(group: str, uses: Uses, keeping: Keeping) -> Parts:
             "if you receive emails. Please do not enter any information about "
             "patients."
         ),
-        **{use.word: f"{'; '.join(listed)}." for use, listed in uses.items()},
+        **{
+            use.word: f"{'; '.join(map(_label, listed))}."
+            for use, listed in uses.items()
+        },
         "Why": (
             "to run the group, which is its legitimate interest. Publishing your text "
             "or your name requires your consent, which you can withdraw at any time."
@@ -75,7 +95,7 @@ def overview(found: Copy) -> Parts:
         if text:
             parts[sentence_case(_counted({what: len(rows)}))] = text
         else:
-            parts[sentence_case(what)] = str(len(rows))
+            parts[sentence_case(_label(what))] = str(len(rows))
     return parts
 
 
@@ -88,7 +108,7 @@ def _known_by(row: Mapping[str, Any]) -> str:
 def stored(found: Copy) -> Parts:
     """Return all stored data, one line per entry."""
     return {
-        f"{sentence_case(what)} ({len(rows)})": "".join(
+        f"{sentence_case(_label(what))} ({len(rows)})": "".join(
             "\n• " + "; ".join(_fact(*each) for each in _in_order(row)) for row in rows
         )
         for what, rows in found.items()
@@ -146,7 +166,13 @@ def preview(found: Preview, keeping: Keeping) -> Parts:
 
 
 def _counted(numbers: Mapping[str, int]) -> str:
-    return "; ".join(f"{what} ({n})" if n > 1 else what for what, n in numbers.items())
+    return "; ".join(
+        _label(what) + (f" ({n})" if n > 1 else "") for what, n in numbers.items()
+    )
+
+
+def _label(what: str) -> str:
+    return _LABELS.get(what, what)
 
 
 def _in_order(row: Mapping[str, Any]) -> Sequence[tuple[str, Any]]:
