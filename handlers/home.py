@@ -105,7 +105,7 @@ def _command(ask: Ask) -> None:
 
 
 def _pressed(ask: Ask) -> tuple[Caller, str]:
-    """Return the user who clicked and the button's argument; onboard a new user first."""
+    """Return the caller and the button's argument; onboard a new user first."""
     sig_id, about = buttons.read(ask.value)
     return ask.found or ask.of(sig_id).who, about
 

@@ -1,4 +1,4 @@
-"""What App Home shows, a page of each list, and what it remembers of each person."""
+"""Queries for the lists on App Home, and the stored state of each user's tab."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -59,17 +59,17 @@ from storage.tables import (
 
 T = TypeVar("T")
 _COMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
-# A meeting of more than a day is none; longer ago than that it is over.
+# No meeting lasts longer, so one that started before that is over.
 _LONGEST = timedelta(days=1)
 _MEETINGS = Query(
     lambda row: (row.number, row.starts_at + timedelta(minutes=row.duration_minutes)),
     MeetingRow,
     "starts_at number",
 )
-# With this many members or practices, nobody needs to be invited or asked any more.
+# With this many members or practices, the checklist step counts as done.
 _ENOUGH = 3
 _WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
-# What needs its author comes first.
+# Practices that need their author's attention come first.
 _FIRST = (
     PracticeStatus.CHANGES_REQUESTED,
     PracticeStatus.DRAFT,
@@ -92,7 +92,7 @@ _TABS = Query(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Whose:
-    """Whose things: a person's of a group, and those of the cluster they speak for."""
+    """Selects the records of a person and of the cluster that they represent."""
 
     sig_id: int
     person_id: int
@@ -102,51 +102,51 @@ class Whose:
     def owns(
         self, person: Mapped[int | None], cluster: Mapped[int | None]
     ) -> sa.ColumnElement[bool]:
-        """Whether something is theirs, by its two columns."""
+        """Return the condition that either owner column refers to them."""
         theirs: sa.ColumnElement[bool] = person == self.person_id
         if self.cluster_id is None:
             return theirs
         return sa.or_(theirs, cluster == self.cluster_id)
 
     def share(self) -> sa.Case[str]:
-        """Return why an action is theirs: they own it, their cluster does, or help."""
-        found = [(col(ActionItemRow.owner_person_id) == self.person_id, Share.OWN)]
+        """Return the SQL expression for why an action appears on their Home."""
+        conditions = [(col(ActionItemRow.owner_person_id) == self.person_id, Share.OWN)]
         if self.cluster_id is not None:
             cluster = col(ActionItemRow.owner_cluster_id) == self.cluster_id
-            found.append((cluster, Share.CLUSTER))
-        cases = ((which, sa.literal(share.value)) for which, share in found)
+            conditions.append((cluster, Share.CLUSTER))
+        cases = ((which, sa.literal(share.value)) for which, share in conditions)
         return sa.case(*cases, else_=sa.literal(Share.HELPS.value))
 
 
 def coming(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
-    """Return the numbers of the meetings that run or come, the next one first."""
+    """Return the numbers of the current and upcoming meetings, earliest first."""
     where = {"sig_id": sig_id, "status": _COMING, "starts_at": After(now - _LONGEST)}
     return tuple(number for number, end in _MEETINGS.all(session, **where) if end > now)
 
 
 def actions(session: Session, whose: Whose, today: date) -> Page[ToDo]:
-    """Return somebody's open actions: late ones first, those put off last."""
+    """Return the user's open actions by due date, with snoozed ones last."""
     row, helper = ActionItemRow, ActionCoOwnerRow
     helps = select(helper.action_id).where(
         whose.owns(col(helper.person_id), col(helper.cluster_id))
     )
-    mine = whose.owns(col(row.owner_person_id), col(row.owner_cluster_id))
+    is_owner = whose.owns(col(row.owner_person_id), col(row.owner_cluster_id))
     query = (
         _fields(ToDo, row)
         .add_columns(whose.share().label("share"))
         .where(
             row.sig_id == whose.sig_id,
             col(row.status).not_in(FINISHED),
-            mine | col(row.id).in_(helps),
+            is_owner | col(row.id).in_(helps),
         )
     )
-    is_put_off = sa.case((col(row.snoozed_until) > today, 1), else_=0)
-    query = query.order_by(is_put_off, col(row.due_on).nulls_last(), row.number)
+    is_snoozed = sa.case((col(row.snoozed_until) > today, 1), else_=0)
+    query = query.order_by(is_snoozed, col(row.due_on).nulls_last(), row.number)
     return _page(session, query, Part.ACTIONS, whose, ToDo)
 
 
 def practices(session: Session, whose: Whose) -> Page[Practice]:
-    """Return somebody's practices: those that wait for them first."""
+    """Return the user's practices, first those that need their attention."""
     row, status = PracticeRow, col(PracticeRow.status)
     query = _practices().where(
         row.sig_id == whose.sig_id, row.author_id == whose.person_id, status.in_(_FIRST)
@@ -157,7 +157,7 @@ def practices(session: Session, whose: Whose) -> Page[Practice]:
 
 
 def reviews(session: Session, whose: Whose) -> Page[Task]:
-    """Return what waits for somebody's review, longest first."""
+    """Return the user's pending reviews, oldest first."""
     query = (
         _practices()
         .add_columns(ReviewRow.asked_at)
@@ -175,7 +175,7 @@ def reviews(session: Session, whose: Whose) -> Page[Task]:
 
 
 def polls(session: Session, whose: Whose, now: datetime) -> Page[Poll]:
-    """Return the open polls that somebody has not answered, the first to end first."""
+    """Return the open polls that the user has not answered, by deadline."""
     answered = select(PollSlotRow.poll_id).where(
         PollAnswerRow.slot_id == PollSlotRow.id,
         PollAnswerRow.person_id == whose.person_id,
@@ -191,7 +191,7 @@ def polls(session: Session, whose: Whose, now: datetime) -> Page[Poll]:
 
 
 def sections(session: Session, whose: Whose) -> Page[OwnSection]:
-    """Return the sections of the paper that somebody writes, in the paper's order."""
+    """Return the sections assigned to the user, in the paper's order."""
     query = _fields(OwnSection, SectionRow).where(
         WhitePaperRow.id == SectionRow.paper_id,
         WhitePaperRow.sig_id == whose.sig_id,
@@ -203,7 +203,7 @@ def sections(session: Session, whose: Whose) -> Page[OwnSection]:
 
 
 def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
-    """Return the numbers of the meetings whose minutes are due, the latest first."""
+    """Return the numbers of the meetings whose minutes are due, latest first."""
     held = {"status": Not(MeetingStatus.CANCELLED), "starts_at": After(now - ASKED_FOR)}
     ends = _MEETINGS.all(
         session,
@@ -218,7 +218,7 @@ def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, 
 
 
 def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSteps:
-    """Return which first steps a group has taken, by the checklist or otherwise."""
+    """Return which checklist steps the group has completed, by whatever route."""
 
     def count(table: Any, *where: Any, **same: Any) -> Any:
         rows = sa.select(table.sig_id).filter_by(sig_id=sig_id, **same).where(*where)
@@ -244,36 +244,35 @@ def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSte
 
 
 def find(session: Session, person_id: int) -> Tab | None:
-    """Return what is known of somebody's Home."""
     return _TABS.first(session, person_id=person_id)
 
 
 def lock(session: Session, person_id: int) -> Tab | None:
-    """Return the same, and let nobody else change it until the commit."""
+    """Return the user's tab, locked until the transaction ends."""
     lock_rows(session, HomeTabRow, person_id=person_id)
     return find(session, person_id)
 
 
 def keep(session: Session, person_id: int, now: datetime, **values: Any) -> None:
-    """Note something about somebody's Home; at the first time, that they opened it."""
+    """Update the state of the user's tab, creating the row if necessary."""
     first = {"places": {}, "opened_at": now, "seen_event": 0}
     put(session, HomeTabRow, {"person_id": person_id}, values, first=first)
 
 
 def tabs(session: Session, since: datetime) -> list[tuple[Tab, str, str]]:
-    """Return the Homes opened since then with their accounts, longest unread first."""
+    """Return recently opened tabs with team and user ids, stalest first."""
     reachable = {"user_id": Not(None), "state": PersonState.ACTIVE}
     rows = _TABS.rows(session, opened_at=After(since), **reachable)
     return [(_TABS.of(row), str(row.team_id), row.user_id) for row in rows]
 
 
 def last_event(session: Session) -> int:
-    """Return the id of the last event of the audit trail."""
+    """Return the id of the latest audit log event."""
     return session.exec(select(sa.func.max(AuditEventRow.id))).one() or 0
 
 
 def last_events(session: Session, after: int) -> Mapping[int, int]:
-    """Return the id of the last event of each group, of those after that one."""
+    """Return each group's latest event id, counting only events after ``after``."""
     query = (
         select(AuditEventRow.sig_id, sa.func.max(AuditEventRow.id))
         .where(col(AuditEventRow.id) > after)
@@ -285,7 +284,7 @@ def last_events(session: Session, after: int) -> Mapping[int, int]:
 def _page(
     session: Session, query: Any, part: Part, whose: Whose, make: Callable[..., T]
 ) -> Page[T]:
-    """Return the page of a list at which somebody is: always two queries."""
+    """Return the user's current page of a list, always in two queries."""
     run = session.connection().execute
     counted = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
     total = run(counted).scalar_one()
@@ -296,9 +295,9 @@ def _page(
 
 
 def _fields(record: type[Any], table: type[Any]) -> Any:
-    """Select of a table only what a record has."""
-    found = (each for each in places(record, table) if not each.is_link)
-    return sa.select(*(getattr(table, e.column).label(e.field) for e in found))
+    """Select only the table's columns that the record has."""
+    mapped = (each for each in places(record, table) if not each.is_link)
+    return sa.select(*(getattr(table, e.column).label(e.field) for e in mapped))
 
 
 def _practices() -> Any:

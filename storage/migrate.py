@@ -1,4 +1,4 @@
-"""Bring a database to the present schema, on SQLite and PostgreSQL."""
+"""Migrates a SQLite or PostgreSQL database to the current schema."""
 
 import os
 import sqlite3
@@ -19,30 +19,30 @@ from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
 _VERSION = sa.table("alembic_version", sa.column("version_num", sa.String))
-# Any fixed number: two processes that start at once take turns.
+# An arbitrary advisory lock id; it serialises processes that start together.
 _LOCK = 7_270_831
 # Another process may be migrating, which takes longer than any other change.
 _PATIENCE_MILLISECONDS = 120_000
 _NEWER = (
-    "This database was made by a newer version of Convenor. Please install that "
-    "version."
+    "This database was created by a newer version of Convenor. Install that version "
+    "to use it."
 )
 _NO_ACCESS = ("unable to open", "attempt to write a readonly")
-_FAILED = "The database {name} could not be prepared: {reason}"
+_FAILED = "Couldn't prepare the database {name}: {reason}"
 
 
 @cache
 def head() -> str:
-    """Return the newest revision this program knows."""
+    """Return the latest schema revision of this release."""
     return max(each.name[1:5] for each in (_FOLDER / "versions").glob("v*.py"))
 
 
 def is_current(database_url: str) -> bool:
-    """Say whether the database has the present schema.
+    """Whether the database has the current schema.
 
     Raises:
-        UnavailableError: the address is not understood.
-        NotSavedError: the database does not answer.
+        UnavailableError: The URL is invalid.
+        NotSavedError: The database cannot be reached.
     """
     if _is_yet_to_be_made(database_url):
         return False
@@ -51,55 +51,54 @@ def is_current(database_url: str) -> bool:
 
 
 def revision_of(connection: sa.Connection) -> str | None:
-    """Return the schema that a database has; None while it is empty."""
+    """Return the database's schema revision, or None if it is empty."""
     if not sa.inspect(connection).has_table(_VERSION.name):
         return None
     return connection.scalar(sa.select(_VERSION.c.version_num))
 
 
 def present(database_url: str) -> str | None:
-    """Return the same by its address, or raise ``UnavailableError`` for a newer one."""
+    """Return the revision at a URL; raise ``UnavailableError`` if it is too new."""
     if _is_yet_to_be_made(database_url):
         return None
     with _connection(database_url) as connection:
-        found = revision_of(connection)
-    if found is not None and found > head():
+        revision = revision_of(connection)
+    if revision is not None and revision > head():
         raise UnavailableError(_NEWER)
-    return found
+    return revision
 
 
 def replace(
     database_url: str, revision: str, fill: Callable[[sa.Connection], None]
 ) -> None:
-    """Begin anew with a schema, ``fill`` it, bring it up to date; all or nothing."""
+    """Atomically recreate the schema at ``revision``, ``fill`` it and upgrade it."""
     with _changing(database_url) as connection:
-        rest = " CASCADE" if connection.dialect.name == "postgresql" else ""
+        cascade = " CASCADE" if connection.dialect.name == "postgresql" else ""
         search.drop(connection)
         for name in (*metadata.tables, WORDS, _VERSION.name):
-            connection.exec_driver_sql(f'DROP TABLE IF EXISTS "{name}"{rest}')
+            connection.exec_driver_sql(f'DROP TABLE IF EXISTS "{name}"{cascade}')
         _migrate(connection, revision)
         fill(connection)
         _migrate(connection, "head")
 
 
 def upgrade(database_url: str, revision: str = "head") -> None:
-    """Bring a database, new or old, to the present schema; all or nothing.
+    """Upgrade a new or existing database in one transaction.
 
     Raises:
-        UnavailableError: the address is not understood, or the database was made by
-            a newer version.
-        NotSavedError: the database does not answer, or its data do not fit.
+        UnavailableError: The URL is invalid, or a newer version created the database.
+        NotSavedError: The database cannot be reached, or its data breaks a constraint.
     """
     with _changing(database_url) as connection:
         _migrate(connection, revision)
 
 
 def downgrade(database_url: str, revision: str) -> None:
-    """Take a database back to an earlier schema; all or nothing.
+    """Downgrade a database to an earlier schema in one transaction.
 
     Raises:
-        UnavailableError: the address or the revision is not understood.
-        NotSavedError: the database does not answer, or its data do not fit.
+        UnavailableError: The URL or the revision is invalid.
+        NotSavedError: The database cannot be reached, or its data breaks a constraint.
     """
     with _changing(database_url) as connection:
         _migrate(connection, revision, is_back=True)
@@ -107,7 +106,7 @@ def downgrade(database_url: str, revision: str) -> None:
 
 @contextmanager
 def _changing(database_url: str) -> Iterator[sa.Connection]:
-    """Open the one transaction of a change, once it is this process's turn."""
+    """Open the migration's transaction, waiting for any other migration to finish."""
     with _connection(database_url) as connection:
         # SQLite's BEGIN IMMEDIATE has locked the file already.
         if connection.dialect.name == "postgresql":
@@ -146,9 +145,9 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
     )
     if engine.dialect.name == "sqlite":
         _make_private(Path(str(engine.url.database)))
-        # A table is changed by copying it. With foreign keys on, dropping the old one
-        # would silently delete the rows that refer to it. The pragma does nothing
-        # inside a transaction, so it comes first.
+        # SQLite alters a table by copying it. With foreign keys on, dropping the old
+        # table would silently delete the rows that refer to it. The pragma has no
+        # effect inside a transaction, so it is set on connect.
         sa.event.listen(engine, "connect", _without_foreign_keys)
     try:
         writing = engine.execution_options(**{WRITING: True})
@@ -166,7 +165,7 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
 
 
 def _is_yet_to_be_made(database_url: str) -> bool:
-    """Whether it is a file that can be made: asking must not leave an empty one."""
+    """Whether it is a SQLite file yet to be created; connecting would create it."""
     url = read_url(database_url)
     file = Path(str(url.database))
     is_file = url.get_backend_name() == "sqlite"
@@ -174,8 +173,8 @@ def _is_yet_to_be_made(database_url: str) -> bool:
 
 
 def _make_private(file: Path) -> None:
-    """Make a new file that only this user can read: it will hold people's ids."""
-    with suppress(OSError):  # the connection says better what is wrong
+    """Create the file with access for this user only: it will hold personal data."""
+    with suppress(OSError):  # connecting will give a clearer error
         file.touch(mode=0o600, exist_ok=True)
 
 
@@ -189,5 +188,5 @@ def _check_references(connection: sa.Connection) -> None:
     broken = connection.exec_driver_sql("PRAGMA foreign_key_check").fetchall()
     if broken:
         tables = ", ".join(sorted({str(row[0]) for row in broken}))
-        reason = f"rows without the row they belong to, in {tables}"
+        reason = f"some rows in {tables} refer to rows that don't exist"
         raise NotSavedError(_FAILED.format(name="", reason=reason))

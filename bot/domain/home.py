@@ -75,7 +75,7 @@ class Page(Generic[T]):
 
 
 def start_of(part: Part, offset: int, total: int) -> int:
-    """Return the start of the page at ``offset``, clamped in case the list has shrunk."""
+    """Return the start of the page at ``offset``, or of the last if it is too high."""
     size = SIZES[part]
     last = max(0, total - 1) // size * size
     return min(max(0, offset) // size * size, last)
@@ -135,7 +135,7 @@ class Next:
     own_represented_by: str = ""
 
     def is_in_danger(self, now: datetime) -> bool:
-        """Whether a vote's quorum is out of reach, or still missing a few days before."""
+        """Whether a vote's quorum is out of reach, or missing a few days before."""
         if (
             not (self.forecast.seats and has_vote(self.meeting))
             or self.meeting.starts_at <= now

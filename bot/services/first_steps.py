@@ -1,4 +1,4 @@
-"""The checklist of a new group, and inviting the people in its channel."""
+"""The checklist for a new group, and inviting the people in its channel."""
 
 from collections.abc import Collection
 
@@ -10,20 +10,19 @@ from storage import home as home_rows
 
 
 def of_group(work: Asked) -> FirstSteps:
-    """Return which of its first steps the caller's group has taken."""
+    """Return the group's progress through the checklist."""
     has_cluster = work.caller.actor.cluster_id is not None
     return home_rows.first_steps(work.session, work.sig.id, has_cluster=has_cluster)
 
 
 @reads(Permission.MANAGE_MEMBERS)
 def read(work: Asked) -> FirstSteps:
-    """Return the checklist."""
     return of_group(work)
 
 
 @saves(Permission.MANAGE_MEMBERS)
 def invite(work: Asked, *, user_ids: Collection[str]) -> int:
-    """Invite those who have not joined, each once, and return how many these are."""
+    """Invite the users who have not joined, once each; return how many there are."""
     members = {each.person.user_id for each in work.roster()}
     invited = sorted({*user_ids} - members)
     work.post(

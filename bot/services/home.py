@@ -1,4 +1,4 @@
-"""App Home: what each person is shown, what it remembers, and when it is shown anew."""
+"""App Home: each user's view, its stored state, and when it needs republishing."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -44,19 +44,19 @@ from storage.database import Database
 from storage.home import Whose
 from storage.mapping import record_of
 
-# Many changes within this time show one person their Home anew once.
+# Changes within this interval cause only one republish.
 AT_MOST_EVERY = timedelta(seconds=3)
-# Days pass, meetings begin, transactions commit out of order: looked at anew.
+# Catches what leaves no event: days passing, meetings starting, late commits.
 AT_LEAST_EVERY = timedelta(hours=1)
-# Whoever has not opened it for so long sees it made anew when they do.
+# Older tabs are not kept up to date; they are republished when next opened.
 OPENED_WITHIN = timedelta(days=30)
 
 
 def note_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
-    """Note that somebody looks at their Home: from now on it is kept up to date.
+    """Record that a user opened Home, so that it is kept up to date from now on.
 
-    It begins short, and is due until it was shown. Nothing is kept of somebody who is
-    in no group.
+    The tab starts collapsed and stays due until it is published. Nothing is stored for
+    someone who is in no group.
     """
     now = clock()
     with db.begin() as session:
@@ -69,7 +69,7 @@ def note_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
 
 
 def choose(db: Database, clock: Clock, *, origin: Origin, sig_id: int) -> bool:
-    """Let Home show another group of theirs; say whether they are in it."""
+    """Switch Home to another group; return False if the user is not in it."""
     now = clock()
     with db.begin() as session:
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
@@ -82,7 +82,7 @@ def choose(db: Database, clock: Clock, *, origin: Origin, sig_id: int) -> bool:
 def turn(
     db: Database, clock: Clock, *, origin: Origin, part: Part, offset: int
 ) -> bool:
-    """Turn to another page of a list on somebody's Home; say whether they have one."""
+    """Turn to another page of a list on Home; return False for an unknown user."""
     now = clock()
     with db.begin() as session:
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
@@ -96,7 +96,7 @@ def turn(
 def _places(
     session: Session, person_id: int, part: Part, offset: int
 ) -> dict[str, int]:
-    """Return the place in each list of somebody's Home, in this one another."""
+    """Return the user's page offsets, with that of ``part`` replaced."""
     tab = rows.find(session, person_id)
     places = {**(tab.places if tab else {}), part: offset}
     return {each.value: at for each, at in places.items()}
@@ -105,76 +105,74 @@ def _places(
 def note_shown(
     db: Database, clock: Clock, *, screen: Screen, shown_hash: str | None, mark: str
 ) -> None:
-    """Note what Slack shows somebody now; ``mark`` is the fingerprint of it.
+    """Record the view that was published; ``mark`` is its fingerprint.
 
-    Where they chose another group meanwhile, that choice holds and is still to be
-    shown. The Home of somebody who is in no group yet is not kept.
+    If the user has switched groups meanwhile, their choice is kept and the tab stays
+    due. Nothing is stored for someone who is in no group yet.
     """
     if screen.tab is None:
         return
     now, person_id = clock(), screen.tab.person_id
-    noted: dict[str, Any] = {
+    values: dict[str, Any] = {
         "seen_event": screen.event,
         "shown_hash": shown_hash,
         "fingerprint": mark,
     }
     with db.begin() as session:
-        known = rows.lock(session, person_id)
-        if known is not None and known.sig_id != screen.tab.sig_id:
-            noted["read_at"] = None
+        stored = rows.lock(session, person_id)
+        if stored is not None and stored.sig_id != screen.tab.sig_id:
+            values["read_at"] = None
         else:
-            noted["read_at"] = now
-            noted["sig_id"] = screen.sig.id if screen.sig else None
-        rows.keep(session, person_id, now, **noted)
+            values["read_at"] = now
+            values["sig_id"] = screen.sig.id if screen.sig else None
+        rows.keep(session, person_id, now, **values)
 
 
 def note_unchanged(db: Database, clock: Clock, *, screens: Collection[Screen]) -> None:
-    """Note that these show what is true: what happened was about others."""
-    found = [(each.tab, each.event) for each in screens if each.tab is not None]
-    if not found:
+    """Record that these tabs are current: the new events did not affect them."""
+    tabs = [(each.tab, each.event) for each in screens if each.tab is not None]
+    if not tabs:
         return
     now = clock()
     with db.begin() as session:
-        for tab, event in found:
+        for tab, event in tabs:
             rows.keep(session, tab.person_id, now, read_at=now, seen_event=event)
 
 
 def due(db: Database, clock: Clock) -> tuple[Origin, ...]:
-    """Return whose Home is stale, longest unread first.
+    """Return the users whose Home is stale, least recently refreshed first.
 
-    Nobody has to say that a Home is stale: every change leaves an event in the audit
-    trail, in its own transaction. A Home knows the last event it was read after, so a
-    later one of its group makes it stale, whichever process made the change and
-    whatever died since.
-
-    One that was read a moment ago waits: many changes are one.
+    Every change writes an audit log event in its own transaction, and each tab stores
+    the last event that it reflects. A later event in its group makes it stale,
+    whichever process made the change and even after a crash. A tab that was just
+    refreshed waits, so that a burst of changes causes one update.
     """
     now = clock()
     with db.read() as session:
-        if not (known := rows.tabs(session, now - OPENED_WITHIN)):
+        if not (tabs := rows.tabs(session, now - OPENED_WITHIN)):
             return ()
-        events = rows.last_events(session, min(tab.seen_event for tab, _, _ in known))
+        events = rows.last_events(session, min(tab.seen_event for tab, _, _ in tabs))
     return tuple(
         Origin(team_id=team_id, user_id=user_id)
-        for tab, team_id, user_id in known
+        for tab, team_id, user_id in tabs
         if _is_due(tab, events, now)
     )
 
 
 def where(db: Database, origin: Origin) -> tuple[Sig, ...]:
-    """Return the group of the channel, else those that somebody belongs to."""
+    """Return the channel's group, or else the groups that the user belongs to."""
     with db.read() as session:
         return groups_at(session, origin)
 
 
 def groups_in(db: Database, team_id: str) -> tuple[Sig, ...]:
-    """Return the groups of a workspace that have a channel."""
+    """Return the workspace's groups that have a channel."""
     with db.read() as session:
         return tuple(e for e in sig_rows.of_team(session, team_id) if e.channel_id)
 
 
 def is_first(db: Database, clock: Clock, *, key: str) -> bool:
-    """Whether a message was not answered yet; Slack delivers some more than once."""
+    """Claim a message for answering; return False if Slack delivered it before."""
     with db.begin() as session:
         return trail.first_time(session, f"said:{key}", clock())
 
@@ -182,16 +180,16 @@ def is_first(db: Database, clock: Clock, *, key: str) -> bool:
 def _is_due(tab: Tab, events: Mapping[int, int], now: datetime) -> bool:
     if tab.read_at is None:
         return True
-    # For somebody in no group an event anywhere can matter.
-    theirs = events.values() if tab.sig_id is None else [events.get(tab.sig_id, 0)]
-    is_stale = any(last > tab.seen_event for last in theirs)
+    # For a user who is in no group, an event in any group can matter.
+    last_events = events.values() if tab.sig_id is None else [events.get(tab.sig_id, 0)]
+    is_stale = any(last > tab.seen_event for last in last_events)
     return now - tab.read_at >= (AT_MOST_EVERY if is_stale else AT_LEAST_EVERY)
 
 
 def screen(db: Database, clock: Clock, *, origin: Origin) -> Screen:
-    """Return what somebody sees on Home: of the group they chose, else of the first.
+    """Return the user's Home for the group that they chose, or else their first.
 
-    Everything is from one moment; what happens later is an event after its last one.
+    Everything is read from one snapshot; any later change has a later event.
     """
     with db.read() as session:
         event, groups = rows.last_event(session), groups_of(session, origin)
@@ -200,49 +198,51 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> Screen:
         if person is None or not groups:
             return Screen(groups=groups, tab=tab, event=event)
         sig = next((e for e in groups if tab and e.id == tab.sig_id), groups[0])
-        found = Screen(groups=groups, sig=sig, tab=tab, event=event)
+        empty = Screen(groups=groups, sig=sig, tab=tab, event=event)
         actor = member_rows.actor(session, sig.id, person.id)
         if not privacy.has_seen(person.notice_version):
             place = member_rows.place(session, sig.id, person.id)
-            return replace(found, asks_cluster=is_asked_for_cluster(place))
+            return replace(empty, asks_cluster=is_asked_for_cluster(place))
         if actor is None:
-            return found
+            return empty
         caller = Caller(sig=sig, person=person, actor=actor)
         try:
             require_access(clock, caller)
         except NotAllowedError as error:
-            return replace(found, refused=str(error))
+            return replace(empty, refused=str(error))
         work = Asked.by(caller, session, clock())
-        return replace(found, home=_read(work, tab.places if tab else {}))
+        return replace(empty, home=_read(work, tab.places if tab else {}))
 
 
 @reads(None)
 def read(work: Asked, *, places: Places) -> Home:
-    """Return the caller's own things of their group, a page of each list."""
+    """Return the caller's Home, with one page of each list."""
     return _read(work, places)
 
 
 def _read(work: Asked, places: Places) -> Home:
     session, sig_id, actor = work.session, work.sig.id, work.caller.actor
-    whose = record_of(Whose, actor, places=places)
-    votes = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
-    leads = work.may(Permission.MANAGE_MEMBERS)
+    owner = record_of(Whose, actor, places=places)
+    may_vote = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
+    is_leader = work.may(Permission.MANAGE_MEMBERS)
     return Home(
         sig=work.sig,
         as_of=work.now,
         today=work.today,
         next=_next(work),
-        actions=rows.actions(session, whose, work.today),
-        practices=rows.practices(session, whose),
-        reviews=rows.reviews(session, whose),
-        polls=rows.polls(session, whose, work.now) if votes else Page(part=Part.POLLS),
+        actions=rows.actions(session, owner, work.today),
+        practices=rows.practices(session, owner),
+        reviews=rows.reviews(session, owner),
+        polls=rows.polls(session, owner, work.now)
+        if may_vote
+        else Page(part=Part.POLLS),
         rounds=_rounds(work, places),
-        sections=rows.sections(session, whose),
+        sections=rows.sections(session, owner),
         edition=status_rows.last_edition(session, sig_id),
         calls=calls.running(work, actor),
-        holes=_holes(work) if leads else None,
+        holes=_holes(work) if is_leader else None,
         inbox=inbox.for_caller(work),
-        first_steps=first_steps.of_group(work) if leads else FirstSteps(),
+        first_steps=first_steps.of_group(work) if is_leader else FirstSteps(),
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
@@ -251,14 +251,14 @@ def _read(work: Asked, places: Places) -> Home:
 
 
 def _rounds(work: Asked, places: Places) -> Page[Proposed]:
-    """Return what the caller's cluster is asked and has not answered."""
+    """Return the recommendations that the caller's cluster has not responded to."""
     part, cluster_id = Part.ROUNDS, work.caller.actor.cluster_id
     if not work.may(Permission.VOTE) or cluster_id is None:
         return Page(part=part)
-    found = rounds.for_cluster(work, cluster_id)
-    start = start_of(part, places.get(part, 0), len(found))
-    items = found[start : start + SIZES[part]]
-    return Page(part=part, total=len(found), offset=start, items=items)
+    pending = rounds.for_cluster(work, cluster_id)
+    start = start_of(part, places.get(part, 0), len(pending))
+    items = pending[start : start + SIZES[part]]
+    return Page(part=part, total=len(pending), offset=start, items=items)
 
 
 def _next(work: Asked) -> Next | None:

@@ -1,4 +1,4 @@
-"""What Alembic runs: the migrations, on the connection given by storage.migrate."""
+"""Alembic's entry point: runs the migrations on storage.migrate's connection."""
 
 from alembic import context
 

@@ -1,7 +1,7 @@
-"""How migrations make and change tables, on SQLite and PostgreSQL.
+"""DDL helpers for migrations, on SQLite and PostgreSQL.
 
-Frozen: every migration that was ever released runs through this, so it may learn
-more, but what it does must stay. It knows nothing of today's tables.
+Every released migration uses these, so they may be extended but their behaviour must
+not change. They never import the current table definitions.
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ MOMENT = sa.DateTime(timezone=True)
 
 
 class Table:
-    """The columns of a table in their order, and what is named after it."""
+    """Collects a table's columns, constraints and indexes, in order."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -29,15 +29,15 @@ class Table:
         self.is_stamped = False
 
     def needed(self, kind: Kind, *names: str) -> None:
-        """Add columns that must have a value."""
+        """Add NOT NULL columns."""
         self.parts += [sa.Column(name, kind, nullable=False) for name in names]
 
     def empty(self, kind: Kind, *names: str) -> None:
-        """Add columns that may say nothing."""
+        """Add nullable columns."""
         self.parts += empty(kind, *names)
 
     def filled(self, kind: Kind, *names: str, default: str) -> None:
-        """Add columns that must have a value; rows that are there get ``default``."""
+        """Add NOT NULL columns; existing rows get ``default``."""
         self.parts += [
             sa.Column(name, kind, nullable=False, server_default=sa.text(default))
             for name in names
@@ -46,7 +46,7 @@ class Table:
     def choice(
         self, name: str, values: str, *, nullable: bool = False, default: str = ""
     ) -> None:
-        """Add a column of a few values, and the constraint that allows only those."""
+        """Add a string column with a CHECK constraint for its allowed values."""
         kind = sa.String(length=30)
         if default:
             self.filled(kind, name, default=f"'{default}'")
@@ -55,11 +55,11 @@ class Table:
         self.check(name, one_of(name, values))
 
     def part_of(self, target: str, *names: str, nullable: bool = False) -> None:
-        """Add references, or ``<target>_id``, to a row with which this one goes."""
+        """Add foreign keys (by default ``<target>_id``) with ON DELETE CASCADE."""
         self.refers(target, *names, ondelete="CASCADE", nullable=nullable)
 
     def mentions(self, target: str, *names: str) -> None:
-        """Add references to a row spoken of, that is forgotten when it goes."""
+        """Add nullable foreign keys with ON DELETE SET NULL."""
         self.refers(target, *names, ondelete="SET NULL", nullable=True)
 
     def refers(
@@ -69,27 +69,24 @@ class Table:
         ondelete: str | None = None,
         nullable: bool = False,
     ) -> None:
-        """Add references to a row that cannot go, unless ``ondelete`` says how."""
+        """Add foreign keys; without ``ondelete``, the target cannot be deleted."""
         for name in names or [f"{target}_id"]:
-            called = self.called("fk", name)
-            key = sa.ForeignKey(f"{target}.id", name=called, ondelete=ondelete)
+            constraint = self.called("fk", name)
+            key = sa.ForeignKey(f"{target}.id", name=constraint, ondelete=ondelete)
             self.parts.append(sa.Column(name, sa.Integer(), key, nullable=nullable))
 
     def stamps(self) -> None:
-        """Add when a row was made and changed; without this they come last."""
+        """Add ``created_at`` and ``updated_at`` here; by default they come last."""
         self.needed(MOMENT, "created_at", "updated_at")
         self.is_stamped = True
 
     def check(self, name: str, condition: str) -> None:
-        """Add a condition that every row must meet."""
         self.parts.append(sa.CheckConstraint(condition, name=self.called("ck", name)))
 
     def unique(self, *names: str) -> None:
-        """Let these columns together be unique."""
         self.uniques.append(names)
 
     def index(self, *names: str) -> None:
-        """Let rows be found by these columns together."""
         self.indexes.append(names)
 
     def called(self, kind: str, *names: str) -> str:
@@ -97,14 +94,14 @@ class Table:
         return op.f("_".join((kind, self.name, *names)))
 
     def create_indexes(self) -> None:
-        """Make the indexes, once the columns are there."""
+        """Create the indexes; the columns must exist."""
         for names in self.indexes:
             op.create_index(self.called("ix", *names), self.name, names)
 
 
 @contextmanager
 def new(name: str, *key: str) -> Iterator[Table]:
-    """Make a table; without a ``key`` it begins with an ``id``."""
+    """Create a table; without ``key``, its primary key is a leading ``id`` column."""
     table = Table(name)
     if not key:
         table.needed(sa.Integer(), "id")
@@ -122,10 +119,10 @@ def new(name: str, *key: str) -> Iterator[Table]:
 
 @contextmanager
 def more(name: str, *, once: bool = False) -> Iterator[Table]:
-    """Add to a table that holds rows.
+    """Add columns to an existing table.
 
-    A default stays, for the release that is replaced. With ``once`` it fills only the
-    rows that are there, as in the schemas up to 0016.
+    Defaults are kept, because the previous release still inserts rows. With ``once``, a
+    default only fills the existing rows, as in schemas up to 0016.
     """
     table = Table(name)
     yield table
@@ -140,7 +137,7 @@ def more(name: str, *, once: bool = False) -> Iterator[Table]:
 
 
 def add(table: str, parts: Sequence[Part]) -> None:
-    """Add columns and checks."""
+    """Add columns and CHECK constraints."""
     with op.batch_alter_table(table) as batch:
         for part in parts:
             if isinstance(part, sa.Column):
@@ -150,7 +147,7 @@ def add(table: str, parts: Sequence[Part]) -> None:
 
 
 def empty(kind: Kind, *names: str) -> list[Column]:
-    """Return columns that may say nothing."""
+    """Return nullable columns."""
     return [sa.Column(name, kind, nullable=True) for name in names]
 
 
@@ -161,13 +158,13 @@ def one_of(name: str, values: str) -> str:
 
 
 def drop(table: str, *names: str) -> None:
-    """Take columns, and first the constraints on them, away again."""
-    there = sa.inspect(op.get_bind())
+    """Drop columns and their constraints."""
+    inspector = sa.inspect(op.get_bind())
     with op.batch_alter_table(table) as batch:
-        for check in there.get_check_constraints(table):
-            if (called := str(check["name"])).removeprefix(f"ck_{table}_") in names:
-                batch.drop_constraint(op.f(called), type_="check")
-        for unique in there.get_unique_constraints(table):
+        for check in inspector.get_check_constraints(table):
+            if (constraint := str(check["name"])).removeprefix(f"ck_{table}_") in names:
+                batch.drop_constraint(op.f(constraint), type_="check")
+        for unique in inspector.get_unique_constraints(table):
             if set(unique["column_names"]) & set(names):
                 batch.drop_constraint(op.f(str(unique["name"])), type_="unique")
         for name in names:
@@ -175,6 +172,6 @@ def drop(table: str, *names: str) -> None:
 
 
 def drop_tables(*names: str) -> None:
-    """Take tables away again; name each before those that it refers to."""
+    """Drop tables; list each before the tables that it refers to."""
     for name in names:
         op.drop_table(name)

@@ -75,7 +75,7 @@ def _has_visibility(revision: Any, allowed: Sequence[Visibility]) -> sa.Exists:
 
 
 _CHUNK = 500
-# Some 30 MB. More texts than that are folded anew each time the limit is passed.
+# About 30 MB. When the cache would grow beyond this, it starts again.
 _MOST = 50_000
 
 _Kept = dict[str, Gist]
@@ -83,29 +83,29 @@ _KEPT: WeakKeyDictionary[object, _Kept] = WeakKeyDictionary()
 
 
 def folded_gists(session: Session, texts: Sequence[str]) -> list[Gist]:
-    """Return what these texts (``search.shown``) are compared by, in their order."""
-    kept = _KEPT.setdefault(session.get_bind(), {})
-    missing = [text for text in texts if text not in kept]
+    """Return the folded gists of these versions (from ``shown``), in the same order."""
+    cache = _KEPT.setdefault(session.get_bind(), {})
+    missing = [text for text in texts if text not in cache]
     if not missing:
-        return [kept[text] for text in texts]
-    read = {f"{gist[0]}.{gist[1]}": gist for gist in _read(session, missing)}
-    known = kept | read
-    # Others may be reading what is kept: nothing is ever taken out of it.
-    if len(known) > _MOST:
-        _KEPT[session.get_bind()] = read
+        return [cache[text] for text in texts]
+    loaded = {f"{gist[0]}.{gist[1]}": gist for gist in _read(session, missing)}
+    gists = cache | loaded
+    # Other threads may be reading the cache, so it is replaced and never pruned.
+    if len(gists) > _MOST:
+        _KEPT[session.get_bind()] = loaded
     else:
-        kept |= read
-    return [known[text] for text in texts]
+        cache |= loaded
+    return [gists[text] for text in texts]
 
 
 def _read(session: Session, texts: Sequence[str]) -> Iterator[Gist]:
     wanted = {tuple(map(int, text.split("."))) for text in texts}
     text = PracticeRevisionRow
     names = text.practice_id, text.revision
-    said = text.title, text.title_original, text.summary, text.organisation
+    compared = text.title, text.title_original, text.summary, text.organisation
     for start in range(0, len(texts), _CHUNK):
         ids = [int(text.partition(".")[0]) for text in texts[start : start + _CHUNK]]
-        for row in columns(session, *names, *said, text.country, practice_id=ids):
+        for row in columns(session, *names, *compared, text.country, practice_id=ids):
             gist = Gist._make(each or "" for each in row)
             if (gist.practice_id, gist.revision) in wanted:
                 yield folded(gist)

@@ -1,1 +1,1 @@
-"""Personal data in all tables at once: found, copied, deleted, kept for a time."""
+"""Finds, exports, erases and expires personal data across all tables."""

@@ -1,4 +1,4 @@
-"""Deleting a person, a whole group, or what has been kept longer than its period."""
+"""Erases a person, a whole group, or data whose retention period has ended."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -37,9 +37,9 @@ def erase(
     signs: Signs,
     redacted: Collection[redacting.RowVersion],
 ) -> None:
-    """Delete somebody who has no place in the group any more; note what is left.
+    """Erase a former member, and record the clean-up that remains in Slack.
 
-    ``redacted`` are the rows whose texts are known to be free of them.
+    ``redacted`` are rows that are already known not to mention them.
     """
     run = session.connection().execute
     pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
@@ -51,10 +51,12 @@ def erase(
     places = _places(session, sig_id, person)
     run(sa.delete(OUTBOX).where(finding.sent_to(sig_id, person)))
     for link in register.links():
-        table, theirs = link.column.table, link.of(sig_id, person.id)
-        run(sa.delete(table).where(theirs, link.goes))
-        instead = pseudonym if Holds.PROOF in register.notes(link.column) else None
-        redacting.change(session, table, theirs, **{link.column.name: instead})
+        table, refers_to_person = link.column.table, link.of(sig_id, person.id)
+        run(sa.delete(table).where(refers_to_person, link.goes))
+        replacement = pseudonym if Holds.PROOF in register.notes(link.column) else None
+        redacting.change(
+            session, table, refers_to_person, **{link.column.name: replacement}
+        )
     for batch in redacting.batches(session, sig_id, without=redacted):
         redacting.redact(session, sig_id, batch, signs)
     if signs.account:
@@ -79,10 +81,10 @@ def of_group(session: Session, sig_id: int) -> Mapping[str, int]:
 
 
 def erase_group(session: Session, sig_id: int) -> None:
-    """Delete a group, and the people whom no other group knows."""
+    """Delete a group, and the people who are in no other group."""
     run = session.connection().execute
-    known = run(sa.select(PERSON.c.id).where(register.of_group(PERSON, sig_id)))
-    people = [members.person(session, each) for each in known.scalars().all()]
+    person_ids = run(sa.select(PERSON.c.id).where(register.of_group(PERSON, sig_id)))
+    people = [members.person(session, each) for each in person_ids.scalars().all()]
     for table in reversed(register.tables()):
         run(sa.delete(table).where(register.of_group(table, sig_id)))
     for person in people:
@@ -92,7 +94,7 @@ def erase_group(session: Session, sig_id: int) -> None:
 
 
 def unfinished(session: Session) -> Sequence[Erasure]:
-    """Return what is left to do after deletions."""
+    """Return the erasures whose clean-up has not finished."""
     return [
         record_of(Erasure, e, signs=Signs(account=e.account, names=e.names))
         for e in session.exec(select(ErasureRow).order_by(col(ErasureRow.id)))
@@ -100,35 +102,40 @@ def unfinished(session: Session) -> Sequence[Erasure]:
 
 
 def note(session: Session, erasure_id: int, places: Mapping[str, str]) -> None:
-    """Note which channels are left; after the last, who it was is forgotten too."""
+    """Save the channels still to clean; after the last, forget who was erased."""
     values: dict[str, Any] = {} if places else {"account": "", "names": []}
     update_rows(session, ErasureRow, {"places": dict(places), **values}, id=erasure_id)
 
 
 def finish(session: Session, erasure_id: int) -> None:
-    """Forget a deletion of which nothing is left."""
+    """Delete the record of a completed erasure."""
     session.exec(sa.delete(ErasureRow).filter_by(id=erasure_id))
 
 
 def _places(session: Session, sig_id: int, person: Person) -> dict[str, str]:
-    """Return where the bot has written for others to read."""
+    """Return the channels where the bot has posted messages that others can read."""
     query = sa.select(OUTBOX.c.channel_id).where(
         OUTBOX.c.sig_id == sig_id,
         ~OUTBOX.c.recipient.contains(":"),
         OUTBOX.c.recipient != (person.user_id or ""),
     )
-    found = session.connection().execute(query.distinct()).scalars()
+    channels = session.connection().execute(query.distinct()).scalars()
     home = session.get_one(SigRow, sig_id).channel_id
-    return dict.fromkeys(filter(None, (home, *found)), "")
+    return dict.fromkeys(filter(None, (home, *channels)), "")
 
 
 def _drop_organisation(session: Session, sig_id: int, person_id: int) -> None:
-    """Delete the row that only says where an external came from."""
+    """Delete a guest's organisation if nothing else refers to it."""
     former = session.get(FormerMemberRow, (sig_id, person_id), populate_existing=True)
-    if former and (found := former.place.get("organisation_id")):
+    if former and (organisation_id := former.place.get("organisation_id")):
         users = (ClusterRow, MembershipRow)
-        unused = (~select(e).filter_by(organisation_id=found).exists() for e in users)
-        session.exec(sa.delete(OrganisationRow).filter_by(id=found).where(*unused))
+        unused = (
+            ~select(e).filter_by(organisation_id=organisation_id).exists()
+            for e in users
+        )
+        session.exec(
+            sa.delete(OrganisationRow).filter_by(id=organisation_id).where(*unused)
+        )
 
 
 def _drop_if_nowhere(session: Session, sig_id: int, person: Person) -> None:
@@ -141,7 +148,7 @@ def _drop_if_nowhere(session: Session, sig_id: int, person: Person) -> None:
 
 
 def count_over(session: Session, sig_id: int, period: Period, before: datetime) -> int:
-    """Return how much has been over since ``before``."""
+    """Count the records that expired before ``before``."""
     if period is Period.FORMER:
         return len(gone(session, sig_id, before))
     return sum(finding.count(session, *each) for each in _over(sig_id, period, before))
@@ -150,15 +157,15 @@ def count_over(session: Session, sig_id: int, period: Period, before: datetime) 
 def delete_over(
     session: Session, sig_id: int, period: Period, before: datetime
 ) -> None:
-    """Delete the rows that have been over since ``before``."""
+    """Delete the rows that expired before ``before``."""
     for table, where in _over(sig_id, period, before):
         session.connection().execute(sa.delete(table).where(where))
 
 
 def gone(session: Session, sig_id: int, before: datetime) -> Sequence[int]:
-    """Return who left, was deactivated or had their last day before then.
+    """Return the people who left, were deactivated or lost access before then.
 
-    An external who is only a role in an imported list is nobody's data.
+    A guest who is only a role in an imported list is not personal data.
     """
     former, place, person = FormerMemberRow, MembershipRow, PersonRow
     here = select(place.person_id).filter_by(sig_id=sig_id)

@@ -1,4 +1,4 @@
-"""What a group has stored about somebody, and what they have agreed to."""
+"""Finds the data that a group holds about a person, and their consents."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -34,7 +34,7 @@ _UNNAMED, _NAMED = Attribution.ORGANISATION, Attribution.NAME_AND_ORGANISATION
 
 
 def people(session: Session, sig_id: int) -> Sequence[Person]:
-    """Return everybody of whom the group holds something, also those who left."""
+    """Return everyone about whom the group holds data, including former members."""
     query = select(PersonRow).where(
         register.of_group(PERSON, sig_id), PersonRow.state != PersonState.ERASED
     )
@@ -43,13 +43,13 @@ def people(session: Session, sig_id: int) -> Sequence[Person]:
 
 
 def address(session: Session, sig_id: int, person_id: int) -> str:
-    """Return somebody's e-mail address, if the group has it."""
+    """Return a person's email address, if the group has it."""
     place = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
     return place.email if place else ""
 
 
 def sent_to(sig_id: int, person: Person) -> Condition:
-    """Return which messages, files and e-mails go to somebody, also among others."""
+    """Return the condition that an outbox row has this person among its recipients."""
     listed = "," + sa.func.replace(OUTBOX.c.recipient, ":", ",", type_=sa.String) + ","
     is_theirs = OUTBOX.c.recipient == f"mail:{person.id}"
     if person.user_id:
@@ -58,13 +58,12 @@ def sent_to(sig_id: int, person: Person) -> Condition:
 
 
 def texts_of(sig_id: int, person_id: int) -> Condition:
-    """Return which texts are those of somebody's practices."""
+    """Return the condition that a practice revision belongs to this author."""
     theirs = select(PracticeRow.id).filter_by(sig_id=sig_id, author_id=person_id)
     return TEXTS.c.practice_id.in_(theirs)
 
 
 def count(session: Session, table: sa.Table, *where: Any) -> int:
-    """Return how many such rows there are."""
     query = sa.select(sa.func.count()).select_from(table).where(*where)
     return session.connection().execute(query).scalar_one()
 
@@ -72,21 +71,23 @@ def count(session: Session, table: sa.Table, *where: Any) -> int:
 def counted(
     session: Session, sig_id: int, person: Person
 ) -> tuple[Mapping[str, int], Mapping[str, int]]:
-    """Return how much goes with somebody, and how much stays without them."""
-    goes, stays = Counter({kept(PERSON).what: 1}), Counter[str]()
-    goes[kept(OUTBOX).what] = count(session, OUTBOX, sent_to(sig_id, person))
+    """Count the rows that an erasure would delete, and those it would anonymise."""
+    deleted, anonymised = Counter({kept(PERSON).what: 1}), Counter[str]()
+    deleted[kept(OUTBOX).what] = count(session, OUTBOX, sent_to(sig_id, person))
     for table in register.tables():
         if links := [each for each in register.links() if each.column.table is table]:
             named = sa.or_(*(each.of(sig_id, person.id) for each in links))
-            going = sa.or_(*(each.of(sig_id, person.id) & each.goes for each in links))
-            gone = count(session, table, going)
-            goes[kept(table).what] += gone
-            stays[kept(table).what] += count(session, table, named) - gone
-    return +goes, +stays
+            is_deleted = sa.or_(
+                *(each.of(sig_id, person.id) & each.goes for each in links)
+            )
+            deleted_rows = count(session, table, is_deleted)
+            deleted[kept(table).what] += deleted_rows
+            anonymised[kept(table).what] += count(session, table, named) - deleted_rows
+    return +deleted, +anonymised
 
 
 def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
-    """Whether another group holds something of this person."""
+    """Whether another group holds data about this person."""
     return any(
         count(session, column.table, column == person_id, ~link.of(sig_id, person_id))
         for link in register.links()
@@ -95,14 +96,14 @@ def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
 
 
 def copy(session: Session, sig_id: int, person: Person) -> Copy:
-    """Return all that is somebody's; of others' rows only that they name them."""
+    """Return all of a person's data; of other people's rows, only the mention."""
     names = cache(partial(_names, session, sig_id))
-    found = defaultdict[str, list[Mapping[str, Any]]](list)
+    records = defaultdict[str, list[Mapping[str, Any]]](list)
 
     def add(columns: Sequence[Any], where: Condition, **more: str) -> None:
         rows = session.connection().execute(sa.select(*columns).where(where))
-        what = kept(columns[0].table).what
-        found[what] += (dict(_plain(columns, row, names), **more) for row in rows)
+        category = kept(columns[0].table).what
+        records[category] += (dict(_plain(columns, row, names), **more) for row in rows)
 
     add(_whole(PERSON), PERSON.c.id == person.id)
     for link in register.links():
@@ -110,12 +111,14 @@ def copy(session: Session, sig_id: int, person: Person) -> Copy:
         if link.is_theirs:
             add(_whole(table), where)
         else:
-            few = [e for e in table.c if e.name in {"number", "title", "created_at"}]
+            summary_columns = [
+                e for e in table.c if e.name in {"number", "title", "created_at"}
+            ]
             role = link.column.name.removesuffix("_id").removesuffix("_person")
-            add(few, where, named_as=role.replace("_", " "))
+            add(summary_columns, where, named_as=role.replace("_", " "))
     add(_whole(TEXTS), texts_of(sig_id, person.id))
     add([OUTBOX.c.kind, OUTBOX.c.due_at, OUTBOX.c.state], sent_to(sig_id, person))
-    return {what: rows for what, rows in found.items() if rows}
+    return {category: rows for category, rows in records.items() if rows}
 
 
 def _whole(table: sa.Table) -> Sequence[register.Column]:
@@ -129,7 +132,7 @@ def _plain(
     row: Sequence[Any],
     names: Callable[[sa.Table], Mapping[int, Any]],
 ) -> Iterator[tuple[str, Any]]:
-    """Yield what a row says, with other records by their names."""
+    """Yield a row's non-empty values, with foreign keys replaced by names."""
     for column, value in zip(columns, row, strict=True):
         if value in (None, "", [], {}):
             continue
@@ -148,43 +151,43 @@ def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
     columns = [named.c[each] for each in _NAMING if each in named.c][:2]
     query = sa.select(table.c.id, *columns).select_from(source)
     rows = session.connection().execute(query.where(register.of_group(table, sig_id)))
-    return {key: ", ".join(str(e) for e in said if e) or key for key, *said in rows}
+    return {key: ", ".join(str(e) for e in values if e) or key for key, *values in rows}
 
 
 def given(session: Session, sig_id: int, person_id: int) -> Mapping[Consent, bool]:
-    """Return whether somebody agrees, of all that there is something to agree to."""
-    theirs = _practices(session, sig_id, person_id)
-    said = [e.consent for e in theirs if e.consent and _is_offered(e)]
+    """Return the person's current choice for each consent that applies to them."""
+    own_practices = _practices(session, sig_id, person_id)
+    consents = [e.consent for e in own_practices if e.consent and _is_offered(e)]
     named = select(CallAnswerRow.is_named).where(_answers(sig_id, person_id))
-    found = {
-        Consent.PRINT: [each.withdrawn_on is None for each in said],
+    choices = {
+        Consent.PRINT: [each.withdrawn_on is None for each in consents],
         Consent.NAME: [
             each.content.attribution is _NAMED
-            for each in theirs
+            for each in own_practices
             if each.consent and each.content.attribution in {_NAMED, _UNNAMED}
         ],
         Consent.ANSWERS: [*session.exec(named)],
     }
-    return {consent: any(each) for consent, each in found.items() if each}
+    return {consent: any(each) for consent, each in choices.items() if each}
 
 
 def withdraw(session: Session, sig_id: int, person_id: int, on: date | None) -> None:
-    """Take back that somebody's practices may be printed; without a day, give it."""
+    """Withdraw consent to print a person's practices; with no date, restore it."""
     for each in _practices(session, sig_id, person_id):
         if each.consent and _is_offered(each):
-            word = replace(each.consent, withdrawn_on=on)
-            practices.set_consent(session, each.id, person_id, word)
+            changed = replace(each.consent, withdrawn_on=on)
+            practices.set_consent(session, each.id, person_id, changed)
 
 
 def name_printed(
     session: Session, sig_id: int, person_id: int, *, is_printed: bool
 ) -> None:
-    """Name somebody with their practices, or not; what is anonymous stays so."""
+    """Set whether a person is named with their practices, except anonymous ones."""
     old, new = (_UNNAMED, _NAMED) if is_printed else (_NAMED, _UNNAMED)
     for each in _practices(session, sig_id, person_id):
         if each.consent and each.consent.attribution is old:
-            word = replace(each.consent, attribution=new)
-            practices.set_consent(session, each.id, person_id, word)
+            changed = replace(each.consent, attribution=new)
+            practices.set_consent(session, each.id, person_id, changed)
     texts = sa.update(TEXTS).where(texts_of(sig_id, person_id))
     session.exec(texts.filter_by(attribution=old).values(attribution=new))
 
@@ -192,7 +195,7 @@ def name_printed(
 def name_shown(
     session: Session, sig_id: int, person_id: int, *, is_shown: bool
 ) -> None:
-    """Name somebody beside their answers to calls, or not."""
+    """Set whether a person is named beside their survey answers."""
     answers = sa.update(CallAnswerRow).where(_answers(sig_id, person_id))
     session.exec(answers.values(is_named=is_shown))
 

@@ -1,4 +1,4 @@
-"""Takes a person out of everybody's texts, in batches that suit short transactions."""
+"""Removes a person's name from all texts, in batches for short transactions."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -16,14 +16,14 @@ from storage.statements import delete_rows
 from storage.tables import PracticeSearchRow
 from storage.tables.personal import Holds
 
-# The texts that a column ``sha256`` beside them stands for.
+# Columns whose hash is stored in a ``sha256`` column of the same row.
 _SUMMED = {"body", "markdown"}
 _ROWS_PER_BATCH = 100
 _WHOLE_PAPERS = {"edition", "paper_import"}  # one row is a batch
 
 
 class RowVersion(NamedTuple):
-    """A row as it was at one time; redacting it does not make a new version."""
+    """Identifies a row at one point in time; redaction does not change this."""
 
     table: str
     key: tuple[Any, ...]
@@ -31,8 +31,6 @@ class RowVersion(NamedTuple):
 
 
 class Batch(NamedTuple):
-    """Some rows of one table."""
-
     table: sa.Table
     rows: Sequence[RowVersion]
 
@@ -40,11 +38,11 @@ class Batch(NamedTuple):
 def batches(
     session: Session, sig_id: int, *, without: Collection[RowVersion] = ()
 ) -> Iterator[Batch]:
-    """Yield the rows of a group that hold people's texts."""
+    """Yield the group's rows that contain user-written text."""
     for table in (e for e in register.tables() if register.holding(e, Holds.SAID)):
         query = sa.select(table.c.updated_at, *table.primary_key.columns)
-        found = session.connection().execute(query.where(_editable(table, sig_id)))
-        versions = (RowVersion(table.name, (*key,), at) for at, *key in found.all())
+        result = session.connection().execute(query.where(_editable(table, sig_id)))
+        versions = (RowVersion(table.name, (*key,), at) for at, *key in result.all())
         rows = [each for each in versions if each not in without]
         size = 1 if table.name in _WHOLE_PAPERS else _ROWS_PER_BATCH
         for start in range(0, len(rows), size):
@@ -59,7 +57,7 @@ def has_traces(session: Session, batch: Batch, signs: Signs) -> bool:
 
 
 def redact(session: Session, sig_id: int, batch: Batch, signs: Signs) -> None:
-    """Take the person out of the batch's texts, and out of the search index."""
+    """Remove the person from the batch's texts and from the search index."""
     table = batch.table
     where = _within(batch) & _editable(table, sig_id)
     changed = _replace(session, table, Holds.SAID, where, signs.taken_out)
@@ -72,22 +70,22 @@ def redact(session: Session, sig_id: int, batch: Batch, signs: Signs) -> None:
 
 
 def replace_account(session: Session, sig_id: int, account: str, by: str) -> None:
-    """Replace a Slack id in what the program wrote; keys stay unique by a pseudonym."""
+    """Replace a Slack id in system-written text by a pseudonym, keeping keys unique."""
     signs = Signs(account=account)
     for table in register.tables():
-        if found := [
+        if conditions := [
             sa.cast(each, sa.Text).icontains(account, autoescape=True)
             for each in register.holding(table, Holds.MADE)
             if not isinstance(each.type, sa.LargeBinary)
         ]:
-            where = _editable(table, sig_id) & sa.or_(*found)
+            where = _editable(table, sig_id) & sa.or_(*conditions)
             _replace(
                 session, table, Holds.MADE, where, lambda e: signs.taken_out(e, by)
             )
 
 
 def change(session: Session, table: sa.Table, where: Condition, /, **new: Any) -> None:
-    """Change rows, and not their time: that of a vote says whose word was the last."""
+    """Update rows but not ``updated_at``, which decides whose vote came last."""
     statement = (
         sa.update(table).where(where).values(updated_at=table.c.updated_at, **new)
     )
@@ -101,7 +99,7 @@ def _replace(
     where: Condition,
     edit: Callable[[Any], Any],
 ) -> list[sa.RowMapping]:
-    """Edit all columns of one kind; return the rows that changed, as they were."""
+    """Edit all columns of one kind; return the changed rows with their old values."""
     columns, key = register.holding(table, kind), table.primary_key.columns
     owner = [each for each in table.c if each.name == "practice_id"]
     query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
@@ -125,6 +123,6 @@ def _within(batch: Batch) -> Condition:
 
 def _editable(table: sa.Table, sig_id: int) -> Condition:
     of_group = register.of_group(table, sig_id)
-    if table.name == "edition":  # what was published cannot be called back
+    if table.name == "edition":  # a published edition cannot be recalled
         return of_group & (table.c.state != EditionState.PUBLISHED)
     return of_group

@@ -1,4 +1,4 @@
-"""The register of personal data, read from what the tables say of themselves."""
+"""The register of personal data, derived from the tables' annotations."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
@@ -14,7 +14,7 @@ Column = sa.Column[Any]
 Condition = sa.ColumnElement[bool]
 PERSON = metadata.tables["person"]
 _CLASSES = {str(each.__tablename__): each for each in Table.__subclasses__()}
-# These belong to the server, or are made of other rows.
+# These tables belong to the server as a whole, or hold derived data.
 _NO_GROUPS = {
     "person",
     "inbound",
@@ -27,65 +27,69 @@ _NO_GROUPS = {
 
 
 class Link(NamedTuple):
-    """A column that names a person; ``goes`` says which of its rows go with them."""
+    """A column that refers to a person; ``goes`` selects the rows erased with them."""
 
     column: Column
     is_theirs: bool
     goes: Condition
 
     def of(self, sig_id: int, person_id: int) -> Condition:
-        """Return which rows of a group name this person."""
+        """Return the condition that a row of the group refers to this person."""
         return (self.column == person_id) & of_group(self.column.table, sig_id)
 
 
 def kept(table: sa.Table) -> Kept:
-    """Return what a table is for."""
+    """Return a table's purpose and retention policy."""
     return _CLASSES[table.name].__kept__
 
 
 def notes(column: Column) -> Sequence[Any]:
-    """Return what is said of a column."""
+    """Return a column's annotations."""
     return _CLASSES[column.table.name].model_fields[column.name].metadata
 
 
 def holding(table: sa.Table, what: Holds) -> Sequence[Column]:
-    """Return the columns of one kind."""
+    """Return the table's columns of one data class."""
     return [each for each in table.columns if what in notes(each)]
 
 
 @cache
 def tables() -> Sequence[sa.Table]:
-    """Return the tables whose rows belong to a group, each after its owner."""
+    """Return the tables whose rows belong to a group, parents first."""
     return [each for each in metadata.sorted_tables if each.name not in _NO_GROUPS]
 
 
 @cache
 def links() -> Sequence[Link]:
-    """Return every column that names a person."""
+    """Return every column that refers to a person."""
     return [link for table in tables() for link in _links(table)]
 
 
 def _links(table: sa.Table) -> Iterator[Link]:
     for column in table.columns:
-        said = next((each for each in notes(column) if isinstance(each, Theirs)), None)
+        ownership = next(
+            (each for each in notes(column) if isinstance(each, Theirs)), None
+        )
         if Holds.PROOF in notes(column):
-            said = Theirs()
+            ownership = Theirs()
         elif not column.references(PERSON.c.id):
             continue
         elif _owner(column) is not None:
-            said = Theirs("true")
-        goes = sa.literal_column(f"({(said or Theirs()).goes})", sa.Boolean)
-        yield Link(column, said is not None, goes)
+            ownership = Theirs("true")
+        goes = sa.literal_column(f"({(ownership or Theirs()).goes})", sa.Boolean)
+        yield Link(column, ownership is not None, goes)
 
 
 def uses() -> Mapping[Use, Sequence[str]]:
-    """Return what may be stored about a person, by what it is for."""
-    found = [kept(each) for each in (PERSON, *tables()) if kept(each).what]
-    return {use: [*dict.fromkeys(e.what for e in found if e.use is use)] for use in Use}
+    """Return the categories of personal data, by purpose."""
+    policies = [kept(each) for each in (PERSON, *tables()) if kept(each).what]
+    return {
+        use: [*dict.fromkeys(e.what for e in policies if e.use is use)] for use in Use
+    }
 
 
 def of_group(table: sa.Table, sig_id: int) -> Condition:
-    """Return which rows of a table belong to a group, or to a row that does."""
+    """Return the condition that a row belongs to a group, directly or by its parent."""
     if table.name == "sig":
         return table.c.id == sig_id
     if table.name == PERSON.name:

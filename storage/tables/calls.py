@@ -1,4 +1,4 @@
-"""Tables of what the group asks its clusters, and what they answer."""
+"""Tables of surveys and the clusters' answers."""
 
 from datetime import datetime
 
@@ -18,9 +18,9 @@ from storage.tables.personal import Author, Kept, Made, Said
 
 
 class CallRow(Table, OfGroup, Versioned, table=True):
-    """A question to all clusters, or a theme about which practices are looked for.
+    """A survey: a question to all clusters, or a request for practices on a theme.
 
-    The same form (``nonce``) twice is one.
+    ``nonce`` makes a repeated form submission idempotent.
     """
 
     __kept__ = Kept(Use.GROUP, "work for the group")
@@ -37,7 +37,7 @@ class CallRow(Table, OfGroup, Versioned, table=True):
 
 
 class CallAnswerRow(Table, table=True):
-    """What a cluster said last, and who said it."""
+    """A cluster's latest answer, and who gave it."""
 
     __kept__ = Kept(Use.GROUP, "answers for the cluster")
 
@@ -50,7 +50,7 @@ class CallAnswerRow(Table, table=True):
 
 
 class CallPracticeRow(Table, table=True):
-    """A practice that came of a call."""
+    """A practice that was shared in response to a survey."""
 
     __kept__ = Kept(Use.GROUP)
 

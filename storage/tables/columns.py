@@ -1,4 +1,4 @@
-"""What all tables share: names of constraints, times, enumerations, JSON."""
+"""Shared base classes and column helpers: timestamps, enums, JSON, foreign keys."""
 
 from datetime import date, datetime
 from enum import StrEnum
@@ -42,8 +42,8 @@ _HOLDS: dict[type, Any] = {
 
 
 def _now(context: DefaultExecutionContext) -> datetime:
-    # The engine carries the program's clock (see open_database), so that a test
-    # which sets the time sees that time here too.
+    # The engine carries the application's clock (see open_database), so that a test
+    # that sets the time affects timestamps too.
     clock = context.root_connection.get_execution_options()["clock"]
     moment: datetime = clock()
     return moment
@@ -52,9 +52,9 @@ def _now(context: DefaultExecutionContext) -> datetime:
 class Table(
     SQLModel, registry=registry(metadata=sa.MetaData(naming_convention=_NAMES))
 ):
-    """A table whose rows know when they were made and last changed.
+    """The base of all tables, with creation and update timestamps.
 
-    ``CallAnswerRow`` is the table ``call_answer``, unless it says otherwise.
+    ``CallAnswerRow`` is the table ``call_answer`` unless it sets ``__tablename__``.
     """
 
     __kept__: ClassVar[Kept]
@@ -72,7 +72,7 @@ class Table(
 
 
 class WithId(SQLModel):
-    """The id that the database assigns."""
+    """Adds an auto-incrementing primary key."""
 
     model_config = Table.model_config
 
@@ -80,13 +80,13 @@ class WithId(SQLModel):
 
 
 class OfGroup(WithId):
-    """That, and the group with which the row goes."""
+    """Adds an id and the owning group; rows are deleted with their group."""
 
     sig_id: int = Field(foreign_key="sig.id", ondelete="CASCADE")
 
 
 class Versioned(SQLModel):
-    """The number that each change raises, so that none overwrites another unseen."""
+    """Adds a version number for optimistic locking."""
 
     model_config = Table.model_config
 
@@ -94,9 +94,10 @@ class Versioned(SQLModel):
 
 
 def choice(kind: type[StrEnum], column: str, **options: Any) -> Any:
-    """Return a field that stores the values of ``kind`` and checks them.
+    """Return an enum field.
 
-    A CHECK and not PostgreSQL's own enum type: both databases then say the same.
+    It uses a CHECK constraint rather than PostgreSQL's enum type, so that both
+    databases behave the same.
     """
     stored: Any = sa.Enum(
         kind,
@@ -118,27 +119,27 @@ def json_field(*, default: Any = None) -> Any:
 
 
 def parent(column: str, **options: Any) -> Any:
-    """Return a field for the owner of a row: the row goes when its owner goes."""
+    """Return a foreign key with ON DELETE CASCADE."""
     return Field(foreign_key=column, ondelete="CASCADE", **options)
 
 
 def mention(column: str, **options: Any) -> Any:
-    """Return a field for a row spoken of, that is forgotten when it goes."""
+    """Return a nullable foreign key with ON DELETE SET NULL."""
     return Field(default=None, foreign_key=column, ondelete="SET NULL", **options)
 
 
 def columns_of(record: type[Any]) -> Any:
-    """Return a base with a column for each plain field of a record, and each choice.
+    """Return a base class with a column for each scalar or enum field of a record.
 
-    A text counts as said by people. The table itself names what is otherwise.
+    Text counts as user-written unless the table overrides the column.
     """
-    made: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     for each in declared(record):
-        name, may_lack = each.attribute, each.default is None
+        name, is_nullable = each.attribute, each.default is None
         default = ... if each.is_needed else each.default
         if isinstance(each.kind, Choice):
-            stored = choice(each.kind.of, name, default=default, nullable=may_lack)
-            made[name] = Any, stored
+            stored = choice(each.kind.of, name, default=default, nullable=is_nullable)
+            fields[name] = Any, stored
         elif holds := _HOLDS.get(type(each.kind)):
-            made[name] = holds, Field(default, nullable=may_lack)
-    return create_model(f"{record.__name__}Columns", __base__=SQLModel, **made)
+            fields[name] = holds, Field(default, nullable=is_nullable)
+    return create_model(f"{record.__name__}Columns", __base__=SQLModel, **fields)

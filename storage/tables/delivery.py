@@ -1,4 +1,4 @@
-"""Tables of messages, of Home, and of what reminders remember."""
+"""Tables of the outbox, App Home, reminder settings, installations and jobs."""
 
 from datetime import date, datetime
 
@@ -22,13 +22,13 @@ _UNSENT = sa.text("state IN ('pending', 'claimed')")
 
 
 class OutboxRow(Table, WithId, table=True):
-    """One message to Slack.
+    """One outgoing message.
 
-    The index covers only what is still to be sent, so looking for due rows costs the
-    same after a hundred thousand sent ones. ``kind`` has no CHECK: every feature
-    brings its own kinds. What is said where no group is, the bot's greeting, has no
-    ``sig_id``. A reply is in the thread of the message ``thread_ts``, or of the one
-    that ``thread_key`` names; ``retry_at`` is when Slack wants to be asked again.
+    The partial index covers only unsent rows, so polling stays fast after a hundred
+    thousand sent ones. ``kind`` has no CHECK because each feature adds its own. The
+    bot's greeting in a channel without a group has no ``sig_id``. A reply goes in the
+    thread of ``thread_ts``, or of the message with the key ``thread_key``. ``retry_at``
+    is the time that Slack asked us to wait for.
     """
 
     __kept__ = Kept(
@@ -73,7 +73,7 @@ class OutboxRow(Table, WithId, table=True):
 
 
 class InboundRow(Table, table=True):
-    """Something Slack may send again: its key, so that the second time is known."""
+    """The idempotency key of something that Slack may deliver more than once."""
 
     __kept__ = Kept(Use.RUNNING)
 
@@ -82,12 +82,11 @@ class InboundRow(Table, table=True):
 
 
 class HomeTabRow(Table, table=True):
-    """One person's Home, so that it is brought up to date when something changes.
+    """The state of a user's Home tab, used to republish it after changes.
 
-    ``sig_id`` is the group they chose, ``places`` the place in each list. What is
-    shown was read after the event ``seen_event`` of the audit trail: a later one of
-    the group makes it stale, whoever wrote it and whatever died since. ``shown_hash``
-    is Slack's for the view, ``fingerprint`` ours for what is in it.
+    ``sig_id`` is the selected group and ``places`` the offset in each list. The view
+    reflects the audit log up to ``seen_event``; any later event in the group makes it
+    stale. ``shown_hash`` is Slack's hash of the view and ``fingerprint`` ours.
     """
 
     __kept__ = Kept(Use.RUNNING, "own settings")
@@ -103,7 +102,7 @@ class HomeTabRow(Table, table=True):
 
 
 class DigestPauseRow(Table, table=True):
-    """Somebody gets no weekly summary of a group: until a day, or at all (no day)."""
+    """A pause of someone's weekly digest: until a day, or indefinitely if NULL."""
 
     __kept__ = Kept(Use.RUNNING, "own settings")
 
@@ -113,10 +112,10 @@ class DigestPauseRow(Table, table=True):
 
 
 class UnsentFormRow(Table, table=True):
-    """What somebody typed last into a form of a group.
+    """A user's last unsubmitted input to a form.
 
-    ``view`` is Slack's id of the modal it stood in. ``typed`` is empty once that was
-    sent: what Slack delivers late is then known to be over.
+    ``view`` is Slack's id of the modal. ``typed`` is emptied on submission, so that
+    input which Slack delivers late can be ignored.
     """
 
     __kept__ = Kept(Use.PAPER, "unsent texts")
@@ -129,11 +128,10 @@ class UnsentFormRow(Table, table=True):
 
 
 class MailboxRow(Table, table=True):
-    """Somebody gets e-mails of a group; the address stands in their membership.
+    """A member's email subscription; the address is in their membership.
 
-    ``secret`` signs the links in them: with another one, all of these end. Before
-    ``agreed_at`` they get only the question whether they want to, and as a guest their
-    invitations.
+    ``secret`` signs the links in the emails, so changing it invalidates them all. Until
+    ``agreed_at`` they only get the opt-in request and, as a guest, their invitations.
     """
 
     __kept__ = Kept(Use.RUNNING, "own settings")
@@ -145,7 +143,7 @@ class MailboxRow(Table, table=True):
 
 
 class GroupPageRow(Table, table=True):
-    """The canvas that is kept true; ``fingerprint`` stands for what it says."""
+    """The group's canvas; ``fingerprint`` identifies its current content."""
 
     __kept__ = Kept(Use.RUNNING)
 
@@ -156,9 +154,9 @@ class GroupPageRow(Table, table=True):
 
 
 class InstallationRow(Table, table=True):
-    """A workspace that added the app with OAuth; ``sealed`` are its tokens, encrypted.
+    """A workspace that installed the app by OAuth; ``sealed`` is its encrypted tokens.
 
-    Whoever moves ``due_at`` ahead has the turn to check and renew them.
+    The process that moves ``due_at`` forward is the one to check and refresh them.
     """
 
     __kept__ = Kept(Use.RUNNING)
@@ -173,10 +171,10 @@ class InstallationRow(Table, table=True):
 
 
 class PulseRow(Table, WithId, table=True):
-    """When any process was last able to work; there is one row.
+    """The heartbeat: a single row with the last time that any process was ready.
 
-    ``backup_at`` is the last good nightly backup; ``backup_error`` says why a later
-    one failed.
+    ``backup_at`` is the last successful nightly backup; ``backup_error`` says why a
+    later one failed.
     """
 
     __kept__ = Kept(Use.RUNNING)
@@ -187,7 +185,7 @@ class PulseRow(Table, WithId, table=True):
 
 
 class JobRow(Table, table=True):
-    """Long-running work that is not finished yet; see ``JobRecord``."""
+    """An unfinished long-running job; see ``JobRecord``."""
 
     __kept__ = Kept(Use.RUNNING)
 

@@ -31,8 +31,8 @@ from storage.tables.personal import Author, Kept, Made, Proof, Said
 class SigRow(Table, WithId, Versioned, table=True):
     """A special interest group.
 
-    ``configured_channel_id`` is the channel that the operator's settings named for
-    it; the group may have moved elsewhere since.
+    ``configured_channel_id`` is the channel named in the server's settings; the group
+    may have moved since.
     """
 
     __kept__ = Kept(Use.GROUP)
@@ -59,7 +59,7 @@ class SigRow(Table, WithId, Versioned, table=True):
 
 
 class SigObjectivesRow(Table, OfGroup, table=True):
-    """One text of what a group is for; the newest is in ``sig`` too."""
+    """One version of a group's objectives; the latest is also in ``sig``."""
 
     __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "revision"),)
@@ -72,7 +72,7 @@ class SigObjectivesRow(Table, OfGroup, table=True):
 
 
 class SigCounterRow(Table, table=True):
-    """The highest number given out, per group and kind of thing."""
+    """The highest number allocated, per group and kind of record."""
 
     __kept__ = Kept(Use.GROUP)
 
@@ -82,7 +82,7 @@ class SigCounterRow(Table, table=True):
 
 
 class SourceRow(Table, OfGroup, table=True):
-    """Where facts come from."""
+    """A source that records can cite."""
 
     __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
@@ -95,9 +95,9 @@ class SourceRow(Table, OfGroup, table=True):
 
 
 class AuditEventRow(Table, OfGroup, table=True):
-    """Who did what to what: ids and verbs only, so that erasing a person suffices.
+    """An audit log entry, with only ids and verbs so that it needs no redaction.
 
-    ``actor_id`` has no foreign key: the event outlives the person's row.
+    ``actor_id`` has no foreign key because the event outlives the person's row.
     """
 
     __kept__ = Kept(Use.RUNNING, "log of changes")
@@ -129,12 +129,12 @@ class PersonRow(Table, WithId, Versioned, table=True):
 
 
 class MembershipRow(Table, Versioned, table=True):
-    """A person's place in one group.
+    """A person's membership of one group.
 
-    ``meetings`` are the numbers of the meetings an external may attend; NULL is all.
-    ``title`` is the role in words as an imported list gives it ("chair of the
-    group"), ``listed_as`` the list it came from and returns to, ``key`` the person's
-    identifier in files of this group.
+    ``meetings`` are the numbers of the meetings that a guest may attend; NULL means
+    all. For imported people, ``title`` is their role as written ("chair of the group")
+    and ``listed_as`` the list that they are exported to again. ``key`` identifies the
+    person in this group's files.
     """
 
     __kept__ = Kept(Use.GROUP, "role, cluster and address")
@@ -160,9 +160,9 @@ class MembershipRow(Table, Versioned, table=True):
 
 
 class FormerMemberRow(Table, table=True):
-    """Somebody who was in a group; ``place`` is what can be given back to them.
+    """A former member; ``place`` holds their membership so that it can be restored.
 
-    Whoever ended it themselves (``ended_by`` is the person) may come in again.
+    Someone who left by choice (``ended_by`` is the person) may rejoin.
     """
 
     __kept__ = Kept(Use.GROUP, "role, cluster and address")
@@ -175,9 +175,9 @@ class FormerMemberRow(Table, table=True):
 
 
 class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
-    """A cluster that a newcomer added; the group's leaders confirm its vote.
+    """A cluster added by a new member; the chair or secretariat confirms its vote.
 
-    A person has at most one proposal in a group.
+    A person has at most one proposal per group.
     """
 
     __kept__ = Kept(Use.GROUP, "proposed clusters")
@@ -193,7 +193,7 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
 
 
 class ErasureRow(Table, WithId, table=True):
-    """A deletion that has not reached Slack and the database's own files yet."""
+    """An erasure that has yet to be applied to Slack and the database's files."""
 
     __kept__ = Kept(Use.RUNNING)
 

@@ -1,4 +1,4 @@
-"""Tables of meetings, and of how they come about: series, polls, feeds."""
+"""Tables of meetings, minutes, decisions, series, polls and calendar feeds."""
 
 from datetime import date, datetime, time
 
@@ -31,11 +31,11 @@ from storage.tables.personal import Author, Kept, Made, Said, Secret
 
 
 class MeetingRow(Table, OfGroup, Versioned, table=True):
-    """A meeting; ``starts_local`` in ``zone`` is the truth, ``starts_at`` derived.
+    """A meeting; ``starts_at`` is derived from ``starts_local`` and ``zone``.
 
-    ``occurs_on`` is the day on which its series put it, also after it was moved
-    (RFC 5545's RECURRENCE-ID); ``uid`` and ``sequence`` are those of its invitation.
-    ``thread_channel_id`` and ``thread_ts`` name the message under which it is held.
+    ``occurs_on`` is its original day in the series, even after rescheduling (RFC 5545's
+    RECURRENCE-ID); ``uid`` and ``sequence`` are those of its invitation.
+    ``thread_channel_id`` and ``thread_ts`` identify its thread for notes.
     """
 
     __kept__ = Kept(Use.MEETINGS)
@@ -76,7 +76,7 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
 
 
 class AgendaItemRow(Table, WithId, Versioned, table=True):
-    """One point of an agenda; ``carried_from_id`` is where it was not finished."""
+    """An agenda item; ``carried_from_id`` is the unfinished item that it continues."""
 
     __kept__ = Kept(Use.MEETINGS, "agenda points")
 
@@ -95,7 +95,7 @@ class AgendaItemRow(Table, WithId, Versioned, table=True):
 
 
 class AttendanceRow(Table, WithId, table=True):
-    """A cluster or an external person was there, sent apologies, or was absent."""
+    """Whether a cluster or a guest attended, sent apologies or was absent."""
 
     __kept__ = Kept(Use.MEETINGS, "attendance as a guest")
     __table_args__ = (
@@ -112,9 +112,9 @@ class AttendanceRow(Table, WithId, table=True):
 
 
 class RsvpRow(Table, table=True):
-    """What a person answered to an invitation; not whether they came.
+    """A person's reply to an invitation, as opposed to their attendance.
 
-    ``represented_by`` is who comes for them, in their own words.
+    ``represented_by`` names their substitute, in free text.
     """
 
     __kept__ = Kept(
@@ -132,7 +132,7 @@ class RsvpRow(Table, table=True):
 
 
 class MeetingNoteRow(Table, WithId, Versioned, table=True):
-    """Something said in a meeting; ``source`` is unique for what Slack repeats."""
+    """A note taken in a meeting; ``source`` is its idempotency key."""
 
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
@@ -145,9 +145,10 @@ class MeetingNoteRow(Table, WithId, Versioned, table=True):
 
 
 class MinutesRow(Table, WithId, table=True):
-    """One version of a meeting's minutes; never changed.
+    """An immutable version of a meeting's minutes.
 
-    ``takes_in`` are the newest ids of notes, decisions and actions that its author saw.
+    ``takes_in`` holds the highest ids of the notes, decisions and actions that it
+    covers.
     """
 
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
@@ -163,7 +164,7 @@ class MinutesRow(Table, WithId, table=True):
 
 
 class MinutesAnswerRow(Table, WithId, table=True):
-    """What somebody says about circulated minutes: a correction, or no text: right."""
+    """A response to circulated minutes: a correction or, without text, agreement."""
 
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
@@ -188,10 +189,10 @@ class MinutesApprovalRow(Table, table=True):
 
 
 class DecisionRow(Table, OfGroup, Versioned, table=True):
-    """What the group decided, in a meeting or by written procedure.
+    """A decision, taken in a meeting or by written procedure.
 
-    ``due_at`` is when a written procedure ends; ``decided_on`` a date of the group's
-    home zone. ``quorum_met`` is None where no quorum was counted.
+    ``due_at`` is the end of a written procedure, and ``decided_on`` a date in the
+    group's time zone. ``quorum_met`` is None if no quorum was counted.
     """
 
     __kept__ = Kept(Use.MEETINGS, "decisions and votes")
@@ -222,7 +223,7 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
 
 
 class BallotRow(Table, table=True):
-    """How one cluster voted on a decision: the last word of any of its people."""
+    """A cluster's vote on a decision: the latest one cast by any of its people."""
 
     __kept__ = Kept(Use.MEETINGS, "decisions and votes")
     __table_args__ = (
@@ -236,12 +237,11 @@ class BallotRow(Table, table=True):
 
 
 class MeetingSeriesRow(Table, WithId, Versioned, table=True):
-    """A rule for meetings in the wall time of one zone.
+    """A recurrence rule for meetings, in the local time of one zone.
 
-    ``replaces_id`` is the series that this one goes on from after a change of "this
-    and following"; ``ends_on`` the last day that belongs to it. ``reminder_minutes``
-    are the lengths of time before the start at which the channel is reminded; NULL
-    is the usual ladder.
+    ``replaces_id`` is the series that this one continues after a "this and following"
+    change, and ``ends_on`` its last day. ``reminder_minutes`` says how long before each
+    meeting the channel is reminded; NULL means the defaults.
     """
 
     __kept__ = Kept(Use.MEETINGS)
@@ -271,9 +271,9 @@ class MeetingSeriesRow(Table, WithId, Versioned, table=True):
 
 
 class PollRow(Table, OfGroup, Versioned, table=True):
-    """A poll for the date of a meeting; ``meeting_id`` is what came of it.
+    """A poll to find a date; ``meeting_id`` is the meeting scheduled from it.
 
-    ``source`` is unique for the form it came from.
+    ``source`` is the idempotency key of its form.
     """
 
     __kept__ = Kept(Use.MEETINGS, "polls")
@@ -294,7 +294,7 @@ class PollRow(Table, OfGroup, Versioned, table=True):
 
 
 class PollSlotRow(Table, WithId, table=True):
-    """One time that a poll offers, in the poll's zone."""
+    """A time offered by a poll, in the poll's time zone."""
 
     __kept__ = Kept(Use.MEETINGS)
     __table_args__ = (sa.UniqueConstraint("poll_id", "starts_local"),)
@@ -306,7 +306,7 @@ class PollSlotRow(Table, WithId, table=True):
 
 
 class PollAnswerRow(Table, table=True):
-    """What one person said of one time."""
+    """A person's availability for one of a poll's times."""
 
     __kept__ = Kept(
         Use.MEETINGS,
@@ -322,7 +322,7 @@ class PollAnswerRow(Table, table=True):
 
 
 class CalendarFeedRow(Table, table=True):
-    """The secret address of a person's calendar of one group, kept as its hash."""
+    """The hash of the secret token in a person's calendar link for one group."""
 
     __kept__ = Kept(Use.RUNNING, "own settings")
 

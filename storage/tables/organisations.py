@@ -1,4 +1,4 @@
-"""Tables of clusters, what they look for, networks and organisations."""
+"""Tables of organisations, clusters, networks, themes, mergers and offers."""
 
 from datetime import date, datetime
 
@@ -107,7 +107,7 @@ class SchemeRow(Table, OfGroup, Versioned, columns_of(Scheme), table=True):  # t
 
 
 class ClusterNetworkRow(Table, table=True):
-    """A cluster takes part in a network."""
+    """A cluster's membership of a network."""
 
     __kept__ = Kept(Use.GROUP)
 
@@ -117,9 +117,9 @@ class ClusterNetworkRow(Table, table=True):
 
 
 class ThemeRow(Table, OfGroup, Versioned, table=True):
-    """A subject of the group; one that was merged keeps its name and its successor.
+    """A theme of the group; a merged one keeps its name and points to its successor.
 
-    ``moved`` are the links that went to the successor, so that they can come back.
+    ``moved`` lists the links that went to the successor, so the merge can be undone.
     """
 
     __kept__ = Kept(Use.GROUP)
@@ -137,8 +137,8 @@ class ThemeRow(Table, OfGroup, Versioned, table=True):
 class SuccessionRow(Table, OfGroup, Versioned, table=True):
     """A merger, split, renaming or replacement of clusters.
 
-    ``moved`` holds what changed hands, so that it can be undone; one that came with a
-    file moved nothing here. ``nonce`` makes a repeated submission the same change.
+    ``moved`` lists what was transferred, so that it can be undone; an imported merger
+    transfers nothing. ``nonce`` makes a repeated submission idempotent.
     """
 
     __kept__ = Kept(Use.GROUP, "work for the group")
@@ -156,9 +156,9 @@ class SuccessionRow(Table, OfGroup, Versioned, table=True):
 
 
 class SuccessionPartRow(Table, WithId, table=True):
-    """One cluster that went up in another; old and new name as they were.
+    """One predecessor and successor in a merger, with their names at the time.
 
-    The names stay when a cluster goes that a succession made and that was undone.
+    The names remain if an undo deletes the cluster that the merger created.
     """
 
     __kept__ = Kept(Use.GROUP)
@@ -174,7 +174,7 @@ class SuccessionPartRow(Table, WithId, table=True):
 
 
 class OfferRow(Table, WithId, Versioned, table=True):
-    """What a cluster looks for or offers."""
+    """A cluster's offer or request."""
 
     __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
@@ -195,7 +195,7 @@ class OfferRow(Table, WithId, Versioned, table=True):
 
 
 class IntroductionRow(Table, WithId, Versioned, table=True):
-    """A need and an offer that fit, who was asked, and what they said to it."""
+    """A matching request and offer, the people who were asked, and their replies."""
 
     __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)

@@ -1,6 +1,6 @@
-"""Tables of the white paper: sections, editions, comments, edited drafts.
+"""Tables of the white paper: sections, editions, comments and imported drafts.
 
-A position of a cluster is a comment that everybody of the cluster may edit.
+A cluster's position is a comment that anyone in the cluster may edit.
 """
 
 from datetime import date, datetime
@@ -29,7 +29,7 @@ from storage.tables.personal import Author, Kept, Made, Said, Theirs
 
 
 class WhitePaperRow(Table, WithId, Versioned, table=True):
-    """The paper's own record; a group has one."""
+    """The white paper's title and metadata; one row per group."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -46,10 +46,10 @@ class WhitePaperRow(Table, WithId, Versioned, table=True):
 
 
 class SectionRow(Table, WithId, Versioned, table=True):
-    """One section; ``revision`` is the newest of its hand-written texts.
+    """A section; ``revision`` is the latest version of its written text.
 
-    ``template`` writes its generated part where its key does not say it. A section
-    that was removed is kept with its texts.
+    ``template`` generates its automatic part, if the key does not imply one. A removed
+    section is kept, with its versions.
     """
 
     __kept__ = Kept(Use.PAPER, "work on the paper")
@@ -76,7 +76,7 @@ class SectionRow(Table, WithId, Versioned, table=True):
 
 
 class SectionRevisionRow(Table, WithId, table=True):
-    """One hand-written text of a section, byte for byte; never changed."""
+    """An immutable version of a section's written text."""
 
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("section_id", "revision"),)
@@ -90,9 +90,10 @@ class SectionRevisionRow(Table, WithId, table=True):
 
 
 class EditionRow(Table, OfGroup, table=True):
-    """One assembled draft, kept as it was; ``state`` is all that changes later.
+    """A stored draft of the paper; only its state changes afterwards.
 
-    ``said`` is why it was withdrawn; ``settled_at`` when it was published or withdrawn.
+    ``said`` is the reason for a withdrawal, and ``settled_at`` the time of publication
+    or withdrawal.
     """
 
     __kept__ = Kept(Use.PAPER)
@@ -110,7 +111,7 @@ class EditionRow(Table, OfGroup, table=True):
 
 
 class EditionPictureRow(Table, WithId, table=True):
-    """A picture of an edition, byte for byte; never changed."""
+    """An immutable image in an edition."""
 
     __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("edition_id", "name"),)
@@ -124,7 +125,7 @@ class EditionPictureRow(Table, WithId, table=True):
 
 
 class ContributorCreditRow(Table, Versioned, table=True):
-    """The roles that a person, or an editor, chose instead of the counted ones."""
+    """Contributor roles set by a person or an editor, overriding the computed ones."""
 
     __kept__ = Kept(Use.PAPER, "credits")
 
@@ -135,7 +136,7 @@ class ContributorCreditRow(Table, Versioned, table=True):
 
 
 class SectionDraftRow(Table, table=True):
-    """A text that could not be saved, kept for its author until it is."""
+    """A section text that could not be saved, kept until its author saves it."""
 
     __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
 
@@ -147,7 +148,7 @@ class SectionDraftRow(Table, table=True):
 
 
 class CommentWindowRow(Table, WithId, Versioned, table=True):
-    """A time to comment on the paper, or on some sections of it, by key."""
+    """A period for comments on the paper, or on the sections with these keys."""
 
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
@@ -162,7 +163,7 @@ class CommentWindowRow(Table, WithId, Versioned, table=True):
 
 
 class SectionCommentRow(Table, OfGroup, Versioned, table=True):
-    """What somebody said about a section, or the position of their cluster."""
+    """A comment on a section, or a cluster's position on it."""
 
     __kept__ = Kept(Use.PAPER, "comments")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
@@ -185,10 +186,11 @@ class SectionCommentRow(Table, OfGroup, Versioned, table=True):
 
 
 class PaperImportRow(Table, WithId, table=True):
-    """An edited draft as it came; it waits for a yes, or was taken.
+    """An uploaded draft, pending confirmation or already imported.
 
-    ``preview`` identifies what its sender was shown: only that is taken. It also says
-    of a draft that it went out as a file and is no edition: the base of what comes.
+    ``preview`` identifies the changes that its sender was shown; only those are
+    applied. It also marks a draft that was exported without becoming an edition, which
+    is the merge base for later uploads.
     """
 
     __kept__ = Kept(Use.PAPER, "work on the paper")
@@ -204,10 +206,10 @@ class PaperImportRow(Table, WithId, table=True):
 
 
 class SectionConflictRow(Table, WithId, Versioned, table=True):
-    """Two texts of one section; somebody has to choose.
+    """Two conflicting texts of a section, between which an editor must choose.
 
-    ``base`` is what both began with, ``edited`` what came in the file, ``current`` what
-    the section said then, as its ``revision``.
+    ``base`` is their common ancestor, ``edited`` the uploaded text, and ``current`` the
+    section's text at ``revision``.
     """
 
     __kept__ = Kept(Use.PAPER, "work on the paper")
@@ -228,7 +230,7 @@ class SectionConflictRow(Table, WithId, Versioned, table=True):
 
 
 class PictureRow(Table, table=True):
-    """A picture that somebody brought: of a practice, in a text, or the logo."""
+    """An uploaded image: for a practice, for a text, or the logo."""
 
     __kept__ = Kept(Use.PAPER)
 

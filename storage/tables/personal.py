@@ -1,8 +1,9 @@
-"""How a table says what is personal in it; a test fails where it does not.
+"""Annotations that classify personal data; a test fails if a column has none.
 
-Each text is ``Said``, ``Made`` or ``Secret``. A row that belongs to a person
-(``parent``) goes with them, one that speaks of them (``mention``) stays without them;
-``Theirs`` and ``Proof`` say where it is otherwise. Numbers and dates follow their row.
+Each text column is ``Said``, ``Made`` or ``Secret``. A row that belongs to a person
+(``parent``) is erased with them; one that refers to them (``mention``) is kept without
+the reference. ``Theirs`` and ``Proof`` mark the exceptions. Numbers and dates share the
+fate of their row.
 """
 
 from dataclasses import dataclass
@@ -15,7 +16,7 @@ T = TypeVar("T")
 
 
 class Holds(Enum):
-    """What stands in a column."""
+    """The class of data in a column."""
 
     SAID = auto()
     MADE = auto()
@@ -25,16 +26,18 @@ class Holds(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Theirs:
-    """The person wrote the row, so it is in their copy; it ``goes`` where SQL says."""
+    """The person wrote the row: it is exported, and erased if ``goes`` (SQL) holds."""
 
     goes: str = "false"
 
 
 @dataclass(frozen=True, slots=True)
 class Kept:
-    """What the rows of a table are for, and what people call those about them.
+    """A table's purpose, data category and retention period.
 
-    After a ``period`` the rows go that are ``over``: SQL that knows ``:before``.
+    ``what`` is shown to users and is also a key in their JSON export. After ``period``,
+    rows are deleted if they match ``over``, a SQL condition with the parameter
+    ``:before``.
     """
 
     use: Use
@@ -43,8 +46,8 @@ class Kept:
     over: str = "updated_at < :before"
 
 
-Said = Annotated[T, Holds.SAID]  # by people: it may name anybody
-Made = Annotated[T, Holds.MADE]  # by the program: at most a Slack id is in it
-Secret = Annotated[T, Holds.SECRET]  # in no copy and no export
-Proof = Annotated[int | None, Holds.PROOF]  # a pseudonym takes the person's place
+Said = Annotated[T, Holds.SAID]  # user-written: may name anyone
+Made = Annotated[T, Holds.MADE]  # system-written: at most a Slack id
+Secret = Annotated[T, Holds.SECRET]  # never exported
+Proof = Annotated[int | None, Holds.PROOF]  # replaced by a pseudonym on erasure
 Author = Annotated[int | None, Theirs()]

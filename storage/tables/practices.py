@@ -1,11 +1,4 @@
-"""Tables of practices, their reviews, and the words by which they are found.
-
-On SQLite the words of a text stand in the FTS5 table ``practice_words``, whose rows
-have the ids of ``practice_search`` (https://www.sqlite.org/fts5.html); a trigger takes
-them away together. On PostgreSQL they stand in a column with a GIN index
-(https://www.postgresql.org/docs/current/textsearch-tables.html). Neither can be
-declared for both, so they are made beside the table.
-"""
+"""Tables of practices, their versions, consents and reviews."""
 
 from datetime import date, datetime
 from typing import Annotated, Any
@@ -42,12 +35,12 @@ from storage.tables.personal import Kept, Made, Proof, Said, Theirs
 
 
 class PracticeRow(Table, OfGroup, Versioned, table=True):
-    """Identity and workflow of a practice; the text is in its revisions.
+    """A practice's identity and workflow state; its text is in its revisions.
 
-    ``revision`` is the newest text, ``accepted_revision`` the one that is printed.
-    Both are numbers within ``practice_revision`` and not foreign keys: that would be
-    a circle, which SQLite cannot alter later. ``superseded_by`` is the number of
-    another practice of the group; numbers are never reused.
+    ``revision`` is the latest version and ``accepted_revision`` the printed one. Both
+    are numbers within ``practice_revision``, not foreign keys, because SQLite cannot
+    alter a circular reference later. ``superseded_by`` is the number of another
+    practice in the group; numbers are never reused.
     """
 
     __kept__ = Kept(
@@ -89,7 +82,7 @@ class PracticeRow(Table, OfGroup, Versioned, table=True):
 
 
 class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True):  # type: ignore[misc]  # the record has the types
-    """One text of a practice; changed only while the practice is a draft."""
+    """A version of a practice's text; immutable once it is no longer a draft."""
 
     __kept__ = Kept(Use.PAPER, "texts of practices")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
@@ -109,7 +102,7 @@ class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True
 
 
 class PracticeThemeRow(Table, table=True):
-    """A text of a practice touches a theme."""
+    """Links a practice version to a theme."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -119,7 +112,7 @@ class PracticeThemeRow(Table, table=True):
 
 
 class PracticeNetworkRow(Table, table=True):
-    """A text of a practice names a network."""
+    """Links a practice version to a network."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -129,9 +122,9 @@ class PracticeNetworkRow(Table, table=True):
 
 
 class PracticeEditRow(Table, table=True):
-    """A new text that somebody is still writing; only they can see it.
+    """An unfinished edit of a practice, visible only to its author.
 
-    ``version`` and ``revision`` are those of the practice when they began.
+    ``version`` and ``revision`` are those of the practice when the edit began.
     """
 
     __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
@@ -144,7 +137,7 @@ class PracticeEditRow(Table, table=True):
 
 
 class ConsentRow(Table, WithId, table=True):
-    """The author's word about printing; the newest row counts, old ones are proof."""
+    """An author's consent to publish; the latest row counts, older ones are proof."""
 
     __kept__ = Kept(Use.PAPER, "consents")
 
@@ -160,9 +153,9 @@ class ConsentRow(Table, WithId, table=True):
 
 
 class ReviewRow(Table, WithId, Versioned, table=True):
-    """Somebody was asked about one text of a practice, and perhaps answered.
+    """A request to review one version of a practice, and the review if given.
 
-    ``answers`` are those of the ten criteria, ``remarks`` what should change by field.
+    ``answers`` covers the ten criteria; ``remarks`` holds requested changes by field.
     """
 
     __tablename__ = "practice_review"
@@ -190,16 +183,13 @@ class ReviewRow(Table, WithId, Versioned, table=True):
 
 WORDS = "practice_words"
 WORDS_INDEX = "ix_practice_search_words"
-# Words of a tsvector have these marks: in the title, also in the summary, also in the
-# facts, and anywhere.
-MARKS = ("1/", "2/", "3/", "")
 
 
 class PracticeSearchRow(Table, WithId, table=True):
-    """A text of a practice that can be found by its words.
+    """The search index of schemas up to 0020; replaced by ``storage.tables.search``.
 
-    ``visibility`` repeats the text's own: whether somebody may read it is asked for
-    every match, and the texts are wide rows. ``words`` is empty on SQLite.
+    It is empty, and is kept only because the previous release writes to it during a
+    rolling update.
     """
 
     __kept__ = Kept(Use.PAPER)
@@ -213,19 +203,15 @@ class PracticeSearchRow(Table, WithId, table=True):
     )
 
 
-# Without places, because nothing is searched as a phrase. The words are folded already;
-# the tokenizer only has to keep them as they are.
 _FTS5 = f"""\
 CREATE VIRTUAL TABLE {WORDS} USING fts5(title, summary, facts, rest, \
 detail = 'column', tokenize = 'unicode61 remove_diacritics 2')"""
 _TRIGGER = f"""\
 CREATE TRIGGER practice_search_gone AFTER DELETE ON practice_search \
 BEGIN DELETE FROM {WORDS} WHERE rowid = old.id; END"""  # noqa: S608 - a constant
-# Without fast updates: a list of pending words would make each search slower.
 _GIN = f"""\
 CREATE INDEX {WORDS_INDEX} ON practice_search \
 USING gin (words) WITH (fastupdate = off)"""
-# The words are only ever read through their index: out of the way of what is read.
 _NARROW = "ALTER TABLE practice_search SET (toast_tuple_target = 128)"
 
 
@@ -243,9 +229,9 @@ sa.event.listen(
 
 
 def is_declared(name: str | None, kind: str, _parents: Any) -> bool:
-    """Say whether a comparison of schemas should look at it (Alembic's include_name).
+    """Whether Alembic should compare this object (its ``include_name`` hook).
 
-    Not at what is made beside the table; FTS5 keeps its words in tables of its own.
+    The search indexes are created outside the declared metadata.
     """
     is_words = kind == "table" and str(name).startswith((WORDS, search.PREFIX))
     return not is_words and (kind, name) != ("index", WORDS_INDEX)

@@ -24,9 +24,9 @@ from storage.tables.personal import Author, Kept, Made, Said
 
 
 class ActionItemRow(Table, OfGroup, Versioned, table=True):
-    """One thing to do; its owner is a person or a cluster, or not yet known.
+    """An action item, owned by a person, a cluster or no one yet.
 
-    ``source`` is what it was made of (a message, a form): the same twice is one item.
+    ``source`` is the idempotency key of the message or form that created it.
     """
 
     __kept__ = Kept(Use.MEETINGS, "action items")
@@ -66,7 +66,7 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
 
 
 class ActionCarryRow(Table, table=True):
-    """An open action that was carried over to the agenda of a meeting, or read out."""
+    """An open action that was carried over to a meeting's agenda, or read out there."""
 
     __kept__ = Kept(Use.MEETINGS)
 
@@ -76,7 +76,7 @@ class ActionCarryRow(Table, table=True):
 
 
 class ActionCoOwnerRow(Table, WithId, table=True):
-    """Who helps with an action item."""
+    """A person or cluster that helps with an action item."""
 
     __kept__ = Kept(Use.MEETINGS, "help with action items")
     __table_args__ = (
@@ -92,10 +92,10 @@ class ActionCoOwnerRow(Table, WithId, table=True):
 
 
 class RecommendationRow(Table, OfGroup, Versioned, table=True):
-    """What the group asks of whom.
+    """A recommendation of the group.
 
-    ``other_id`` is the one it was merged into or superseded by, ``reason`` why; the
-    same ``source`` (a form) twice is one recommendation.
+    ``other_id`` is the one that it was merged into or superseded by, and ``reason``
+    says why. ``source`` is the idempotency key of its form.
     """
 
     __kept__ = Kept(Use.PAPER, "recommendations")
@@ -124,7 +124,7 @@ class RecommendationRow(Table, OfGroup, Versioned, table=True):
 
 
 class RecommendationPracticeRow(Table, table=True):
-    """A practice is evidence for a recommendation."""
+    """Links a recommendation to a practice that supports it."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -134,7 +134,7 @@ class RecommendationPracticeRow(Table, table=True):
 
 
 class RecommendationThemeRow(Table, table=True):
-    """A recommendation belongs to a theme."""
+    """Links a recommendation to a theme."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -144,7 +144,7 @@ class RecommendationThemeRow(Table, table=True):
 
 
 class RecommendationRoundRow(Table, table=True):
-    """A time in which the clusters are asked; the last one of each counts."""
+    """A consultation of the clusters on a recommendation; the latest round counts."""
 
     __kept__ = Kept(Use.PAPER)
 
@@ -156,7 +156,7 @@ class RecommendationRoundRow(Table, table=True):
 
 
 class RecommendationPositionRow(Table, table=True):
-    """What one cluster said in a round; its last word counts, whoever says it."""
+    """A cluster's latest response in a round, from any of its people."""
 
     __kept__ = Kept(Use.PAPER, "recommendations")
 

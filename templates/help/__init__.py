@@ -32,7 +32,7 @@ def subcommands(command: str) -> tuple[str, ...]:
 
 
 def short(command: str, allowed: Collection[Permission] | None = None) -> Post:
-    """Show the first few commands that the reader can use, and a button for the rest."""
+    """Show the first commands that the reader can use, and a button for the rest."""
     lines = _lines(command, allowed)
     if len(lines) <= _FIRST + 1:
         return show(command, allowed)

@@ -204,7 +204,7 @@ def recommendation(asked: Proposed) -> SectionBlock:
     text = recommendation_words.named(asked)
     if asked.round is not None:
         until = reader_time(asked.round.closes_at)
-        text += f"\nRespond by {until}. No response counts as agreement."
+        text += f"\nRespond by {until}. Silence counts as agreement."
     return _row(text, recommendations.open_button(asked))
 
 

@@ -15,7 +15,7 @@ State = tuple[PracticeStatus, Visibility]
 
 
 class Labels(NamedTuple):
-    """The names people see for the slugs of themes and networks."""
+    """The display names of themes and networks, by slug."""
 
     themes: Mapping[str, str]
     networks: Mapping[str, str]
@@ -23,7 +23,7 @@ class Labels(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reach:
-    """Which practices somebody may read, by state: their own, and those of others."""
+    """The states in which a user may read their own and other people's practices."""
 
     person_id: int
     own: frozenset[State]
