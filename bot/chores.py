@@ -10,6 +10,7 @@ from bot import erasures, group_pages
 from bot.deps import Deps
 from bot.domain.sigs import Sig
 from bot.services import backups, privacy
+from bot.services.search import refresh_index
 from bot.services.upkeep import Upkeep, Work
 
 
@@ -26,6 +27,7 @@ class Chores(Upkeep):
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
         context, retention = self._deps.given, self._deps.keeping
         works: list[Work] = [
+            partial(refresh_index, self._deps.db),
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             self._back_up,

@@ -206,12 +206,12 @@ class _OutOfTime(BaseException):
 
 
 @contextmanager
-def limited(file: Path) -> Iterator[None]:
+def limited(file_bytes: int) -> Iterator[None]:
     """Limit this process's CPU time and memory, in proportion to a file's size.
 
     For commands that load a whole group or backup in one transaction: those can be
     larger than a child allows, and the command's process serves no one else. Use it
-    in the main thread only.
+    in the main thread only, and read the file first: ``read(n)`` reserves ``n`` bytes.
 
     Raises:
         LimitExceededError: the block took too much; its transaction is rolled back.
@@ -220,7 +220,7 @@ def limited(file: Path) -> Iterator[None]:
     def interrupt(*_: object) -> None:
         raise _OutOfTime
 
-    size = file.stat().st_size / 10**6 if file.is_file() else 0
+    size = file_bytes / 10**6
     megabytes = _megabytes(_VIRTUAL) + MEGABYTES + size * _MEGABYTES_PER_MEGABYTE
     soft, hard = resource.getrlimit(resource.RLIMIT_AS)
     handler = signal.signal(signal.SIGPROF, interrupt)

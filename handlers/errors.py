@@ -314,7 +314,10 @@ def _about_group(body: Mapping[str, Any]) -> dict[str, Any] | None:
 def _is_told_on_screen(args: Args, post: messages.Post, *, instead: bool) -> bool:
     """Reply in the answer modal, at the top of the Home tab, or in a new modal."""
     body, view = args.body, args.body.get("view") or {}
-    if view.get("callback_id") == messages.ANSWER and body.get("actions"):
+    if (
+        view.get("callback_id") == messages.ANSWER
+        and body.get("type") == "block_actions"
+    ):
         return update_view(args, messages.as_view(post, view["private_metadata"]))
     is_sent_from_home = is_from_home(body) and body.get("type") == "view_submission"
     if (is_on_home(body) or is_sent_from_home) and (instead or post.is_short):

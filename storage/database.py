@@ -15,7 +15,7 @@ from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import NotSavedError
 from storage.engines import WRITING, make_engine, printable, read_url
 from storage.queries import ANSWERS
-from storage.tables import metadata
+from storage.tables import metadata, search
 from storage.tables.practices import WORDS
 
 
@@ -162,10 +162,12 @@ class Database:
 
     def compact(self) -> bool:
         """Rewrite the database files to purge deleted data; False if it is too busy."""
-        steps = [f'VACUUM (FULL, ANALYZE) "{name}"' for name in metadata.tables]
+        tables = (*metadata.tables, *search.TABLES)
+        steps = [f'VACUUM (FULL, ANALYZE) "{name}"' for name in tables]
         if self._is_sqlite:
-            rebuild_index = f"INSERT INTO {WORDS}({WORDS}) VALUES ('rebuild')"  # noqa: S608 - constant
-            steps = [rebuild_index, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
+            indexes = (WORDS, *search.FTS_TABLES.values())
+            rebuilds = [f"INSERT INTO {e}({e}) VALUES ('rebuild')" for e in indexes]  # noqa: S608 - constants
+            steps = [*rebuilds, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
         with self._write_lock(), closing(self._engine.raw_connection()) as connection:
             raw: Any = connection.driver_connection
             if not self._is_sqlite:

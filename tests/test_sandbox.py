@@ -88,13 +88,11 @@ def test_only_a_long_text_is_parsed_in_a_child():
 
 
 @pytest.mark.parametrize("function", [runaway.backtrack, runaway.allocate])
-def test_a_command_limits_itself_and_then_lifts_the_limits(
-    function, tmp_path, monkeypatch
-):
+def test_a_command_limits_itself_and_then_lifts_the_limits(function, monkeypatch):
     monkeypatch.setattr("bot.sandbox.CPU_SECONDS", 0.3)
     before = resource.getrlimit(resource.RLIMIT_AS)
 
-    with pytest.raises(LimitExceededError), limited(tmp_path / "empty"):
+    with pytest.raises(LimitExceededError), limited(0):
         function()
 
     assert resource.getrlimit(resource.RLIMIT_AS) == before

@@ -64,8 +64,7 @@ def import_command(
     if file.suffix == ".zip":
         keeping.take_in(url, file)
     elif _is_table(file):
-        with limited(file):
-            _import_table(url, file, encoding, sig)
+        _import_table(url, file, encoding, sig)
     elif upload.is_returned:
         with opened(url) as database:
             upload.take_back(database)
@@ -75,19 +74,20 @@ def import_command(
     elif sponsor is not None:
         raise UnavailableError(_NO_FORM.format(file=file))
     else:
+        data = read_up_to(file, MAX_BYTES)
         _upgrade(url)
-        with closing(open_database(url)) as database, limited(file):
-            echo(exchange.import_file(database, system_clock, file, sig_id=sig).lines)
+        with closing(open_database(url)) as database, limited(len(data)):
+            echo(exchange.import_file(database, system_clock, data, sig_id=sig).lines)
 
 
 def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -> None:
     data = read_up_to(file, MAX_BYTES)
-    text = (
-        encodings.decode(data, _SAVE_AS, page=encoding).text
-        if encoding
-        else encodings.text_of(data, _SAVE_AS)
-    )
-    with opened(url) as db:
+    with opened(url) as db, limited(len(data)):
+        text = (
+            encodings.decode(data, _SAVE_AS, page=encoding).text
+            if encoding
+            else encodings.text_of(data, _SAVE_AS)
+        )
         echo(exchange.import_table(db, system_clock, file.name, text, sig_id=sig).lines)
 
 

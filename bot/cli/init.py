@@ -22,7 +22,7 @@ _HEADER = (
     "# Convenor's settings. Keep this file private: it contains the Slack tokens.\n"
 )
 _CREATE = """\
-1. Create the Slack app. Open this link, choose your workspace, and press Next and
+1. Create the Slack app. Open this link, choose your workspace, and select Next, then
    Create. Everything is filled in.
 """
 _BOT_STEP = """

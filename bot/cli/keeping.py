@@ -82,7 +82,7 @@ def take_in(url: str, file: Path) -> None:
                     "convenor.json."
                 )
                 raise ConvenorError(f"{file} needs an empty database. {advice}")
-    with limited(file):
+    with limited(file.stat().st_size):
         archives.load(url, file)
     typer.echo(f"Imported {_counted(manifest.rows)}")
 

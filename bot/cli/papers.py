@@ -58,8 +58,8 @@ class FileFormat(StrEnum):
 # The default formats need no optional package.
 _ALWAYS = [FileFormat.MARKDOWN, FileFormat.HTML]
 _NOT_STORED = (
-    "This command doesn't save suggestions or edits to automatically written text. To "
-    "save them, send the file to Convenor in Slack and select “Keep as comments”."
+    "This command doesn't save suggestions or edits to automatic text. To "
+    "save them, send the file to Convenor in Slack and select “Save as comments”."
 )
 
 

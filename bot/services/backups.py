@@ -164,7 +164,7 @@ def restore(url: str, clock: Clock, file: Path) -> None:
     there before being posted.
     """
     made_at = archives.about(file).made_at
-    with limited(file):
+    with limited(file.stat().st_size):
         archives.load(url, file)
     with closing(open_database(url, clock=clock)) as db:
         Upkeep(db, clock).run()

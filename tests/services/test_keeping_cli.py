@@ -179,3 +179,10 @@ def test_a_small_archive_that_unpacks_to_gigabytes_of_objects_is_refused(command
 
     assert "too large or too complex" in run(f"{command} bomb.zip --yes", ends=1)
     assert rows("practice") == before
+
+
+def test_a_small_export_is_imported_within_the_limits():
+    run("export out")
+
+    assert "Nothing to change" in run("import out/convenor.json")
+    assert "Nothing to change" in run("import out/clusters.csv")
