@@ -62,6 +62,14 @@ def days(task, member=None, sig=None):
     ]
 
 
+def reminder_days(due_on):
+    """Return three days before and the due date, with weekends moved to Friday."""
+    return [
+        day - timedelta(days={5: 1, 6: 2}.get(day.weekday(), 0))
+        for day in (due_on - timedelta(days=3), due_on)
+    ]
+
+
 def is_quiet(moment, zone, sig):
     hour = moment.astimezone(ZoneInfo(zone)).time()
     if sig.quiet_from <= sig.quiet_until:
@@ -70,12 +78,10 @@ def is_quiet(moment, zone, sig):
 
 
 @given(DAYS, st.sampled_from(ZONES))
-def test_an_action_is_spoken_of_three_days_before_and_on_its_day_at_nine(due_on, zone):
+def test_reminders_come_at_nine_three_days_before_and_on_the_day_or_friday(due_on, zone):
     found = days(a_task(due_on=due_on), an_owner(zone))
 
-    nine = time(9)
-    before = due_on - timedelta(days=3)
-    assert found == [datetime.combine(before, nine), datetime.combine(due_on, nine)]
+    assert found == [datetime.combine(day, time(9)) for day in reminder_days(due_on)]
 
 
 @pytest.mark.parametrize("status", sorted(set(ActionStatus) - ACTIVE))
@@ -120,6 +126,7 @@ def test_another_day_or_another_reader_is_another_reminder():
 
 @given(DAYS, st.sampled_from(ZONES), HOURS, HOURS)
 @example(date(2026, 3, 29), "Europe/Brussels", time(8, 30), time(2, 30))
+@example(date(2026, 4, 24), "Africa/Cairo", time(8, 30), time(0, 30))  # clocks change
 def test_a_reminder_is_never_due_in_the_quiet_hours(due_on, zone, start, end):
     sig = Sig(quiet_from=start, quiet_until=end)
 
@@ -127,7 +134,7 @@ def test_a_reminder_is_never_due_in_the_quiet_hours(due_on, zone, start, end):
 
     here = ZoneInfo(zone)
     assert len(found) == 2
-    for each, day in zip(found, (due_on - timedelta(days=3), due_on), strict=True):
+    for each, day in zip(found, reminder_days(due_on), strict=True):
         assert start == end or not is_quiet(each.due_at, zone, sig)
         assert each.due_at.astimezone(here).date() == day
         assert each.due_at < each.not_after

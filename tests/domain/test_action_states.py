@@ -60,7 +60,7 @@ def test_every_pair_of_state_and_event(status, event):
         assert states.after(before, event, today=TODAY, by=7, words="Because") == before
     else:
         assert event not in states.possible(before)
-        with pytest.raises(InvalidTransitionError, match="A-13 cannot be"):
+        with pytest.raises(InvalidTransitionError, match="A-13 can't be"):
             states.after(before, event, today=TODAY, by=7, words="Because")
 
 
@@ -69,7 +69,7 @@ def test_a_reason_is_asked_for(event):
     with pytest.raises(InvalidInputError) as caught:
         states.after(an_action(), event, today=TODAY, words=" \n ")
 
-    assert caught.value.fields == {"reason": "Say why, in a few words."}
+    assert caught.value.fields == {"reason": "Please give a short reason."}
 
 
 def test_what_is_done_says_since_when_by_whom_and_what_shows_it():
@@ -124,7 +124,7 @@ def test_a_due_date_that_comes_before_the_snooze_ends_it():
     moved = states.due(action, TODAY + timedelta(days=5), today=TODAY)
 
     assert moved.snoozed_until is None
-    with pytest.raises(InvalidInputError, match="That day is over"):
+    with pytest.raises(InvalidInputError, match="That date has passed"):
         states.due(action, TODAY - timedelta(days=1), today=TODAY)
 
 

@@ -211,13 +211,13 @@ def test_an_agenda_is_closed_when_its_meeting_is_over():
     for status in (MeetingStatus.HELD, MeetingStatus.CANCELLED):
         with pytest.raises(InvalidTransitionError):
             require_open(replace(meeting, status=status), now=NOW)
-    with pytest.raises(InvalidTransitionError, match="M-1 is over"):
+    with pytest.raises(InvalidTransitionError, match="M-1 has ended"):
         require_open(meeting, now=NOW + timedelta(days=365))
 
 
 def test_an_agenda_is_full_at_some_point():
     items = tuple(an_item(n) for n in range(MOST_ITEMS))
-    with pytest.raises(InvalidInputError, match="points already"):
+    with pytest.raises(InvalidInputError, match="already has 60 items"):
         require_space(a_meeting(agenda=items))
     withdrawn = replace(items[0], state=AgendaState.WITHDRAWN)
     require_space(a_meeting(agenda=(withdrawn, *items[1:])))
@@ -276,7 +276,9 @@ def test_a_person_and_a_cluster_cannot_both_present():
     form = Typed({"title": "A", "kind": "aob", "minutes": "5"} | both)
     read(form, an_item(1))
 
-    assert form.problems == {"cluster": "Choose a person or a cluster, not both."}
+    assert form.problems == {
+        "cluster": "Select either a person or a cluster, not both."
+    }
 
 
 def test_a_day_is_not_late_on_its_own_day():

@@ -204,8 +204,8 @@ def test_crowns_are_those_of_the_country():
         ("funding_total", "-500", []),
         ("funding_total", "1.200 million", []),
         ("funding_currency", "dollars", []),
-        ("funding_currency", "1.200.000 €", ["1.200.000 €", "Money in total"]),
-        ("funding_currency", "250000", ["250000", "Money in total"]),
+        ("funding_currency", "1.200.000 €", ["1.200.000 €", "Total budget"]),
+        ("funding_currency", "250000", ["250000", "Total budget"]),
         ("themes", "Estonia", ["Country"]),
         ("stage", "Policy or regulation", []),
         ("trl", "7-8", []),
@@ -220,7 +220,7 @@ def test_what_is_unclear_is_asked_with_what_to_write(name, typed, words):
 def test_two_currencies_are_no_amount():
     _, (problem,) = understood(funding_total="5 EUR", funding_currency="PLN")
 
-    assert "The currency is PLN" in problem
+    assert "This amount isn't in PLN" in problem
 
 
 @given(
@@ -236,5 +236,7 @@ def test_amounts_are_read_in_every_spelling_of_thousands(amount, sign):
     ["", "much", "-5", "12.50", "1,2", "1 20", "1.200,000", "1e6", "１２", "9" * 15],
 )
 def test_what_is_no_whole_amount_is_refused_with_an_example(typed):
-    with pytest.raises(ValueError, match=r"Write a whole amount in figures, for exam"):
+    with pytest.raises(
+        ValueError, match="enter a whole amount in figures only, for example"
+    ):
         money.read(typed)

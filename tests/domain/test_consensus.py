@@ -259,17 +259,19 @@ def test_a_round_ends_on_a_day_that_makes_sense(days):
 
 
 def test_its_words_stay_while_clusters_are_asked():
-    with pytest.raises(InvalidTransitionError, match="stay as they are"):
+    with pytest.raises(
+        InvalidTransitionError, match="can't be edited until the consultation closes"
+    ):
         steps.require_editable(asked())
 
 
 def test_who_answers_late_is_told():
-    with pytest.raises(InvalidTransitionError, match="Nobody is asked"):
+    with pytest.raises(InvalidTransitionError, match="no open consultation"):
         steps.require_answerable(asked(), LATER)
 
 
 def test_nothing_takes_its_own_place():
-    with pytest.raises(InvalidTransitionError, match="its own place"):
+    with pytest.raises(InvalidTransitionError, match="R-3 can't replace itself"):
         steps.rule(a_proposal(), Status.MERGED, other=3, reason="So.", now=NOW)
 
 

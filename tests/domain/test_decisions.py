@@ -123,7 +123,7 @@ def test_nothing_supersedes_itself_in_a_circle(pairs):
 
 
 def test_a_decision_cannot_supersede_itself():
-    with pytest.raises(InvalidInputError, match="D-5 cannot supersede itself"):
+    with pytest.raises(InvalidInputError, match="D-5 can't supersede itself"):
         rules.require_no_circle(5, 5, {})
 
 
@@ -135,19 +135,27 @@ def test_two_decisions_cannot_supersede_each_other():
 @pytest.mark.parametrize(
     ("changes", "field", "said"),
     [
-        ({"text": "  "}, "text", "Write what is decided"),
-        ({"text": "x" * 2001}, "text", "2000 fit here"),
-        ({"dissent": "x" * 2001}, "dissent", "2000 fit here"),
-        ({"kind": DecisionKind.WRITTEN}, "ends_on", "Choose the last day"),
+        ({"text": "  "}, "text", "Enter the decision as a full sentence."),
+        ({"text": "x" * 2001}, "text", "That's 2001 characters; the limit is 2000."),
+        (
+            {"dissent": "x" * 2001},
+            "dissent",
+            "That's 2001 characters; the limit is 2000.",
+        ),
+        (
+            {"kind": DecisionKind.WRITTEN},
+            "ends_on",
+            "Select the last day on which clusters can vote.",
+        ),
         (
             {"kind": DecisionKind.WRITTEN, "ends_on": TODAY - timedelta(days=1)},
             "ends_on",
-            "is over",
+            "has passed",
         ),
         (
             {"kind": DecisionKind.WRITTEN, "ends_on": TODAY + timedelta(days=100)},
             "ends_on",
-            "within three months",
+            "Select a date within the next three months.",
         ),
     ],
 )
@@ -161,18 +169,18 @@ def test_a_proposal_that_makes_no_sense_is_refused(changes, field, said):
 
 
 def test_a_cluster_has_one_place_in_the_form_of_votes():
-    with pytest.raises(InvalidInputError, match="It has one voice"):
+    with pytest.raises(InvalidInputError, match="Each cluster has one vote"):
         rules.read_choices({Choice.FOR: ["a", "b"], Choice.AGAINST: ["b"]})
 
 
 def test_a_form_without_votes_is_refused():
-    with pytest.raises(InvalidInputError, match="Choose the clusters"):
+    with pytest.raises(InvalidInputError, match="Select the clusters that voted"):
         rules.read_choices({Choice.FOR: [], Choice.AGAINST: []})
 
 
 @pytest.mark.parametrize("text", ["P-5", "five", "D-", "-1"])
 def test_what_names_no_decision_is_refused(text):
-    with pytest.raises(InvalidInputError, match="name of a decision"):
+    with pytest.raises(InvalidInputError, match="Enter a decision number"):
         rules.read_older(text)
 
 

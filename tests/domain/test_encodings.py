@@ -98,10 +98,10 @@ def test_what_can_be_read_in_two_ways_is_asked_with_both_side_by_side():
     [
         ("Sainte-Hélène".encode("cp1252"), None, "“Sainte-Hélčne” or “Sainte-Hélène”"),
         ("Õde töötab Põlvas\nja ".encode() + b"V\xf5rus", None, "line 2 is .* “V.rus”"),
-        (b"\xff\xfe\x00", None, "cut off or damaged"),
-        (b"\x81\x8d\xff", None, "cannot read the letters"),
+        (b"\xff\xfe\x00", None, "incomplete or damaged"),
+        (b"\x81\x8d\xff", None, "can't read the characters"),
         (b"PK\x03\x04", None, "a Word, Excel or zip file"),
-        (bytes(range(32)) * 9, None, "not a text file"),
+        (bytes(range(32)) * 9, None, "isn't a text file"),
     ],
 )
 def test_what_cannot_be_read_is_refused_with_the_cause(data, page, said):

@@ -110,7 +110,7 @@ EXTERNAL = Membership(
 def test_who_decides_about_an_external(reader, allowed):
     assert rules.is_sponsor(reader, EXTERNAL) is allowed
     if not allowed:
-        with pytest.raises(NotAllowedError, match="Another cluster invited"):
+        with pytest.raises(NotAllowedError, match="invited by another cluster"):
             rules.require_sponsor(reader, EXTERNAL)
 
 

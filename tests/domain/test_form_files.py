@@ -100,7 +100,7 @@ def test_the_unicode_text_of_excel_is_a_table():
 def test_a_column_that_is_left_out_is_named():
     (note,) = reading(with_column(3, "Remarks", "checked"), "form.csv").notes
 
-    assert note.startswith("I left out the column “Remarks”.")
+    assert note.startswith("I skipped the column “Remarks”.")
 
 
 def broken(text, before=""):
@@ -222,11 +222,20 @@ def test_what_was_typed_beside_our_words_is_an_answer(text, title):
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("Question;Help;Answer\nTitle;My own;\n", "Cell B2, Title: This stands under"),
-        ("Name;City\nA;B\n", "I find no question of the form in this table."),
-        ("Question;Answer\nTitle;A\nSumary;B\n", "Cell A3: I do not know the question"),
+        (
+            "Question;Help;Answer\nTitle;My own;\n",
+            "Cell B2, Title: This is in the “Help” column",
+        ),
+        ("Name;City\nA;B\n", "I can't find any of the form's questions in this table."),
+        (
+            "Question;Answer\nTitle;A\nSumary;B\n",
+            "Cell A3: I don't recognise the question",
+        ),
         ("", "The file is empty"),
-        ("Question,Answer\nTitle,A, B\n", "Cell C2, Title: This stands behind the"),
+        (
+            "Question,Answer\nTitle,A, B\n",
+            "Cell C2, Title: This is beyond the last column",
+        ),
     ],
 )
 def test_what_cannot_be_placed_in_a_table_is_named_by_its_cell(text, said):

@@ -41,15 +41,15 @@ def test_a_proper_statement_has_no_problems():
 @pytest.mark.parametrize(
     ("field", "value", "words"),
     [
-        ("kind", None, "look for it or offer it"),
-        ("theme", None, "choose a theme"),
-        ("theme", "gardening", "choose a theme"),
-        ("text", " \n ", "what it is"),
-        ("text", "\u200b\u200b?!", "what it is"),
+        ("kind", None, "an offer or a request"),
+        ("theme", None, "select one of the group's themes"),
+        ("theme", "gardening", "select one of the group's themes"),
+        ("text", " \n ", "Please describe it in a sentence or two."),
+        ("text", "\u200b\u200b?!", "Please describe it in a sentence or two."),
         ("text", "x" * 301, "shorten it by 1"),
-        ("until", None, "its last day"),
-        ("until", TODAY - timedelta(days=1), "day is over"),
-        ("until", latest_until(TODAY) + timedelta(days=1), "At most 24 months"),
+        ("until", None, "Please select an end date."),
+        ("until", TODAY - timedelta(days=1), "date has passed"),
+        ("until", latest_until(TODAY) + timedelta(days=1), "24 months from now"),
     ],
 )
 def test_each_mistake_is_told_at_its_field(field, value, words):
@@ -124,7 +124,7 @@ def test_a_mind_can_be_changed_until_the_other_has_answered():
     changed = changed.answer(NEED, NOW, yes=True).answer(OFFER, NOW, yes=True)
 
     assert changed.is_agreed
-    with pytest.raises(InvalidTransitionError, match="settled"):
+    with pytest.raises(InvalidTransitionError, match="can no longer be changed"):
         changed.answer(NEED, NOW, yes=False)
 
 

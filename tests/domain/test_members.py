@@ -110,7 +110,7 @@ def test_a_chair_without_an_account_does_not_count():
     role_only = replace(role_only, person=replace(role_only.person, user_id=None))
     people = [a_member(1, Role.CHAIR), role_only]
 
-    with pytest.raises(NotAllowedError, match="Appoint another chair first"):
+    with pytest.raises(NotAllowedError, match="appoint another one first"):
         rules.require_chair_left(people, 1)
     rules.require_chair_left(people, 2)
 

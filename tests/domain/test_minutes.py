@@ -77,11 +77,13 @@ def test_a_text_of_many_parts_needs_a_file():
 
 @pytest.mark.parametrize("text", ["", "  \n ", "\u200b"])
 def test_an_empty_note_is_refused(text):
-    with pytest.raises(InvalidInputError, match="Write what was said"):
+    with pytest.raises(InvalidInputError, match="Please enter a note"):
         rules.tidy_note(text)
 
 
 def test_a_note_may_have_three_thousand_characters():
     assert rules.tidy_note("x" * 3000) == "x" * 3000
-    with pytest.raises(InvalidInputError, match="3000 fit here"):
+    with pytest.raises(
+        InvalidInputError, match="That's 3001 characters; the limit is 3000"
+    ):
         rules.tidy_note("x" * 3001)

@@ -101,7 +101,7 @@ def test_an_external_may_until_the_last_day_inclusive(days, expected):
 def test_an_external_who_may_not_submit_is_told_who_may():
     actor = replace(an_actor(Role.EXTERNAL), may_submit=False)
 
-    with pytest.raises(NotAllowedError, match="Members and invited externals can"):
+    with pytest.raises(NotAllowedError, match="Only members and invited guests can"):
         require(actor, Permission.SUBMIT_PRACTICE, today=TODAY)
 
 

@@ -23,9 +23,9 @@ GROUP = json.loads(SAMPLE.read_text("utf-8"))
     [
         ("EL", "GR for Greece"),
         ("UK", "GB for the United Kingdom"),
-        ("XX", "I do not know this country code"),
-        ("", "I do not know this country code"),
-        (None, "I do not know this country code"),
+        ("XX", "I don't recognise this country code"),
+        ("", "I don't recognise this country code"),
+        (None, "I don't recognise this country code"),
     ],
 )
 def test_a_country_that_does_not_exist_is_refused(code, said):
@@ -39,17 +39,47 @@ def test_a_country_that_exists_is_fine():
 @pytest.mark.parametrize(
     ("code", "country", "edition", "said"),
     [
-        pytest.param("GR30", "GR", None, "NUTS writes EL for Greece: EL30.", id="GR"),
-        pytest.param("GBI", "GB", None, "NUTS writes UK for United K", id="GB"),
-        pytest.param("DK99", "DK", None, "There is no NUTS code DK99", id="unknown"),
-        pytest.param("DE11", "DK", None, "is not in Denmark", id="elsewhere"),
+        pytest.param(
+            "GR30", "GR", None, "NUTS codes use EL for Greece: EL30.", id="GR"
+        ),
+        pytest.param(
+            "GBI", "GB", None, "NUTS codes use UK for United Kingdom: UKI.", id="GB"
+        ),
+        pytest.param(
+            "DK99",
+            "DK",
+            None,
+            "NUTS code DK99 isn't in the 2024 or 2021 edition.",
+            id="unknown",
+        ),
+        pytest.param("DE11", "DK", None, "isn't in Denmark", id="elsewhere"),
         pytest.param("US1", "US", None, "There are no NUTS codes for Un", id="none"),
-        pytest.param("D", "DK", None, "A NUTS code has two letters", id="short"),
-        pytest.param("DK03123", "DK", None, "A NUTS code has two letters", id="long"),
-        pytest.param("PT17", "PT", "2024", "It is one of 2021.", id="edition-old"),
-        pytest.param("PT1A", "PT", "2021", "It is one of 2024.", id="edition-new"),
-        pytest.param("UKI", "GB", "2024", "It is one of 2021.", id="UK-2024"),
-        pytest.param("DK03", "DK", "1999", "I know the NUTS editions", id="no-edition"),
+        pytest.param("D", "DK", None, "isn't a valid NUTS code", id="short"),
+        pytest.param("DK03123", "DK", None, "isn't a valid NUTS code", id="long"),
+        pytest.param(
+            "PT17",
+            "PT",
+            "2024",
+            "NUTS code PT17 isn't in the 2024 edition. It's in the 2021 edition.",
+            id="edition-old",
+        ),
+        pytest.param(
+            "PT1A",
+            "PT",
+            "2021",
+            "NUTS code PT1A isn't in the 2021 edition. It's in the 2024 edition.",
+            id="edition-new",
+        ),
+        pytest.param(
+            "UKI",
+            "GB",
+            "2024",
+            "NUTS code PT17 isn't in the 2024 edition. It's in the 2021 edition.",
+            id="UK-2024",
+        ),
+        pytest.param(
+            "DK03", "DK", "1999", "The supported NUTS editions are", id="no-edition"
+        ),
     ],
 )
 def test_a_nuts_code_that_does_not_fit_is_refused(code, country, edition, said):
@@ -119,4 +149,4 @@ def test_a_time_zone_is_found_as_people_type_it(typed, zone):
 def test_a_time_zone_that_does_not_exist_is_answered_with_the_nearest():
     assert check_zone("Europe/Brussels") is None
     assert check_zone("Europe/Brussel").endswith("Did you mean Europe/Brussels?")
-    assert "like Europe/Brussels" in check_zone("Mars/Olympus")
+    assert "such as Europe/Brussels" in check_zone("Mars/Olympus")

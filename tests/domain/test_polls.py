@@ -278,23 +278,35 @@ def test_the_times_are_in_order_and_in_the_zone_that_was_chosen():
 @pytest.mark.parametrize(
     ("field", "changes", "said"),
     [
-        ("title", {"title": " "}, "What is the meeting called?"),
-        ("title", {"title": "x" * 121}, "121 characters; 120 fit"),
+        ("title", {"title": " "}, "Please enter a title."),
+        ("title", {"title": "x" * 121}, "That's 121 characters; the limit is 120."),
         ("join_url", {"join_url": "http://example.org"}, "starts with https://"),
         ("join_url", {"join_url": "javascript:alert(1)"}, "starts with https://"),
         ("zone", {"zone": "Europe/Atlantis"}, "large city"),
-        ("minutes", {"minutes": None}, "choose one"),
-        ("mode", {"mode": "by pigeon"}, "Choose one of the list"),
-        ("day_1", {"day_1": "2026-11-01"}, "over already"),
+        ("minutes", {"minutes": None}, "Please select an option."),
+        ("mode", {"mode": "by pigeon"}, "Please select an option from the list."),
+        ("day_1", {"day_1": "2026-11-01"}, "That time has passed. Select a later one."),
         ("day_1", {"day_1": "2028-11-01"}, "more than a year"),
         ("time_1", {"time_1": None}, "leave both empty"),
         ("day_1", {"day_1": None}, "leave both empty"),
-        ("time_1", {"time_1": "25:00"}, "like 14:00"),
-        ("time_3", {"day_3": "2027-03-28", "time_3": "02:30"}, "jump over 02:30"),
-        ("day_3", {"day_3": "2026-12-08", "time_3": "14:00"}, "in the list already"),
+        ("time_1", {"time_1": "25:00"}, "Enter a time, such as 14:00."),
+        ("time_3", {"day_3": "2027-03-28", "time_3": "02:30"}, "There's no 02:30"),
+        (
+            "day_3",
+            {"day_3": "2026-12-08", "time_3": "14:00"},
+            "This time is already in the list.",
+        ),
         ("day_2", {"day_3": None, "time_3": None}, "at least two times"),
-        ("deadline_day", {"deadline_day": None, "deadline_time": None}, "Until when"),
-        ("deadline_day", {"deadline_day": "2026-11-20"}, "over already"),
+        (
+            "deadline_day",
+            {"deadline_day": None, "deadline_time": None},
+            "Please select a voting deadline.",
+        ),
+        (
+            "deadline_day",
+            {"deadline_day": "2026-11-20"},
+            "That time has passed. Select a later one.",
+        ),
         ("deadline_day", {"deadline_day": "2026-12-07"}, "7 December 2026, 10:00"),
     ],
 )
@@ -326,12 +338,12 @@ def test_in_another_zone_the_clocks_show_the_same_times():
         (
             {"zone": NEW_YORK, "day_1": "2027-03-28", "time_1": "02:30"},
             BRUSSELS,
-            "jump over 02:30",
+            "There's no 02:30",
         ),
         (
             {"deadline_day": "2026-12-07", "deadline_time": "09:00"},
             "Asia/Tokyo",
-            "before the answers are in",
+            "before the voting deadline",
         ),
     ],
 )
@@ -347,7 +359,10 @@ def test_a_zone_that_nobody_knows_is_refused():
 
 @pytest.mark.parametrize(
     ("day", "said"),
-    [("2026-11-20", "over already"), ("2026-12-09", "before the first")],
+    [
+        ("2026-11-20", "That time has passed. Select a later one."),
+        ("2026-12-09", "before the first"),
+    ],
 )
 def test_another_deadline_lies_ahead_and_before_the_times(day, said):
     typed = {"deadline_day": day, "deadline_time": "12:00"}
@@ -359,5 +374,7 @@ def test_another_deadline_lies_ahead_and_before_the_times(day, said):
 def test_when_all_times_are_over_no_deadline_helps():
     poll, later = read(), NOW + timedelta(days=60)
 
-    with pytest.raises(InvalidInputError, match="All times of this poll are over"):
+    with pytest.raises(
+        InvalidInputError, match="All the times in this poll have passed"
+    ):
         read_deadline({}, poll, now=later)

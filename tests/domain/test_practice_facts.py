@@ -34,12 +34,20 @@ DAY = date(2026, 11, 21)
 @pytest.mark.parametrize(
     ("changes", "field", "said"),
     [
-        ({"total": 5}, "funding_currency", "choose the currency"),
-        ({"eu": 0}, "funding_currency", "choose the currency"),
+        ({"total": 5}, "funding_currency", "Please select a currency."),
+        ({"eu": 0}, "funding_currency", "Please select a currency."),
         ({"total": 5, "currency": "EURO"}, "funding_currency", "ISO 4217"),
         ({"total": 5, "eu": 6, "currency": "EUR"}, "funding_eu", "larger than"),
-        ({"programme": "x" * 301}, "funding_programme", "300 fit"),
-        ({"grant": "x" * 101}, "funding_grant", "100 fit"),
+        (
+            {"programme": "x" * 301},
+            "funding_programme",
+            "That's 301 characters; the limit is 300.",
+        ),
+        (
+            {"grant": "x" * 101},
+            "funding_grant",
+            "That's 101 characters; the limit is 100.",
+        ),
     ],
 )
 def test_money_that_cannot_be_is_told_at_its_field(changes, field, said):

@@ -186,19 +186,23 @@ def test_markdown_files_keep_their_formatting():
 @pytest.mark.parametrize(
     ("name", "data", "said"),
     [
-        ("a.docx", b"PK\x03\x04", "end in .md or .txt"),
-        ("noending", b"text", "end in .md or .txt"),
-        ("a.md", b"PK\x03\x04\x14\x00", "a Word, Excel or zip file, whatever"),
-        ("a.txt", b"%PDF-1.7", "a PDF, whatever its name says"),
-        ("a.md", b"\x89PNG\r\n\x1a\n", "a picture"),
+        ("a.docx", b"PK\x03\x04", "only read .md and .txt files"),
+        ("noending", b"text", "only read .md and .txt files"),
+        (
+            "a.md",
+            b"PK\x03\x04\x14\x00",
+            "Despite its name, this is a Word, Excel or zip",
+        ),
+        ("a.txt", b"%PDF-1.7", "Despite its name, this is a PDF"),
+        ("a.md", b"\x89PNG\r\n\x1a\n", "an image"),
         ("a.txt", b"{\\rtf1 text}", "RTF"),
-        ("a.txt", b"MZ\x00\x03" + bytes(range(32)) * 9, "not a text file"),
-        ("a.txt", b"\xff\xfea", "cut off or damaged"),
-        ("a.txt", b"\x81\x8d\xff", "cannot read the letters"),
+        ("a.txt", b"MZ\x00\x03" + bytes(range(32)) * 9, "isn't a text file"),
+        ("a.txt", b"\xff\xfea", "incomplete or damaged"),
+        ("a.txt", b"\x81\x8d\xff", "can't read the characters"),
         ("a.txt", b"", "no text in this file"),
         ("a.md", b" \n\t\n", "no text in this file"),
-        ("a.txt", b"x" * 40_001, "40,001 characters; 40,000 fit"),
-        ("a.txt", b"x" * (MAX_BYTES + 1), "kB fit"),
+        ("a.txt", b"x" * 40_001, "40,001 characters, and the limit is 40,000"),
+        ("a.txt", b"x" * (MAX_BYTES + 1), "the limit is 320 kB"),
     ],
 )
 def test_what_is_no_text_is_refused_with_what_to_do(name, data, said):

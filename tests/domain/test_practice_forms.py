@@ -210,9 +210,9 @@ def test_what_is_still_needed_is_named_and_no_problem():
 
     assert found.is_fine
     assert found.practices[0].missing == (
-        "What is done?",
+        "Description",
         "Country",
-        "How do you know that it works?",
+        "How do you know it works?",
     )
 
 
@@ -223,26 +223,35 @@ def line_of(text, words):
 @pytest.mark.parametrize(
     ("answers", "words"),
     [
-        ({"title": "x" * 130}, "Title: That is 130 characters; 100 fit here."),
-        ({"country": "Narnia"}, "Country: I do not know “Narnia”."),
+        ({"title": "x" * 130}, "Title: That's 130 characters; the limit is 100."),
+        ({"country": "Narnia"}, "Country: I don't recognise “Narnia”."),
         (
             {"stage": "soon"},
-            "How far is it?: I do not know “soon”. There are: Pilot; R",
+            "Stage: I don't recognise “soon”. Choose from: Pilot; R",
         ),
-        ({"themes": "Quanta\nSkills and workforce"}, "Themes: I do not know “Quanta”."),
-        ({"start": "last year"}, "Start: I do not know the date “last year”. Write"),
-        ({"start": "2022", "end": "2021"}, "End: The end lies before the start."),
-        ({"links": "example.org"}, "Links: Not a web address: example.org."),
-        ({"trl": "10"}, "Technology readiness level: I do not know “10”."),
-        ({"funding_total": "a million"}, "Write a whole amount in figures"),
-        ({"funding_total": "100"}, "Money in total: Please choose the currency"),
-        ({"funding_eu": "100"}, "from the EU: Please choose the currency"),
+        (
+            {"themes": "Quanta\nSkills and workforce"},
+            "Themes: I don't recognise “Quanta”.",
+        ),
+        (
+            {"start": "last year"},
+            "Start: I don't recognise the date “last year”. Write",
+        ),
+        (
+            {"start": "2022", "end": "2021"},
+            "End: The end date is before the start date.",
+        ),
+        ({"links": "example.org"}, "Links: “example.org” isn't a full web address."),
+        ({"trl": "10"}, "Technology readiness level: I don't recognise “10”."),
+        ({"funding_total": "a million"}, "enter a whole amount in figures"),
+        ({"funding_total": "100"}, "Total budget: Please select a currency."),
+        ({"funding_eu": "100"}, "EU contribution: Please select a currency."),
         (
             {"funding_total": "1", "funding_eu": "2", "funding_currency": "EUR"},
-            "The part from the EU is larger than the total.",
+            "EU contribution: The EU contribution is larger than the total budget.",
         ),
-        ({"funding_currency": "shells"}, "Currency: I do not know “shells”."),
-        ({"language": "Klingon"}, "I do not know “Klingon”."),
+        ({"funding_currency": "shells"}, "Currency: I don't recognise “shells”."),
+        ({"language": "Klingon"}, "I don't recognise “Klingon”."),
         (
             {"themes": "\n".join(theme.label for theme in DEFAULT_THEMES)},
             "Themes: Choose up to 5.",
@@ -304,9 +313,11 @@ def test_headings_that_are_not_ours_and_lost_text_are_named():
 
     before, unknown, twice = said(reading(text))
 
-    assert before.startswith("Line 1: This text stands before the first question")
-    assert unknown.startswith("Line 4: I do not know the question “Titel”.")
-    assert twice.startswith("Line 8, Title: This question is there twice, first in li")
+    assert before.startswith("Line 1: This text comes before the first question")
+    assert unknown.startswith("Line 4: I don't recognise the question “Titel”.")
+    assert twice.startswith(
+        "Line 8, Title: This question appears twice. The first time is in li"
+    )
 
 
 def test_headings_of_other_levels_belong_to_the_answer():
@@ -319,20 +330,20 @@ def test_headings_of_other_levels_belong_to_the_answer():
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        ("", "No question of this form is answered yet."),
-        (EMPTY, "No question of this form is answered yet."),
-        ("Title;Help\nx;y", "Cell A2: I do not know the question “x”"),
+        ("", "None of the questions in this form has been answered."),
+        (EMPTY, "None of the questions in this form has been answered."),
+        ("Title;Help\nx;y", "Cell A2: I don't recognise the question “x”"),
         (
             'Question;Help;Answer\nTitle;;"open',
-            "Cell A2: From this row on I cannot read",
+            "Cell A2: I can't read the table from this row on",
         ),
         (
             "Question;Help;Answer\nTitel;;x",
-            "Cell A2: I do not know the question “Titel”",
+            "Cell A2: I don't recognise the question “Titel”",
         ),
         (
             "Question;Help;Answer\nTitle;;x\nTITLE;;y",
-            "Cell A3, Title: This question is",
+            "Cell A3, Title: This question appears twice",
         ),
     ],
 )
@@ -344,23 +355,27 @@ def test_what_is_no_filled_form_is_refused_by_line(text, words):
 
 def test_an_empty_table_says_so_too():
     assert said(reading(TABLE, "f.csv")) == [
-        "No question of this form is answered yet."
+        "None of the questions in this form has been answered."
     ]
 
 
 @pytest.mark.parametrize(
     ("name", "data", "words"),
     [
-        ("form.docx", b"x", "I read forms that end in .md or .csv."),
-        ("form", b"x", "I read forms that end in .md or .csv."),
+        ("form.docx", b"x", "I can only read forms in .md or .csv files."),
+        ("form", b"x", "I can only read forms in .md or .csv files."),
         ("form.md", b"PK\x03\x04" + bytes(99), "a Word, Excel or zip file"),
         ("form.csv", b"\xd0\xcf\x11\xe0" + bytes(99), "an old Word or Excel file"),
-        ("form.md", b"%PDF-1.7", "This is a PDF"),
-        ("form.md", b"\x89PNG\r\n\x1a\n", "This is a picture"),
-        ("form.md", bytes(range(32)) * 9, "This is not a text file"),
-        ("form.md", b"## Title\n\x81\x8d\xff", "I cannot read the letters"),
-        ("form.md", b"\xff\xfex", "This file is cut off or damaged"),
-        ("form.md", b"x" * (MAX_BYTES + 1), "This file has 200 kB; I read up to 200"),
+        ("form.md", b"%PDF-1.7", "this is a PDF"),
+        ("form.md", b"\x89PNG\r\n\x1a\n", "this is an image"),
+        ("form.md", bytes(range(32)) * 9, "This isn't a text file"),
+        ("form.md", b"## Title\n\x81\x8d\xff", "I can't read the characters"),
+        ("form.md", b"\xff\xfex", "This file is incomplete or damaged"),
+        (
+            "form.md",
+            b"x" * (MAX_BYTES + 1),
+            "This file is 200 kB, and the limit is 200",
+        ),
     ],
 )
 def test_what_is_no_text_is_refused_as_a_whole(name, data, words):
@@ -377,8 +392,8 @@ def test_a_file_full_of_mistakes_is_not_read_to_its_end():
 
 
 def test_too_many_practices_are_refused():
-    assert "Up to 20 practices" in said(reading(as_markdown(*[ANSWERS] * 21)))[0]
-    assert "Up to 20 practices" in said(reading(as_table(*[ANSWERS] * 21), "f.csv"))[0]
+    assert "up to 20 practices" in said(reading(as_markdown(*[ANSWERS] * 21)))[0]
+    assert "up to 20 practices" in said(reading(as_table(*[ANSWERS] * 21), "f.csv"))[0]
 
 
 def test_a_form_names_every_limit_and_choice():

@@ -69,19 +69,31 @@ def test_filters_are_read_as_people_type_them(typed, canonical):
 @pytest.mark.parametrize(
     ("typed", "words"),
     [
-        ("topic:ai", "There are: mine, theme:…, country:…, cluster:…, status:…."),
-        ("telehealth", "I do not know the filter “telehealth”"),
-        ("mine telehealth", "I do not know the filter “telehealth”"),
-        ("theme:zzz", "I do not know the theme “zzz”. There are: eprescription, ehr_"),
-        ("theme:", "I do not know which theme you mean. There are: epre"),
-        ("theme:???", "I do not know the theme “???”"),
-        ("country:Estland", "I do not know the country “Estland”. Write for example "),
-        ("cluster:e", "“e” fits more than one cluster: Connected Health Eesti, Pôle"),
-        ("country:XX", "I do not know the country “XX”"),
-        ("cluster:none", "There are: Connected Health Eesti, Pôle Santé."),
-        ("status:done", "There are: draft, idea, submitted"),
-        ("theme:" + "a" * 3000, "too long for a filter"),
-        ("theme:ai " * 21, "Up to 20 filters"),
+        (
+            "topic:ai",
+            "You can filter by: mine, theme:…, country:…, cluster:…, status:….",
+        ),
+        ("telehealth", "I don't recognise the filter “telehealth”"),
+        ("mine telehealth", "I don't recognise the filter “telehealth”"),
+        (
+            "theme:zzz",
+            "I don't recognise the theme “zzz”. Choose from: eprescription, ehr_",
+        ),
+        ("theme:", "I don't know which theme you mean. Choose from: epre"),
+        ("theme:???", "I don't recognise the theme “???”"),
+        (
+            "country:Estland",
+            "I don't recognise the country “Estland”. Try, for example, ",
+        ),
+        (
+            "cluster:e",
+            "“e” matches more than one cluster: Connected Health Eesti, Pôle",
+        ),
+        ("country:XX", "I don't recognise the country “XX”"),
+        ("cluster:none", "Choose from: Connected Health Eesti, Pôle Santé."),
+        ("status:done", "Choose from: draft, idea, submitted"),
+        ("theme:" + "a" * 3000, "That filter is too long"),
+        ("theme:ai " * 21, "You can use up to 20 filters at once."),
     ],
 )
 def test_what_is_not_known_is_answered_with_what_is(typed, words):

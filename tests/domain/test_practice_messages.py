@@ -123,7 +123,7 @@ def test_without_the_editor_the_text_is_read():
     ],
 )
 def test_what_has_no_text_of_a_person_is_refused(said):
-    with pytest.raises(InvalidInputError, match="no text in this message"):
+    with pytest.raises(InvalidInputError, match="This message has no text"):
         content_of(said)
 
 

@@ -48,7 +48,7 @@ def test_every_pair_of_state_and_event(status, event):
     assert not is_possible(event, status)
     with pytest.raises(InvalidTransitionError) as caught:
         after(event, status, "P-7")
-    assert str(caught.value).startswith(f"P-7 is {STATUS_WORDS[status]}, so it cannot")
+    assert str(caught.value).startswith(f"P-7 is {STATUS_WORDS[status]}, so it can't")
 
 
 def test_every_event_is_done_by_somebody_and_leaves_a_trace():
@@ -100,7 +100,7 @@ def test_nothing_is_accepted_without_a_word_of_evidence():
         status=PracticeStatus.SUBMITTED, content=a_content(evidence=" ")
     )
 
-    with pytest.raises(InvalidTransitionError, match="one sentence of evidence"):
+    with pytest.raises(InvalidTransitionError, match="no evidence that it works"):
         practice.accept(NOW)
 
 

@@ -29,7 +29,7 @@ def test_what_is_required_is_asked_for_beside_its_field(name):
     problems = check_submission(a_content(**{name: empty}))
 
     assert list(problems) == [name]
-    assert problems[name].startswith("Please give")
+    assert problems[name].startswith("Please enter")
 
 
 def test_white_space_is_nothing():

@@ -20,5 +20,5 @@ def test_people_may_write_a_reference_as_they_like(text):
     "text", ["", "P", "A-7", "P-0", "P-", "seven", "P-7 P-8", "P-١", "-7", "1e3"]
 )
 def test_anything_else_is_refused_with_an_example(text):
-    with pytest.raises(InvalidInputError, match="Write it like P-7"):
+    with pytest.raises(InvalidInputError, match="Use its number, such as P-7"):
         parse(text, Kind.PRACTICE)

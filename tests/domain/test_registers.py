@@ -21,23 +21,27 @@ THEMES = [
 @pytest.mark.parametrize(
     ("field", "value", "said"),
     [
-        ("members_total", "about 80", "Write a whole number"),
-        ("members_total", "99999999", "Write a whole number"),
-        ("staff_fte", "-1", "Write a number up to 1000"),
-        ("established", "1066", "Write a year"),
-        ("established", "2031", "still to come"),
+        ("members_total", "about 80", "enter a whole number"),
+        ("members_total", "99999999", "enter a whole number"),
+        ("staff_fte", "-1", "enter a number up to 1000"),
+        ("established", "1066", "enter a year"),
+        ("established", "2031", "That year is in the future."),
         ("members_as_of", "2021-13", "Write a date like"),
-        ("members_as_of", "2030", "still to come"),
-        ("strategy_period", "2027-2023", "Write years like"),
+        ("members_as_of", "2030", "That year is in the future."),
+        ("strategy_period", "2027-2023", "enter years, for example"),
         ("strategy_url", "javascript:alert(1)", "https://"),
         ("strategy_url", "https://user@example.org", "https://"),
         ("hubs", "Patras, XX99", "Line 1: there is no NUTS code XX99."),
         ("hubs", "Patras, somewhere", "I do not see a NUTS code"),
-        ("networks", ["nowhere"], "Choose from the list."),
-        ("excellence_label", "platinum", "Choose one of the list."),
-        ("s3_priorities", "x" * 151, "150 fit there"),
-        ("s3_priorities", "\n".join("abcdefghijk"), "11 lines; 10 fit here"),
-        ("membership_criteria", "x" * 501, "500 fit here"),
+        ("networks", ["nowhere"], "Please select from the list."),
+        ("excellence_label", "platinum", "Please select an option from the list."),
+        ("s3_priorities", "x" * 151, "Line 1 has 151 characters; the limit is 150."),
+        (
+            "s3_priorities",
+            "\n".join("abcdefghijk"),
+            "You've entered 11 lines; the limit is 10.",
+        ),
+        ("membership_criteria", "x" * 501, "That's 501 characters; the limit is 500."),
     ],
 )
 def test_a_profile_that_cannot_be_is_refused_beside_its_field(field, value, said):
@@ -140,9 +144,9 @@ def test_an_older_contact_never_hides_a_later_one():
     ("day", "said"),
     [
         ("2026-11-22", "still to come"),
-        ("", "give the day"),
-        ("soon", "Write a day like"),
-        ("2026-02-30", "Write a day like"),
+        ("", "Please select a date."),
+        ("soon", "enter a date, for example"),
+        ("2026-02-30", "enter a date, for example"),
     ],
 )
 def test_a_contact_needs_a_day_that_was(day, said):

@@ -271,16 +271,16 @@ def test_a_year_is_read(typed, year):
 @pytest.mark.parametrize(
     ("typed", "said"),
     [
-        ("2027", "2027 has not begun. The newest report is that of 2026."),
-        ("1999", "from before 2000"),
-        ("0", "four digits, like /sig report 2026"),
-        ("21", "four digits"),
-        ("last year", "four digits"),
-        ("2021 2022", "four digits"),
-        ("-2021", "four digits"),
-        ("٢٠٢١", "four digits"),
+        ("2027", "2027 hasn't started yet. The latest report is for 2026."),
+        ("1999", "Reports aren't available for years before 2000."),
+        ("0", "Please enter a four-digit year, for example /sig report 2026."),
+        ("21", "four-digit year"),
+        ("last year", "four-digit year"),
+        ("2021 2022", "four-digit year"),
+        ("-2021", "four-digit year"),
+        ("٢٠٢١", "four-digit year"),
         ("2021\n", None),
-        ("9" * 400, "four digits"),
+        ("9" * 400, "four-digit year"),
     ],
 )
 def test_what_is_no_year_gets_a_clear_answer(typed, said):

@@ -288,5 +288,5 @@ def test_a_label_is_read_as_people_write_it(typed, label):
 
 @pytest.mark.parametrize("typed", ["brilliant", "<!channel>", "goodish", "as good"])
 def test_a_label_that_is_none_is_refused(typed):
-    with pytest.raises(InvalidInputError, match="Write good, promising or lessons"):
+    with pytest.raises(InvalidInputError, match="Use good, promising or lessons"):
         parse_label(typed)

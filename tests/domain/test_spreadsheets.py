@@ -75,7 +75,7 @@ def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
     assert (other.country, other.funding) == ("MT", None)
     assert tables_of(data)[0].left == ["row 4 is hidden"]
     assert workbooks.sheets(data)[0].notes == [
-        "Formulas without a result are left out: D3."
+        "Formulas without a result were skipped: D3."
     ]
 
 
