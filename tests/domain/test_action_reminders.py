@@ -78,7 +78,9 @@ def is_quiet(moment, zone, sig):
 
 
 @given(DAYS, st.sampled_from(ZONES))
-def test_reminders_come_at_nine_three_days_before_and_on_the_day_or_friday(due_on, zone):
+def test_reminders_come_at_nine_three_days_before_and_on_the_day_or_friday(
+    due_on, zone
+):
     found = days(a_task(due_on=due_on), an_owner(zone))
 
     assert found == [datetime.combine(day, time(9)) for day in reminder_days(due_on)]

@@ -400,7 +400,9 @@ def test_a_form_names_every_limit_and_choice():
     for question in QUESTIONS:
         assert f"## {question.label}\n" in EMPTY
         if question.limit and question.name in LIMITS:
-            assert re.search(rf"up to {question.limit:,}|Up to {question.limit}", EMPTY)
+            assert re.search(
+                rf"maximum {question.limit:,}|Up to {question.limit}", EMPTY
+            )
     for theme in DEFAULT_THEMES:
         assert theme.label in EMPTY
         assert theme.label in TABLE.decode("utf-8-sig")

@@ -32,7 +32,7 @@ THEMES = [
         ("strategy_url", "javascript:alert(1)", "https://"),
         ("strategy_url", "https://user@example.org", "https://"),
         ("hubs", "Patras, XX99", "Line 1: there is no NUTS code XX99."),
-        ("hubs", "Patras, somewhere", "I do not see a NUTS code"),
+        ("hubs", "Patras\nVolos, EL99", "Line 2: there is no NUTS code EL99."),
         ("networks", ["nowhere"], "Please select from the list."),
         ("excellence_label", "platinum", "Please select an option from the list."),
         ("s3_priorities", "x" * 151, "Line 1 has 151 characters; the limit is 150."),

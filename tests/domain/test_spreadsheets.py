@@ -111,7 +111,7 @@ def packed(content):
         (lambda: packed('<mergeCell ref="A1:XFD999999"/>'), "in parts"),
         (
             lambda: saved(PRACTICES + PRACTICES[1:] * 600, "pasted"),
-            "601 rows; I can read 500",
+            "This table has 601 rows, but I can only read 500 at a time",
         ),
     ],
 )

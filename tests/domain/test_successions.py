@@ -243,11 +243,21 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
 @pytest.mark.parametrize(
     ("plan", "field", "words"),
     [
-        pytest.param(a_plan("merger", []), "predecessors", "Choose", id="nothing"),
+        pytest.param(
+            a_plan("merger", []),
+            "predecessors",
+            "Please select the clusters to merge.",
+            id="nothing",
+        ),
         pytest.param(
             a_plan("merger", [1], named=["X"]), "predecessors", "two", id="one"
         ),
-        pytest.param(a_plan("merger", [1, 2]), "new", "write", id="no successor"),
+        pytest.param(
+            a_plan("merger", [1, 2]),
+            "new",
+            "Please select the cluster that takes over above, or enter a new name here.",
+            id="no successor",
+        ),
         pytest.param(
             a_plan("merger", [1, 2], named=["X", "Y"]), "new", "Split", id="two new"
         ),
@@ -258,21 +268,27 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
             id="old and new",
         ),
         pytest.param(
-            a_plan("merger", [1, 2], [2]), "successors", "follow itself", id="itself"
+            a_plan("merger", [1, 2], [2]),
+            "successors",
+            "Name 2 can't take over from itself.",
+            id="itself",
         ),
         pytest.param(
             a_plan("merger", [1, 9], named=["X"]),
             "predecessors",
-            "do not know",
+            "I can't find one of these clusters.",
             id="unknown",
         ),
         pytest.param(
-            a_plan("merger", [1, 3], named=["X"]), "country", "several", id="country"
+            a_plan("merger", [1, 3], named=["X"]),
+            "country",
+            "These clusters are in different countries.",
+            id="country",
         ),
         pytest.param(
             a_plan("merger", [1, 2], named=["X"], country="EL"),
             "country",
-            "do not know",
+            "I can't find one of these clusters.",
             id="EL is no country",
         ),
         pytest.param(
@@ -288,7 +304,10 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
             a_plan("split", [1], named=["X", "x"]), "new", "twice", id="same twice"
         ),
         pytest.param(
-            a_plan("rename", [1], [2]), "successors", "name already", id="rename to one"
+            a_plan("rename", [1], [2]),
+            "successors",
+            "For a name change, leave this blank and enter the new name below.",
+            id="rename to one",
         ),
         pytest.param(
             a_plan("rename", [1], named=["NAME 1"]), "new", "spelling", id="spelling"
@@ -296,14 +315,17 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
         pytest.param(
             a_plan("replacement", [1], named=["Name 2"]),
             "new",
-            "There is a cluster",
+            "There's already a cluster called Name 2.",
             id="taken",
         ),
         pytest.param(
             a_plan("rename", [1], named=["!?"]), "new", "no letters", id="signs only"
         ),
         pytest.param(
-            a_plan("rename", [1], named=["X" * 151]), "new", "150 fit", id="long"
+            a_plan("rename", [1], named=["X" * 151]),
+            "new",
+            "the limit is 150.",
+            id="long",
         ),
         pytest.param(
             a_plan("rename", [1], named=["X"], effective_on=date(1899, 12, 31)),
@@ -335,6 +357,6 @@ def test_a_circle_over_several_steps_is_named():
 
     said = refused(a_plan("replacement", [3], [1]), clusters, lineage)
 
-    assert "this would be a circle" in said["successors"]
+    assert "is a predecessor of Name 3, so it can't take over" in said["successors"]
     ended = refused(a_plan("merger", [1, 2], [3]), clusters, lineage)
-    assert "has ended already" in ended["predecessors"]
+    assert "no longer exists" in ended["predecessors"]

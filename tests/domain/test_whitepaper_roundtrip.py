@@ -309,30 +309,30 @@ def begin_of(key):
     [
         (
             lambda text: text.replace(begin_of("outlook") + "\n", ""),
-            "the begin marker of outlook is missing",
+            "the begin marker for outlook is missing",
         ),
         (
             lambda text: text.replace("<!-- sig:end colophon -->\n", ""),
-            "stands inside of the section colophon",
+            "is inside the section colophon",
         ),
         (
             lambda text: text.replace(
                 begin_of("outlook"), "<!-- sig:begin outlook -->"
             ),
-            "the marker was changed: “begin outlook”",
+            "this marker has been changed: “begin outlook”",
         ),
         (
             lambda text: text.replace("begin outlook", "begin other").replace(
                 "end outlook", "end other"
             ),
-            "there is no section other",
+            "has no section other",
         ),
         (
             lambda text: text.replace(
                 begin_of("outlook"),
                 re.sub("sha=........", "sha=00000000", begin_of("outlook")),
             ),
-            "is not the one that was exported",
+            "value in the marker for outlook has been changed",
         ),
         (
             lambda text: text + text[text.index(begin_of("outlook")) :],
@@ -340,17 +340,17 @@ def begin_of(key):
         ),
         (
             lambda text: text.replace("The next", f"The\n{begin_of('outlook')}\nnext"),
-            "stands inside of the section outlook",
+            "is inside the section outlook",
         ),
         (
             lambda text: text.replace("The next", "The <!-- sig:end outlook --> next"),
-            "a marker needs a line of its own",
+            "a marker must be on a line of its own",
         ),
         (
             lambda text: text.replace(
                 "<!-- sig:end outlook -->", "<!-- sig:end outlook"
             ),
-            "a marker has no end",
+            "a marker is missing its closing -->",
         ),
     ],
 )
@@ -366,7 +366,10 @@ def test_sections_in_another_order_are_refused():
     start = DRAFT.index("## Colophon")
     rest = DRAFT.replace(outlook, "")
 
-    assert "not in the order" in refused(rest[:start] + outlook + rest[start:])[0]
+    assert (
+        "The sections have been reordered."
+        in refused(rest[:start] + outlook + rest[start:])[0]
+    )
 
 
 def test_a_section_that_is_missing_whole_is_told_with_its_place():
@@ -375,19 +378,20 @@ def test_a_section_that_is_missing_whole_is_told_with_its_place():
     (problem,) = refused(DRAFT.replace(outlook, ""))
 
     assert problem == (
-        "The section outlook is missing, after the section executive_summary."
+        "The section outlook is missing. It should be after the section "
+        "executive_summary."
     )
 
 
 @pytest.mark.parametrize(
     ("data", "told"),
     [
-        (b"", "no markers"),
-        (b"# A letter\n", "no markers"),
+        (b"", "It has no section markers (<!-- sig:begin ...)."),
+        (b"# A letter\n", "It has no section markers (<!-- sig:begin ...)."),
         (b"\xff\xfe\x00", "UTF-8"),
-        (b"\x00<!-- sig:begin a -->", "no text"),
+        (b"\x00<!-- sig:begin a -->", "It isn't a text file."),
         (b"x" * (MAX_BYTES + 1), "8 MB"),
-        (b"<!-- sig:" * 100_000, "no end"),
+        (b"<!-- sig:" * 100_000, "missing its closing -->"),
     ],
     ids=["empty", "letter", "binary", "nul", "large", "many-opened"],
 )

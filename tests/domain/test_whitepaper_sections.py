@@ -38,7 +38,7 @@ def test_a_section_is_found_by_key_place_or_title(typed, key):
 def test_near_misses_are_offered_and_doubts_named():
     with pytest.raises(NotFoundError, match="Did you mean Introduction"):
         named("introdction", KEPT)
-    with pytest.raises(InvalidInputError, match="Several"):
+    with pytest.raises(InvalidInputError, match="That matches several sections"):
         named("annex", KEPT)
     with pytest.raises(InvalidInputError, match="Which section"):
         named(" ", KEPT)

@@ -37,7 +37,7 @@ def test_a_renamed_zone_is_the_same_zone(old, same_as):
 @pytest.mark.parametrize("name", ["Europe/Atlantis", "", "../etc/passwd", "/etc/hosts"])
 def test_an_unknown_zone_is_said(name):
     assert not is_known(name)
-    with pytest.raises(InvalidInputError, match="Please choose another"):
+    with pytest.raises(InvalidInputError, match="Please select another one"):
         zone_of(name)
 
 
@@ -64,11 +64,11 @@ def test_the_week_after_a_change_says_so():
     note = clock_change_note(BRUSSELS, at("2021-03-30T14:00"))
 
     assert note == (
-        "The clocks in Brussels went forward by one hour on Sunday 28 March; the "
-        "meeting stays at 14:00 there."
+        "The clocks in Brussels went forward one hour on Sunday 28 March. The "
+        "meeting is still at 14:00 local time."
     )
     autumn = clock_change_note(BRUSSELS, at("2021-11-02T14:00"))
-    assert "went back by one hour on Sunday 31 October" in autumn
+    assert "The clocks in Brussels went back one hour on Sunday 31 October." in autumn
 
 
 @pytest.mark.parametrize("local", [at("2021-03-27T14:00"), at("2021-04-13T14:00")])
@@ -82,7 +82,7 @@ def test_a_member_whose_clocks_change_on_another_day_is_told():
     note = clock_change_note(BRUSSELS, at("2021-03-18T14:00"), others=others)
 
     assert note == (
-        "In New York it begins at 09:00, one hour later than four weeks before."
+        "In New York it starts at 09:00, one hour later than four weeks before."
     )
 
 
@@ -90,5 +90,5 @@ def test_a_member_whose_clocks_never_change_is_told():
     note = clock_change_note(BRUSSELS, at("2021-04-13T14:00"), others=["Asia/Tokyo"])
 
     assert (
-        note == "In Tokyo it begins at 21:00, one hour earlier than four weeks before."
+        note == "In Tokyo it starts at 21:00, one hour earlier than four weeks before."
     )

@@ -110,7 +110,7 @@ def test_naming_another_group_lets_nobody_into_it(scene):
 
     assert find(scene, "chair", sig_id=other.id) is None
     for wrong in (abroad.id, 999_999):
-        with pytest.raises(SetupNeededError, match="not here any more"):
+        with pytest.raises(SetupNeededError, match="This group no longer exists"):
             find(scene, "chair", sig_id=wrong)
 
 

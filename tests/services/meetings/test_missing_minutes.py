@@ -116,7 +116,7 @@ def test_the_word_is_private_and_says_what_to_do(database, sig, held):
     assert message.recipient == "USECRETARIAT"
     assert "no minutes yet for *M-1: Monthly meeting*" in text
     assert "Add notes" in text
-    assert "It did not take place" not in text
+    assert "It didn't take place" not in text
 
 
 @pytest.mark.parametrize(
@@ -150,4 +150,4 @@ def test_one_that_nobody_ended_is_asked_about_too(database, sig):
 
     found = due_nags(database, friday)
 
-    assert "It did not take place" in str(views.request(found[0][1]).content())
+    assert "It didn't take place" in str(views.request(found[0][1]).content())
