@@ -336,7 +336,7 @@ def begin_of(key):
         ),
         (
             lambda text: text + text[text.index(begin_of("outlook")) :],
-            "the section outlook is there twice",
+            "the section outlook already appears on line",
         ),
         (
             lambda text: text.replace("The next", f"The\n{begin_of('outlook')}\nnext"),

@@ -117,10 +117,10 @@ def test_a_summary_names_everything_that_waits_for_a_person(database):
     assert "Ask the ministry" in said
     assert "Not theirs" not in said
     assert "Please review *P-1* Shared records" in said
-    assert "Your cluster has not answered" in said
+    assert "Your cluster hasn't voted" in said
     assert "Kick-off" in said
-    assert "Will you come to *M-1*" in said
-    assert "not written yet: *Outlook*, was due 2 November 2026" in said
+    assert "Are you attending *M-1* Monthly meeting on 4 December 2026?" in said
+    assert "still needs writing: *Outlook*, was due 2 November 2026" in said
     assert post.text.endswith("1 action, 1 review, 1 poll, 1 invitation, 1 section.")
 
 
@@ -226,7 +226,7 @@ def test_of_two_hundred_actions_ten_are_shown(database, sig, owner):
     ((_, post),) = deliver(database, MONDAY)
 
     assert text_of(post).count("Do ") == 10
-    assert "… and 190 more: `/action mine`" in text_of(post)
+    assert "… and 190 more. Type `/action mine`" in text_of(post)
     assert "200 actions." in post.text
 
 
@@ -340,7 +340,7 @@ def test_the_channel_reads_what_is_open_without_a_name(database, sig, owner):
 
     _, _, text = text_of(post).rpartition("*Open actions:*")
     assert text.splitlines() == [
-        " 2 (1 past the due date, 1 without an owner, 1 without a date).",
+        " 2 (1 overdue, 1 without an owner, 1 without a due date).",
         "• *A-1* Send the figures",
         "• *A-2* Find a speaker",
     ]

@@ -97,15 +97,19 @@ def test_everything_of_a_draft_is_kept(hall):
 @pytest.mark.parametrize(
     ("changes", "field", "said"),
     [
-        ({"title": " "}, "title", "Write what is to be done"),
-        ({"title": "x" * 201}, "title", "200 fit here"),
-        ({"detail": "x" * 3001}, "detail", "3000 fit here"),
-        ({"owner": "UNOBODY"}, "owner", "not in the group"),
-        ({"co_owners": ("UNOBODY",)}, "co_owners", "not in the group"),
+        ({"title": " "}, "title", "Please describe the action"),
+        ({"title": "x" * 201}, "title", "the limit is 200"),
+        ({"detail": "x" * 3001}, "detail", "the limit is 3000"),
+        ({"owner": "UNOBODY"}, "owner", "The owner isn't in the group"),
+        ({"co_owners": ("UNOBODY",)}, "co_owners", "The owner isn't in the group"),
         ({"owner": "UOTHER", "cluster": "ee"}, "cluster", "one owner"),
-        ({"cluster": "nowhere"}, "cluster", "not in the group any more"),
-        ({"due_on": NOW.date() - timedelta(days=3)}, "due_on", "is over"),
-        ({"co_owners": tuple(f"U{n}" for n in range(21))}, "co_owners", "At most 20"),
+        ({"cluster": "nowhere"}, "cluster", "This cluster is no longer in the group"),
+        ({"due_on": NOW.date() - timedelta(days=3)}, "due_on", "has passed"),
+        (
+            {"co_owners": tuple(f"U{n}" for n in range(21))},
+            "co_owners",
+            "An action can have up to 20 co-owners",
+        ),
         ({"meeting": 99}, "meeting", "no meeting"),
     ],
 )

@@ -29,9 +29,10 @@ from storage import actions, members, sigs
 
 from groups import remove_membership
 
-# Three days before it is Saturday: 8:00 UTC is nine o'clock in Brussels.
+# Three days before is a Saturday, so the first reminder comes on Friday.
+# 8:00 UTC is nine o'clock in Brussels.
 DUE = date(2026, 11, 24)
-BOTH = [("UOWNER", "2026-11-21 08:00"), ("UOWNER", "2026-11-24 08:00")]
+BOTH = [("UOWNER", "2026-11-20 08:00"), ("UOWNER", "2026-11-24 08:00")]
 
 
 @pytest.fixture
@@ -71,8 +72,8 @@ def test_what_is_far_off_is_planned_when_its_day_comes_near(database, sig, owner
     end, step = START + timedelta(days=22), timedelta(days=1)
     told = pass_by(database, START, end, step=step)
 
-    reminders = [day for day, _, post in told if "*You do this" in text_of(post)]
-    assert reminders == ["2026-12-05 12:00", "2026-12-08 12:00"]
+    reminders = [day for day, _, post in told if "*A reminder about" in text_of(post)]
+    assert reminders == ["2026-12-04 12:00", "2026-12-08 12:00"]
 
 
 @pytest.mark.parametrize(
@@ -102,7 +103,7 @@ def test_another_day_has_other_reminders(database, sig, owner):
     change(database, sig, action, due_on=DUE + timedelta(days=1))
 
     assert [day for _, day in planned(database)] == [
-        "2026-11-22 08:00",
+        "2026-11-20 08:00",
         "2026-11-25 08:00",
     ]
 
@@ -132,7 +133,7 @@ def test_each_hears_of_it_in_the_morning_of_where_they_are(database, sig, owner)
     reminding.plan_all(database, lambda: START)
 
     assert [day for _, day in planned(database)] == [
-        "2026-11-21 14:00",
+        "2026-11-20 14:00",
         "2026-11-24 14:00",
     ]
 
@@ -146,7 +147,7 @@ def test_nobody_is_reminded_in_quiet_hours(database, sig, owner):
     act(database, changed, owner, DUE)
 
     assert [day for _, day in planned(database)] == [
-        "2026-11-21 09:00",
+        "2026-11-20 09:00",
         "2026-11-24 09:00",
     ]
 
@@ -166,10 +167,10 @@ def test_whoever_is_not_there_any_more_hears_nothing(database, sig, gone):
         elif gone == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
         else:
-            over = replace(place, expires_on=date(2026, 11, 20))
+            over = replace(place, expires_on=date(2026, 11, 19))
             members.set_membership(session, over)
 
-    due = datetime(2026, 11, 21, 8, 30, tzinfo=ZoneInfo("UTC"))
+    due = datetime(2026, 11, 20, 8, 30, tzinfo=ZoneInfo("UTC"))
     assert deliver(database, due) == []
     reminding.plan_all(database, lambda: START)
     assert planned(database) == []
@@ -183,7 +184,7 @@ def test_what_was_done_at_the_last_moment_is_not_asked_for(database, sig, owner)
         done = replace(known, status=ActionStatus.DONE, done_on=date(2026, 11, 20))
         actions.change(session, sig.id, done)
 
-    assert deliver(database, datetime(2026, 11, 21, 9, tzinfo=ZoneInfo("UTC"))) == []
+    assert deliver(database, datetime(2026, 11, 20, 9, tzinfo=ZoneInfo("UTC"))) == []
     states = {state for _, _, state, _, _ in everything(database)}
     assert MessageState.CANCELLED in states
 
@@ -195,8 +196,8 @@ def test_after_the_due_date_there_is_only_the_weekly_summary(database, sig, owne
     told = pass_by(database, START, end, step=step)
 
     heard = [(day[:10], text_of(post).splitlines()[0]) for day, _, post in told]
-    assert [day for day, line in heard if "You do this" in line] == [
-        "2026-11-21",
+    assert [day for day, line in heard if "A reminder about" in line] == [
+        "2026-11-20",
         "2026-11-24",
     ]
     assert [day for day, line in heard if "This week" in line] == [
@@ -208,32 +209,32 @@ def test_after_the_due_date_there_is_only_the_weekly_summary(database, sig, owne
 
 def test_a_reminder_that_was_read_says_what_became_of_it(database, sig, owner):
     action = act(database, sig, owner, DUE)
-    saturday = START + timedelta(days=3)
-    ((_, before),) = deliver(database, saturday)
+    friday = START + timedelta(days=2)
+    ((_, before),) = deliver(database, friday)
 
-    done = {"status": ActionStatus.DONE, "done_on": saturday.date()}
-    change(database, sig, action, now=saturday, **done)
-    ((_, after),) = deliver(database, saturday)
+    done = {"status": ActionStatus.DONE, "done_on": friday.date()}
+    change(database, sig, action, now=friday, **done)
+    ((_, after),) = deliver(database, friday)
 
-    assert "*You do this for Group:*" in before.text
+    assert "*A reminder about your action in Group:*" in before.text
     assert "Due 24 November 2026." in before.text
     assert after.text.startswith("Done. Thank you!")
     assert planned(database) == []
-    assert deliver(database, saturday) == []
+    assert deliver(database, friday) == []
 
 
 def test_a_bot_that_died_after_sending_does_not_send_it_again(database, sig, owner):
     """The claim of the dead one runs out; then it is looked up and found in Slack."""
     act(database, sig, owner, DUE)
-    saturday = START + timedelta(days=3)
+    friday = START + timedelta(days=2)
 
-    (first,) = deliver(database, saturday, dies=True)
-    reminding.plan_all(database, lambda: saturday)
+    (first,) = deliver(database, friday, dies=True)
+    reminding.plan_all(database, lambda: friday)
     with database.begin() as session:
-        reminding.replan(Work(session=session, sig=sig, now=saturday))
+        reminding.replan(Work(session=session, sig=sig, now=friday))
 
     assert first[0] == "UOWNER"
-    assert deliver(database, saturday) == []
+    assert deliver(database, friday) == []
     states = [state for _, _, state, _, _ in everything(database)]
     assert states.count(MessageState.CLAIMED) == 1
 
@@ -242,7 +243,7 @@ def test_one_that_nobody_could_send_on_its_day_is_not_sent_at_night(
     database, sig, owner
 ):
     act(database, sig, owner, DUE)
-    at_night = datetime(2026, 11, 21, 22, tzinfo=ZoneInfo("UTC"))
+    at_night = datetime(2026, 11, 20, 22, tzinfo=ZoneInfo("UTC"))
 
     assert deliver(database, at_night) == []
     reminding.plan_all(database, lambda: at_night)

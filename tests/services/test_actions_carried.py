@@ -119,7 +119,7 @@ def test_done_ones_are_read_out_once(office):
     record = office.do(holding.material, "chair", text="M-2")
     assert [each.action.ref for each in record.read_out] == ["A-1"]
     text = minutes_text(office)
-    assert "## Done since the last meeting" in text
+    assert "## Completed since the last meeting" in text
     assert "See the list" in text
     a_planned_meeting(office.database, office.sig.id, NOW + timedelta(weeks=8))
     assert opening(office, 3) is None
@@ -145,7 +145,10 @@ def test_who_leaves_is_not_replaced_by_a_guess(office):
 
     told = rendered(office, TO_ASSIGN)
     assert list(told) == ["UCHAIR"]
-    assert "1 open action needs an owner" in told["UCHAIR"].text
+    assert (
+        "1 open action needs a new owner because someone has left or the "
+        "clusters have changed."
+    ) in told["UCHAIR"].text
     assert office.read(1).owner is None
     assert office.read(1).needs_owner
 

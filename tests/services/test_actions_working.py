@@ -67,7 +67,7 @@ def test_somebody_else_does_it_and_the_owner_and_the_writer_hear_of_it(office):
 def test_only_those_whose_it_is_and_those_who_lead_may(office):
     office.add()
 
-    with pytest.raises(NotAllowedError, match="A-1 belongs to somebody else"):
+    with pytest.raises(NotAllowedError, match="A-1 is assigned to someone else"):
         office.do(working.done, "other", number=1)
 
     assert office.read().status is ActionStatus.OPEN
@@ -92,7 +92,7 @@ def test_an_external_sees_and_does_their_own_only(office):
     office.add()
     office.add("Review it", owner="guest")
 
-    with pytest.raises(NotAllowedError, match="no action A-1 of yours"):
+    with pytest.raises(NotAllowedError, match="A-1 isn't one of your actions"):
         office.do(working.done, "guest", number=1)
     with pytest.raises(NotAllowedError):
         office.do(showing.show, "guest", named="A-1")
@@ -111,7 +111,9 @@ def test_what_nobody_has_is_taken_by_somebody(office):
     office.do(assigning.take, "other", number=1)
 
     assert office.read().owner == office.key("other")
-    with pytest.raises(InvalidTransitionError, match="belongs to somebody else by now"):
+    with pytest.raises(
+        InvalidTransitionError, match="A-1 has already been assigned to someone else"
+    ):
         office.do(assigning.take, "member", number=1)
 
 
@@ -129,7 +131,7 @@ def test_both_owners_and_the_sponsor_of_an_external_hear_of_it(office):
 @pytest.mark.parametrize(
     ("typed", "error", "words"),
     [
-        ("<@UNOBODY>", InvalidInputError, "not in the group yet"),
+        ("<@UNOBODY>", InvalidInputError, "This person isn't in the group yet"),
         ("Nowhere at all", NotFoundError, "cluster"),
     ],
 )
@@ -146,7 +148,7 @@ def test_a_form_that_was_overtaken_is_told(office):
     office.add()
     office.do(working.start, "member", number=1)
 
-    with pytest.raises(StaleVersionError, match="changed by somebody else"):
+    with pytest.raises(StaleVersionError, match="Someone else has just changed A-1"):
         office.do(working.move, "chair", number=1, due_on=days(3), version=1)
 
     assert office.read().due_on is None
@@ -164,9 +166,17 @@ def test_days_are_typed_as_people_say_them(office):
     assert office.read().snoozed_until == days(1)
     with pytest.raises(InvalidInputError, match="can be Thursday 4 March 2027 or"):
         office.do(working.move, "member", number=1, words="03/04/2027")
-    with pytest.raises(InvalidInputError, match="cannot wait until"):
+    with pytest.raises(
+        InvalidInputError,
+        match=(
+            "A-1 is due on 5 December 2026, so it can't be snoozed until 12 "
+            "December 2026"
+        ),
+    ):
         office.do(working.snooze, "member", number=1, words="in three weeks")
-    with pytest.raises(InvalidInputError, match="I do not know the day"):
+    with pytest.raises(
+        InvalidInputError, match="I don't recognise “whenever” as a date"
+    ):
         office.do(working.move, "member", number=1, words="whenever")
     office.do(working.move, "member", number=1, words="none")
     assert office.read().due_on is None
@@ -220,7 +230,13 @@ def test_links_are_set_and_taken_away(office):
     office.do(working.link, "member", number=1, to="M-1")
     with pytest.raises(NotFoundError):
         office.do(working.link, "member", number=1, to="D-9")
-    with pytest.raises(InvalidInputError, match="Say what it belongs to"):
+    with pytest.raises(
+        InvalidInputError,
+        match=(
+            r"Link it to a meeting \(M-4\), a decision \(D-5\), a practice \(P-7\) "
+            "or a white paper section"
+        ),
+    ):
         office.do(working.link, "member", number=1, to="A-3")
     with pytest.raises(NotFoundError, match="no section"):
         office.do(working.link, "member", number=1, to="introduction")
@@ -301,7 +317,7 @@ def test_a_point_of_the_agenda_is_linked_and_shown_with_its_meeting(office):
 
     typed = {"meeting": "M-1", "point": str(first.id)}
     office.do(working.relink, "member", number=1, typed=typed)
-    with pytest.raises(InvalidInputError, match="not on the agenda any more"):
+    with pytest.raises(InvalidInputError, match="This item is no longer on the agenda"):
         office.do(
             working.relink, "member", number=1, typed={"meeting": "1", "point": "99"}
         )

@@ -263,7 +263,9 @@ def test_a_member_changes_neither_what_others_propose_nor_what_is_accepted(
     database, sig, chair, member, meeting
 ):
     (item,) = put(database, sig.id, meeting, "Accepted", proposed_by=member.person.id)
-    with pytest.raises(NotAllowedError, match="until they accept it"):
+    with pytest.raises(
+        NotAllowedError, match="You can edit your own proposals until they're accepted"
+    ):
         edit(database, member, item, title="Mine")
     propose(database, member, meeting)
     own = stored(database, sig, meeting)["A point"]
@@ -286,7 +288,7 @@ def test_a_member_changes_neither_what_others_propose_nor_what_is_accepted(
 def test_a_meeting_long_past_that_nobody_ended_takes_no_points(database, member, sig):
     past = plan(database, sig.id, days=-30)
 
-    with pytest.raises(ConvenorError, match="M-1 is over"):
+    with pytest.raises(ConvenorError, match="M-1 has ended"):
         propose(database, member, past)
 
 
@@ -315,7 +317,13 @@ def test_the_practice_of_the_month_is_offered_to_present(database, sig, chair, m
     (item,) = read(database, sig.id, meeting).agenda
     assert item.practice == 1
     assert agendas.shown(database, clock, caller=chair, text="").suggestion is None
-    with pytest.raises(NotFoundError, match="no practice waits"):
+    with pytest.raises(
+        NotFoundError,
+        match=(
+            "Either a presentation is already on the agenda or there's no practice "
+            "left to present"
+        ),
+    ):
         agendas.choices(database, clock, caller=chair, text="", suggested=True)
 
 

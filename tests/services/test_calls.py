@@ -85,7 +85,9 @@ def test_the_same_form_is_one_call_and_the_same_words_are_refused(asking):
     first, again = asking.ask(), asking.ask()
     assert first == again
 
-    with pytest.raises(InvalidInputError, match="You ask this already"):
+    with pytest.raises(
+        InvalidInputError, match="already an open survey with this question"
+    ):
         asking.ask(nonce="other", text="what would help you  MOST?")
 
     assert len(asking.do(calls.listed)) == 1
@@ -94,12 +96,12 @@ def test_the_same_form_is_one_call_and_the_same_words_are_refused(asking):
 @pytest.mark.parametrize(
     ("changes", "said"),
     [
-        ({"text": " \n"}, "What do you want to ask?"),
-        ({"text": "x" * 301}, "301 characters; 300 fit"),
-        ({"until": None}, "Until which day"),
-        ({"until": "2026-11-21"}, "choose a later one"),
-        ({"until": "2028-01-01"}, "more than a year ahead"),
-        ({"until": "soon"}, "Write a day like"),
+        ({"text": " \n"}, "Please enter your question or theme"),
+        ({"text": "x" * 301}, "301 characters; the limit is 300"),
+        ({"until": None}, "Please select a closing date"),
+        ({"until": "2026-11-21"}, "Please allow at least one day for answers"),
+        ({"until": "2028-01-01"}, "Please select a date within the next year"),
+        ({"until": "soon"}, "Please enter a date, for example 2021-03-15"),
     ],
 )
 def test_what_cannot_be_asked_is_said_beside_its_field(asking, changes, said):
@@ -134,15 +136,18 @@ def test_no_words_are_an_answer_too(asking):
 def test_what_is_too_long_or_late_or_from_nobodys_voice_changes_nothing(asking):
     call = asking.ask()
     nobody = asking.group.add(Role.OBSERVER, "UNOBODY")
-    with pytest.raises(InvalidInputError, match="3000 characters; 1000 fit"):
+    with pytest.raises(InvalidInputError, match="3000 characters; the limit is 1000"):
         asking.say(asking.one, call, "x" * 3000)
-    with pytest.raises(NotAllowedError, match="Those who speak for a cluster"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only cluster representatives can answer a survey for their cluster",
+    ):
         asking.say(nobody, call)
     with pytest.raises(NotAllowedError, match="cluster"):
         asking.say(asking.chair, call)
 
     asking.later(days=14)
-    with pytest.raises(InvalidTransitionError, match="The time for answers is over"):
+    with pytest.raises(InvalidTransitionError, match="This survey has closed"):
         asking.say(asking.one, call)
 
     assert asking.do(calls.shown, call_id=call.id).said == ()
@@ -208,7 +213,10 @@ def test_nothing_is_said_of_what_was_taken_back(asking):
     assert asking.waiting(ASKED) == asking.waiting(REMINDER) == {}
     assert asking.waiting(MessageKind.CALL_RESULT) == {}
     assert asking.rendered(ASKED, "UONE") is None
-    with pytest.raises(InvalidTransitionError, match="taken back"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="This survey has been withdrawn, so there's no need to answer",
+    ):
         asking.say(asking.one, call)
 
 

@@ -44,8 +44,8 @@ def test_of_two_with_the_same_acronym_both_are_named(find):
         find("hc")
 
     assert str(caught.value) == (
-        "“hc” fits several clusters: Health North; Hospitals South. "
-        "Please type more of the name."
+        "“hc” matches several clusters: Health North; Hospitals South. Please "
+        "enter more of the name."
     )
     assert find("health n") == "north"
     assert find("south") == "south"

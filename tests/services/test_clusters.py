@@ -169,7 +169,7 @@ def test_of_two_who_add_the_same_name_at_once_one_is_refused(database, chair):
         answers = list(pool.map(attempt, ("a", "b", "c", "d")))
 
     assert sum(answer == "cl-medtech-attica" for answer in answers) == 1
-    assert sum("reads the same as" in answer for answer in answers) == 3
+    assert sum("already used by" in answer for answer in answers) == 3
 
 
 def test_everything_wrong_is_said_at_once_and_nothing_is_saved(database, chair):
@@ -344,20 +344,28 @@ def test_advice_is_about_what_is_filled_in(database, chair):
         clusters.read(database, clock, caller=chair, record_id=added.id).advice
     )
 
-    for part in ("half a post", "15 committed", "two kinds", "public body", "English"):
+    for part in (
+        "0.5 full-time staff",
+        "15 committed",
+        "two types of member",
+        "public body",
+        "English",
+    ):
         assert part in said
     assert "add up to more" in said
-    assert "are of 2019" in said
+    assert "date from 2019" in said
 
 
 def test_somebody_who_names_no_cluster_hears_what_there_is(database, chair):
     with pytest.raises(NotFoundError, match="Did you mean"):
         clusters.find(database, clock, caller=chair, name="Helth cluster Walonia")
-    with pytest.raises(NotFoundError, match=r"fits several clusters: .*; .*more of"):
+    with pytest.raises(
+        NotFoundError, match=r"matches several clusters: \.*; \.*more of"
+    ):
         clusters.find(database, clock, caller=chair, name="cl")
     with pytest.raises(NotFoundError, match="Which cluster"):
         clusters.find(database, clock, caller=chair, name="")
-    with pytest.raises(NotFoundError, match="Which one"):
+    with pytest.raises(NotFoundError, match="Which cluster"):
         clusters.own(database, clock, caller=chair)
 
 
@@ -375,5 +383,5 @@ def test_one_of_two_clusters_with_the_same_name_is_found_by_its_key(
     ]
 
     assert found == ["cl-old", "cl-new"]
-    with pytest.raises(NotFoundError, match="fits several clusters"):
+    with pytest.raises(NotFoundError, match="“name taken” matches several clusters"):
         clusters.find(database, clock, caller=chair, name="name taken")

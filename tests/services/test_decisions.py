@@ -115,7 +115,7 @@ def test_nobody_votes_after_the_close(hall):
     vote(hall, "member")
     hall.do(decisions.close, "chair", number=1)
 
-    with pytest.raises(InvalidTransitionError, match="The vote on D-1 is closed"):
+    with pytest.raises(InvalidTransitionError, match="Voting on D-1 has closed"):
         vote(hall, "other", Choice.AGAINST)
     assert shown(hall).counted.against == ()
 
@@ -132,7 +132,7 @@ def test_closing_twice_is_once(hall):
 def test_a_vote_without_a_quorum_is_not_closed(hall):
     hall.decide()
 
-    with pytest.raises(InvalidTransitionError, match="There is no quorum on D-1"):
+    with pytest.raises(InvalidTransitionError, match="There's no quorum on D-1"):
         hall.do(decisions.close, "chair", number=1)
     assert state(hall) is DecisionStatus.PROPOSED
     hall.do(decisions.withdraw, "chair", number=1)
@@ -168,7 +168,9 @@ def test_a_form_with_a_cluster_twice_changes_nothing(hall):
 
     with pytest.raises(InvalidInputError):
         enter(hall, **{"for": ["ee"], "against": ["ee"]})
-    with pytest.raises(InvalidInputError, match="do not know one"):
+    with pytest.raises(
+        InvalidInputError, match="One of these clusters is no longer in the group"
+    ):
         enter(hall, **{"for": ["xx"]})
     assert shown(hall).counted.voices == ()
 
@@ -200,7 +202,7 @@ def test_nobody_votes_after_the_last_day_even_if_nothing_ended_it_yet(hall):
     hall.decide(kind=WRITTEN)
     hall.moment += timedelta(days=9)
 
-    with pytest.raises(InvalidTransitionError, match="is closed"):
+    with pytest.raises(InvalidTransitionError, match="Voting on D-1 has closed"):
         vote(hall, "member")
 
 
@@ -255,7 +257,7 @@ def test_nothing_supersedes_itself_or_in_a_circle(hall):
     for text in ("One", "Two"):
         hall.decide(text, kind=CONSENSUS)
 
-    with pytest.raises(InvalidInputError, match="cannot supersede itself"):
+    with pytest.raises(InvalidInputError, match="D-1 can't supersede itself"):
         supersede(hall, 1, 1)
     assert supersede(hall, 1, 2) == supersede(hall, 1, 2)
     with pytest.raises(InvalidInputError, match="each other"):
@@ -303,7 +305,10 @@ def test_a_text_that_clusters_voted_on_stays(hall):
     reword(hall, "Better said")
     vote(hall, "member")
 
-    with pytest.raises(InvalidTransitionError, match="have voted on D-1"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Clusters have already voted on the current wording of D-1",
+    ):
         reword(hall, "Something else", version=3)
 
 
@@ -313,7 +318,7 @@ def test_without_a_meeting_only_some_ways_are_offered(database):
     kinds = hall.do(decisions.form, "chair").kinds
 
     assert kinds == (RULING, WRITTEN)
-    with pytest.raises(InvalidInputError, match="No meeting runs now"):
+    with pytest.raises(InvalidInputError, match="No meeting is in progress"):
         hall.decide(kind=CONSENSUS)
 
 

@@ -77,14 +77,14 @@ def test_it_says_of_each_message_what_became_of_it(database, sig, chair):
 
     text = log(database, chair).text
 
-    first, *lines = text.partition("*The last 5, newest first*\n")[::2]
-    assert "2 sent, 1 of them late, 1 missed, 1 failed, 1 waiting" in first
+    first, *lines = text.partition("*Latest 5, newest first*\n")[::2]
+    assert "2 sent, 1 of them late, 1 missed, 1 failed, 1 pending." in first
     waits, fails, misses, lates, in_time = lines[0].splitlines()
-    assert waits.endswith("*waits*")
+    assert waits.endswith("*pending*")
     assert fails.startswith("• Practice submitted to one person, due ")
     assert fails.endswith("*failed*: is archived")
-    assert misses.startswith("• Reminder of M-1 (15 minutes before) to the channel")
-    assert misses.endswith("*missed*: it would have come too late to be of use")
+    assert misses.startswith("• Reminder for M-1 (15 minutes before) to the channel")
+    assert misses.endswith("*missed*: it would have arrived too late to be useful")
     assert "*sent late*" in lates
     assert "late" not in in_time
 
@@ -109,7 +109,7 @@ def test_what_was_called_off_and_what_is_old_is_not_in_it(database, sig, chair):
     put(database, sig, "old", due=NOW - 31 * DAY, sent=NOW - 31 * DAY)
     put(database, sig, "to come", due=NOW + DAY)
 
-    assert "Nothing was due in the last 30 days." in log(database, chair).text
+    assert "No messages were due in the last 30 days." in log(database, chair).text
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.EDITOR, Role.EXTERNAL])

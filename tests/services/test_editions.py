@@ -67,9 +67,9 @@ def test_each_draft_says_what_changed_since_the_one_before(desk):
 
     newest, second, first = desk.do(whitepaper.listed)
 
-    assert first.summary == "The first draft: 0 practices, 0 recommendations."
+    assert first.summary == "First draft: 0 practices, 0 recommendations."
     assert second.summary == "New: P-1."
-    assert newest.summary == "Written: Outlook."
+    assert newest.summary == "Edited: Outlook."
 
 
 def test_two_editions_are_compared_in_either_order_and_the_newest_by_default(desk):
@@ -192,7 +192,7 @@ def test_a_consent_taken_back_while_it_is_assembled_stops_the_publication(desk):
     ready = publication(desk)
     desk.do(practices.withdraw, desk.chair, practice_id=practice_id)
 
-    with pytest.raises(StaleVersionError, match="Nothing was published"):
+    with pytest.raises(StaleVersionError, match="Nothing has been published"):
         desk.do(publishing.publish, desk.chair, publication=ready)
 
     assert desk.do(whitepaper.listed) == ()
@@ -239,7 +239,9 @@ def test_a_draft_cannot_be_withdrawn_nor_anything_twice(desk):
     publish(desk)
     desk.do(publishing.withdraw, desk.chair, version="", reason="Wrong.")
 
-    with pytest.raises(InvalidTransitionError, match="withdrawn already"):
+    with pytest.raises(
+        InvalidTransitionError, match=r"Edition 1\.0 has already been withdrawn"
+    ):
         desk.do(publishing.withdraw, desk.chair, version="1.0", reason="Wrong.")
 
 

@@ -260,7 +260,10 @@ def test_nothing_is_saved_of_a_file_with_a_problem(database, corpus, tmp_path):
     assert found[0].startswith("recommendations[11] R-12: status: Choose one of")
     with database.read() as session:
         assert sigs.all_sigs(session) == ()
-    with pytest.raises(NotFoundError, match="no group yet"):
+    with pytest.raises(
+        NotFoundError,
+        match="There's nothing to export, because no group has been set up yet",
+    ):
         exchange.export(database, None, tmp_path / "out")
 
 
@@ -290,14 +293,14 @@ def test_a_file_in_the_place_of_the_folder_is_explained(
     prepare(sqlite_database, corpus)
     (tmp_path / "out").write_text("in the way")
 
-    with pytest.raises(ConvenorError, match="I cannot write to"):
+    with pytest.raises(ConvenorError, match="I can't write to"):
         exchange.export(sqlite_database, None, tmp_path / "out")
     assert (tmp_path / "out").read_text() == "in the way"
     assert [path.name for path in tmp_path.iterdir() if path.is_dir()] == []
 
 
 def test_a_missing_file_is_named(sqlite_database, tmp_path):
-    with pytest.raises(NotFoundError, match="There is no file"):
+    with pytest.raises(NotFoundError, match="I can't find the file"):
         exchange.import_file(sqlite_database, clock, tmp_path / "none.json")
-    with pytest.raises(NotFoundError, match="I cannot read"):
+    with pytest.raises(NotFoundError, match="I can't read"):
         exchange.import_file(sqlite_database, clock, tmp_path)

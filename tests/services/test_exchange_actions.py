@@ -96,7 +96,7 @@ def test_what_was_done_in_slack_is_not_opened_again_by_a_file(database, corpus):
     action = read(database)
     assert (action.status, action.done_by) == (ActionStatus.DONE, chair.id)
     assert action.evidence == "See there"
-    assert f"{KEY} is done here and stays so; the file says open." in str(taken)
+    assert f"{KEY} remains done, although the file says open." in str(taken)
 
 
 @pytest.mark.parametrize(

@@ -70,14 +70,14 @@ def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
     assert result.stderr.splitlines() == [
         "convenor: Nothing was imported: there are 2 problems in this file.",
         "  themes[0] eprescription: label: This is missing.",
-        "  practices[3] P-04: title: That is 120 characters; 100 fit here.",
+        "  practices[3] P-04: title: That's 120 characters; the limit is 100.",
     ]
 
 
 @pytest.mark.parametrize(
     ("content", "said"),
     [
-        pytest.param(b"nope", "convenor: The file is not JSON", id="no json"),
+        pytest.param(b"nope", "convenor: The file isn't valid JSON", id="no json"),
         pytest.param(
             b"%PDF-1.7",
             "convenor: This is a PDF",
@@ -99,7 +99,9 @@ def test_a_missing_file_is_one_line(run, migrated, tmp_path):
     result = run("import", tmp_path / "none.json")
 
     assert result.exit_code == 1
-    assert result.stderr == f"convenor: There is no file {tmp_path / 'none.json'}.\n"
+    assert (
+        result.stderr == f"convenor: I can't find the file {tmp_path / 'none.json'}.\n"
+    )
 
 
 def test_export_of_an_empty_database_says_what_to_do(run, tmp_path):
@@ -109,7 +111,10 @@ def test_export_of_an_empty_database_says_what_to_do(run, tmp_path):
 
     assert (before.exit_code, after.exit_code) == (1, 1)
     assert "Run: convenor migrate" in before.stderr
-    assert "There is no group yet" in after.stderr
+    assert (
+        "There's nothing to export, because no group has been set up yet."
+        in after.stderr
+    )
     assert not (tmp_path / "out").exists()
 
 

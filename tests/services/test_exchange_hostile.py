@@ -169,18 +169,24 @@ def test_the_list_shows_hostile_titles_as_they_were_typed(
 @pytest.mark.parametrize(
     ("data", "said"),
     [
-        pytest.param(b"", "not JSON", id="empty"),
-        pytest.param(b"practices:\n - id: P-1", "not JSON", id="yaml"),
-        pytest.param(b'{"a": 1', "line 1, column", id="cut off"),
+        pytest.param(b"", "isn't valid JSON", id="empty"),
+        pytest.param(b"practices:\n - id: P-1", "isn't valid JSON", id="yaml"),
+        pytest.param(b'{"a": 1', "line 1, column", id="incomplete or damaged"),
         pytest.param(b'{"a": NaN}', "NaN is not a number", id="nan"),
-        pytest.param(b"[]", "one JSON object", id="list"),
-        pytest.param('{"a": 1}'.encode("utf-16")[:-1], "cut off", id="half a letter"),
+        pytest.param(b"[]", "a single JSON object", id="list"),
+        pytest.param(
+            '{"a": 1}'.encode("utf-16")[:-1],
+            "incomplete or damaged",
+            id="half a letter",
+        ),
         pytest.param(b"PK\x03\x04", "Excel or zip", id="a workbook"),
-        pytest.param(b'{"a": 1, "a": 2}', "twice: a", id="repeated name"),
+        pytest.param(b'{"a": 1, "a": 2}', "duplicate keys: a", id="repeated name"),
         pytest.param(b'{"a":' * 100 + b"1" + b"}" * 100, "deeply", id="deep"),
         pytest.param(b"[" * 100_000, "deeply", id="very deep"),
-        pytest.param(b'{"a": 1' + b"0" * 5000 + b"}", "not JSON", id="huge number"),
-        pytest.param(b'{"schema_version": "2.0"}', "I read 1.0", id="version"),
+        pytest.param(
+            b'{"a": 1' + b"0" * 5000 + b"}", "isn't valid JSON", id="huge number"
+        ),
+        pytest.param(b'{"schema_version": "2.0"}', "can only read 1.0", id="version"),
     ],
 )
 def test_a_file_of_another_kind_is_refused_in_one_sentence(sqlite_database, data, said):
@@ -228,9 +234,9 @@ def test_what_is_there_twice_is_named(sqlite_database):
     found = problems_of(sqlite_database, group)
 
     assert found == [
-        "sig.objectives_history: Revision 2 is there twice.",
-        "offers[0] offer-1: id: offer-1 is there twice.",
-        "offers[1] offer-1: id: offer-1 is there twice.",
+        "sig.objectives_history: Revision 2 appears twice.",
+        "offers[0] offer-1: id: offer-1 appears twice.",
+        "offers[1] offer-1: id: offer-1 appears twice.",
     ]
 
 
@@ -245,7 +251,7 @@ def test_every_problem_of_a_large_file_is_listed(sqlite_database, corpus):
     titles = [problem for problem in found if ": title: " in problem]
     assert len(titles) == 2500
     assert titles[-1] == (
-        "practices[4998] P-4999: title: That is 101 characters; 100 fit here."
+        "practices[4998] P-4999: title: That's 101 characters; the limit is 100."
     )
 
 

@@ -258,9 +258,7 @@ def test_a_decision_of_an_older_file_stays_decided_and_the_report_says_so(databa
     report = take(database, older)
 
     assert report.is_empty
-    assert report.doubts == (
-        "D-21 is adopted here and stays so; the file says proposed.",
-    )
+    assert report.doubts == ("D-21 remains adopted, although the file says proposed.",)
     with database.read() as session:
         (after,) = meetings.decisions_outside(session, 1)
     assert after.status is DecisionStatus.ADOPTED
@@ -274,7 +272,7 @@ def test_a_decision_stays_decided_where_a_file_moves_it_to_a_new_meeting(databas
 
     report = take(database, {"meetings": [meeting]})
 
-    assert "D-21 is adopted here and stays so; the file says proposed." in report.doubts
+    assert "D-21 remains adopted, although the file says proposed." in report.doubts
     with database.read() as session:
         (after,) = meetings.find(session, 1, 99).decisions
     assert after.status is DecisionStatus.ADOPTED
@@ -299,34 +297,34 @@ def test_a_meeting_that_was_held_is_not_planned_again(database, corpus):
 
     assert report.is_empty
     assert report.doubts == (
-        "M-2021-12 is held here and stays so; the file says scheduled.",
-        "The minutes of M-2021-12 are circulated here and stay so; the file says none.",
+        "M-2021-12 remains held, although the file says scheduled.",
+        "The minutes of M-2021-12 will stay circulated, although the file says none.",
     )
 
 
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"join_url": "ftp://example.org"}, "join_url: Write an address"),
-        ({"place": "x" * 201}, "place: That is 201 characters; 200 fit here."),
+        ({"join_url": "ftp://example.org"}, "join_url: Please enter an address"),
+        ({"place": "x" * 201}, "place: That's 201 characters; the limit is 200."),
         ({"uid": "two words"}, "uid: Use up to 255"),
-        ({"sequence": -1}, "sequence: Write a number from 0"),
+        ({"sequence": -1}, "sequence: Enter a number from 0"),
         ({"cancelled_reason": 7}, "cancelled_reason: This must be text"),
-        ({"began_at": "2021-12-14T13:00"}, "began_at: Write a time like"),
+        ({"began_at": "2021-12-14T13:00"}, "began_at: Enter a time such as"),
         (
             {"began_at": "2021-12-14T13:00Z", "ended_at": "2021-12-14T12:59Z"},
-            "ended_at: It cannot end before it begins.",
+            "ended_at: The end date can't be before the start date.",
         ),
         ({"guests": [7]}, "guests[0]: This must be text"),
-        ({"guests": ["x"] * 21}, "guests: Name at most 20 guests."),
-        ({"occurs_on": "soon"}, "occurs_on: Write a date like"),
+        ({"guests": ["x"] * 21}, "guests: List no more than 20 guests."),
+        ({"occurs_on": "soon"}, "occurs_on: Enter a date such as"),
         (
             {"agenda": [{"title": "T", "state": "later"}]},
             "agenda[0].state: Choose one of",
         ),
         (
             {"agenda": [{"title": "T", "network": "nowhere"}]},
-            "agenda[0].network: I do not know nowhere.",
+            "agenda[0].network: Unknown reference: nowhere.",
         ),
         (
             {"decisions": [WRITTEN | {"id": "D-22", "quorum_met": "yes"}]},
@@ -334,7 +332,7 @@ def test_a_meeting_that_was_held_is_not_planned_again(database, corpus):
         ),
         (
             {"decisions": [WRITTEN | {"id": "D-22", "dissent": "x" * 2001}]},
-            "decisions[0].dissent: That is 2001 characters; 2000 fit here.",
+            "decisions[0].dissent: That's 2001 characters; the limit is 2000.",
         ),
     ],
 )
@@ -350,10 +348,10 @@ def test_a_wrong_value_of_a_meeting_is_named(sqlite_database, change, said):
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"due_at": "tomorrow"}, "due_at: Write a time like"),
-        ({"decided_on": "2026-02-30"}, "decided_on: Write a date like"),
-        ({"supersedes": "D-99"}, "supersedes: I do not know D-99."),
-        ({"id": "D-2021-01"}, "id: D-2021-01 is there twice"),
+        ({"due_at": "tomorrow"}, "due_at: Enter a time such as"),
+        ({"decided_on": "2026-02-30"}, "decided_on: Enter a date such as"),
+        ({"supersedes": "D-99"}, "supersedes: Unknown reference: D-99."),
+        ({"id": "D-2021-01"}, "id: D-2021-01 appears twice"),
     ],
 )
 def test_a_wrong_value_of_a_written_procedure_is_named(sqlite_database, change, said):
@@ -368,4 +366,4 @@ def test_a_wrong_value_of_a_written_procedure_is_named(sqlite_database, change, 
 def test_a_wrong_quorum_is_named(sqlite_database):
     (problem,) = problems_of(sqlite_database, {"sig": {"quorum_percent": 101}})
 
-    assert problem == "sig.quorum_percent: Write a number from 1 to 100."
+    assert problem == "sig.quorum_percent: Enter a number from 1 to 100."

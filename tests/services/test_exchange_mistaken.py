@@ -26,9 +26,9 @@ def test_a_misspelt_field_is_a_doubt(sqlite_database, corpus):
     report = take(sqlite_database, corpus)
 
     assert report.doubts == (
-        "m: I do not know the field expires.",
-        "P-01: I do not know the field visiblity.",
-        "Executive summary: I do not know the field lockd.",
+        "m: unknown field expires.",
+        "P-01: unknown field visiblity.",
+        "Executive summary: unknown field lockd.",
     )
 
 
@@ -37,9 +37,7 @@ def test_a_misspelt_field_of_a_consent_is_refused(sqlite_database, corpus):
 
     found = problems_of(sqlite_database, corpus)
 
-    assert found == [
-        "practices[0] P-01: consent.withdrawn_at: I do not know this field."
-    ]
+    assert found == ["practices[0] P-01: consent.withdrawn_at: Unknown field."]
 
 
 def test_of_a_file_on_disk_no_more_than_the_limit_is_read(
@@ -58,7 +56,7 @@ def test_a_number_that_is_too_large_is_refused(sqlite_database, corpus):
 
     found = problems_of(sqlite_database, data.encode())
 
-    assert found == ["The file is not JSON: -1e999 is too large a number."]
+    assert found == ["The file isn't valid JSON: -1e999 is too large a number."]
 
 
 @pytest.mark.parametrize(
@@ -92,7 +90,7 @@ def test_a_year_that_cannot_be_meant_is_a_problem(
 
     found = problems_of(sqlite_database, corpus)
 
-    assert found == [f"{where}: Write a year from 1900 to 2200."]
+    assert found == [f"{where}: Enter a year from 1900 to 2200."]
 
 
 @pytest.mark.parametrize(
@@ -102,8 +100,8 @@ def test_a_file_without_anything_known_is_refused(sqlite_database, value):
     (found,) = problems_of(sqlite_database, value)
 
     assert found == (
-        "This file holds nothing that I know. It should be a file that convenor "
-        "export wrote."
+        "I can't find any records in this file. Please use a file created by "
+        "convenor export."
     )
 
 

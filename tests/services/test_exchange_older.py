@@ -185,7 +185,7 @@ def test_another_edition_of_the_same_number_is_a_doubt(database, corpus, tmp_pat
 
     assert take(database, corpus).doubts == ()
     assert report.doubts == (
-        "Edition 0.1 has another content here; the file's was not taken.",
+        "Edition 0.1 differs from the one in the file, which wasn't imported.",
     )
     given = give(database, tmp_path / "out")
     assert given["white_paper"]["editions"] == [an_edition()]
@@ -203,7 +203,10 @@ def test_a_text_that_editors_changed_is_not_replaced_by_an_older_file(
 
     assert report.is_empty
     assert report.doubts == (
-        "Executive summary was changed here since; the file's text was not taken.",
+        (
+            "Executive summary has been edited since the export, so the text in the"
+            " file wasn't imported."
+        ),
     )
     section = give(database, tmp_path / "out")["white_paper"]["sections"][2]
     assert section["body_md"] == "Written by the editors.\n"
@@ -251,7 +254,10 @@ def test_a_practice_made_in_slack_is_not_overwritten_by_another(
     found = problems_of(database, corpus)
 
     assert found == [
-        "practices[24] P-25: The number 25 belongs to another practice of this group."
+        (
+            "practices[24] P-25: The number 25 is already used by another practice "
+            "in this group."
+        )
     ]
     assert take(database, own).is_empty
     assert take(database, own).doubts == ()
@@ -306,7 +312,9 @@ def test_a_number_taken_during_the_import_is_one_sentence(postgresql_database, c
     thread.join()
 
     assert len(caught) == 1
-    assert caught[0].startswith("Nothing was saved: somebody changed the group")
+    assert caught[0].startswith(
+        "Nothing was saved, because someone changed the group at the same time."
+    )
 
 
 def wait_until_one_waits(database):

@@ -237,8 +237,8 @@ def test_a_history_that_tells_another_text_is_a_doubt(database, group, tmp_path)
     assert report.is_empty
     assert report.doubts == (
         (
-            "Text 1 of the objectives' history is another one here; the file's was "
-            "not taken."
+            "Text 1 of the objectives' history differs from the version in the "
+            "file, which wasn't imported."
         ),
     )
     assert give(database, tmp_path / "after") == before

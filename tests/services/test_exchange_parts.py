@@ -53,7 +53,10 @@ def test_a_history_that_goes_on_is_taken_as_it_is(database, file, tmp_path):
     after = take(database, file)
     assert after.is_empty
     assert after.doubts == (
-        "executive_summary was changed here since; the file's text was not taken.",
+        (
+            "executive_summary has been edited since the export, so the text in the"
+            " file wasn't imported."
+        ),
     )
 
 
@@ -139,9 +142,7 @@ def test_what_a_round_brought_about_outlives_an_older_file(database, file, tmp_p
     after = exported(database, tmp_path, "after")["recommendations"][0]
     assert (after["status"], after["dissent"]) == ("adopted", "One objected.")
     assert after["rounds"][0]["ended_at"] == before["rounds"][0]["ended_at"]
-    assert report.doubts == (
-        "R-1 is adopted here and stays so; the file says discussed.",
-    )
+    assert report.doubts == ("R-1 remains adopted, although the file says discussed.",)
 
 
 def test_comments_move_to_another_group_with_its_own_ids(database, file, tmp_path):
@@ -188,11 +189,14 @@ def test_what_was_said_here_is_not_said_otherwise_by_a_file(database, file, tmp_
     assert report.is_empty
     assert exported(database, tmp_path, "after") == before
     assert report.doubts == (
-        "The time for comments w-1 is another one here; the file's was not taken.",
-        "Comment c-1 is another one here; the file's was not taken.",
         (
-            "The position executive_summary c w-1 is another one here; the file's was "
-            "not taken."
+            "The time for comments w-1 differs from the version in the file, which "
+            "wasn't imported."
+        ),
+        "Comment c-1 differs from the version in the file, which wasn't imported.",
+        (
+            "The position executive_summary c w-1 differs from the version in "
+            "the file, which wasn't imported."
         ),
     )
 

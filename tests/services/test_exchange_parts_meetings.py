@@ -60,7 +60,7 @@ def test_notes_minutes_and_votes_of_here_stay(database, file, tmp_path):
 
     assert report.is_empty
     assert exported(database, tmp_path, "after") == before
-    said = "is another one here; the file's was not taken."
+    said = "differs from the version in the file, which wasn't imported."
     assert report.doubts == (
         f"A text of the minutes of M-1 {said}",
         f"Note 1 of M-1 {said}",

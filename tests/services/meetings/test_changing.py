@@ -199,7 +199,7 @@ def test_cancelled_and_reopened_it_says_each_once(database, chair, planned):
 
 
 def test_without_a_reason_nothing_is_cancelled(database, chair, planned):
-    with pytest.raises(InvalidInputError, match="say why"):
+    with pytest.raises(InvalidInputError, match="Please give a short reason"):
         cancel(database, chair, planned, reason=" ")
 
     assert stored(database, planned) == planned
@@ -215,7 +215,9 @@ def test_a_cancelled_meeting_is_reopened_before_it_is_moved(database, chair, pla
 def test_what_is_over_is_not_reopened(database, chair, planned):
     cancel(database, chair, planned)
 
-    with pytest.raises(InvalidTransitionError, match="is over"):
+    with pytest.raises(
+        InvalidTransitionError, match="M-1 is in the past, so it can't be restored"
+    ):
         reopen(database, chair, planned, now=planned.starts_at)
 
     assert stored(database, planned).status is MeetingStatus.CANCELLED

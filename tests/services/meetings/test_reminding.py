@@ -235,11 +235,11 @@ def test_the_first_asks_who_comes_and_what_to_talk_about(database, sig):
 
     post = said(database, START - timedelta(days=14))
 
-    assert "*Will you come?*" in post.text
-    assert "`/meeting agenda`" in post.text
+    assert "*Are you attending?* Please reply below." in post.text
+    assert "*Anything for the agenda?* Open it below" in post.text
     assert "Monthly &lt;meeting&gt;" in post.text
     assert "8 December 2026, 13:00 UTC" in post.text
-    assert [each.type for each in post.blocks] == ["section", "actions", "actions"]
+    assert [each.type for each in post.blocks] == ["section", *["actions"] * 3]
 
 
 def test_the_last_says_how_to_join(database, sig):
@@ -249,7 +249,7 @@ def test_the_last_says_how_to_join(database, sig):
     post = said(database, START - timedelta(minutes=15))
 
     assert "Join: <https://meet.example.org/sig>" in post.text
-    assert "Place: Room 4" in post.text
+    assert "Location: Room 4" in post.text
 
 
 def test_in_the_week_after_the_clocks_changed_it_says_so(database, sig):
@@ -263,5 +263,10 @@ def test_in_the_week_after_the_clocks_changed_it_says_so(database, sig):
 
     post = said(database, meeting.starts_at - timedelta(days=1))
 
-    assert "The clocks in Brussels went back by one hour" in post.text
-    assert "In New York it begins at 09:00" in post.text
+    assert (
+        "The clocks in Brussels went back one hour on Sunday 25 October." in post.text
+    )
+    assert (
+        "In New York it starts at 09:00, one hour later than four weeks before."
+        in post.text
+    )

@@ -160,12 +160,18 @@ def test_a_cluster_has_one_position_and_names_what_it_takes_up(group):
 
 
 def test_a_position_cannot_take_up_a_comment_that_is_gone(group):
-    with pytest.raises(InvalidInputError, match="Choose from the list"):
+    with pytest.raises(InvalidInputError, match="Please select from the list"):
         state(group, "member", "Ours.", version=1, consolidates=["999"])
 
 
 def test_somebody_without_a_cluster_states_no_position(group):
-    with pytest.raises(InvalidInputError, match="no cluster"):
+    with pytest.raises(
+        InvalidInputError,
+        match=(
+            "You don't represent a cluster in this group, so you can't submit a "
+            "position"
+        ),
+    ):
         group.do(commenting.position, "editor", name="analysis")
 
 

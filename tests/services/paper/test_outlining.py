@@ -184,7 +184,9 @@ def test_generated_asks_before_a_text_is_not_printed(group):
     group.do(outlining.start, "chair", template=Template.LONG)
     write(group, "networks")
 
-    with pytest.raises(InvalidInputError, match="aside"):
+    with pytest.raises(
+        InvalidInputError, match="Confirm below that it should be hidden"
+    ):
         change(group, "networks", mode="generated")
     change(group, "networks", mode="generated", aside="yes")
 
@@ -273,7 +275,7 @@ def test_an_owner_says_it_is_ready_and_only_leaders_that_it_is_agreed(group):
     step(group, "analysis", SectionState.IN_REVIEW, who="other")
     with pytest.raises(NotAllowedError):
         step(group, "analysis", SectionState.AGREED, who="other")
-    with pytest.raises(NotAllowedError, match="is written by"):
+    with pytest.raises(NotAllowedError, match="Only the editors and the owner"):
         step(group, "analysis", SectionState.DRAFT, who="member")
 
     assert group.section("analysis").section.state is SectionState.IN_REVIEW

@@ -42,8 +42,11 @@ def test_it_is_what_was_expected(draft):
     assert len(boxes) == EXPECTED["accepted_public"] == 21
     assert len(advice) == EXPECTED["recommendations_by_status"]["adopted"] == 10
     assert "Artificial intelligence in health" not in found
-    assert "No practice on Artificial intelligence in health." in draft.missing
-    assert "Executive summary says “eleven times”, but I count 10." in draft.missing
+    assert "No practices on Artificial intelligence in health." in draft.missing
+    assert (
+        "Executive summary says “eleven times”, but the real count is 10."
+        in draft.missing
+    )
     assert "met eleven times" in found
 
 

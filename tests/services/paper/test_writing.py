@@ -93,8 +93,8 @@ def test_a_text_that_was_refused_waits_for_its_author(group):
 @pytest.mark.parametrize(
     ("who", "words"),
     [
-        ("chair", "Unlock it there: /whitepaper outline"),
-        ("editor", "The chair or the secretariat unlock it"),
+        ("chair", "You can unlock it with /whitepaper outline"),
+        ("editor", "The chair or secretariat can unlock it with /whitepaper outline"),
     ],
 )
 def test_everybody_hears_of_a_lock_what_they_can_do(group, who, words):
@@ -111,7 +111,22 @@ def test_everybody_hears_of_a_lock_what_they_can_do(group, who, words):
 
 @pytest.mark.parametrize(
     ("who", "words"),
-    [("chair", "or make the section mixed"), ("editor", "or ask your chair")],
+    [
+        (
+            "chair",
+            (
+                "Edit the records, or change the section's settings in /whitepaper "
+                "outline to add your own text"
+            ),
+        ),
+        (
+            "editor",
+            (
+                "Edit the records, or ask the chair to change the section's "
+                "settings in /whitepaper outline to add your own text"
+            ),
+        ),
+    ],
 )
 def test_everybody_hears_of_a_generated_section_what_they_can_do(group, who, words):
     with pytest.raises(InvalidTransitionError, match=words):

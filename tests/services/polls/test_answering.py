@@ -101,7 +101,9 @@ def test_who_speaks_for_no_cluster_does_not_answer(asking, role):
         lambda: asking.answer(who, poll, "yes"),
         lambda: asking.do(polls.sheet, who, poll_id=poll.id),
     ):
-        with pytest.raises(NotAllowedError, match="Those who speak for a cluster"):
+        with pytest.raises(
+            NotAllowedError, match="Only cluster representatives can answer a poll"
+        ):
             use_case()
 
 
@@ -109,7 +111,13 @@ def test_a_member_of_whom_nobody_knows_the_cluster_hears_what_to_do(asking):
     poll = asking.open()
     who = asking.group.add(Role.MEMBER, "UNEW")
 
-    with pytest.raises(NotAllowedError, match="which cluster you speak for"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "Polls count one vote per cluster, and I don't know which cluster you "
+            "represent"
+        ),
+    ):
         asking.answer(who, poll, "yes")
 
 
@@ -126,7 +134,9 @@ def test_another_group_has_no_such_poll(asking):
         (polls.cancel, {}),
         (polls.decide, {"slot_id": poll.slots[0].id}),
     ):
-        with pytest.raises(NotFoundError, match="no such poll"):
+        with pytest.raises(
+            NotFoundError, match="That poll doesn't exist in this group"
+        ):
             asking.do(use_case, stranger, poll_id=poll.id, **arguments)
 
 
@@ -135,14 +145,21 @@ def test_a_late_answer_is_refused_though_nobody_has_closed_the_poll(asking):
     asking.answer(asking.one, poll, "yes", "yes")
     asking.group.clock.moment = poll.deadline_at
 
-    with pytest.raises(InvalidTransitionError, match="time for answers is over"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Poll 1 has closed and the chair will now select a time",
+    ):
         asking.answer(asking.one, poll, "no", "no")
 
     assert asking.shown(poll).tally.counts[0].yes == {"ee"}
 
 
 @pytest.mark.parametrize(
-    ("end", "said"), [(polls.close, "is closed"), (polls.cancel, "was cancelled")]
+    ("end", "said"),
+    [
+        (polls.close, "Poll 1 has closed and the chair will now select a time"),
+        (polls.cancel, "Poll 1 has been cancelled, so there's no need to vote"),
+    ],
 )
 def test_a_poll_that_ended_while_somebody_answers_takes_nothing(asking, end, said):
     poll = asking.open()

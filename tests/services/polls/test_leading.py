@@ -160,7 +160,9 @@ def test_the_other_chairs_see_the_choice_where_they_got_the_result(asking):
 def test_an_open_poll_is_not_decided(asking):
     poll = asking.open()
 
-    with pytest.raises(InvalidTransitionError, match="Close it first"):
+    with pytest.raises(
+        InvalidTransitionError, match="Close it before selecting a time"
+    ):
         asking.decide(asking.chair, poll)
 
     assert planned(asking) == ()
@@ -170,7 +172,7 @@ def test_a_time_that_is_over_is_not_chosen(asking):
     poll = closed(asking)
     asking.group.clock.moment = poll.slots[0].starts_at
 
-    with pytest.raises(InvalidTransitionError, match="over already"):
+    with pytest.raises(InvalidTransitionError, match="That time has passed"):
         asking.decide(asking.chair, poll, 1)
 
     assert asking.decide(asking.chair, poll, 2).meeting_ref == "M-1"
@@ -179,7 +181,9 @@ def test_a_time_that_is_over_is_not_chosen(asking):
 def test_a_time_of_another_poll_is_not_chosen(asking):
     poll, other = closed(asking), asking.open("other")
 
-    with pytest.raises(NotFoundError, match="no such time"):
+    with pytest.raises(
+        NotFoundError, match="That time isn't one of the options in Poll 1"
+    ):
         asking.do(
             polls.decide, asking.chair, poll_id=poll.id, slot_id=other.slots[0].id
         )
@@ -269,7 +273,13 @@ def test_a_zone_that_is_corrected_twice_is_told_once(asking):
 def test_a_zone_without_one_of_the_times_is_refused(asking):
     poll = asking.open(zone="America/New_York", day_2="2027-03-28", time_2="02:30")
 
-    with pytest.raises(InvalidInputError, match="jump over 02:30"):
+    with pytest.raises(
+        InvalidInputError,
+        match=(
+            "There's no 02:30 in Brussels on 28 March 2027, because the clocks go "
+            "forward"
+        ),
+    ):
         asking.change(polls.correct_zone, poll, zone="Europe/Brussels")
 
     assert asking.poll(poll) == poll
@@ -291,7 +301,9 @@ def test_of_two_chairs_with_the_same_form_the_second_is_told(asking, change, val
 def test_members_do_not_lead_a_poll(asking, step):
     poll = asking.open()
 
-    with pytest.raises(NotAllowedError, match="The chair and the secretariat"):
+    with pytest.raises(
+        NotAllowedError, match="Only the chair or secretariat can start a date poll"
+    ):
         asking.do(step, asking.one, poll_id=poll.id)
 
     assert asking.poll(poll) == poll
@@ -308,7 +320,7 @@ def test_a_cancelled_poll_says_nothing_more(asking):
         assert {row.state for row in asking.rows(kind)} == {CANCELLED}
     assert asking.rendered(MessageKind.POLL_OPENED) is None
     assert asking.group.log().count("cancelled") == 1
-    with pytest.raises(InvalidTransitionError, match="is over"):
+    with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
         asking.decide(asking.chair, poll)
 
 

@@ -81,7 +81,13 @@ def test_after_a_split_people_say_first_for_whom_they_speak(asking):
     board = asking.shown(poll)
     assert board.tally.answered == frozenset()
     assert len(board.tally.seats) == 3
-    with pytest.raises(NotAllowedError, match="which cluster you speak for"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "Polls count one vote per cluster, and I don't know which cluster you "
+            "represent"
+        ),
+    ):
         asking.answer(reload(asking.group, asking.one), poll, "yes")
 
 

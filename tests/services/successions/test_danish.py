@@ -268,6 +268,6 @@ def test_two_people_at_once_merge_once(database, chair):
     made = {each.id for each in found if isinstance(each, Succession)}
     refused = [each for each in found if isinstance(each, InvalidInputError)]
     assert len(made) == 1
-    assert all("has ended already" in str(error) for error in refused)
+    assert all("no longer exists" in str(error) for error in refused)
     page = successions.listed(database, clock, caller=chair, limit=5)
     assert page.total == 1

@@ -108,10 +108,12 @@ def a_record(predecessor, successor, **changes):
 @pytest.mark.parametrize(
     ("records", "reason"),
     [
-        pytest.param([a_record("mtic", "mtic")], "cannot follow itself", id="self"),
+        pytest.param(
+            [a_record("mtic", "mtic")], "can't be its own successor", id="self"
+        ),
         pytest.param(
             [a_record("mtic", "chc"), a_record("chc", "mtic")],
-            "would be a circle",
+            "can't also succeed them",
             id="circle",
         ),
         pytest.param(
@@ -120,19 +122,19 @@ def a_record(predecessor, successor, **changes):
                 a_record("chc", "cl-fr"),
                 a_record("cl-fr", "mtic"),
             ],
-            "would be a circle",
+            "can't also succeed them",
             id="circle over three",
         ),
         pytest.param(
             [a_record("mtic", "chc"), a_record("mtic", "cl-fr")],
-            "has ended already",
+            "has already ended",
             id="twice",
         ),
-        pytest.param([a_record("mtic", "nobody")], "do not know", id="unknown"),
+        pytest.param([a_record("mtic", "nobody")], "Unknown reference", id="unknown"),
         pytest.param([a_record("mtic", "chc", kind="split")], "A split", id="shape"),
-        pytest.param([a_record("mtic", "chc", parts=[])], "no clusters", id="empty"),
+        pytest.param([a_record("mtic", "chc", parts=[])], "No clusters", id="empty"),
         pytest.param(
-            [a_record("mtic", "chc", effective_on="2021")], "date like", id="day"
+            [a_record("mtic", "chc", effective_on="2021")], "date such as", id="day"
         ),
         pytest.param(
             [a_record("mtic", "chc"), a_record("mtic", "chc")], "twice", id="same id"
@@ -152,7 +154,10 @@ def test_a_file_cannot_change_what_became_of_which(database, chair, merged, tmp_
     given["successions"][0]["parts"].pop()
     given["successions"][1]["note"] = "Another note."
 
-    assert "cannot be changed by a file" in problems_of(database, given)[0]
+    assert (
+        "An import can't change which clusters were merged or split."
+        in problems_of(database, given)[0]
+    )
     given = give(database, tmp_path / "again")
     given["successions"][1]["note"] = "Another note."
     assert dict(take(database, given).changed) == {"successions": ("rename",)}
@@ -165,7 +170,7 @@ def test_a_file_does_not_bring_back_what_was_undone_here(database, chair, tmp_pa
     undo(database, chair, made)
 
     assert problems_of(database, given) == [
-        "The change nonce was undone here. Take it out."
+        "The merger or split nonce has been undone. Please remove it from the file."
     ]
 
 
@@ -174,6 +179,9 @@ def test_an_imported_succession_says_why_it_cannot_be_undone(database, chair, tm
     take(database, value)
     page = successions.listed(database, clock, caller=chair, limit=5)
 
-    assert "came with an imported file" in page.items[0].obstacle
-    with pytest.raises(InvalidTransitionError, match="imported file"):
+    assert (
+        "This change was imported from a file, so I don't know what it affected"
+        " and can't undo it."
+    ) in page.items[0].obstacle
+    with pytest.raises(InvalidTransitionError, match="imported from a file"):
         undo(database, chair, page.items[0].succession)

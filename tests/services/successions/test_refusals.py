@@ -87,7 +87,7 @@ def test_a_name_that_differs_only_in_its_spelling_is_refused(database, chair, na
         database, chair, predecessors=(known_ids["mtic"], known_ids["chc"]), new=(name,)
     )
 
-    assert "There is a cluster Biopeople already" in fields["new"]
+    assert "There's already a cluster called Biopeople." in fields["new"]
 
 
 def test_the_day_is_neither_to_come_nor_before_the_cluster_began(database, chair):
@@ -106,7 +106,10 @@ def test_the_day_is_neither_to_come_nor_before_the_cluster_began(database, chair
         new=("Something else",),
         effective_on=date(2020, 12, 31),
     )
-    assert "began on 2021-01-01" in fields["effective_on"]
+    assert (
+        "Danish Life Science Cluster was formed on 2021-01-01."
+        in fields["effective_on"]
+    )
 
 
 def test_a_cluster_of_another_group_is_unknown(database, chair):
@@ -120,7 +123,7 @@ def test_a_cluster_of_another_group_is_unknown(database, chair):
         chair,
         predecessors=(ids(database, chair.sig.id)["mtic"], foreign.id),
     )
-    assert "I do not know" in fields["predecessors"]
+    assert "I can't find one of these clusters." in fields["predecessors"]
     made = merge(database, chair)
     elsewhere = replace(chair, sig=other)
     with pytest.raises(NotFoundError):

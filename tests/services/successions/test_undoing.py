@@ -40,10 +40,10 @@ def test_a_new_member_is_named_as_what_depends_on_it(database, chair):
         )
         members.set_membership(session, place)
 
-    with pytest.raises(InvalidTransitionError, match="1 new person"):
+    with pytest.raises(InvalidTransitionError, match="1 new member"):
         undo(database, chair, made)
     page = successions.listed(database, clock, caller=chair, limit=5)
-    assert "1 new person" in page.items[0].obstacle
+    assert "1 new member" in page.items[0].obstacle
     assert not page.items[0].can_undo
 
 
@@ -86,8 +86,8 @@ def test_new_work_and_attendance_are_named(database, chair):
         undo(database, chair, made)
     said = str(caught.value)
     assert "1 new practice (P-1)" in said
-    assert "1 new action (A-1)" in said
-    assert "1 meeting it was asked to (M-12)" in said
+    assert "1 new action item (A-1)" in said
+    assert "1 meeting invitation (M-12)" in said
 
 
 def test_a_vote_that_would_be_gone_is_named(database, chair):
@@ -105,7 +105,7 @@ def test_a_vote_that_would_be_gone_is_named(database, chair):
                 person_id=chair.person.id,
             )
 
-    with pytest.raises(InvalidTransitionError, match=r"2 votes it gave \(D-1, D-2\)"):
+    with pytest.raises(InvalidTransitionError, match=r"2 votes cast \(D-1, D-2\)"):
         undo(database, chair, made)
 
 
