@@ -60,6 +60,8 @@ def read_up_to(file: Path, most: int) -> bytes:
     try:
         with file.open("rb") as opened:
             return opened.read(most + 1)
+    except FileNotFoundError:
+        raise NotFoundError(f"There is no file {file}.") from None
     except OSError as error:
         reason = (error.strerror or str(error)).lower()
         raise ConvenorError(f"Can't read {file}: {reason}.") from None

@@ -57,7 +57,9 @@ def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
     assert "The previous data has been saved in" in run("restore backup.zip --yes")
 
     assert rows("practice_revision") == before
-    assert rows("practice_search")
+    with closing(open_database(URL)) as database, database.read() as session:
+        count = "SELECT count(*) FROM search_document"
+        assert session.connection().exec_driver_sql(count).scalar()
 
 
 def rewritten(changes):
