@@ -1,6 +1,7 @@
 """The documents say what the program does."""
 
 import json
+import os
 import re
 from itertools import pairwise
 from pathlib import Path
@@ -8,6 +9,7 @@ from urllib.parse import unquote
 
 import jsonschema
 import pytest
+import reference_pages
 from markdown_it import MarkdownIt
 from typer.main import get_command
 
@@ -82,11 +84,20 @@ def test_no_other_setting_is_explained():
     assert named == {name.upper() for name in Settings.model_fields}
 
 
+@pytest.mark.parametrize("generate", [reference_pages.commands, reference_pages.roles])
+def test_the_generated_pages_match_the_code(generate):
+    path = ROOT / "docs" / f"{generate.__name__}.md"
+    if os.environ.get("UPDATE_GOLDEN"):
+        path.write_text(generate(), "utf-8")
+
+    assert path.read_text("utf-8") == generate()
+
+
 @pytest.mark.parametrize(
     "example", [line.example for lines in helps.COMMANDS.values() for line in lines]
 )
 def test_every_command_in_slack_is_in_the_manual(example):
-    assert f"`{example}`" in MANUAL
+    assert f"`{example}`" in page("commands")
 
 
 @pytest.mark.parametrize("name", sorted(get_command(app).commands))
