@@ -97,7 +97,7 @@ class Relation(Worded):
     """The group's relationship with a network."""
 
     MEMBER_OF = "member_of", "We are a member"
-    LIAISON = "liaison", "We keep in touch"
+    LIAISON = "liaison", "We want to keep in touch"
     OBSERVER = "observer", "We are an observer"
     FUNDER = "funder", "It funds us"
     ADDRESSEE = "addressee", "We address recommendations to it"

@@ -129,10 +129,7 @@ def invite(about: About, form: InvitationForm) -> View:
             "Purpose of the invitation",
             membership.purpose if membership else "",
             limit=PURPOSE_LIMIT,
-            hint=(
-                f"One sentence, up to {PURPOSE_LIMIT} characters. The guest will see "
-                "this."
-            ),
+            hint=f"One sentence for the guest, up to {PURPOSE_LIMIT} characters.",
             required=True,
         ),
         forms.day(

@@ -153,9 +153,8 @@ def join(
             )
             work.log("joined", "person", person.id)
         if has_changed:
-            rows.admit(
-                session, rules.speaking_for(membership, cluster_id, group.members)
-            )
+            updated = rules.speaking_for(membership, cluster_id, group.members)
+            rows.admit(session, updated)
         if has_changed and cluster_id:
             filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
             practice_rows.assign_cluster(session, cluster_id, **filters)
