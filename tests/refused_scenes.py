@@ -97,7 +97,7 @@ def poll(living):
     chair.send(**POLL)
     living.convenor._delivery.deliver_due()
     member = Hand(living, "member")
-    member.press("Answer")
+    member.press("Vote")
     member.send()
 
 

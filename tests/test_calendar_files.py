@@ -284,8 +284,8 @@ def test_whoever_took_the_file_gets_each_change_too(
     names = [file.name for file in direct(slack)]
     assert names == ["M-1.ics", "M-1-change-1.ics", "M-1-change-2-cancelled.ics"]
     said = [m.text for m in slack.person("UMEMBER").direct_messages() if not m.files]
-    assert "was changed" in said[1]
-    assert "is *cancelled*" in said[2]
+    assert "has been updated" in said[1]
+    assert "has been *cancelled*" in said[2]
     assert direct(slack, "UCHAIR") == []
 
 

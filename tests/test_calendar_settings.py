@@ -38,7 +38,7 @@ def test_a_public_address_is_kept_without_its_last_slash(given, kept):
     ],
 )
 def test_any_other_public_address_stops_the_start(given):
-    with pytest.raises(SettingsError, match="CONVENOR_URL must be an address such as"):
+    with pytest.raises(SettingsError, match="CONVENOR_URL must be a URL such as"):
         settings(convenor_url=given)
 
 
@@ -49,7 +49,9 @@ def test_a_mail_server_needs_an_address_to_send_from():
 
 @pytest.mark.parametrize("given", ["group", "a@b.eu\r\nBcc: c@d.eu", "A <a@b.eu>"])
 def test_an_address_to_send_from_is_one_plain_address(given):
-    with pytest.raises(SettingsError, match="CONVENOR_MAIL_FROM must be an address"):
+    with pytest.raises(
+        SettingsError, match="CONVENOR_MAIL_FROM must be an email address"
+    ):
         settings(convenor_mail_from=given)
 
 

@@ -164,7 +164,7 @@ def test_text_comes_back_as_written(encoding):
         (lambda: zipped("content.xml"), r"\.odt, .* save it as"),
         (lambda: zipped("other"), "zip files"),
         (lambda: b"{\\rtf1 a}", r"\.rtf"),
-        (lambda: b"\x89PNG", "a picture"),
+        (lambda: b"\x89PNG", "an image"),
     ],
 )
 def test_what_cannot_be_read_gets_a_reason(make, sentence):

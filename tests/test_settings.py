@@ -24,7 +24,7 @@ def _no_environment(monkeypatch):
     [
         ({"slack_bot_token": None}, "SLACK_BOT_TOKEN"),
         ({"slack_bot_token": "xapp-1"}, "SLACK_BOT_TOKEN"),
-        ({"slack_bot_token": "xoxb-"}, "SLACK_BOT_TOKEN is not filled in"),
+        ({"slack_bot_token": "xoxb-"}, "SLACK_BOT_TOKEN is incomplete"),
         ({"slack_app_token": None}, "SLACK_APP_TOKEN"),
         ({"slack_app_token": "xoxb-1"}, "SLACK_APP_TOKEN"),
         ({"slack_api_url": "slack.com"}, "SLACK_API_URL"),

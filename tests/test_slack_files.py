@@ -54,9 +54,9 @@ def test_a_file_comes_with_its_name_and_owner(slack, client):
 @pytest.mark.parametrize(
     ("under", "words"),
     [
-        ("/sign-in", "I may not read files here."),
-        ("/forbidden", "I may not read files here."),
-        ("/broken", "Slack did not give me the file just now."),
+        ("/sign-in", "I don't have permission to read files here."),
+        ("/forbidden", "I don't have permission to read files here."),
+        ("/broken", "I couldn't download the file from Slack."),
     ],
 )
 def test_what_slack_does_not_give_is_said(slack, client, under, words):
@@ -100,7 +100,7 @@ def test_many_files_are_uploaded_ten_at_a_time(slack, client):
 
 
 def test_a_file_that_is_larger_than_it_says_is_not_read_to_its_end(slack, client):
-    with pytest.raises(InvalidInputError, match="This file has 200 kB"):
+    with pytest.raises(InvalidInputError, match="This file is 200 kB"):
         slack_files.fetch(client, a_file(slack, under="/huge"))
 
 
@@ -119,7 +119,7 @@ def test_the_token_goes_to_nobody_else(slack, client, address):
     file_id = a_file(slack)
     slack.workspace.files[file_id].base_url = address
 
-    with pytest.raises(UnavailableError, match="lies outside Slack"):
+    with pytest.raises(UnavailableError, match="is stored outside Slack"):
         slack_files.fetch(client, file_id)
 
 
@@ -134,7 +134,7 @@ def test_slacks_own_hosts_are_known(client, address):
 def test_a_slack_that_cannot_be_reached_is_said(client):
     client.base_url = "http://127.0.0.1:9/api/"
 
-    with pytest.raises(ConvenorError, match="did not give me the file"):
+    with pytest.raises(ConvenorError, match="couldn't download the file"):
         slack_files.fetch(client, "F1")
 
 

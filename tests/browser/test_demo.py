@@ -55,9 +55,9 @@ def said(tab, words):
 def fill_first_step(form):
     form.get_by_label("Title", exact=True).fill(TITLE)
     form.get_by_label("Summary").fill("A nurse, a tablet and a doctor on call.")
-    form.get_by_label("Which problem does it solve?").fill("Long ways.")
-    form.get_by_label("What is done?").fill("A nurse records an ECG.")
-    form.get_by_label("Organisation in charge").fill("County hospital")
+    form.get_by_label("What problem does it solve?").fill("Long ways.")
+    form.get_by_label("Description").fill("A nurse records an ECG.")
+    form.get_by_label("Lead organisation").fill("County hospital")
     form.get_by_label("Country").select_option("Estonia")
     form.get_by_text("Choose options").click()
     form.get_by_label(re.compile("^Telehealth")).check()
@@ -68,35 +68,35 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
 
     write(member, "/practice")
     form = member.get_by_role("dialog")
-    expect(form.get_by_text("Your data in this group")).to_be_visible()
+    expect(form.get_by_text("Your data:")).to_be_visible()
     expect(form.get_by_label("Where?")).to_have_value("Estonia")
     form.get_by_label("What do you do?").fill("A nurse checks hearts in villages")
     form.get_by_role("button", name="Share").click()
     expect(form).to_be_hidden()
-    expect(said(chair, "is a new idea")).to_be_visible()
+    expect(said(chair, "has been shared as an idea")).to_be_visible()
     mine = said(member, "has been saved as an idea")
     mine.get_by_role("button", name="More questions").click()
     fill_first_step(form)
     form.get_by_label("Start").fill("last year")
     form.get_by_role("button", name="Next").click()
-    expect(form.get_by_text("Write a date like 2021")).to_be_visible()
+    expect(form.get_by_text("Enter a date such as 2021")).to_be_visible()
     expect(form.get_by_label("Title", exact=True)).to_have_value(TITLE)
     form.get_by_label("Start").fill("2024")
     form.get_by_role("button", name="Next").click()
 
     expect(form.get_by_text("2 of 2")).to_be_visible()
-    form.get_by_label("How do you know that it works?").fill("412 checks in 2025.")
-    form.get_by_label("What can others take over?").fill("The weekly rhythm.")
-    form.get_by_label("I may share this text").check()
-    form.get_by_label("It may be printed").check()
-    form.get_by_label("No patient can be recognised").check()
+    form.get_by_label("How do you know it works?").fill("412 checks in 2025.")
+    form.get_by_label("What could others adopt?").fill("The weekly rhythm.")
+    form.get_by_label("permission to share this text").check()
+    form.get_by_label("It may be published").check()
+    form.get_by_label("No patient can be identified").check()
     form.get_by_role("button", name="Save", exact=True).click()
     expect(form).to_be_hidden()
     expect(said(member, "has been sent for review")).to_be_visible()
     expect(said(chair, "has been sent for review")).to_be_hidden()
 
     write(chair, "/practice accept P-25")
-    expect(said(chair, "told its author")).to_be_visible()
+    expect(said(chair, "notified the author")).to_be_visible()
     write(chair, "/whitepaper draft")
     expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
     with chair.expect_download() as downloading:
@@ -112,7 +112,7 @@ def test_on_a_phone_a_draft_is_kept_and_found_again(become):
 
     write(member, "/practice")
     form = member.get_by_role("dialog")
-    form.get_by_label("Which cluster do you speak for?").select_option(
+    form.get_by_label("Which cluster do you represent?").select_option(
         label="Life-sciences cluster, Lithuania (test record)"
     )
     form.get_by_label("What do you do?").fill("Our first idea")
@@ -122,7 +122,7 @@ def test_on_a_phone_a_draft_is_kept_and_found_again(become):
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Half a thought")
     form.get_by_role("button", name="Save and finish later").click()
-    expect(form.get_by_text("is saved")).to_be_visible()
+    expect(form.get_by_text("has been saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
     write(member, "/practice mine")
@@ -142,32 +142,32 @@ def test_formatted_text_is_typed_shown_again_and_read_from_a_file(become, tmp_pa
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")
     text = "Two steps:\n1. a *nurse* comes\n  - with a tablet"
-    form.get_by_label("What is done?").fill(text)
+    form.get_by_label("Description").fill(text)
     form.get_by_role("button", name="Save and finish later").click()
-    expect(form.get_by_text("is saved")).to_be_visible()
+    expect(form.get_by_text("has been saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
     write(member, "/practice")
     expect(form.get_by_text("You have an unfinished draft")).to_be_visible()
     form.get_by_role("combobox").first.select_option(label="Formatted in the demo")
-    expect(form.get_by_label("What is done?")).to_have_value(text)
+    expect(form.get_by_label("Description")).to_have_value(text)
 
-    form.get_by_role("button", name="Take the text from a file").click()
+    form.get_by_role("button", name="Upload description").click()
     forged = tmp_path / "forged.md"
     forged.write_bytes(b"%PDF-1.7")
     form.get_by_label("Text file").set_input_files(forged)
     expect(form.get_by_text("forged.md")).to_be_visible()
-    form.get_by_role("button", name="Take it").click()
-    expect(form.get_by_text("This is a PDF, whatever its name")).to_be_visible()
+    form.get_by_role("button", name="Upload", exact=True).click()
+    expect(form.get_by_text("Despite its name, this is a PDF")).to_be_visible()
     form.get_by_role("button", name="Remove forged.md").click()
     expect(form.get_by_role("button", name="Remove forged.md")).to_be_hidden()
     story = tmp_path / "story.md"
     story.write_text("- **one**\n- two", "utf-8")
     form.get_by_label("Text file").set_input_files(story)
     expect(form.get_by_text("story.md")).to_be_visible()
-    form.get_by_role("button", name="Take it").click()
-    expect(form.get_by_text("now has the text of story.md")).to_be_visible()
-    expect(form.get_by_label("What is done?")).to_have_value("- *one*\n- two")
+    form.get_by_role("button", name="Upload", exact=True).click()
+    expect(form.get_by_text("description from story.md")).to_be_visible()
+    expect(form.get_by_label("Description")).to_have_value("- *one*\n- two")
     expect(form.get_by_label("Title", exact=True)).to_have_value(
         "Formatted in the demo"
     )
@@ -177,9 +177,9 @@ def test_a_guest_and_a_stranger_get_a_polite_answer(become):
     guest = become("Hospital")
     write(guest, "/whitepaper draft")
     guest.get_by_role("dialog").get_by_role("button", name="Go on").click()
-    expect(said(guest, "The chair, the secretariat and editors")).to_be_visible()
+    expect(said(guest, "the chair, secretariat or editors")).to_be_visible()
 
-    stranger = become("Somebody from another network")
+    stranger = become("Visitor from another network")
     write(stranger, "/practice")
     expect(stranger.get_by_role("dialog")).to_be_hidden()
 
@@ -196,7 +196,7 @@ def test_the_group_is_of_today_and_the_home_tab_shows_what_waits(become):
     home.get_by_role("button", name="Yes").click()
     home.get_by_role("button", name="More").click()
     expect(home.get_by_text("A-28 New wording of R-11")).to_be_visible()
-    expect(home.get_by_text("Going: 3 of 8 clusters").first).to_be_visible()
+    expect(home.get_by_text("Attending: 3 of 8 clusters").first).to_be_visible()
 
 
 def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
@@ -207,7 +207,7 @@ def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
     paper.write_bytes(word.saved())
 
     secretariat.get_by_label("Attach files").set_input_files(paper)
-    preview = said(secretariat, "1 section changes")
+    preview = said(secretariat, "1 changed section")
     preview.get_by_role("button", name="Import").click()
 
     expect(said(secretariat, "Imported: 1 section")).to_be_visible()
@@ -221,7 +221,7 @@ def test_a_day_passes_and_brings_what_is_due(become):
     # The first call is two days ahead, or three or four across a weekend.
     for _ in range(3):
         before = today.inner_text()
-        chair.get_by_role("button", name="Let a day pass").click()
+        chair.get_by_role("button", name="Skip to next day").click()
         expect(today).not_to_have_text(before)
         if said(chair, "Reminder: M-13").count():
             break

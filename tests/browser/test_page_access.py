@@ -12,7 +12,7 @@ SHOWN_OFF = "document.documentElement.scrollWidth > innerWidth"
 
 def test_the_whole_way_by_keyboard_alone(visit):
     tab = visit()
-    expect(tab.get_by_role("heading", name="Who do you want to be?")).to_be_visible()
+    expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()
     tab_to(tab, "Chair")
     tab.keyboard.press("Enter")
     expect(

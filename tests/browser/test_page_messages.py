@@ -147,7 +147,7 @@ def test_blocks_of_all_kinds_are_shown_in_the_readers_time(visit):
     expect(message.get_by_role("img", name="A map of Europe")).to_be_visible()
     expect(message.get_by_text("a < b &amp; c")).to_be_visible()
     expect(message.get_by_text("# As it is\nNot *rendered*.")).to_be_visible()
-    expect(message.get_by_text("This page cannot show “video”")).to_be_visible()
+    expect(message.get_by_text("This demo can't display “video”")).to_be_visible()
 
 
 def test_a_file_can_be_downloaded_and_shared(visit, tmp_path):

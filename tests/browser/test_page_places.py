@@ -120,8 +120,8 @@ def test_the_page_says_when_the_demo_has_ended_and_goes_on_with_the_next(new_tab
     tab = new_tab()
     with demo() as first:
         tab.goto(f"{first.url}/#/UCHAIR/CSIG")
-        expect(tab.get_by_text("Nothing has been written here yet.")).to_be_visible()
-    expect(tab.locator("#offline")).to_contain_text("The demo does not answer.")
+        expect(tab.get_by_text("No messages yet.")).to_be_visible()
+    expect(tab.locator("#offline")).to_contain_text("The demo isn't responding.")
     write(tab, "is anybody there?")
     expect(tab.locator("#notice")).to_contain_text("Is it still running?")
     field = tab.get_by_role("textbox", name="Message #sig-digitalisation")
@@ -137,4 +137,4 @@ def test_the_page_says_when_the_demo_has_ended_and_goes_on_with_the_next(new_tab
 def test_a_person_of_an_earlier_demo_leads_to_the_start(visit):
     tab = visit("UFORMER", "CSIG")
 
-    expect(tab.get_by_role("heading", name="Who do you want to be?")).to_be_visible()
+    expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()

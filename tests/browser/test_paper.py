@@ -76,4 +76,4 @@ def test_the_first_press_of_tab_offers_to_skip_the_contents(read):
 
     tab.keyboard.press("Tab")
 
-    assert tab.evaluate("document.activeElement.textContent") == "Skip to the text"
+    assert tab.evaluate("document.activeElement.textContent") == "Skip to main content"

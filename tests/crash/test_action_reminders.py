@@ -92,5 +92,5 @@ def posts(slack):
         user
         for user in PEOPLE
         for message in slack.person(user).direct_messages()
-        if "You do this" in message.text
+        if "A reminder about your action" in message.text
     )

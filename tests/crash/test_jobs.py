@@ -99,7 +99,7 @@ def test_a_draft_arrives_once(site, bots, chair, rounds):
 
         texts, files = progress()
         assert sum("*Edition 0.1* of the white" in each for each in texts) == done + 1
-        assert not [each for each in texts if "Assembling" in each]
+        assert not [each for each in texts if "Creating a draft" in each]
         assert {"pdf", "docx", "md"} <= {name.rpartition(".")[2] for name in files}
         assert set(files.values()) == {done + 1}
     assert len(site.ask("SELECT id FROM edition")) == 1
@@ -122,7 +122,7 @@ def test_an_export_arrives_once(site, bots, chair, rounds):
         texts, files = progress()
         about_it = [each for each in texts if "0.1" in each]
         assert files == {"white-paper-0.1.pdf": done + 1}
-        assert ["for you alone" in each for each in about_it] == [True] * (done + 1)
+        assert ["as PDF." in each for each in about_it] == [True] * (done + 1)
 
 
 def preview_table(site, chair, name):

@@ -10,7 +10,7 @@ from bot.services import pulse
 from groups import enqueue
 from setup_forms import told
 
-SORRY = "I was out of order"
+SORRY = "I was unavailable"
 
 
 def test_the_chair_hears_what_became_of_what_was_due(
@@ -33,7 +33,7 @@ def test_the_chair_hears_what_became_of_what_was_due(
     worker.deliver_due()
 
     (said,) = told(slack.person("UCHAIR"), SORRY)
-    assert "1 message came late. I left out 1 message" in said
+    assert "1 message came late. I skipped 1 out-of-date message" in said
 
 
 @pytest.mark.usefixtures("practice")

@@ -152,7 +152,7 @@ def test_a_deactivated_account_is_said(slack, database, worker, agreed):
     worker.deliver_due()
 
     (message,) = told(slack, "UNEED", "<@UHAS>")
-    assert "one of the two accounts cannot be reached" in message.text
+    assert "one of the two accounts can't be reached" in message.text
     assert together(slack) == []
 
 
@@ -165,7 +165,7 @@ def test_who_left_before_it_was_sent_is_not_named(slack, database, worker, agree
 
     assert together(slack) == []
     assert told(slack, "UNEED", "UHAS") == []
-    (message,) = told(slack, "UNEED", "the other person has left in the meantime")
+    (message,) = told(slack, "UNEED", "the other person has since left")
     assert "Lisbon Health Cluster" in message.text
     assert told(slack, "UHAS", "You both agreed") == []
 

@@ -71,7 +71,7 @@ def test_an_archived_channel_that_nobody_told_of_is_noticed_and_waited_for(
     assert message(database).state is MessageState.PENDING
     assert message(database, "second").attempts == 0
     (notice,) = told(slack)
-    assert "was archived, so I cannot post there" in notice
+    assert "has been archived, so I can't post there" in notice
 
     unarchive(slack)
     clock.later(hours=1)

@@ -64,7 +64,7 @@ def test_what_slack_does_not_take_is_tried_once_and_told_once(
     assert tries(slack) == 1
     assert overdue(database) is None
     (notice,) = told(slack)
-    assert notice.startswith("A message about a practice to the channel could not be")
+    assert notice.startswith("A message about a practice to the channel couldn't be")
 
 
 def test_an_unknown_refusal_is_told_in_slacks_own_words(
@@ -168,7 +168,7 @@ def test_many_failures_of_one_cause_are_told_once(slack, database, worker, pract
     pass_time(worker, hours=6)
 
     (notice,) = told(slack)
-    assert notice.startswith("7 messages could not be delivered: only some people")
+    assert notice.startswith("7 messages couldn't be delivered: only some people")
     assert "7 about a practice to the channel" in notice
 
     pass_time(worker, hours=24 * 8, step=timedelta(hours=12))
@@ -261,7 +261,7 @@ def test_a_change_that_slack_does_not_take_is_told(slack, database, worker, erro
     assert state(database, "refresh") is MessageState.FAILED
     assert tries(slack, "chat.update") == 1
     (notice,) = told(slack)
-    assert notice.startswith("A message about a practice to the channel could not be")
+    assert notice.startswith("A message about a practice to the channel couldn't be")
 
 
 @pytest.mark.usefixtures("announced")
@@ -285,7 +285,10 @@ def test_a_change_in_an_archived_channel_waits_for_it(
 
 @pytest.mark.parametrize(
     ("is_deleted", "words"),
-    [(True, "the account is deactivated"), (False, "Slack does not know the account")],
+    [
+        (True, "the account has been deactivated"),
+        (False, "the Slack account no longer exists"),
+    ],
 )
 def test_slack_is_asked_whether_somebody_is_deactivated(
     slack, worker, practice, is_deleted, words

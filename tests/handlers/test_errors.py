@@ -62,7 +62,7 @@ def test_problems_without_a_field_here_stand_at_the_first(convenor):
 
     errors = json.loads(response.body)["errors"]
     assert list(errors) == ["title"]
-    assert "Please give a title." in errors["title"]
+    assert "Please enter a title." in errors["title"]
     assert "Please give a country." in errors["title"]
 
 
@@ -71,7 +71,7 @@ def test_the_unforeseen_is_logged_by_number_only(convenor, caplog, metadata):
     response = dispatch(convenor, a_submission(private_metadata=metadata))
 
     (said,) = json.loads(response.body)["errors"].values()
-    assert "something went wrong on my side" in said
+    assert "Sorry, something went wrong." in said
     error_id = said.rstrip(".").split()[-1]
     assert error_id in caplog.text
     assert response.status == 200

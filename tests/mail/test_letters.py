@@ -65,7 +65,7 @@ def test_a_move_and_a_cancellation_come_with_the_same_uid(
     assert shown == [1, 1, 0]
     assert len(client.entries) == 1
     subjects = [mail["Subject"].strip().partition(":")[0] for mail in mails]
-    assert subjects == ["Invitation", "Changed", "Cancelled"]
+    assert subjects == ["Invitation", "Updated", "Cancelled"]
     assert calendar_of(mails[2])["Content-Type"].params["method"] == "CANCEL"
     assert len({mail["Message-ID"] for mail in mails}) == 3
 

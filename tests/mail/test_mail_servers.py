@@ -109,7 +109,7 @@ def test_a_server_that_is_never_ready_is_asked_for_days_and_told_of_once(
     assert timedelta(days=4) < tried[-1] - tried[0] < timedelta(days=5)
     assert rows(group.database)[0][0] is MessageState.FAILED
     (told,) = slack.person("UCHAIR").direct_messages()[before:]
-    assert "did not take it, however often I tried" in told.text
+    assert "didn't accept it after several attempts" in told.text
 
 
 def test_an_invitation_is_given_up_before_its_meeting_begins(
@@ -129,8 +129,8 @@ def test_an_invitation_is_given_up_before_its_meeting_begins(
 @pytest.mark.parametrize(
     "refusal",
     [
-        ("answers", "the mail server refuses this e-mail (550)"),
-        ("at_recipient", "the mail server takes nothing for this address (550)"),
+        ("answers", "the mail server rejected this email (550)"),
+        ("at_recipient", "the mail server rejected this address (550)"),
     ],
 )
 def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, refusal):
@@ -145,7 +145,7 @@ def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, ref
     assert postbox.mails == []
     assert rows(group.database) == [(MessageState.FAILED, why)]
     told = slack.person("UCHAIR").direct_messages()[-1].text
-    assert f"to a guest by e-mail could not be delivered: {why}." in told
+    assert f"to a guest by email couldn't be delivered: {why}." in told
     assert "/meeting guests" in told
 
 
@@ -164,7 +164,7 @@ def test_an_e_mail_whose_answer_is_lost_is_not_sent_twice(
     assert len(postbox.mails) == 1
     ((state, reason),) = rows(group.database)
     assert state is MessageState.FAILED
-    assert reason == "I cannot find out whether the e-mail was sent"
+    assert reason == "I couldn't confirm whether the email was sent"
 
 
 def test_a_worker_that_died_over_an_e_mail_does_not_send_it_twice(

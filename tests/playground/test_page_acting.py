@@ -32,11 +32,11 @@ def test_what_slack_forbids_is_said_in_a_sentence(paged):
         (
             "send",
             {"text": "/sig", "thread_ts": root.ts},
-            "/sig does not work in threads.",
+            "/sig doesn't work in threads.",
         ),
-        ("press", {"ts": "1.0"}, "That message is not there any more."),
-        ("submit", {"view": "V1"}, "That form is closed."),
-        ("close", {"view": "V1"}, "That form is closed."),
+        ("press", {"ts": "1.0"}, "That message no longer exists."),
+        ("submit", {"view": "V1"}, "That form has been closed."),
+        ("close", {"view": "V1"}, "That form has been closed."),
     ]:
         outcome = act(paged, "UCHAIR", "CSIG", verb, **body)
 
@@ -127,7 +127,7 @@ def test_files_of_others_cannot_be_put_into_a_form(paged, connect_paged):
 
     outcome = act(paged, "UCHAIR", "CSIG", "attach", **ids, files=[{"id": theirs.id}])
 
-    assert outcome["text"] == "That file is not yours."
+    assert outcome["text"] == "That file isn't yours."
     mine = {"name": "mine.txt", "data": base64.b64encode(b"mine").decode()}
     assert act(paged, "UCHAIR", "CSIG", "attach", **ids, files=[mine])["ok"]
     assert "mine.txt" in shown([state(paged, "UCHAIR", "CSIG")["modal"]["tree"]])

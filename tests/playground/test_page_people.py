@@ -15,7 +15,7 @@ def test_everybody_but_bots_and_deleted_accounts_can_be_chosen(paged):
         "Chair": "workspace admin",
         "Member": "member",
         "Guest": "guest",
-        "One": "guest in one channel",
+        "One": "single-channel guest",
         "Visitor": "from another workspace",
     }
 
@@ -48,7 +48,7 @@ def test_a_visitor_has_no_commands_and_no_app(paged):
     assert seen["direct"] is None
     assert not seen["home_tab"]
     outcome = act(paged, "UVISITOR", "direct", "send", text="hello")
-    assert outcome["text"] == "People of other workspaces cannot write to the app."
+    assert outcome["text"] == "People from other workspaces can't message the app."
 
 
 def test_members_can_join_public_channels_once(paged):

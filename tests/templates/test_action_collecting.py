@@ -34,34 +34,34 @@ def a_reading(line, *, later=0):
 READ = {
     ("Find a room", 0): "",
     ("Send it by Friday", 0): (
-        "“by Friday” was read as the due date: Friday 20 November 2026."
+        "I took “by Friday” as the due date: Friday 20 November 2026."
     ),
     ("Send it by Friday", 4): (
-        "“by Friday” was read as the due date. When it was written it meant Friday 20 "
-        "November 2026; that is over, so here it is Friday 27 November 2026. Please "
-        "check it."
+        "I took “by Friday” as the due date. When the message was written, that meant "
+        "Friday 20 November 2026. That date has passed, so I've used Friday 27 "
+        "November 2026. Please check it."
     ),
     ("Send it by tomorrow 17:00", 0): (
-        "“by tomorrow 17:00” was read as the due date: Friday 20 November 2026. The "
-        "hour stays in the title."
+        "I took “by tomorrow 17:00” as the due date: Friday 20 November 2026. I've "
+        "left the time in the title."
     ),
 }
 ASKED = {
     ("Send it by 03/04", 0): (
-        "“by 03/04” can be Thursday 4 March 2027 or Saturday 3 April 2027. If it has "
-        "a due date, choose it below."
+        "“by 03/04” could mean Thursday 4 March 2027 or Saturday 3 April 2027. If "
+        "there's a due date, select it below."
     ),
     ("Send it by Friday. Thanks!", 0): (
-        "“by Friday” can be Friday 20 November 2026. If it has a due date, choose it "
-        "below."
+        "“by Friday” could mean Friday 20 November 2026. If there's a due date, "
+        "select it below."
     ),
     ("Send it by 1 November", 0): (
-        "“by 1 November” is over: that was Sunday 1 November 2026. If it has a "
-        "due date, choose it below."
+        "“by 1 November” is in the past: Sunday 1 November 2026. If there's a "
+        "due date, select it below."
     ),
     ("Send it by 31 April", 0): (
-        "“by 31 April” is no date: April 2027 has 30 days. If it has a due date, "
-        "choose it below."
+        "“by 31 April” isn't a valid date: April 2027 has 30 days. If there's a due "
+        "date, select it below."
     ),
 }
 

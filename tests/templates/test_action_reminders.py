@@ -49,7 +49,7 @@ def test_a_reminder_says_what_and_until_when_and_can_be_answered_at_once():
     post = views.reminder(Nudge(sig=SIG, shown=shown(due_on=TODAY), today=TODAY))
 
     assert post.text == (
-        ":bell: *You do this for Data &amp; health:*\n"
+        ":bell: *A reminder about your action in Data &amp; health:*\n"
         "*A-13* Send the figures\nDue 23 November 2026."
     )
     assert [(each["action_id"], each["value"]) for each in elements(post)] == [
@@ -62,14 +62,14 @@ def test_a_reminder_says_what_and_until_when_and_can_be_answered_at_once():
 def test_people_of_the_owning_cluster_read_that_it_is_their_clusters():
     found = Nudge(sig=SIG, shown=shown(owner=None), today=TODAY)
 
-    assert "*Your cluster does this for" in views.reminder(found).text
+    assert "*A reminder about your cluster's action in" in views.reminder(found).text
 
 
 @pytest.mark.parametrize(
     ("status", "words"),
     [
         (ActionStatus.DONE, "Done. Thank you!"),
-        (ActionStatus.CANCELLED, "This is not needed any more."),
+        (ActionStatus.CANCELLED, "This is no longer needed."),
         (ActionStatus.BLOCKED, "This is blocked"),
         (ActionStatus.OPEN, "This has changed since I reminded you."),
     ],
@@ -126,7 +126,7 @@ def test_the_summary_can_be_paused_where_it_stands():
 @pytest.mark.parametrize(
     ("found", "words", "buttons"),
     [
-        (Setting(sig=SIG), "On Monday mornings", ["digest_pause", "digest_stop"]),
+        (Setting(sig=SIG), "on Monday mornings", ["digest_pause", "digest_stop"]),
         (
             Setting(sig=SIG, is_paused=True, until=TODAY),
             "until 23 November 2026",
@@ -134,7 +134,7 @@ def test_the_summary_can_be_paused_where_it_stands():
         ),
         (
             Setting(sig=SIG, is_paused=True),
-            "until you want it again",
+            "turned off",
             ["digest_resume"],
         ),
     ],
@@ -160,7 +160,7 @@ def test_what_the_channel_reads_fits_and_names_nobody():
 
     assert_slack_shows_text(posts=posts)
     for post in posts:
-        assert "60 (60 past the due date)" in said(post)
+        assert "60 (60 overdue)" in said(post)
         assert "UOWNER" not in said(post)
         assert "… and 50 more: `/action list`" in said(post)
 

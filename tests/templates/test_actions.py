@@ -101,7 +101,7 @@ def test_a_list_says_what_is_missing_and_pages_with_its_filter():
     later = cards.read_place(post.blocks[-1].elements[-1].value)
 
     assert "11 to 20" in post.text
-    assert "25 need an owner, 25 need a date" in str(post.blocks[0].to_dict())
+    assert "25 need an owner, 25 need a due date" in str(post.blocks[0].to_dict())
     assert (later.offset, later.chosen) == (20, Filter(which=Which.ALL, meeting=4))
     assert str(post.blocks).count("late") == 0
 

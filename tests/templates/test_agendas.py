@@ -76,7 +76,7 @@ def test_a_full_agenda_fits_into_one_message_of_the_channel():
     post = agendas.posted(an_agenda())
 
     assert_safe(post)
-    assert "20 more points are proposed" in str(post.content())
+    assert "20 more items have been proposed" in str(post.content())
     assert "40. " in str(post.content())
 
 
@@ -101,7 +101,7 @@ def test_a_meeting_without_points_says_what_to_do():
     agenda = an_agenda(0, openings=(), suggestion=None)
 
     assert "Be the first to propose one" in str(agendas.listing(agenda).content())
-    assert "Propose one: press the button" in str(agendas.posted(agenda).content())
+    assert "You can propose one below" in str(agendas.posted(agenda).content())
 
 
 def test_the_form_of_a_point_keeps_every_word_of_a_long_text():
@@ -142,19 +142,19 @@ def test_the_list_of_answers_names_people_for_members_only():
 @pytest.mark.parametrize(
     ("forecast", "said"),
     [
-        (Forecast(), "No cluster has replied yet."),
+        (Forecast(), "No replies yet."),
         (
             Forecast(coming=frozenset("abc"), silent=frozenset("defgh"), needed=5),
             (
-                "*Going: 3 of 8 clusters*. The vote on the agenda needs a "
+                "*Attending: 3 of 8 clusters*. The vote on the agenda needs a "
                 "quorum of 5: 2 more needed."
             ),
         ),
         (
             Forecast(coming=frozenset("a"), maybe=frozenset("b"), needed=1),
             (
-                "*Going: 1 of 2 clusters*, 1 maybe. The vote on the agenda needs a "
-                "quorum of 1: enough"
+                "*Attending: 1 of 2 clusters*, 1 maybe. The vote on the agenda needs a "
+                "quorum of 1, and enough clusters are attending."
             ),
         ),
         (

@@ -60,7 +60,7 @@ def test_the_same_words_are_counted_and_long_answers_listed():
 def test_the_picture_says_the_same_in_words():
     found = a_standing("Money", "money.", LONG, "")
 
-    said = "50 % Money; 25 % Nothing this time; 25 % Answers in more words."
+    said = "50 % Money; 25 % Nothing this time; 25 % Longer answers."
     assert files.in_words(found) == f"4 of 5 clusters answered. {said}"
 
 

@@ -88,7 +88,9 @@ def test_every_template_of_ours_passes_as_ones_own(tmp_path):
 @pytest.mark.parametrize(
     ("source", "line", "said"),
     [
-        pytest.param("one\n{{ papper.title }}", 2, "no “papper”", id="variable"),
+        pytest.param(
+            "one\n{{ papper.title }}", 2, "“papper” is undefined", id="variable"
+        ),
         pytest.param("\n\n{{ paper.titel }}", 3, "titel", id="field"),
         pytest.param("a\n{% for x in %}", 2, "", id="syntax"),
         pytest.param("{% if paper %}\nopen", 2, "endif", id="open"),
@@ -110,7 +112,7 @@ def test_a_mistake_is_told_with_file_and_line(tmp_path, source, line, said):
 
 def test_a_marker_text_that_is_no_text_and_a_missing_folder_are_refused(tmp_path):
     marker = "<!-- sig:begin a rev=1 sha=00000000 -->"
-    with pytest.raises(ConvenorError, match="marks"):
+    with pytest.raises(ConvenorError, match="section markers"):
         own_templates.load(folder_with(tmp_path, analysis=marker))
     (tmp_path / "analysis.md").write_bytes(b"\xff\xfe")
     with pytest.raises(ConvenorError, match="UTF-8"):
@@ -146,7 +148,7 @@ def test_the_doctor_names_the_templates_or_what_is_wrong(tmp_path):
     (broken,) = doctor._templates(set_up)
 
     assert (found.name, found.advice) == (
-        "Templates of the white paper (at_a_glance)",
+        "White paper templates (at_a_glance)",
         None,
     )
     assert "at_a_glance.md, line 1" in broken.advice

@@ -325,7 +325,7 @@ def test_the_anonymous_practice_has_no_submitter(corpus):
 
 
 def test_an_empty_theme_is_told_to_editors_and_not_printed(corpus):
-    assert "No practice on Artificial intelligence in health." in corpus.missing
+    assert "No practices on Artificial intelligence in health." in corpus.missing
     assert "Artificial intelligence in health" not in corpus.markdown
 
 
@@ -437,7 +437,7 @@ def test_a_change_gives_the_next_edition_with_its_history(corpus):
     )
 
     assert (draft.version, draft.as_of) == ("0.2", LATER)
-    assert draft.edition.summary == "Gone: P-1. Changed: R-9."
+    assert draft.edition.summary == "Removed: P-1. Updated: R-9."
     assert "Earlier editions" not in draft.markdown  # 0.1 was only a draft
     assert again.files() == draft.files()
 
@@ -467,13 +467,13 @@ def test_only_the_changed_parts_differ_between_two_drafts(corpus):
 
 def test_what_is_missing_is_told_in_plain_sentences(corpus):
     assert corpus.missing == (
-        "No practice on Artificial intelligence in health.",
-        "Executive summary says “eleven times”, but I count 10.",
-        "Resting on fewer than 2 practices: R-3, R-7 and R-8.",
-        "Resting on fewer than 2 countries: R-4.",
-        "Facts older than 2 years: P-15, P-18, P-19 and P-23.",
-        "Never cited by a recommendation: P-3, P-7, P-17, P-19, P-20 and P-23.",
-        "2 practices are still in review.",
+        "No practices on Artificial intelligence in health.",
+        "Executive summary says “eleven times”, but the real count is 10.",
+        "Supported by fewer than 2 practices: R-3, R-7 and R-8.",
+        "Evidence from fewer than 2 countries: R-4.",
+        "Information more than 2 years old: P-15, P-18, P-19 and P-23.",
+        "Not cited by any recommendation: P-3, P-7, P-17, P-19, P-20 and P-23.",
+        "2 practices are still under review.",
         "1 practice is not accepted.",
     )
 
@@ -482,7 +482,7 @@ def test_sections_to_be_written_name_owner_and_date():
     missing = documents.draft(a_small_snapshot(), as_of=AS_OF).missing
 
     assert missing[:2] == (
-        "Summary is still to be written (the secretariat).",
-        "Introduction is still to be written (the chair, due 1 March 2021).",
+        "Summary hasn't been written yet (the secretariat).",
+        "Introduction hasn't been written yet (the chair, due 1 March 2021).",
     )
     assert THEMES[1].label not in " ".join(missing)

@@ -1,4 +1,4 @@
-"""The annex of needs and offers: who is in it, in which order, escaped."""
+"""The annex of offers and requests: who is in it, in which order, escaped."""
 
 import os
 from dataclasses import replace
@@ -67,7 +67,7 @@ def the_annex():
         printable(5, OfferKind.NEED, text="Anything", theme=None, theme_label=""),
     )
     markdown = documents.draft(a_group(*offers), as_of=AS_OF).markdown
-    return markdown[markdown.index("## Annex: needs") :]
+    return markdown[markdown.index("## Annex: offers") :]
 
 
 def test_the_annex_is_as_it_was_approved():
@@ -83,13 +83,13 @@ def test_a_paper_without_any_is_byte_for_byte_the_same():
     unprinted = documents.draft(a_group(an_offer(1)), as_of=AS_OF).markdown
 
     assert nothing == unprinted
-    assert "needs and offers" not in nothing
+    assert "offers and requests" not in nothing
 
 
 def test_nothing_typed_becomes_markup():
     page = documents.draft(a_group(printable(1, text=HOSTILE)), as_of=AS_OF).html
 
-    (table,) = [t for t in Page(page).tables if "Until" in t[0]]
+    (table,) = [t for t in Page(page).tables if "Valid until" in t[0]]
     assert HOSTILE.split("\n", maxsplit=1)[0] in table[1][2]
     assert "b" not in Page(page).elements
 
@@ -171,7 +171,7 @@ def test_an_outline_without_annexes_gets_one_without_a_letter():
 
     *_, annex = assemble(a_group(printable(1), paper=paper), as_of=AS_OF).sections
 
-    assert (annex.title, annex.position) == ("Annex: needs and offers", 5)
+    assert (annex.title, annex.position) == ("Annex: offers and requests", 5)
 
 
 _some = st.lists(

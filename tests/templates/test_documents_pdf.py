@@ -351,7 +351,7 @@ def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(tex
 def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):
     monkeypatch.setattr(pdf, "find_spec", lambda _: None)
 
-    with pytest.raises(UnavailableError, match="convenor doctor says how"):
+    with pytest.raises(UnavailableError, match="convenor doctor shows how"):
         render_pdf(paper())
 
 
@@ -362,13 +362,13 @@ def test_a_typesetter_that_hangs_is_ended():
         seconds=0,
     )
 
-    assert refused == typesetter.Refusal("It took longer than 0 seconds.")
+    assert refused == typesetter.Refusal("Timed out after 0 seconds.")
 
 
 def test_a_refused_paper_is_a_sentence_and_a_line_in_the_log(caplog):
     broken = SQUARE.__class__(name="square.png", alt="x", content=b"no picture")
 
-    with pytest.raises(UnavailableError, match="It is kept as it is"):
+    with pytest.raises(UnavailableError, match="the paper itself is safe"):
         render_pdf(paper(), pictures=[broken])
 
-    assert "The typesetter refused the paper" in caplog.text
+    assert "Typst could not compile the paper" in caplog.text

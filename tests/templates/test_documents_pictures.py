@@ -60,7 +60,7 @@ def test_drawing_again_gives_the_same_bytes(drafted):
 
 def test_a_picture_says_in_a_sentence_what_it_shows(drafted):
     for alt in pictures.descriptions(drafted.document).values():
-        assert re.fullmatch(r"(Heat map|Bar charts) [^.]+ \(\d+\)\.", alt)
+        assert re.fullmatch(r"(Heat map|Bar charts) [^.]+\. [^.]+ \(\d+\)\.", alt)
 
 
 def test_no_figures_are_both_a_picture_and_a_table(drafted):
@@ -155,7 +155,7 @@ def test_a_crowded_group_with_odd_names_is_drawn_and_its_words_stay_words():
     assert [max(size(each.content)) < 5000 for each in both] == [True, True]
     assert len(re.findall(r"!\[[^\]\n]*\]\([a-z]+\.png\)", draft.markdown)) == 1
     assert draft.html.count("<img ") == 1
-    assert 'alt="Heat map of 50 themes' in draft.html
+    assert 'alt="Heat map of practices across 50 themes' in draft.html
 
 
 def test_in_slack_everything_fits_and_nobody_is_called():
@@ -180,10 +180,10 @@ def test_files_for_slack_carry_the_words_for_who_does_not_see_them(drafted):
 def test_in_words_the_gaps_and_weak_spots_of_the_sample_are_there(snapshot):
     text = views.coverage(assemble(snapshot, as_of=AS_OF)).text
 
-    assert "21 practices from 13 countries on 13 of 14 themes" in text
+    assert "21 practices from 13 countries, covering 13 of 14 themes" in text
     assert "• Artificial intelligence in health: *none yet*" in text
     assert "6 (DK 2, EE, FI, LT, LU)" in text
-    assert "Resting on fewer than 2 practices: R-3, R-7 and R-8." in text
+    assert "Supported by fewer than 2 practices: R-3, R-7 and R-8." in text
 
 
 def test_a_practice_without_a_country_is_said_to_be_so():

@@ -207,5 +207,5 @@ def test_addresses_that_word_would_choke_on_are_words_alone():
 def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):
     monkeypatch.setattr(word, "find_spec", lambda _: None)
 
-    with pytest.raises(UnavailableError, match="convenor doctor says how"):
+    with pytest.raises(UnavailableError, match="convenor doctor shows how"):
         render_docx(paper())

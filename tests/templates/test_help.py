@@ -45,9 +45,9 @@ def test_what_other_roles_can_do_is_named_and_no_more():
     text = helps.show("/practice", allowed(Role.MEMBER)).text
 
     assert text.splitlines()[-1] == (
-        "_Other roles also have: `review`, `accept`, `reject`, `supersede`._"
+        "_For other roles: `review`, `accept`, `reject`, `supersede`._"
     )
-    assert "Other roles" not in helps.show("/practice", set(Permission)).text
+    assert "other roles" not in helps.show("/practice", set(Permission)).text
 
 
 @pytest.mark.parametrize("command", sorted(helps.COMMANDS))

@@ -107,7 +107,7 @@ def test_a_round_that_waits_opens_with_a_button_and_its_title_stays_text():
 
     text = shown(a_home(rounds=filled(Part.ROUNDS, asked)))
 
-    _, _, part = text.partition("Waiting for the word of your cluster")
+    _, _, part = text.partition("Waiting for your cluster's response")
     assert "recommendation_open" in part
     assert "*R-4* &lt;!channel&gt;" in part
     assert "<!channel>" not in part
@@ -117,8 +117,8 @@ def test_only_who_has_finished_something_is_praised():
     newcomer, worker = shown(a_home()), shown(a_home(has_finished=True))
 
     assert "Well done" not in newcomer
-    assert "None is open." in newcomer
-    assert "None is open. Well done!" in worker
+    assert "No open actions." in newcomer
+    assert "No open actions. Well done!" in worker
 
 
 @pytest.mark.parametrize("asks_cluster", [True, False])
@@ -127,7 +127,7 @@ def test_whoever_comes_in_is_told_what_they_will_be_asked_and_no_more(asks_clust
     alone = answers.come_in(SIG, asks_cluster=asks_cluster).text
 
     for text in (on_home, alone):
-        assert "Press *Start*" in text
+        assert "Select *Start*" in text
         assert ("which cluster" in text) is asks_cluster
         assert "Welcome to" not in text
 
@@ -154,10 +154,10 @@ def test_home_begins_with_the_short_screen_and_more_unfolds_the_rest():
         for each in (home, replace(home, is_unfolded=True))
     )
 
-    assert folded[1:-1] == same[1:-1]
-    assert unfolded[: len(folded) - 1] == folded[:-1]
+    assert folded[1:-2] == same[1:-1]
+    assert unfolded[: len(folded) - 2] == folded[:-2]
     ways = [
-        [each["text"]["text"] for each in blocks[len(folded) - 1]["elements"]]
+        [each["text"]["text"] for each in blocks[len(folded) - 2]["elements"]]
         for blocks in (same, folded, unfolded)
     ]
     assert ways == [["Share a practice", "More"]] * 2 + [["Share a practice", "Less"]]

@@ -223,7 +223,7 @@ def test_a_search_shows_at_most_what_slack_takes():
 
 @pytest.mark.parametrize(
     ("offset", "expected"),
-    [(0, "here 1 to 6"), (6, "here 7 to 7"), (99, "here 7 to 7"), (-3, "here 1 to 6")],
+    [(0, "1 to 6 of 7"), (6, "7 to 7 of 7"), (99, "7 to 7 of 7"), (-3, "1 to 6 of 7")],
 )
 def test_a_page_that_is_gone_is_the_last_one(offset, expected):
     post = views.listing(lines(*map(an_offer, range(1, 8))), Place(offset=offset))
@@ -241,7 +241,7 @@ def test_a_no_looks_like_an_answer_that_is_still_to_come():
     introduced = views.matches([a_match(introduction=agreed, can_ask=False)])
 
     assert waiting.content() == declined.content()
-    assert "They are introduced" in str(introduced.content())
+    assert "been introduced" in str(introduced.content())
 
 
 def test_what_buttons_carry_is_read_back():
@@ -267,4 +267,4 @@ def test_a_closed_one_says_so():
     shown = str(views.listing([line], Place()).content())
 
     assert "_Closed._" in shown
-    assert "Re-open" in shown
+    assert "Reopen" in shown

@@ -84,18 +84,18 @@ def test_the_notice_says_everything_that_it_must():
 
     for words in (
         "responsible",
-        "Slack id",
+        "Slack ID",
         "role",
         "cluster",
         "time zone",
-        "what you write",
+        "what you enter",
         "Why",
         "How long",
         "rights",
         "<@U1>",
     ):
         assert words in said
-    assert "the chair of the group" in privacy.notice(parts, []).text
+    assert "the group's chair" in privacy.notice(parts, []).text
 
 
 @pytest.mark.parametrize(
@@ -145,8 +145,8 @@ def test_the_buttons_of_a_card_are_those_the_reader_may_press():
 
     assert buttons(Card(entry=member)) == []
     assert buttons(Card(entry=member, may_invite=True)) == []
-    assert buttons(Card(entry=member, may_manage=True)) == ["Change", "Take out"]
-    assert buttons(Card(entry=external, may_invite=True)) == ["Change"]
+    assert buttons(Card(entry=member, may_manage=True)) == ["Edit", "Remove"]
+    assert buttons(Card(entry=external, may_invite=True)) == ["Edit"]
     assert is_harmless(members.card(Card(entry=external, may_manage=True)))
 
 
@@ -186,13 +186,10 @@ def test_externals_without_an_account_are_told_apart_and_not_named():
 
     assert "Somebody" not in text
     assert [line for line in text.splitlines() if line.startswith("•")] == [
-        (
-            "• External (not linked to a Slack account) — care provider, "
-            "invited by Estonia"
-        ),
-        "• External (not linked to a Slack account) — Region, public authority",
-        "• External (not linked to a Slack account) — invited by Estonia",
-        "• External (not linked to a Slack account)",
+        ("• Guest (not linked to a Slack account) — care provider, invited by Estonia"),
+        "• Guest (not linked to a Slack account) — Region, public authority",
+        "• Guest (not linked to a Slack account) — invited by Estonia",
+        "• Guest (not linked to a Slack account)",
     ]
 
 
@@ -205,10 +202,10 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
     card = members.card(Card(entry=entry)).text
 
     assert line == (
-        "• <@U2> — External, Hospital, care provider, invited by Estonia, "
+        "• <@U2> — Guest, Hospital, care provider, invited by Estonia, "
         "until 8 March 2027"
     )
-    assert "Kind of organisation: care provider" in card
+    assert "Type of organisation: care provider" in card
 
 
 @pytest.mark.parametrize("name", ["The Health SIG", "Digitalisation SIG"])
@@ -218,7 +215,7 @@ def test_the_welcome_reads_well_with_any_name(name):
     view = forms.view(about, group=name, clusters=None, chairs=(), is_new=True)
 
     said = view.to_dict()["blocks"][0]["text"]["text"]
-    assert said.startswith(f"*Welcome to the group: {name}.* ")
+    assert said.startswith(f"*Welcome to {name}.* ")
 
 
 @pytest.mark.parametrize("entry", [None, an_entry(), an_entry(role=Role.EXTERNAL)])
@@ -265,7 +262,7 @@ def test_messages_about_a_proposal_are_harmless(state):
         checks.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
     asked = str([block.to_dict() for block in members.proposed(news).blocks])
-    assert ("Confirm its vote" in asked) is (state is ProposalState.OPEN)
+    assert ("Confirm cluster" in asked) is (state is ProposalState.OPEN)
 
 
 def test_messages_about_externals_are_harmless():

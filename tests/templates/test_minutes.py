@@ -87,7 +87,7 @@ def test_the_skeleton_has_everything_that_was_recorded():
         *("Somebody spoke.", "### Licence\n\nAbout the licence."),
         "**D-5** The licence is CC BY 4.0. (By consensus; adopted; quorum met)",
         "Dissent: We disagree.",
-        "**A-13** Send it (*needs an owner*)",
+        "**A-13** Send it (*owner to be confirmed*)",
     ):
         assert words in text
 
@@ -127,7 +127,7 @@ def test_what_happened_to_a_point_is_said():
     moved = replace(ITEM, state=AgendaState.DEFERRED)
     record = a_record(meeting=a_meeting(4, agenda=(moved,)))
 
-    assert "- Licence (moves to the next meeting)" in document.skeleton(record)
+    assert "- Licence (deferred to the next meeting)" in document.skeleton(record)
 
 
 def test_a_hostile_note_adds_no_heading_decision_or_link():
@@ -162,7 +162,7 @@ def test_what_was_noted_after_a_text_comes_at_its_end():
 
     text = document.text_of(record)
 
-    assert text.startswith("# Mine\n\n## Added after this text")
+    assert text.startswith("# Mine\n\n## Later additions")
     assert "Too late." in text
     assert "Taken in." not in text
 
@@ -248,7 +248,9 @@ def test_a_word_in_italics_amid_a_line_reads_so_in_slack():
     said = document.shown(document.skeleton(a_record(actions=(done,))))
 
     (line,) = [each for each in said.splitlines() if "A-30" in each]
-    assert line.replace("\u200b", "") == "• *A-30* Try *3 * 4* (_needs an owner_)"
+    assert (
+        line.replace("\u200b", "") == "• *A-30* Try *3 * 4* (_owner to be confirmed_)"
+    )
 
 
 def test_the_hour_is_said_in_the_words_of_everything_else():
@@ -275,7 +277,7 @@ def test_approved_minutes_have_no_button_that_changes_them():
 
     card = minutes.card(record, "# Mine", may_write=True, may_approve=True)
 
-    assert "in M-5" in card.text
+    assert "at M-5" in card.text
     shown = str(card.content())
     for word in (minutes.EDIT, minutes.UPLOAD, minutes.CIRCULATE, minutes.APPROVE):
         assert f"'{word}'" not in shown

@@ -36,19 +36,19 @@ def test_no_code_of_slack_and_no_name_of_the_program_is_shown(code):
 
         assert not re.search(r"[a-z]_[a-z]", text)
         assert text.startswith("A message ")
-        assert re.search(r"could not be delivered: [^.]+\. [A-Z][^.]+", text)
+        assert re.search(r"couldn't be delivered: [^.]+\. [A-Z][^.]+", text)
 
 
 def test_it_says_what_it_was_about_why_and_what_helps():
     assert said("not_in_channel") == (
-        "A message about a practice to the channel could not be delivered: I am not "
-        "in the channel. Type /invite @Convenor there."
+        "A message about a practice to the channel couldn't be delivered: I'm not "
+        "in the channel. Type /invite @Convenor in that channel."
     )
     assert said("user_disabled", MessageKind.PRACTICE_SUBMITTED, "UGONE").startswith(
-        "A message about a practice to a member could not be delivered: the account is "
-        "deactivated. Type /sig members"
+        "A message about a practice to a member couldn't be delivered: the account "
+        "has been deactivated. Check /sig members"
     )
-    assert "whether it was posted. Please tell whoever runs" in said(
+    assert "whether it was posted. Please tell your Convenor" in said(
         "I cannot find out whether it was posted"
     )
 
@@ -61,8 +61,8 @@ def test_many_are_counted_by_what_they_were_about():
     ]
 
     assert said("not_in_channel", more=more) == (
-        "4 messages could not be delivered: I am not in the channel. Type /invite "
-        "@Convenor there.\n• 2 about a meeting to the channel"
+        "4 messages couldn't be delivered: I'm not in the channel. Type /invite "
+        "@Convenor in that channel.\n• 2 about a meeting to the channel"
         "\n• 1 about a practice to the channel\n• 1 about a meeting to a member"
     )
 
@@ -73,4 +73,4 @@ def test_of_very_many_kinds_only_some_are_named():
     text = said("not_in_channel", more=more)
 
     assert text.count("\n") == 6
-    assert text.endswith("and others; /sig status has a list of the last ones")
+    assert text.endswith("and others; /sig status lists the most recent")

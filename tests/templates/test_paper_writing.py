@@ -239,4 +239,4 @@ def test_what_is_only_generated_is_not_called_empty():
     shown = json.dumps(outlining.card(card, OUTLINE).arguments())
 
     assert "empty" not in shown
-    assert "generated" in shown
+    assert "automatic" in shown

@@ -137,20 +137,20 @@ def test_clusters_are_named_and_people_are_not():
 
     assert "1 yes (Estonia)" in shown
     assert "1 if need be (Latvia)" in shown
-    assert "2 of 2 clusters have answered" in shown
+    assert "2 of 2 clusters have voted" in shown
 
 
 @pytest.mark.parametrize(
     ("ballots", "said"),
     [
-        ([a_ballot(2, "ee")], "Most clusters can come"),
+        ([a_ballot(2, "ee")], "Suits the most clusters"),
         (
             [a_ballot(1, "ee", PollAnswer.IF_NEED_BE), a_ballot(2, "lv")],
-            "more said yes",
+            "has more yes votes",
         ),
         (
             [a_ballot(1, "ee"), a_ballot(2, "lv")],
-            "As good as another time, and earlier",
+            "The earliest of the best times",
         ),
     ],
 )
@@ -158,13 +158,13 @@ def test_it_is_said_why_the_winner_comes_first(ballots, said):
     post = cards.result(a_board(a_poll(state=PollState.CLOSED), *ballots))
 
     assert said in post.blocks[1].to_dict()["text"]["text"]
-    assert "if two are equal" in text_of(post)
+    assert "Ties go to the time with more yes votes" in text_of(post)
 
 
 def test_without_answers_there_is_no_winner():
     post = cards.result(a_board(a_poll(state=PollState.CLOSED)))
 
-    assert "With no answer there is no winner" in post.text
+    assert "You can extend the deadline or select a time yourself" in post.text
     assert ":trophy:" not in text_of(post)
 
 
@@ -178,9 +178,9 @@ def test_times_that_are_over_have_no_button():
     )
 
     assert text_of(some).count("poll_decide") == 1
-    assert "This time is over" in text_of(some)
+    assert "This time has passed" in text_of(some)
     assert "poll_decide" not in text_of(none)
-    assert "All its times are over" in none.text
+    assert "All the proposed times have passed" in none.text
 
 
 @pytest.mark.parametrize(

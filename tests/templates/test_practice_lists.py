@@ -82,12 +82,12 @@ def test_pages_lead_to_each_other_and_keep_the_filter():
     filters = Filters(mine=True, countries={"EE": "Estonia"})
     text = "mine country:EE"
 
-    assert pages(show(many, filters)) == [("Later", (text, 10))]
+    assert pages(show(many, filters)) == [("Next", (text, 10))]
     assert pages(show(many, filters, offset=10)) == [
-        ("Earlier", (text, 0)),
-        ("Later", (text, 20)),
+        ("Previous", (text, 0)),
+        ("Next", (text, 20)),
     ]
-    assert pages(show(many, filters, offset=30)) == [("Earlier", (text, 20))]
+    assert pages(show(many, filters, offset=30)) == [("Previous", (text, 20))]
     # A list may have become shorter since the button was shown.
     assert pages(show(many[:5], filters, offset=30)) == []
     assert listing.read_place("15") == ("", 15)
@@ -125,7 +125,7 @@ def test_a_suggestion_says_why():
     post = listing.suggestion(a_practice(cluster_name="<!here>"), waiting=3)
 
     post_is_fine(post)
-    assert "Of the 3 that wait for their turn it waits the longest." in post.text
+    assert "Of the 3 not yet presented, it has been waiting the longest." in post.text
     assert "<!" not in post.text
 
 
@@ -141,7 +141,7 @@ def test_a_card_tells_a_screen_reader_all_of_it():
     assert title == "P-7 Digital prescriptions in all pharmacies"
     assert facts.startswith("🇪🇪 Estonia · National health insurance fund")
     assert "shared by Connected Health" in facts
-    assert "facts as of 1 March 2021" in facts
+    assert "correct as of 1 March 2021" in facts
     assert "accepted" in facts
     for text in (practice.content.problem, practice.content.transfer):
         assert text in "\n".join(rest)
@@ -150,10 +150,10 @@ def test_a_card_tells_a_screen_reader_all_of_it():
 @pytest.mark.parametrize(
     ("typed", "words"),
     [
-        ("2021", "facts as of 2021 "),
-        ("2021-03", "facts as of March 2021 "),
-        ("2021-13", "facts as of 2021-13 "),
-        ("2021-00-<", "facts as of 2021-00-&lt; "),
+        ("2021", "correct as of 2021 "),
+        ("2021-03", "correct as of March 2021 "),
+        ("2021-13", "correct as of 2021-13 "),
+        ("2021-00-<", "correct as of 2021-00-&lt; "),
     ],
 )
 def test_a_date_reads_as_exactly_as_it_is_known(typed, words):
@@ -194,7 +194,7 @@ def test_a_table_has_words_and_no_formula():
     assert row["Summary"] == "'+1"
     assert row["Country"] == "Estonia"
     assert row["Themes"] == "ePrescription and medication"
-    assert "1,200,000" in row["Money"]
+    assert "1,200,000" in row["Funding"]
     assert all(value == cell(value) for value in row.values())
 
 

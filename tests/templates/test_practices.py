@@ -207,12 +207,12 @@ def test_the_channel_does_not_read_what_is_for_members():
     ("changes", "words"),
     [
         ({}, "credited to National health insurance fund"),
-        ({"attribution": Attribution.ANONYMOUS}, "without a contributor"),
+        ({"attribution": Attribution.ANONYMOUS}, "without naming a contributor"),
         (
             {"attribution": Attribution.NAME_AND_ORGANISATION},
             "with your name and National",
         ),
-        ({"visibility": Visibility.SIG_ONLY}, "It won't be printed"),
+        ({"visibility": Visibility.SIG_ONLY}, "It won't be published"),
     ],
 )
 def test_the_author_is_told_what_is_printed(changes, words):

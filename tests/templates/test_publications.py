@@ -43,7 +43,7 @@ def test_the_position_paper_is_short_and_has_no_empty_heading(sample):
 
     assert 4 <= len(PdfReader(made(sample, Publication.POSITION)).pages) <= 8
     assert text.count("**Addressed to:**") == sample.counts.recommendations
-    assert text.count("**Why.**") == sample.counts.recommendations
+    assert text.count("**Rationale.**") == sample.counts.recommendations
     assert text.count("**{#p-") == sample.counts.practices
     assert not re.search(r"(?m)^(###.*\n+#|## .*\n+## )", text)
 
@@ -71,7 +71,7 @@ def test_slides_of_the_messages_and_of_a_practice(sample):
     _, one = pptx.Presentation(made(sample, Publication.SLIDES, numbers=[1])).slides
 
     titles = [each.shapes.title.text for each in deck.slides]
-    assert (titles[1], titles[-1][:5]) == ("Our messages", "R-10:")
+    assert (titles[1], titles[-1][:5]) == ("Key messages", "R-10:")
     assert one.shapes[2].element.nvPicPr.cNvPr.get("descr") == WARD.alt
     with pytest.raises(NotFoundError, match="P-22 is not in the paper"):
         made(sample, Publication.SLIDES, numbers=[22])

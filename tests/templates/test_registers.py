@@ -134,9 +134,9 @@ def test_a_network_that_nobody_looks_after_does_not_say_that_we_keep_contact():
 
     for post in (networks.listing(found), networks.card(lonely)):
         text = json.dumps(post.arguments(), ensure_ascii=False)
-        assert "We keep contact" not in text
-        assert "nobody looks after it yet, no contact noted yet" in text
-    line = "*ScanBalt* — We want to keep contact, nobody looks after it yet, "
+        assert "We keep in touch" not in text
+        assert "no contact person yet, no contact logged yet" in text
+    line = "*ScanBalt* — We want to keep in touch, no contact person yet, "
     assert line in networks.listing(found).text
 
 

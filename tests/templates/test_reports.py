@@ -78,14 +78,14 @@ def test_a_terminal_gets_the_same_without_signs_of_slack(sample):
     plain = views.plain_text(sample)
 
     assert "*" not in plain
-    assert "Connected-health cluster, Estonia (test record)\nMeetings 10" in plain
+    assert "Connected-health cluster, Estonia\nMeetings 10" in plain
 
 
 def test_an_empty_year_says_so():
     report = a_report(held=0, total=Figures())
 
     assert views.summary(report).text == (
-        "I know nothing of 2021: no meeting, practice or action."
+        "No meetings, practices or action items were recorded in 2021."
     )
 
 
@@ -97,7 +97,7 @@ def test_many_clusters_fit_into_one_message_and_none_is_lost_in_the_table():
     assert len(post.blocks) <= 50
     for block in post.blocks:
         assert len(block.to_dict()["text"]["text"]) <= SECTION_LIMIT
-    assert "60 more clusters are in the table" in str(
+    assert "See the table for 60 more clusters" in str(
         [block.to_dict() for block in post.blocks]
     )
     assert len(read_table(a_report(*rows))) == 1 + 100 + 2
@@ -166,7 +166,7 @@ def test_without_clusters_there_is_a_table_and_no_picture():
     files = views.files(a_report(clusters=()))
 
     assert [each.name for each in files.made] == ["report-2021.csv"]
-    assert "no cluster yet" in files.trouble
+    assert "no clusters yet" in files.trouble
 
 
 def test_what_the_picture_shows_is_said_in_words_within_slacks_limit(sample):
@@ -184,7 +184,7 @@ def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatc
     files = views.files(a_report())
 
     assert [each.name for each in files.made] == ["report-2021.csv"]
-    assert "convenor doctor says how" in files.trouble
+    assert "convenor doctor shows how" in files.trouble
     text = views.sending(a_report()).delivered(Upload.DONE, trouble=files.trouble).text
     assert "convenor doctor" in text
 
@@ -192,4 +192,4 @@ def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatc
 def test_the_year_that_goes_on_says_until_when():
     report = a_report(until=date(2021, 11, 15))
 
-    assert "*Group in 2021*, until 15 November 2021" in views.summary(report).text
+    assert "*Group in 2021*, up to 15 November 2021" in views.summary(report).text

@@ -122,7 +122,7 @@ def test_what_was_written_says_nothing_new(kind, way):
     found = read(WAYS[way](data))
 
     assert (found.changes, found.problems, found.notes) == ([], [], [])
-    assert "nothing to change" in returned.plain_text("a.csv", found)
+    assert "has no changes to import" in returned.plain_text("a.csv", found)
 
 
 @pytest.mark.parametrize(
@@ -155,9 +155,9 @@ def test_a_cell_that_was_typed_changes_its_action_item(column, text, values):
         ("Country", "Czech Republic", {"country": "CZ"}),
         ("Start", "March 2023", {"start": "2023-03"}),
         ("Themes", "Skills and workforce", {"themes": ("skills",)}),
-        ("Which problem does it solve?", "*", {"problem": "*", "formatted": ()}),
+        ("What problem does it solve?", "*", {"problem": "*", "formatted": ()}),
         (
-            "Money",
+            "Funding",
             "2.000.000 €, of which EUR 500,000 from the EU, Horizon, grant 101",
             {
                 "funding": Funding(
@@ -205,12 +205,12 @@ def test_a_row_without_a_name_is_a_new_record():
 @pytest.mark.parametrize(
     ("kind", "column", "text", "said"),
     [
-        ("actions", "Due", "31 April", "Cell F2, Due: “31 April” is no date"),
-        ("actions", "State", "perhaps", "Cell G2, State: Write one of: open,"),
-        ("actions", "Owner", "Narnia", "Cell D2, Owner: I do not know a cluster"),
-        ("actions", "What", "x" * 201, "Cell B2, What: That is 201 characters"),
-        ("practices", "Country", "Narnia", "Country: I do not know “Narnia”."),
-        ("practices", "Start", "2021-02-30", "Start: “2021-02-30” is no date"),
+        ("actions", "Due", "31 April", "Cell F2, Due: “31 April” isn't a valid date"),
+        ("actions", "State", "perhaps", "Cell G2, State: Enter one of: open,"),
+        ("actions", "Owner", "Narnia", "Cell D2, Owner: I can't find a cluster"),
+        ("actions", "What", "x" * 201, "Cell B2, What: That's 201 characters"),
+        ("practices", "Country", "Narnia", "Country: I don't recognise “Narnia”."),
+        ("practices", "Start", "2021-02-30", "Start: “2021-02-30” isn't a valid date"),
     ],
 )
 def test_what_cannot_be_read_is_named_by_its_cell(kind, column, text, said):
@@ -233,7 +233,7 @@ def test_what_somebody_else_saved_meanwhile_stays(kind, name, change):
     found = read(saved(table))
 
     assert (found.changes, found.problems) == ([], [])
-    assert found.notes[0].startswith(f"{name} was changed after this table was written")
+    assert found.notes[0].startswith(f"{name} has changed since this spreadsheet was")
 
 
 def test_what_a_table_cannot_change_is_said():
@@ -241,16 +241,19 @@ def test_what_a_table_cannot_change_is_said():
 
     assert found.changes == []
     assert found.notes == [
-        "P-7: State stays; that changes on its card: /practice show."
+        (
+            "P-7: changes to State weren't imported; change that on the practice's "
+            "card (/practice show)."
+        )
     ]
 
 
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        (lambda table: [row[1:] for row in table], "The column “Action” is missing"),
-        (lambda table: [*table, ["A-99", "x"]], "I know no “A-99” that you may read"),
-        (lambda table: [*table, ["A-5", "x"]], "A-5 is there twice"),
+        (lambda table: [row[1:] for row in table], "The “Action” column is missing"),
+        (lambda table: [*table, ["A-99", "x"]], "“A-99”, or you don't have access"),
+        (lambda table: [*table, ["A-5", "x"]], "A-5 appears twice"),
     ],
 )
 def test_what_is_no_such_table_gets_one_sentence(change, said):

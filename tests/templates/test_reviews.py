@@ -145,7 +145,7 @@ def test_what_went_is_struck_through_and_what_came_is_bold():
     view = compared("The nurse comes weekly.", "The nurse comes daily.")
 
     assert texts_of(view) == [
-        ("What is done?\n", ("italic",)),
+        ("Description\n", ("italic",)),
         ("The nurse comes ", ()),
         ("weekly. ", ("strike",)),
         ("daily.", ("bold",)),
@@ -183,8 +183,8 @@ def test_pages_of_changes_lead_to_each_other():
         last = view.to_dict()["blocks"][-1]
         return [element["text"]["text"] for element in last["elements"]]
 
-    assert buttons(0) == ["Later"]
-    assert buttons(changes.PAGE) == ["Earlier"]
+    assert buttons(0) == ["Next"]
+    assert buttons(changes.PAGE) == ["Previous"]
 
 
 @pytest.mark.parametrize(
@@ -201,7 +201,7 @@ def test_a_version_may_be_named(typed, expected):
 
 @pytest.mark.parametrize("typed", ["P-7 two", "P-7 -1", "P-7 ١", "P-7 9999999"])
 def test_a_version_is_a_number(typed):
-    with pytest.raises(Exception, match="Name a version by its number"):
+    with pytest.raises(Exception, match="Enter the version as a number"):
         changes.read_words(typed)
 
 
@@ -279,7 +279,7 @@ def test_every_field_that_can_be_remarked_on_has_a_hint_that_says_it():
                 hints[block["block_id"]] = block["hint"]["text"]
 
     for name in REMARKABLE:
-        assert hints[name] == f"A reviewer asks: About {name}."
+        assert hints[name] == f"Reviewer's comment: About {name}."
 
 
 @pytest.mark.parametrize(

@@ -48,7 +48,7 @@ def test_setup_asks_for_a_name_and_a_purpose_and_shows_the_privacy_notice():
     inputs = [each for each in body["blocks"] if each["type"] == "input"]
     asked = {each["block_id"]: each["optional"] for each in inputs}
     assert asked == {"name": False, "objectives": True}
-    assert "Your data in this group" in str(body)
+    assert "*Your data:*" in str(body)
 
 
 @pytest.mark.parametrize("step", range(1, len(STEPS) + 1))
@@ -73,7 +73,7 @@ def test_the_longest_settings_are_shown_without_ringing_anybody():
 def test_a_heading_without_a_day_has_no_signs_left_over():
     body = shown(sigs.overview(LONGEST))
 
-    assert "*What it is for:* " in str(body)
+    assert "*Objectives:* " in str(body)
 
 
 def test_what_somebody_typed_too_late_is_shown_beside_what_holds():
@@ -84,14 +84,14 @@ def test_what_somebody_typed_too_late_is_shown_beside_what_holds():
 
     assert "Theirs" in str(body)
     assert "Mine &amp; &lt;" in str(body)
-    assert "What you typed" in str(body)
-    assert "Change" in str(body)
+    assert "Your entries" in str(body)
+    assert "Edit" in str(body)
 
 
 def test_whoever_typed_the_same_is_not_shown_it_twice():
     sig = Sig(name="Same", channel_id="C1")
 
-    assert "What you typed" not in str(
+    assert "Your entries" not in str(
         shown(sigs.taken(sig, typed_of(sig), may_change=False))
     )
 

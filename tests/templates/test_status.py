@@ -67,11 +67,14 @@ def test_the_status_of_the_sample_group_is_as_it_was_approved(sqlite_database, r
 
 
 def test_an_empty_group_hears_what_to_do_first():
-    text = said(a_status(leaders=ForLeaders(delivery=Delivery())))
+    status = a_status(leaders=ForLeaders(delivery=Delivery()))
+    text = said(status)
 
-    assert text.count(views._DO) == 4
-    assert "Share the first one: `/practice`" in text
-    assert "All messages of the last 30 days arrived in time." in text
+    assert text.count(views._DO) == 2
+    shown = str(views.screen(status).content())
+    assert "Schedule a meeting" in shown
+    assert "Share a practice" in shown
+    assert "All messages in the last 30 days were delivered on time." in text
 
 
 def test_the_worst_group_still_fits_into_one_message():
@@ -115,17 +118,17 @@ def test_the_worst_group_still_fits_into_one_message():
 def test_an_archived_channel_is_said_first():
     text = said(a_status(sig=Sig(name="Group", state=SigState.ARCHIVED)))
 
-    assert "archived or gone, or I am no longer in it" in text.splitlines()[1]
+    assert "archived or deleted, or I'm no longer in it" in text.splitlines()[1]
     assert "`/sig setup`" in text.splitlines()[2]
 
 
 @pytest.mark.parametrize(
     ("number", "advice"),
     [
-        (4, "Invite more to the channel"),
+        (4, "Invite more people to the channel"),
         (5, None),
         (10, None),
-        (11, "More than planned. Is that right? `/sig setup` changes it."),
+        (11, "That's more than expected. You can change the range with `/sig setup`."),
     ],
 )
 def test_the_number_of_clusters_is_compared_with_what_is_expected(number, advice):
@@ -136,7 +139,7 @@ def test_the_number_of_clusters_is_compared_with_what_is_expected(number, advice
     assert f"*Clusters:* {number} (5 to 10 expected)." in text
     if advice is None:
         assert "Invite more" not in text
-        assert "More than planned" not in text
+        assert "more than expected" not in text
     else:
         assert advice in text
 

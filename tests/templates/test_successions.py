@@ -196,6 +196,6 @@ def test_the_list_pages_and_offers_undo_only_where_it_is_possible():
     buttons = [each["value"] for each in blocks[-1]["elements"]]
     assert buttons == ["3:0", "3:16"]
     assert (
-        "Nothing has become"
+        "No clusters have been merged"
         in views.listing(Page(items=(), offset=0, total=0), sig_id=3).text
     )

@@ -264,7 +264,7 @@ def test_a_tracked_move_is_one_suggestion(word, markdown):
 
     assert "Middle.\n\nMore.\n\nMoved." in body(found)
     (note,) = found.notes
-    assert (note.before, note.said) == ("Moved.", "Move this after: The start.")
+    assert (note.before, note.said) == ("Moved.", "Move this to after: The start.")
 
 
 def test_a_comment_on_an_empty_paragraph_is_kept(written, markdown):
