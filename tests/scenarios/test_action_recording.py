@@ -8,7 +8,7 @@ from storage.tables import ActionItemRow
 
 from scenarios_forms import fill, seen, typed_in
 
-ASKED = "Is that right?"
+ASKED = "Is this right?"
 # Everybody writes years here that are to come.
 pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 
@@ -40,18 +40,18 @@ def test_what_was_understood_is_saved_once(slack, convenor, people):
     member = people[0]
     shown = preview(slack, member, "@other and @member send it by 3 December 2027")
     assert stored(convenor) == []
-    for words in ("<@UOTHER>, helped by <@UMEMBER>", "Friday 3 December 2027"):
+    for words in ("<@UOTHER>, with <@UMEMBER>", "Friday 3 December 2027"):
         assert words in shown.text
-    assert labels(shown) == ["Save", "Change…", "Discard"]
+    assert labels(shown) == ["Save", "Edit", "Discard"]
 
     member.press(shown, "Save")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Recorded as *A-1*"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
 
     assert "Friday 3 December 2027" in posted(slack, member, "*A-1* send it").text
     again = preview(slack, member, "start the survey by 3 December 2027")
-    assert "*What:* start the survey" in again.text
+    assert "*Action:* start the survey" in again.text
     member.press(again, "Discard")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Nothing was recorded"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Nothing was saved"))
     assert len(stored(convenor)) == 1
     assert slack.complaints == []
 
@@ -63,17 +63,17 @@ def test_a_date_that_reads_two_ways_is_a_choice(slack, convenor, people):
         "Save, due Thursday 4 March 2027",
         "Save, due Saturday 3 April 2027",
         "Save, no date",
-        "Change…",
+        "Edit",
         "Discard",
     ]
-    member.press(shown, "Change…")
+    member.press(shown, "Edit")
     form = in_form(slack, member)
     assert typed_in(form, "title") == "send the figures by 03/04/2027"
-    assert "could not tell it from “by 03/04/2027”" in str(form["blocks"][0])
+    assert "work it out from “by 03/04/2027”" in str(form["blocks"][0])
     member.close_view()
 
     member.press(shown, "Save, due Saturday 3 April 2027")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Recorded as *A-1*"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
 
     (action,) = stored(convenor)
     assert (action.title, f"{action.due_on}") == ("send the figures", "2027-04-03")
@@ -82,13 +82,13 @@ def test_a_date_that_reads_two_ways_is_a_choice(slack, convenor, people):
 def test_an_owner_who_is_not_in_the_group_is_told(slack, convenor, people):
     member = people[0]
     shown = preview(slack, member, "@newcomer send the list")
-    assert "<@UNEW> is not in the group" in shown.text
+    assert "<@UNEW> isn't in the group" in shown.text
     assert labels(shown)[0] == "Save without an owner"
 
-    member.press(shown, "Change…")
+    member.press(shown, "Edit")
     assert typed_in(in_form(slack, member), "title") == "send the list"
     refused = member.submit()
-    assert "is not in the group" in refused.errors["owner"]
+    assert "isn't in the group" in refused.errors["owner"]
     fill(slack, member, {"owner": "UOTHER", "cluster": "ee"})
     assert "one owner" in member.submit().errors["cluster"]
     fill(slack, member, {"owner": None})
@@ -96,7 +96,7 @@ def test_an_owner_who_is_not_in_the_group_is_told(slack, convenor, people):
     slack.wait_until(lambda: in_channel(member, "Tallinn Health Cluster"))
 
     member.press(shown, "Save without an owner")
-    slack.wait_until(lambda: seen(member, CHANNEL, "recorded already"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "already been saved"))
     assert len(stored(convenor)) == 1
 
 
@@ -104,7 +104,7 @@ def test_a_line_without_text_opens_the_form(slack, convenor, people):
     member = people[0]
     assert member.command("/action", "@other", channel=CHANNEL).ok
     form = in_form(slack, member)
-    assert "I do not know yet what is to be done" in str(form["blocks"][0])
+    assert "Please describe what needs to be done" in str(form["blocks"][0])
     fill(
         slack,
         member,
@@ -116,7 +116,7 @@ def test_a_line_without_text_opens_the_form(slack, convenor, people):
             "meeting": "none",
         },
     )
-    assert "is over" in member.submit().errors["due_on"]
+    assert "has passed" in member.submit().errors["due_on"]
     assert typed_in(member.view, "title") == "Book a room"
     fill(slack, member, {"due_on": "2099-11-15"})
     assert member.submit().errors == {}

@@ -96,7 +96,7 @@ def test_whoever_presses_done_again_hears_that_it_is_done(
 
     member.press(reminder, "Done")
 
-    slack.wait_until(lambda: told(member, "is done already"))
+    slack.wait_until(lambda: told(member, "has already been marked as done"))
     assert slack.complaints == []
 
 
@@ -125,16 +125,16 @@ def test_the_summary_is_stopped_and_wanted_again(slack, convenor, clock, member)
     live(convenor, clock, START + timedelta(days=5))
     (summary,) = told(member, "This week")
 
-    member.press(summary, "Stop these")
-    slack.wait_until(lambda: told(member, "You get no weekly summary"))
+    member.press(summary, "Turn off digest")
+    slack.wait_until(lambda: told(member, "Your weekly digest for"))
     live(convenor, clock, START + timedelta(days=12))
     assert len(told(member, "This week")) == 1
 
     assert member.command("/action", "reminders", channel=CHANNEL).ok
-    slack.wait_until(lambda: said_in_channel(member, "You get no weekly summary"))
-    (answer,) = said_in_channel(member, "You get no weekly summary")
-    member.press(answer, "Send them again")
-    slack.wait_until(lambda: said_in_channel(member, "On Monday mornings"))
+    slack.wait_until(lambda: said_in_channel(member, "Your weekly digest for"))
+    (answer,) = said_in_channel(member, "Your weekly digest for")
+    member.press(answer, "Turn on digest")
+    slack.wait_until(lambda: said_in_channel(member, "on Monday mornings"))
     live(convenor, clock, START + timedelta(days=20))
     assert len(told(member, "This week")) == 2
     assert slack.complaints == []
@@ -153,7 +153,7 @@ def test_the_channel_reads_what_is_open_the_day_before_the_meeting(
     live(convenor, clock, START + timedelta(days=8))
 
     (reminder,) = [m for m in member.messages(CHANNEL) if "*Reminder:*" in m.text]
-    assert "*Open actions:* 1 (1 past the due date)." in reminder.text
+    assert "*Open actions:* 1 (1 overdue)." in reminder.text
     assert FIRST in reminder.text
     assert "UMEMBER" not in str(reminder.blocks)
     assert slack.complaints == []

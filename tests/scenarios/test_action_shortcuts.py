@@ -38,12 +38,12 @@ def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, TEXT)
 
-    view = choose(slack, member, message, "What is to be done")
+    view = choose(slack, member, message, "'text': 'Action'")
     assert typed_in(view, "title") == "send the figures to Riga"
     assert "The ministry waits" in typed_in(view, "detail")
     assert member.submit().errors == {}
     slack.wait_until(lambda: stored(convenor))
-    again = choose(slack, other, message, "is *A-1* already")
+    again = choose(slack, other, message, "already been saved as *A-1*")
 
     (row,) = stored(convenor)
     assert row.permalink.endswith(f"/archives/CSIG/p{message.ts.replace('.', '')}")
@@ -60,7 +60,7 @@ def test_what_a_message_says_of_a_due_date_stands_in_the_form(slack, convenor, p
     member, other, *_ = people
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
-    view = choose(slack, member, message, "was read as the due date")
+    view = choose(slack, member, message, "” as the due date")
     assert typed_in(view, "title") == "Please send the figures"
     assert "2026-11-27" in str(view["blocks"])
     assert typed_in(view, "detail") == "Please send the figures by Friday"
@@ -80,7 +80,7 @@ def test_todays_own_name_may_mean_either_day_and_is_asked_about(
     member, other, *_ = people
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
-    view = choose(slack, member, message, "choose it below")
+    view = choose(slack, member, message, "select it below")
     assert typed_in(view, "title") == "Please send the figures by Friday"
     fill(slack, member, {"due_on": "2026-12-25", "title": "Please send the figures"})
     assert member.submit().errors == {}
@@ -97,7 +97,7 @@ def test_a_date_that_reads_two_ways_is_asked_about_and_not_guessed(
     member, other, *_ = people
     message = other.say(CHANNEL, "Ask @member for the list by 03/04")
 
-    view = choose(slack, member, message, "choose it below")
+    view = choose(slack, member, message, "select it below")
     assert typed_in(view, "title") == "Ask @member for the list by 03/04"
     assert "initial_date" not in str(view["blocks"])
     assert member.submit().errors == {}
@@ -115,7 +115,7 @@ def test_a_message_of_a_channel_without_the_bot_keeps_its_text(slack, convenor, 
     )
     message = member.say("CSECRET", "Find a room")
 
-    choose(slack, member, message, "I am not in that channel")
+    choose(slack, member, message, "not in that channel")
     assert member.submit().errors == {}
     slack.wait_until(lambda: stored(convenor))
 
@@ -129,7 +129,7 @@ def test_a_message_that_was_deleted_meanwhile_saves_nothing(slack, convenor, peo
     message = other.say(CHANNEL, TEXT)
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
 
-    choose(slack, member, message, "is not there any more")
+    choose(slack, member, message, "no longer exists")
 
     assert stored(convenor) == []
 
@@ -140,7 +140,7 @@ def test_a_message_that_only_names_somebody_asks_what_is_to_be_done(
     member, other, *_ = people
     message = other.say(CHANNEL, "@member")
 
-    view = choose(slack, member, message, "This message only names somebody")
+    view = choose(slack, member, message, "This message only mentions a person")
 
     assert not typed_in(view, "title")
     fill(slack, member, {"title": "Book the room"})
@@ -160,7 +160,7 @@ def test_whoever_is_in_two_groups_says_which_one(slack, convenor, people):
     choose(slack, member, message, "Which group is it for?")
     fill(slack, member, {"group": "Second group"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: "What is to be done" in str(member.view))
+    slack.wait_until(lambda: "'text': 'Action'" in str(member.view))
     assert typed_in(member.view, "detail") == "Find a room by 19 February 2031"
     assert member.submit().errors == {}
     slack.wait_until(lambda: stored(convenor))

@@ -46,15 +46,15 @@ def told(person, words):
 
 def act(slack, person, line):
     """Record an action item by a line."""
-    shown = say(slack, person, "/action", line, "Is that right?")
-    before = len(seen(person, CHANNEL, "Recorded as"))
+    shown = say(slack, person, "/action", line, "Is this right?")
+    before = len(seen(person, CHANNEL, "Saved as"))
     person.press(shown, "Save")
-    slack.wait_until(lambda: len(seen(person, CHANNEL, "Recorded as")) > before)
+    slack.wait_until(lambda: len(seen(person, CHANNEL, "Saved as")) > before)
 
 
 def test_from_the_meeting_to_the_next_meeting(slack, convenor, clock, people):
     member, other, chair, meeting = people
-    say(slack, chair, "/meeting", "start", "Its thread is in the channel")
+    say(slack, chair, "/meeting", "start", "I've opened a thread in the channel")
     mark_present(convenor, meeting)
     assert chair.command("/decision", "We ask the ministry.", channel=CHANNEL).ok
     slack.wait_until(lambda: chair.view is not None)
@@ -64,12 +64,12 @@ def test_from_the_meeting_to_the_next_meeting(slack, convenor, clock, people):
     message = other.say(CHANNEL, "@member write the letter")
 
     assert member.message_shortcut("save_as_action", CHANNEL, message.ts).ok
-    slack.wait_until(lambda: "What is to be done" in str(member.view))
+    slack.wait_until(lambda: "'text': 'Action'" in str(member.view))
     member.fill({"due_on": str(DUE)})
     assert member.submit().errors == {}
     posted(slack, member, "write the letter")
-    say(slack, member, "/action", "link A-1 D-1", "A-1 belongs to M-1, D-1")
-    say(slack, chair, "/meeting", "end", "is over")
+    say(slack, member, "/action", "link A-1 D-1", "A-1 is now linked to M-1, D-1")
+    say(slack, chair, "/meeting", "end", "has ended")
     the_reminder_takes_done(slack, convenor, clock, member)
     the_chain_is_shown_from_either_end(slack, member)
     the_next_meeting_hears_of_it(slack, convenor, clock, chair)
@@ -87,7 +87,7 @@ def the_reminder_takes_done(slack, convenor, clock, member):
 
 def the_chain_is_shown_from_either_end(slack, member):
     card = say(slack, member, "/action", "show A-1", "A-1 (done")
-    for words in ("From meeting *M-1*", "By decision *D-1*", "this message"):
+    for words in ("From meeting *M-1*", "Decision *D-1*", "this message"):
         assert words in str(card.blocks)
     decision = say(slack, member, "/decision", "show D-1", "D-1 (adopted)")
     assert "*A-1* write the letter" in str(decision.blocks)
@@ -102,9 +102,9 @@ def the_next_meeting_hears_of_it(slack, convenor, clock, chair):
         sig = sigs.by_channel(session, TEAM, CHANNEL)
     a_planned_meeting(convenor.deps.db, sig.id, clock.moment)
     agenda = say(slack, chair, "/meeting", "agenda M-2", "Review of actions")
-    assert "Done since the last meeting" in str(agenda.blocks)
-    say(slack, chair, "/meeting", "start M-2", "Its thread is in the channel")
-    say(slack, chair, "/meeting", "end M-2", "is over")
+    assert "Completed since the last meeting" in str(agenda.blocks)
+    say(slack, chair, "/meeting", "start M-2", "I've opened a thread in the channel")
+    say(slack, chair, "/meeting", "end M-2", "has ended")
     skeleton = posted(slack, chair, "recorded so far")
     assert "*A-1* write the letter" in str(skeleton.blocks)
     a_planned_meeting(
@@ -118,25 +118,45 @@ def test_every_step_by_word_and_by_button(slack, convenor, people):
     member, other, chair, _ = people
     act(slack, member, "@member write the letter by 3 December 2026")
 
-    say(slack, member, "/action", "start A-1", "A-1 is in progress")
-    say(slack, member, "/action", "block A-1 No data yet", "A-1 is blocked")
-    slack.wait_until(lambda: told(chair, "cannot go on with *A-1*: No data yet"))
+    say(slack, member, "/action", "start A-1", "A-1 is now in progress")
+    say(
+        slack,
+        member,
+        "/action",
+        "block A-1 No data yet",
+        "A-1 has been marked as blocked",
+    )
+    slack.wait_until(lambda: told(chair, "marked *A-1* as blocked: No data yet"))
     card = say(slack, member, "/action", "show A-1", "A-1 (blocked)")
     member.press(card, "Unblock")
     slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is open again"))
-    say(slack, member, "/action", "due A-1 10 December 2026", "A-1 is due 10 Dec")
-    say(slack, member, "/action", "snooze A-1 1 December 2026", "No reminder of A-1")
-    say(slack, member, "/action", "snooze A-1 24 December 2026", "cannot wait until")
+    say(slack, member, "/action", "due A-1 10 December 2026", "A-1 is now due 10 Dec")
+    say(
+        slack,
+        member,
+        "/action",
+        "snooze A-1 1 December 2026",
+        "Reminders for A-1 are snoozed",
+    )
+    say(
+        slack,
+        member,
+        "/action",
+        "snooze A-1 24 December 2026",
+        "can't be snoozed until",
+    )
     say(slack, other, "/action", "done A-1", "A-1 belongs to")
     done = say(slack, chair, "/action", "done A-1 https://example.org/x", "is done.")
-    slack.wait_until(lambda: told(member, "has done *A-1*"))
-    say(slack, member, "/action", "done A-1", "is done already, as <@UCHAIR> said")
+    slack.wait_until(lambda: told(member, "marked *A-1* as done"))
+    say(
+        slack, member, "/action", "done A-1", "already been marked as done by <@UCHAIR>"
+    )
     chair.press(done, "Undo")
     slack.wait_until(lambda: seen(chair, CHANNEL, "A-1 is open again"))
-    say(slack, member, "/action", "cancel A-1 Not needed", "A-1 is cancelled")
+    say(slack, member, "/action", "cancel A-1 Not needed", "A-1 has been cancelled")
     say(slack, member, "/action", "reopen A-1", "A-1 is open again")
-    say(slack, member, "/action", "assign A-1 @other", "belongs to <@UOTHER> now")
-    slack.wait_until(lambda: told(other, "has given you *A-1*"))
+    say(slack, member, "/action", "assign A-1 @other", "is now assigned to <@UOTHER>")
+    slack.wait_until(lambda: told(other, "assigned *A-1* to you"))
     say(slack, member, "/action", "mine", "Your actions: none")
     shown = say(slack, other, "/action", "mine", "Your actions: 1")
     assert "write the letter" in str(shown.blocks)
@@ -151,11 +171,11 @@ def test_forms_keep_what_was_typed_and_say_what_is_wrong(slack, convenor, people
     member.press(card, "Snooze")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"until": "2026-12-20"})
-    assert "cannot wait until" in member.submit().errors["until"]
+    assert "can't be snoozed until" in member.submit().errors["until"]
     member.fill({"due": ["moves"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "It is due on that day"))
-    member.press(card, "Link")
+    slack.wait_until(lambda: seen(member, CHANNEL, "That's also its due date"))
+    member.press(card, "Edit links")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"decision": "D-9"})
     assert "no decision D-9" in member.submit().errors["decision"]
@@ -167,7 +187,7 @@ def test_forms_keep_what_was_typed_and_say_what_is_wrong(slack, convenor, people
     assert "not in the group" in member.submit().errors["owner"]
     member.fill({"owner": "UOTHER"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "belongs to <@UOTHER> now"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "is now assigned to <@UOTHER>"))
     assert slack.complaints == []
 
 
@@ -177,11 +197,11 @@ def test_what_nobody_has_is_flagged_and_taken(slack, convenor, people):
     listed = say(slack, other, "/action", "list", "Open actions: 1")
     assert ":warning: needs an owner" in str(listed.blocks)
 
-    other.press(listed, "Show")
+    other.press(listed, "View")
     slack.wait_until(lambda: seen(other, CHANNEL, "A-1 (open)"))
-    other.press(seen(other, CHANNEL, "A-1 (open)")[-1], "I do it")
+    other.press(seen(other, CHANNEL, "A-1 (open)")[-1], "Assign to me")
 
-    slack.wait_until(lambda: seen(other, CHANNEL, "A-1 is yours now"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "A-1 is now assigned to you"))
     assert slack.complaints == []
 
 
@@ -191,7 +211,7 @@ def test_two_hundred_actions_page_with_their_filter(slack, convenor, people):
 
     page = say(slack, member, "/action", "mine", "Your actions: 200")
     for first in (11, 21, 31):
-        member.press(page, "Later")
+        member.press(page, "Next")
         words = f"actions: 200*, {first} to {first + 9}"
         slack.wait_until(lambda words=words: seen(member, CHANNEL, words))
         (page,) = seen(member, CHANNEL, words)
@@ -205,6 +225,6 @@ def test_the_files_come_in_private(slack, convenor, people):
     act(slack, member, "@member =1+1 by 3 December 2026")
 
     say(slack, member, "/action", "export", "into your direct messages")
-    slack.wait_until(lambda: told(member, "as a table and as JSON, for you alone"))
+    slack.wait_until(lambda: told(member, "as CSV and JSON"))
 
     assert slack.complaints == []

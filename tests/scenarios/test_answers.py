@@ -19,7 +19,7 @@ def test_when_the_three_seconds_are_over_one_is_asked_to_try_again(slack, conven
     member = slack.person("UMEMBER")
 
     member.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Slack was slow"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Slack took too long"))
 
     assert member.view is None
 
@@ -29,10 +29,10 @@ def test_a_click_that_is_delivered_twice_opens_one_modal_and_no_complaint(
 ):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
     slack.faults.duplicate_next()
 
-    member.press(seen(member, CHANNEL, "was submitted")[0], "Read")
+    member.press(seen(member, CHANNEL, "has been submitted")[0], "Read")
     slack.wait_until(lambda: member.view is not None)
     slack.wait_until(lambda: any(c.error for c in slack.calls))
 
@@ -62,7 +62,7 @@ def test_a_list_turns_its_pages_in_place(slack, convenor):
     member.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "16 practices*, 1 to 10"))
 
-    member.press(seen(member, CHANNEL, "16 practices*, 1 to 10")[0], "Later")
+    member.press(seen(member, CHANNEL, "16 practices*, 1 to 10")[0], "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, "16 practices*, 11 to 16"))
 
     assert seen(member, CHANNEL, "1 to 10") == []
@@ -72,7 +72,7 @@ def test_a_long_practice_is_read_to_its_last_word(slack, convenor):
     member = slack.person("UMEMBER")
     long = {"description": "&" * 1490 + " finally"}
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
     member.command("/practice", "edit P-1", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
     member.fill(long)
@@ -81,7 +81,7 @@ def test_a_long_practice_is_read_to_its_last_word(slack, convenor):
 
     member.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "P-1 Remote"))
-    member.press(seen(member, CHANNEL, "P-1 Remote")[0], "Read all of it")
+    member.press(seen(member, CHANNEL, "P-1 Remote")[0], "Read in full")
     slack.wait_until(lambda: member.view is not None)
 
     assert "finally" not in str(seen(member, CHANNEL, "P-1 Remote")[0].blocks)

@@ -109,7 +109,7 @@ def group(convenor, postbox, port):
 @pytest.fixture
 def agreed(group):
     group.invite()
-    assert "You take part" in visit(group.link("agree"), do="send").text
+    assert "now subscribed" in visit(group.link("agree"), do="send").text
     return group
 
 
@@ -164,10 +164,10 @@ def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
 
     subjects = Counter(re.split("[:?]", each["Subject"])[0] for each in group.mails())
     assert subjects == {
-        "Do you want to take part by e-mail": 1,
-        "Which date suits you": 12,
+        "Would you like to take part by email": 1,
+        "Which dates suit you": 12,
         "Invitation": 12,
-        "Your week": 12,
+        "Your weekly digest": 12,
     }
     assert {each["To"] for each in group.mails()} == {ADDRESS}
     assert ADDRESS not in caplog.text
@@ -191,7 +191,7 @@ def test_a_practice_goes_from_the_call_to_the_reviewers(agreed, clock):
             choice = re.search(r'type="radio" name="text" value="(.*?)"', page.text)
             text = choice[1] if choice else "Two nurses and a telephone."
             page = visit(link, do="send", text=text, **page.hidden)
-    assert "may be printed" in page.text
+    assert "may be published" in page.text
     visit(link, do="send", **page.hidden)
 
     made = agreed.do(practices.find, number=1)
@@ -275,8 +275,8 @@ def test_a_guest_answers_sees_their_data_and_has_it_deleted(group):
         False,
     )
     assert "secret" not in str(stored)
-    assert "What goes" in visit(link, do="preview").text
-    assert "is deleted" in visit(link, do="erase").text
+    assert "What will be deleted" in visit(link, do="preview").text
+    assert "has been deleted" in visit(link, do="erase").text
 
     assert visit(link, do="erase").status == 410
     tick(group.bot)
@@ -287,9 +287,9 @@ def test_a_guest_answers_sees_their_data_and_has_it_deleted(group):
 def test_an_address_is_given_in_slack(group, slack, is_own):
     chair = slack.person("UCHAIR")
     chair.command("/sig", "mail", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "can come by e-mail"))
-    (shown,) = seen(chair, CHANNEL, "can come by e-mail")
-    chair.press(shown, "Send them to me" if is_own else "Add somebody without Slack")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "weekly digest by email"))
+    (shown,) = seen(chair, CHANNEL, "weekly digest by email")
+    chair.press(shown, "Subscribe" if is_own else "Add someone without Slack")
     slack.wait_until(lambda: chair.view)
     chair.fill({} if is_own else {"name": "Office", "cluster": group.cluster.key})
     chair.fill({"email": "office"})
@@ -299,8 +299,8 @@ def test_an_address_is_given_in_slack(group, slack, is_own):
 
     assert visit(group.link("agree")).status == 200
     chair.command("/sig", "mail", channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "can come by e-mail")) == 2)
-    chair.press(seen(chair, CHANNEL, "can come by e-mail")[-1], "Stop")
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "weekly digest by email")) == 2)
+    chair.press(seen(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails")
     wait_for(lambda: not (found := group.do(mailboxes.shown)).own and not found.others)
 
 
@@ -322,4 +322,4 @@ def test_the_doctor_opens_a_link(group, settings):
     wrong = settings.model_copy(update={"convenor_url": f"{settings.convenor_url}/no"})
 
     assert [each.advice for each in doctor._address(settings)] == [None]
-    assert "has to pass" in next(doctor._address(wrong)).advice
+    assert "must forward" in next(doctor._address(wrong)).advice

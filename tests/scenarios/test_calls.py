@@ -15,7 +15,7 @@ from scenarios_forms import seen
 
 CHANNEL = "CSIG"
 QUESTION = "What would help you most next year? <!channel>"
-ASKS = "The clusters are asked"
+ASKS = "Survey for all clusters"
 
 
 @pytest.fixture
@@ -69,7 +69,7 @@ def ask(slack, chair, one, text=QUESTION, until="2026-12-04"):
     return preview
 
 
-def private(person, words="asks your cluster"):
+def private(person, words="A question for your cluster"):
     return [m for m in person.direct_messages() if words in m.text]
 
 
@@ -98,7 +98,7 @@ def test_from_the_question_to_what_came_in(slack, convenor, clock, people):
     preview = ask(slack, chair, one)
     assert "Cluster ee: <@UMEMBER>" in preview
     assert "Cluster pt: <@UOTHER>" in preview
-    assert "nobody of:* Cluster fr" in preview
+    assert "no one to contact at:* Cluster fr" in preview
     assert "<!channel>" not in str(private(one)[0].blocks)
 
     answer(slack, one, "Money for pilots", name=["named"])
@@ -109,11 +109,11 @@ def test_from_the_question_to_what_came_in(slack, convenor, clock, people):
     clock.later(days=40)
     convenor.tick()
     slack.wait_until(lambda: files_of(one))
-    (result,) = posted(one, "What came in")
+    (result,) = posted(one, "Survey results")
     said = str(result.blocks)
     assert "*100 %* Money for pilots (Cluster ee: <@UMEMBER>, Cluster pt)" in said
     assert "UOTHER" not in said
-    shows(slack, one, "The time for answers is over")
+    shows(slack, one, "The survey is closed")
     assert len(posted(one)) == 1
     picture, table = files_of(one)
     assert picture.data.startswith(b"\x89PNG")
@@ -125,7 +125,7 @@ def test_one_press_says_that_there_is_nothing_this_time(slack, people):
     ask(slack, chair, one)
     question = private(one)[0]
 
-    one.press(question, "We have nothing this time")
+    one.press(question, "Nothing this time")
 
     shows(slack, one, "1 of 3 clusters answered")
     slack.wait_until(lambda: private(one, "nothing this time"))
@@ -137,26 +137,26 @@ def test_the_chair_ends_it_gives_more_time_and_takes_it_back(slack, people):
     answer(slack, one, "A partner")
     question = private(one)[0]
 
-    press(slack, chair, "End it now")
-    slack.wait_until(lambda: posted(one, "What came in"))
+    press(slack, chair, "Close survey")
+    slack.wait_until(lambda: posted(one, "Survey results"))
     one.press(question, "Answer")
-    slack.wait_until(lambda: private(one, "The time for answers is over"))
+    slack.wait_until(lambda: private(one, "The survey is closed"))
 
-    press(slack, chair, "Give more time", form=True)
+    press(slack, chair, "Extend deadline", form=True)
     chair.fill({"until": "2026-12-18"})
     assert chair.submit().errors == {}
     shows(slack, one, "until Friday, 18 December 2026")
 
-    press(slack, chair, "Take it back")
-    shows(slack, one, "This question was taken back")
+    press(slack, chair, "Withdraw survey")
+    shows(slack, one, "This survey has been withdrawn")
 
 
 def press(slack, chair, button, *, form=False):
     """Open the list of questions, the first of them, and press a button there."""
     assert chair.command("/sig", "ask list", channel=CHANNEL).ok
-    slack.wait_until(lambda: told(chair, "*1 question*"))
+    slack.wait_until(lambda: told(chair, "*1 survey*"))
     before = len(told(chair, "cluster", button))
-    chair.press(told(chair, "*1 question*")[-1], "Show")
+    chair.press(told(chair, "*1 survey*")[-1], "View")
     slack.wait_until(lambda: len(told(chair, "cluster", button)) > before)
     chair.press(told(chair, "cluster", button)[-1], button)
     if form:
@@ -173,7 +173,7 @@ def test_errors_stand_beside_the_fields_and_nothing_typed_is_lost(slack, people)
     open_form(slack, chair, "What next?")
     chair.fill({"until": "2026-11-21"})
     refused = chair.submit()
-    assert "choose a later one" in refused.errors["until"]
+    assert "allow at least one day" in refused.errors["until"]
     assert chair.view["callback_id"] == "call_new"
 
     chair.fill({"until": "2026-12-04"})
@@ -198,11 +198,11 @@ def test_practices_are_shared_from_the_private_message(slack, people):
     one.fill({"what": "Nurses call the patients at home", "where": "Tartu"})
     assert one.submit().errors == {}
     shows(slack, one, "1 of 3 clusters answered")
-    other.press(private(other)[0], "We have nothing this time")
+    other.press(private(other)[0], "Nothing this time")
     shows(slack, one, "2 of 3 clusters answered")
 
-    press(slack, chair, "End it now")
-    slack.wait_until(lambda: posted(one, "What came in"))
-    said = str(posted(one, "What came in")[0].blocks)
+    press(slack, chair, "Close survey")
+    slack.wait_until(lambda: posted(one, "Survey results"))
+    said = str(posted(one, "Survey results")[0].blocks)
     assert "*P-1* Nurses call the patients at home (Cluster ee)" in said
     assert "_Nothing this time:_ Cluster pt" in said

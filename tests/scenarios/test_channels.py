@@ -35,27 +35,27 @@ def admin(slack, convenor):
     space.add_channel(id=PRIVATE, members=["UADMIN"], private=True, bot_is_member=False)
     admin = an_admin(slack)
     set_up(slack, admin, HOME)
-    slack.wait_until(lambda: seen(admin, HOME, "now home of"))
+    slack.wait_until(lambda: seen(admin, HOME, "has been set up in this channel"))
     return admin
 
 
 def test_a_channel_is_greeted_once_with_what_to_do(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "I am Convenor"))
+    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
     slack.redeliver_last()
     slack.admin.remove_bot(NEW)
     slack.admin.invite_bot(NEW).wait()
     slack.admin.invite_bot(PRIVATE)
-    slack.wait_until(lambda: seen(admin, PRIVATE, "I am Convenor"))
+    slack.wait_until(lambda: seen(admin, PRIVATE, "I'm Convenor"))
 
     assert in_all(convenor, MessageKind.BOT_GREETING) == 2
     (greeting,) = texts(admin, NEW)
-    assert "an admin or owner of the workspace presses the button" in greeting
+    assert "A workspace admin or owner can start a group" in greeting
 
 
 def test_the_home_of_a_group_is_not_greeted(slack, convenor, admin):
     slack.admin.remove_bot(HOME)
-    slack.wait_until(lambda: told(admin, "I am no longer in the channel"))
+    slack.wait_until(lambda: told(admin, "I'm no longer in the channel"))
 
     slack.admin.invite_bot(HOME)
     slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
@@ -91,45 +91,47 @@ def test_who_joins_the_channel_of_a_group_is_greeted_once_and_alone(
 
 def test_archived_told_once_and_moved_to_another_channel(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "I am Convenor"))
+    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
 
     slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     slack.redeliver_last()
-    assert "type `/sig setup` in another channel" in told(admin, "was archived")[0]
+    assert "type `/sig setup` in another channel" in told(admin, "has been archived")[0]
 
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "Shall this channel be the home"))
-    (offer,) = seen(admin, NEW, "Shall this channel")
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    (offer,) = seen(admin, NEW, "like to move a group here")
     assert offer.ephemeral
-    admin.press(offer, "Move it here")
+    admin.press(offer, "Move here")
 
-    slack.wait_until(lambda: seen(admin, NEW, "with everything it has"))
-    slack.wait_until(lambda: seen(admin, NEW, "now home of Prevention SIG"))
+    slack.wait_until(lambda: seen(admin, NEW, "with all its data"))
+    slack.wait_until(lambda: seen(admin, NEW, "Prevention SIG has been set up"))
     assert home(convenor) == NEW
     assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
 
 
 def test_what_was_to_be_said_waits_until_the_channel_is_back(slack, convenor, admin):
     slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     say_again(convenor)
 
     convenor.tick()
     assert convenor.problems() == []
     slack.admin.unarchive(HOME)
     slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
-    slack.wait_until(lambda: len(seen(admin, HOME, "now home of")) == 2)
+    slack.wait_until(
+        lambda: len(seen(admin, HOME, "has been set up in this channel")) == 2
+    )
 
-    assert told(admin, "could not be delivered") == []
+    assert told(admin, "couldn't be delivered") == []
 
 
 @pytest.mark.parametrize(
     "way",
     [
-        ("delete", "was deleted", MessageKind.CHANNEL_DELETED),
+        ("delete", "has been deleted", MessageKind.CHANNEL_DELETED),
         ("remove_bot", "no longer in the channel", MessageKind.CHANNEL_LEFT),
-        ("archive", "was archived", MessageKind.CHANNEL_ARCHIVED),
+        ("archive", "has been archived", MessageKind.CHANNEL_ARCHIVED),
     ],
 )
 def test_however_the_channel_is_lost_those_who_lead_hear_once(
@@ -147,7 +149,7 @@ def test_however_the_channel_is_lost_those_who_lead_hear_once(
 
 def test_events_in_the_wrong_order_end_with_what_is_true(slack, convenor, admin):
     archived = slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     slack.admin.unarchive(HOME)
     slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
 
@@ -208,7 +210,7 @@ def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, ad
 
     assert "shared with another workspace" in str(admin.view)
     admin.submit()
-    slack.wait_until(lambda: seen(admin, "CSIG", "now home of"))
+    slack.wait_until(lambda: seen(admin, "CSIG", "has been set up in this channel"))
     assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 0
 
 
@@ -217,7 +219,7 @@ def test_while_slack_does_not_answer_the_event_itself_counts(slack, convenor, ad
 
     slack.admin.archive(HOME)
 
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
 
 
 def test_what_happened_while_the_bot_was_off_is_noticed_at_the_start(
@@ -228,7 +230,7 @@ def test_what_happened_while_the_bot_was_off_is_noticed_at_the_start(
 
     again = start()
 
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     assert state(again) is SigState.ARCHIVED
 
 
@@ -248,13 +250,13 @@ def test_a_lost_group_is_found_when_somebody_types_in_its_channel(
 def test_a_member_cannot_press_the_offer_of_another(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "Shall this channel"))
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
     slack.workspace.users["UADMIN"].is_admin = False
     demote(convenor)
 
-    admin.press(seen(admin, NEW, "Shall this channel")[0], "Move it here")
+    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
 
     slack.wait_until(lambda: seen(admin, NEW, "can move it"))
     assert home(convenor) == HOME
@@ -266,10 +268,10 @@ def test_a_group_of_the_settings_that_moved_stays_moved(slack, admin, settings, 
     slack.admin.invite_bot(NEW)
     bot = start(configured)
     slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "was archived"))
+    slack.wait_until(lambda: told(admin, "has been archived"))
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "Shall this channel"))
-    admin.press(seen(admin, NEW, "Shall this channel")[0], "Move it here")
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
     slack.wait_until(lambda: home(bot) == NEW)
     slack.workspace.channels[HOME].archived = False
     bot.close()

@@ -40,7 +40,7 @@ def test_the_doctor_is_content(environment):
     result = run("doctor")
 
     assert crosses(result.output) == []
-    assert "All in order. Start the bot with: convenor run" in result.output
+    assert "All checks passed. Start the bot with: convenor run" in result.output
     assert result.exit_code == 0
 
 
@@ -49,7 +49,7 @@ def test_a_new_database_is_no_fault(environment):
 
     result = run("doctor")
 
-    assert "✓ Database (convenor run brings it up to date)" in result.output
+    assert "✓ Database (convenor run will upgrade it)" in result.output
     assert result.exit_code == 0
 
 
@@ -59,7 +59,7 @@ def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
     result = run("doctor")
 
     ((_, advice),) = crosses(result.output)
-    assert advice == "The bot is not in #sig yet. Type /invite @Convenor there."
+    assert advice == "The bot isn't in #sig yet. Type /invite @Convenor there."
     assert result.exit_code == 1
 
 
@@ -67,14 +67,13 @@ def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
     ("name", "value", "found", "advice"),
     [
         ("SLACK_BOT_TOKEN", "xoxb-wrong", "Bot token", "invalid_auth"),
-        ("SLACK_API_URL", "http://127.0.0.1:9", "Bot token", "does not answer"),
         ("SLACK_APP_TOKEN", "xapp-wrong", "App-level token", "connections:write"),
         ("CONVENOR_CHANNEL", "CNOWHERE", "Channel CNOWHERE", "channel_not_found"),
         ("CONVENOR_CHAIRS", "UNOBODY", "Chair UNOBODY", "Copy member ID"),
         ("DATABASE_URL", "sqlite:////nowhere/x.db", "Database", "unable to open"),
         ("DATABASE_URL", "sqlite:///old.txt", "Database", "not a database"),
         ("PORT", "x", "Settings", "PORT"),
-        ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "cannot be written"),
+        ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "Can't write"),
     ],
 )
 def test_the_doctor_says_what_to_do(environment, name, value, found, advice):
@@ -88,15 +87,27 @@ def test_the_doctor_says_what_to_do(environment, name, value, found, advice):
     assert result.exit_code == 1
 
 
+def test_the_doctor_notices_that_slack_is_unreachable(environment):
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))  # reserved, but refuses connections
+        port = closed.getsockname()[1]
+        environment.setenv("SLACK_API_URL", f"http://127.0.0.1:{port}")
+
+        result = run("doctor")
+
+    assert "isn't responding" in dict(crosses(result.output))["Bot token"]
+    assert result.exit_code == 1
+
+
 @pytest.mark.parametrize(
     ("error", "advice"),
     [
-        ("account_inactive", "Install the app again"),
-        ("token_revoked", "Install the app again"),
-        ("token_expired", "Install the app again"),
+        ("account_inactive", "Reinstall the app"),
+        ("token_revoked", "Reinstall the app"),
+        ("token_expired", "Reinstall the app"),
         ("invalid_auth", "Copy the Bot User OAuth Token (xoxb-) again"),
-        ("accesslimited", "An admin of the workspace can tell more"),
-        ("an_unknown_reason", "An admin of the workspace can tell more"),
+        ("accesslimited", "Ask a workspace admin for details"),
+        ("an_unknown_reason", "Ask a workspace admin for details"),
         ("internal_error", "Try again in a minute"),
     ],
 )
@@ -106,7 +117,7 @@ def test_the_doctor_knows_what_is_wrong_with_a_token(environment, slack, error, 
     ((found, said),) = crosses(run("doctor").output)
 
     assert found == "Bot token"
-    assert said.startswith(f"Slack says {error}. ")
+    assert said.startswith(f"Slack returned {error}. ")
     assert advice in said
 
 
@@ -116,7 +127,7 @@ def test_the_doctor_says_how_to_set_up_a_group_in_slack(environment):
 
     result = run("doctor")
 
-    assert "types /sig setup in Slack" in result.output
+    assert "can type /sig setup in Slack" in result.output
     assert result.exit_code == 0
 
 
@@ -127,8 +138,8 @@ def test_the_doctor_names_each_missing_permission(environment, slack):
 
     (read, write) = sorted(crosses(result.output))
     assert (read[0], write[0]) == ("Permission files:read", "Permission files:write")
-    assert "the file fields of forms" in read[1]
-    assert "putting the white paper and calendar files into the channel" in write[1]
+    assert "file fields in forms" in read[1]
+    assert "uploading the white paper and calendar files to the channel" in write[1]
     assert "Permission im:write is off (optional" in result.output
 
 
@@ -165,7 +176,7 @@ def test_a_folder_that_cannot_be_written_is_named(environment, tmp_path):
 
     result = run("whitepaper", "draft", "--output", "file")
 
-    assert "file cannot be written" in result.output
+    assert "Can't write to file" in result.output
 
 
 def test_a_missing_setting_is_one_line(environment, capsys):
@@ -202,14 +213,14 @@ def test_the_doctor_notices_a_port_that_is_taken(environment):
         ("DATABASE_URL", "postgresql://me:a@b:hunter2@localhost/db", "write %40"),
         ("DATABASE_URL", "postgresql://me:a@hunter2?b@localhost/db", "write %40"),
         ("DATABASE_URL", "postgresql://me:a@hunter2=@localhost/db?a=b", "write %40"),
-        ("DATABASE_URL", "postgresql:///db?host=/none&password=hunter2", "prepared"),
-        ("DATABASE_URL", "sqlite://data/convenor.db", "Write sqlite:///"),
+        ("DATABASE_URL", "postgresql:///db?host=HERE&password=hunter2", "prepared"),
+        ("DATABASE_URL", "sqlite://data/convenor.db", "Use sqlite:///"),
     ],
 )
 def test_a_mistake_gets_one_line_without_the_secret(
     environment, command, name, value, hint
 ):
-    environment.setenv(name, value)
+    environment.setenv(name, value.replace("HERE", str(Path.cwd())))
     environment.setattr("logging.basicConfig", lambda **_: None)
 
     result = run(command)

@@ -23,9 +23,9 @@ PNG = b"\x89PNG\r\n\x1a\n"
 
 def accepted(slack, member, chair):
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
 
 def chair_of(convenor):
@@ -64,8 +64,8 @@ def drafted_with_charts(slack, convenor, chair):
 
 def ask(slack, person):
     person.command("/whitepaper", "coverage", channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, "What the paper covers today"))
-    return seen(person, CHANNEL, "What the paper covers today")[-1]
+    slack.wait_until(lambda: seen(person, CHANNEL, "Current coverage"))
+    return seen(person, CHANNEL, "Current coverage")[-1]
 
 
 def test_words_come_at_once_and_pictures_with_their_words_in_private(slack, convenor):
@@ -74,7 +74,7 @@ def test_words_come_at_once_and_pictures_with_their_words_in_private(slack, conv
 
     told = ask(slack, member)
     place = slack.workspace.direct_channel(member.id).id
-    slack.wait_until(lambda: seen(member, place, "as pictures"))
+    slack.wait_until(lambda: seen(member, place, "the coverage charts"))
     sent = files(member, place)
 
     assert told.ephemeral
@@ -122,7 +122,7 @@ def test_a_group_without_practices_hears_what_to_do(slack, convenor):
     told = ask(slack, member)
 
     assert "0 practices from 0 countries" in told.text
-    assert "There is nothing to draw yet" in told.text
+    assert "There's nothing to chart yet" in told.text
 
 
 def test_without_uploads_the_words_are_said_to_be_the_same(slack, convenor, caplog):
@@ -133,7 +133,7 @@ def test_without_uploads_the_words_are_said_to_be_the_same(slack, convenor, capl
     ask(slack, member)
     place = slack.workspace.direct_channel(member.id).id
 
-    slack.wait_until(lambda: seen(member, place, "I may not send files here"))
+    slack.wait_until(lambda: seen(member, place, "not allowed to upload files here"))
     assert "Files cannot be uploaded here" in caplog.text
 
 
@@ -169,13 +169,13 @@ def test_editors_correct_what_others_are_credited_with_and_members_do_not(
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     member.command("/whitepaper", "credit <@UCHAIR|chair>", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "can correct what others"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "can edit other people's credits"))
     chair.command("/whitepaper", "credit nobody", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I do not know this person"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I can't find that person"))
     chair.command("/whitepaper", "status", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "There is no edition"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "There are no editions"))
     member.command("/whitepaper", "status", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "There is no edition"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "There are no editions"))
     open_roles(slack, chair, "credit <@UMEMBER|member>")
     chair.fill({"roles": ["resources"]})
     assert chair.submit().errors == {}

@@ -33,7 +33,7 @@ def test_roles_that_somebody_else_changed_meanwhile_come_back_with_ones_own(
     )
 
     assert member.submit().errors == {}
-    assert "They are now: Resources." in str(member.view)
+    assert "changed these roles to: Resources." in str(member.view)
     assert "software" in str(member.view["blocks"][-1]["element"]["initial_options"])
     assert member.submit().errors == {}
 

@@ -8,9 +8,9 @@ from scenarios_forms import seen, share
 def accepted(slack, member, chair):
     """Let a member submit a practice and the chair accept it."""
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
 
 def ask(slack, person, text, answer):
@@ -26,11 +26,11 @@ def test_what_changed_is_told_with_the_draft_in_private_and_as_a_page(slack, con
     draft(slack, chair)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*What changed:* New: P-1."))
 
-    told = ask(slack, member, "diff", "From edition 0.1 to 0.2")
+    told = ask(slack, member, "diff", "Changes from edition 0.1 to 0.2")
     place = slack.workspace.direct_channel(member.id).id
     slack.wait_until(lambda: files(member, place))
     (page,) = files(member, place)
-    listed = ask(slack, member, "history", "The white paper so far")
+    listed = ask(slack, member, "history", "White paper history")
 
     assert told.ephemeral
     assert listed.ephemeral
@@ -46,27 +46,27 @@ def test_the_paper_is_published_with_its_citation_and_withdrawn(slack, convenor)
 
     question = ask(slack, chair, "publish", "*Publish edition 1.0?*")
     chair.press(question, "Publish anyway")
-    slack.wait_until(lambda: seen(member, CHANNEL, "is published:*"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been published:*"))
     slack.wait_until(lambda: "CITATION.cff" in {each.name for each in files(member)})
     chair.command("/whitepaper", "withdraw", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"reason": "A wrong figure."})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "is withdrawn.*"))
-    assert not seen(member, CHANNEL, "is withdrawn.*")[0].ephemeral
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been withdrawn.*"))
+    assert not seen(member, CHANNEL, "has been withdrawn.*")[0].ephemeral
     assert slack.complaints == []
 
 
 def test_the_status_tells_everybody_what_is_missing_and_what_is_next(slack, convenor):
     member = slack.person("UMEMBER")
 
-    post = ask(slack, member, "status", "There is no edition yet")
+    post = ask(slack, member, "status", "There are no editions yet")
 
     text = str(post.blocks)
     assert post.ephemeral
     assert "needs an owner" in text
-    assert "no accepted practice yet" in text
+    assert "no accepted practices yet" in text
 
 
 def test_a_member_cannot_publish(slack, convenor):

@@ -66,7 +66,10 @@ class Hand:
 
 def share_an_idea(hand):
     hand.press(hand.type("/sig", SCREEN), "Share a practice")
-    hand.send("is a new idea", **{"What do you do?": "Nurses call patients at home"})
+    hand.send(
+        "has been shared as an idea",
+        **{"What do you do?": "Nurses call patients at home"},
+    )
 
 
 def answer_a_poll(hand):
@@ -76,7 +79,7 @@ def answer_a_poll(hand):
 
 
 def say_yes_to_a_meeting(hand):
-    hand.press(hand.type("/sig", SCREEN), "Yes", "you come")
+    hand.press(hand.type("/sig", SCREEN), "Attending", "You're attending")
 
 
 def find_a_practice(hand):
@@ -94,19 +97,19 @@ def say_that_it_is_done(hand):
 def schedule_the_monthly_call(hand):
     hand.type("/meeting schedule")
     day = (system_clock() + timedelta(days=40)).date().isoformat()
-    hand.send(**{"Day (of a series, the first)": day, "Time": "11:00"})
+    hand.send(**{"Date (or first date of the series)": day, "Start time": "11:00"})
     hand.send("has been scheduled")
 
 
 def ask_for_a_date(hand):
     hand.type("/meeting poll")
-    hand.send("*Poll 2: Board*", **{"What is the meeting called?": "Board"})
+    hand.send("*Poll 2: Board*", **{"Title": "Board"})
 
 
 def call_for_practices(hand):
     hand.type("/sig ask practices about remote monitoring")
     hand.send()
-    hand.send("*The clusters are asked:*")
+    hand.send("*Survey for all clusters:*")
 
 
 def draft_the_paper(hand):

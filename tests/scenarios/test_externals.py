@@ -71,7 +71,7 @@ def come_in(slack, external, button):
     """Press a button of the invitation for the first time and read the notice."""
     external.press(external.direct_messages()[0], button)
     slack.wait_until(lambda: external.view is not None)
-    assert "Your data in this group" in str(external.view["blocks"])
+    assert "*Your data:*" in str(external.view["blocks"])
     assert "Which cluster" not in str(external.view["blocks"])
     assert external.submit().errors == {}
 
@@ -81,7 +81,9 @@ def test_an_external_of_another_workspace_is_invited_and_shares_a_practice(
 ):
     member, external = slack.person("UMEMBER"), slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is invited; I tell them"))
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "has been invited. I'll let them know")
+    )
     slack.wait_until(external.direct_messages)
     (told,) = external.direct_messages()
     assert "by *Estonia*: Advice on wards" in told.text
@@ -94,7 +96,7 @@ def test_an_external_of_another_workspace_is_invited_and_shares_a_practice(
     assert external.submit().errors == {}
     fill(slack, external, STEP_2)
     assert external.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
     with convenor.deps.db.read() as session:
         person = member_rows.find_person(session, "TOTHER", "USTRANGER")
@@ -120,7 +122,7 @@ def test_an_external_sees_nothing_that_is_for_members(slack, convenor):
         external.command("/practice", text, channel=CHANNEL)
     for text in ("members", "members show @member", "clusters", "networks", "status"):
         external.command("/sig", text, channel=CHANNEL)
-    external.press(seen(external, CHANNEL, "for members only")[0], "Read")
+    external.press(seen(external, CHANNEL, "(members only)")[0], "Read")
     slack.wait_until(lambda: len(seen(external, CHANNEL, "can see")) >= 3)
     external.command("/sig", "help", channel=CHANNEL)
     slack.wait_until(lambda: seen(external, CHANNEL, "/sig help"))
@@ -139,7 +141,7 @@ def test_who_may_not_share_is_not_offered_to(slack, convenor):
     assert "Share" not in str(told.blocks)
 
     external.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(external, CHANNEL, "invited externals can"))
+    slack.wait_until(lambda: seen(external, CHANNEL, "invited guests can"))
 
     assert external.view is None
 
@@ -151,7 +153,7 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
         slack, member, "UOTHER", expires_on="2031-01-01", meetings="every one"
     )
     assert set(outcome.errors) == {"person", "expires_on", "meetings"}
-    assert "in the group already" in outcome.errors["person"]
+    assert "already in the group" in outcome.errors["person"]
     fill(slack, member, {"expires_on": "2027-03-08", "meetings": "M-2"})
     typed = member.view["state"]["values"]["purpose"]["value"]["value"]
     assert typed == INVITATION["purpose"]
@@ -163,8 +165,8 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     slack.wait_until(guest.direct_messages)
     assert len(guest.direct_messages()) == 1
     member.command("/sig", "members show @guest", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "In the group since"))
-    member.press(seen(member, CHANNEL, "In the group since")[0], "Change")
+    slack.wait_until(lambda: seen(member, CHANNEL, "Joined on"))
+    member.press(seen(member, CHANNEL, "Joined on")[0], "Edit")
     slack.wait_until(lambda: member.view is not None)
     fill(slack, member, {"meetings": ""})
     assert member.submit().errors == {}
@@ -177,7 +179,7 @@ def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(external.direct_messages)
     come_in(slack, external, "My practices")
-    slack.wait_until(lambda: seen(external, CHANNEL, "no practices yet"))
+    slack.wait_until(lambda: seen(external, CHANNEL, "haven't shared any practices"))
     tick(convenor)
     assert member.direct_messages() == []
     convenor.close()
@@ -198,10 +200,12 @@ def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
 
     member.press(warning, "Extend by 6 months")
     member.press(warning, "Extend by 6 months")
-    words = "stays until 9 September 2027"
+    words = "extended until 9 September 2027"
     slack.wait_until(lambda: words in str(member.direct_messages()))
     external.press(external.direct_messages()[0], "My practices")
-    slack.wait_until(lambda: len(seen(external, CHANNEL, "no practices yet")) == 2)
+    slack.wait_until(
+        lambda: len(seen(external, CHANNEL, "haven't shared any practices")) == 2
+    )
     assert slack.complaints == []
 
 
@@ -214,7 +218,7 @@ def test_letting_it_end_needs_nothing_more(slack, start, clock):
     tick(convenor)
     slack.wait_until(member.direct_messages)
 
-    member.press(member.direct_messages()[0], "Let it end")
+    member.press(member.direct_messages()[0], "Let it expire")
     slack.wait_until(lambda: "by itself" in member.direct_messages()[0].text)
 
     assert "Extend" not in str(member.direct_messages()[0].blocks)

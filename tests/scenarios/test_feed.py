@@ -91,7 +91,7 @@ def test_a_calendar_program_follows_the_meetings(slack, bot, group):
         (each.starts_at, each.ends_at) for each in (first, second)
     ]
     assert addresses(other) == []
-    assert seen(member, CHANNEL, "Your calendar of")[-1].ephemeral
+    assert seen(member, CHANNEL, "Your calendar link for")[-1].ephemeral
 
     status, headers, body = ask(url, **{"If-None-Match": headers["ETag"]})
     assert (status, body) == (304, b"")
@@ -121,19 +121,19 @@ def test_only_the_newest_address_opens_a_calendar_until_it_is_switched_off(
     old, _ = subscribe(slack, member)
     assert_nothing_else_opens_one(environment["CONVENOR_URL"])
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "I keep no copy"))
-    message = seen(member, CHANNEL, "I keep no copy")[-1]
+    slack.wait_until(lambda: seen(member, CHANNEL, "I don't store it"))
+    message = seen(member, CHANNEL, "I don't store it")[-1]
     assert len(addresses(member)) == 1
 
-    assert member.press(message, "New address").ok
+    assert member.press(message, "New link").ok
     slack.wait_until(lambda: len(addresses(member)) == 2)
     new = addresses(member)[-1][0]
 
     assert ask(old)[0] == 404
     assert ask(new)[0] == 200
-    message = seen(member, CHANNEL, "Your calendar of")[-1]
-    assert member.press(message, "Switch off").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "is switched off"))
+    message = seen(member, CHANNEL, "Your calendar link for")[-1]
+    assert member.press(message, "Turn off").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been turned off"))
     assert ask(new)[0] == 404
     assert slack.complaints == []
 

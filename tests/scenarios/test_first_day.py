@@ -94,7 +94,9 @@ class Day:
         self.submit(person, "members_not_listed", {"name": name, "country": country})
 
     def join(self, person, name, country):
-        person.press(self.stage.message(person, "now home of"), "Start")
+        person.press(
+            self.stage.message(person, "has been set up in this channel"), "Start"
+        )
         self.add_cluster(person, name, country)
 
     def share_file(self, person, name, data, title):
@@ -185,7 +187,7 @@ def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
         day.share_file(person, name, make(title, places[title]), title)
     day.type(chair, "/whitepaper", "draft")
     waiting = day.stage.answer(chair, "5 practices waiting for your approval")
-    chair.press(waiting, "Accept and draft again")
+    chair.press(waiting, "Accept and update draft")
 
     paper = day.paper(*places)
     headings = [line for line in paper.splitlines() if line.startswith("#")]
@@ -213,19 +215,19 @@ def test_home_and_the_command_show_the_same_inbox(day):
     day.chair.press(home, "Confirm its vote")
     day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
     day.chair.press(day.chair.home, "Accept")
-    day.told(day.bruno, "was accepted")
+    day.told(day.bruno, "has been accepted")
 
 
 def test_the_chairs_own_correction_is_printed_without_a_further_step(day):
     day.share(day.bruno, "Cals after discharge")
-    day.chair.press(day.stage.message(day.chair, "was submitted"), "Accept")
-    day.told(day.bruno, "was accepted")
+    day.chair.press(day.stage.message(day.chair, "has been submitted"), "Accept")
+    day.told(day.bruno, "has been accepted")
 
     day.type(day.chair, "/practice", "edit P-1")
     day.submit(day.chair, "practice_step_1", {"title": "Calls after discharge"})
     day.submit(day.chair, "practice_step_2", {})
 
-    day.told(day.bruno, "An editor has changed", "will use the new text")
+    day.told(day.bruno, "An editor has updated", "will use the new text")
     day.type(day.chair, "/whitepaper", "draft")
     assert "Cals" not in day.paper("Calls after discharge")
 

@@ -47,7 +47,7 @@ def test_a_draft_is_one_message_and_its_check_sets_the_title(slack, convenor):
     thread = [each for each in chair.messages(CHANNEL) if each.thread_ts == message.ts]
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert [suffixes(each) for each in thread if each.ts != message.ts] == [["html"]]
-    assert not seen(chair, CHANNEL, "Assembling")
+    assert not seen(chair, CHANNEL, "Creating a draft")
 
     check = answer(slack, chair, "Editor's check")
     assert check.ephemeral
@@ -71,14 +71,16 @@ def test_the_summary_and_a_theme_are_written_from_their_composed_text(slack, con
     assert "This paper describes one practice from Estonia." in start
     save(chair, body=f"Care must travel. {start}")
     chair.command("/whitepaper", "edit theme-telehealth", channel=CHANNEL)
-    assert opened(slack, chair)["body"].startswith("The example on this theme")
+    assert opened(slack, chair)["body"].startswith(
+        "The practice presented under this theme"
+    )
     save(chair, body="Distance matters.")
 
     paper = draft(slack, chair)["html"]
     assert "Care must travel." in paper
     assert paper.count("This paper describes") == 1
     assert "Distance matters." in paper
-    assert "The example on this theme" not in paper
+    assert "The practice presented under this theme" not in paper
     assert slack.complaints == []
 
 
@@ -103,7 +105,7 @@ def test_a_sentence_becomes_a_recommendation_and_gets_its_evidence(slack, conven
     save(chair, evidence=["P-1"])
     chair.press(question, "Publish anyway")
 
-    message = answer(slack, member, "white paper is published")
+    message = answer(slack, member, "white paper has been published")
     paper = member.download(message.files[2]).decode()
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert "1 practice from 1 country, 1 recommendation" in message.text

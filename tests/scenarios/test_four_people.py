@@ -40,7 +40,7 @@ def save_half_and_come_back(slack, author):
     author.fill(STEP_1)
     author.fill({"title": "Half a title"})
     author.press(author.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(author.view))
+    slack.wait_until(lambda: "has been saved" in str(author.view))
     author.close_view()
     author.command("/practice", "mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(author, CHANNEL, "Your practices: 1"))
@@ -56,7 +56,7 @@ def send_it_as_new(slack, author):
     assert author.submit().errors == {}
     author.fill(STEP_2)
     assert author.submit().errors == {}
-    assert "This looks like *P-1*" in str(author.view["blocks"])
+    assert "This looks similar to *P-1*" in str(author.view["blocks"])
     assert f"“{KNOWN['title']}” (Cluster PT)" in str(author.view["blocks"])
     author.fill({"choice": "new"})
     assert author.submit().errors == {}
@@ -65,10 +65,10 @@ def send_it_as_new(slack, author):
 
 def resubmit(slack, author, evidence):
     """Open the form at the field that was asked about, and send the new text."""
-    author.press(told(author, "ask for a change")[0], "Change it")
+    author.press(told(author, "have requested changes")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
     field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
-    assert "A reviewer asks: Since when?" in field["hint"]["text"]
+    assert "Reviewer's comment: Since when?" in field["hint"]["text"]
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
 
@@ -78,7 +78,7 @@ def edit(slack, author, evidence):
     assert author.submit().errors == {}
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "will be printed until they are"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "earlier version until they're"))
 
 
 def compare(slack, person):
@@ -92,8 +92,8 @@ def compare(slack, person):
 def withdraw(slack, author):
     author.command("/practice", "withdraw P-2", channel=CHANNEL)
     slack.wait_until(lambda: seen(author, CHANNEL, "Withdraw *P-2*"))
-    author.press(seen(author, CHANNEL, "Withdraw *P-2*")[0], "Withdraw it")
-    slack.wait_until(lambda: seen(author, CHANNEL, "*P-2* is withdrawn"))
+    author.press(seen(author, CHANNEL, "Withdraw *P-2*")[0], "Withdraw")
+    slack.wait_until(lambda: seen(author, CHANNEL, "*P-2* has been withdrawn"))
 
 
 def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, people):
@@ -110,7 +110,7 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     review(
         slack, denmark, CHANGES, STEP_1["title"], remarks={"evidence": "Since when?"}
     )
-    slack.wait_until(lambda: told(author, "ask for a change"))
+    slack.wait_until(lambda: told(author, "have requested changes"))
     assert stored(convenor, 2).status is PracticeStatus.CHANGES_REQUESTED
     assert not told(author, "Denmark")  # who reviewed is not said
 
@@ -118,12 +118,14 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     assert stored(convenor, 2).status is PracticeStatus.SUBMITTED
     assert stored(convenor, 2).revision == 2
 
-    review(slack, denmark, ACCEPT, "has a new text")
-    slack.wait_until(lambda: told(denmark, "It waits for the others"))
+    review(slack, denmark, ACCEPT, "has been updated")
+    slack.wait_until(lambda: told(denmark, "waiting for the other reviews"))
     assert stored(convenor, 2).status is PracticeStatus.UNDER_REVIEW
-    review(slack, portugal, ACCEPT, "has a new text")
-    slack.wait_until(lambda: told(author, "was accepted as *good practice*"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, ") is accepted as a good practice"))
+    review(slack, portugal, ACCEPT, "has been updated")
+    slack.wait_until(lambda: told(author, "has been accepted as *good practice*"))
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, ") has been accepted as a good practice")
+    )
     assert stored(convenor, 2).status is PracticeStatus.ACCEPTED
     assert "412 checks in 2025, since" in printed(convenor)
 
@@ -139,5 +141,5 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     withdraw(slack, author)
     assert stored(convenor, 2).status is PracticeStatus.WITHDRAWN
     assert "412 checks" not in printed(convenor)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*P-2*  is withdrawn"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "*P-2*  has been withdrawn"))
     assert slack.complaints == []

@@ -108,7 +108,7 @@ def test_the_whole_form_still_notices_who_was_quicker(slack, convenor, chair):
     chair.fill({"duration": "30"})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: "while you typed" in str(chair.view))
+    slack.wait_until(lambda: "while you were editing" in str(chair.view))
     state = chair.view["state"]["values"]
     assert state["title"]["value"]["value"] == "Mine"
     assert state["duration"]["value"]["value"] == "30"
@@ -141,7 +141,7 @@ def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, cha
     assert "Kick-off, 2027-02-09, Riga" in str(view["blocks"][0])
     assert typed_in(chair, "title") != "Kick-off"
 
-    assert chair.press(view, "Take it back").ok
+    assert chair.press(view, "Restore draft").ok
     slack.wait_until(lambda: "place" in asked_in(chair.view))
 
     typed = [typed_in(chair, name) for name in ("title", "day", "place")]
@@ -152,7 +152,7 @@ def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, cha
     assert chair.submit().errors == {}
     posted(slack, chair, "has been scheduled")
     slack.wait_until(lambda: unsent(convenor) == [{}])
-    assert "closed this form" not in str(opened(slack, chair, "schedule"))
+    assert "an unsaved draft" not in str(opened(slack, chair, "schedule"))
 
 
 def unsent(convenor):
@@ -170,9 +170,9 @@ def test_what_is_typed_into_the_form_of_one_meeting_is_not_for_another(
     chair.close_view()
 
     other = opened(slack, chair, "move M-2")
-    assert "closed this form" not in str(other)
+    assert "an unsaved draft" not in str(other)
     chair.close_view()
-    assert "closed this form" in str(opened(slack, chair, "move M-1"))
+    assert "an unsaved draft" in str(opened(slack, chair, "move M-1"))
 
 
 def test_what_nobody_goes_on_with_is_deleted_after_a_month(slack, convenor, chair):

@@ -21,7 +21,7 @@ from storage.tables import DecisionRow, OutboxRow
 from groups import TEAM
 from scenarios_forms import fill, seen
 
-START = "Its thread is in the channel"
+START = "I've opened a thread in the channel"
 IN_FAVOUR, AGAINST = "In favour", "Against"
 
 
@@ -30,7 +30,7 @@ def people(slack, convenor):
     return seated(slack, convenor)
 
 
-def begin(slack, chair, words="has begun. Reply"):
+def begin(slack, chair, words="has started. To take notes"):
     say(slack, chair, "/meeting", "start", START)
     return posted(slack, chair, words)
 
@@ -49,9 +49,9 @@ def decide(slack, person, text, **values):
 
 def record(slack, person, line, words):
     """Record an action, and see that it was understood."""
-    preview = say(slack, person, "/action", line, "Is that right?")
+    preview = say(slack, person, "/action", line, "Is this right?")
     person.press(preview, "Save")
-    slack.wait_until(lambda: not seen(person, CHANNEL, "Is that right?"))
+    slack.wait_until(lambda: not seen(person, CHANNEL, "Is this right?"))
     slack.wait_until(lambda: seen(person, CHANNEL, words))
 
 
@@ -81,7 +81,13 @@ def test_from_the_start_to_approved_minutes(slack, convenor, people):
 def notes_go_into_the_thread(slack, people, head):
     """One by command, one by the button and about a point of the agenda."""
     member, other, *_ = people
-    say(slack, member, "/meeting", "note Estonia shows the figures.", "Noted")
+    say(
+        slack,
+        member,
+        "/meeting",
+        "note Estonia shows the figures.",
+        "Added to the notes",
+    )
     assert posted(slack, member, "Estonia shows the figures.").thread_ts == head.ts
     other.press(head, "Note")
     in_form(slack, other)
@@ -105,9 +111,9 @@ def decisions_are_made(slack, people, head):
     slack.wait_until(lambda: seen(other, CHANNEL, "has voted on D-2"))
     assert seen(other, CHANNEL, "has voted on D-2")[0].thread_ts == head.ts
     other.press(vote, IN_FAVOUR)
-    slack.wait_until(lambda: seen(other, CHANNEL, "had said *against*"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "changed from *against*"))
     slack.wait_until(lambda: in_channel(chair, "In favour (2)"))
-    chair.press(in_channel(chair, "In favour (2)")[-1], "Close the vote")
+    chair.press(in_channel(chair, "In favour (2)")[-1], "Close vote")
     slack.wait_until(lambda: in_channel(chair, "2 in favour, 0 against"))
 
 
@@ -118,7 +124,7 @@ def the_end_posts_the_skeleton(slack, people, head):
     assert "<@UOTHER>" in shown.text
     assert "19 February 2027" in shown.text
     record(slack, member, "find a room", "needs an owner")
-    say(slack, chair, "/meeting", "end", "is over")
+    say(slack, chair, "/meeting", "end", "has ended")
     skeleton = posted(slack, chair, "recorded so far")
     assert skeleton.thread_ts == head.ts
     for words in (
@@ -135,7 +141,7 @@ def corrections_come_in(slack, people):
     assert circulated.thread_ts is None
     member.press(circulated, "Looks right")
     slack.wait_until(lambda: in_channel(chair, "1 person says they look right"))
-    other.press(circulated, "Propose a correction")
+    other.press(circulated, "Suggest a correction")
     in_form(slack, other)
     fill(slack, other, {"text": "It was Latvia that showed the figures."})
     assert other.submit().errors == {}
@@ -146,11 +152,11 @@ def the_chair_approves(slack, chair):
     """Not before the correction is taken in and settled."""
     card = minutes(slack, chair)
     chair.press(card, "Approve")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "still open: 1"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "unresolved corrections (1)"))
     change(slack, chair, card, "Estonia shows", "## Notes\n\nLatvia shows the figures.")
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved as version 2"))
-    chair.press(card, "Settled")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Settled."))
+    chair.press(card, "Mark as resolved")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Marked as resolved."))
     chair.press(minutes(slack, chair), "Approve")
     slack.wait_until(lambda: seen(chair, CHANNEL, "approved and locked"))
     slack.wait_until(lambda: in_channel(chair, "Approved on"))
@@ -173,7 +179,7 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
     _, other, chair, _ = people
     promote(convenor, "UOTHER")
     begin(slack, chair)
-    say(slack, chair, "/meeting", "end", "is over")
+    say(slack, chair, "/meeting", "end", "has ended")
     cards = [minutes(slack, person) for person in (chair, other)]
     for person, card in zip((chair, other), cards, strict=True):
         person.press(card, "Edit")
@@ -189,7 +195,7 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
     other.submit()
 
     shown = str(other.view["blocks"])
-    assert "Somebody saved version 1 while you were writing" in shown
+    assert "Someone else saved version 1 while you were editing" in shown
     assert "By UCHAIR." in shown
     assert "By UOTHER." in shown
     assert other.submit().errors == {}
@@ -206,20 +212,20 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
 def test_minutes_as_files_and_as_a_canvas(slack, people):
     _, _, chair, _ = people
     begin(slack, chair)
-    say(slack, chair, "/meeting", "note <b>Bold</b> claims", "Noted")
+    say(slack, chair, "/meeting", "note <b>Bold</b> claims", "Added to the notes")
     card = minutes(slack, chair)
 
-    chair.press(card, "Files")
+    chair.press(card, "Download")
     slack.wait_until(lambda: files(slack) >= {".md", ".html"})
     slack.installation.scopes |= {"canvases:write"}
-    chair.press(card, "Canvas")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "are a canvas now"))
+    chair.press(card, "Create canvas")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I've created a canvas"))
     (canvas,) = slack.workspace.canvases.values()
     assert canvas["access"] == {"UCHAIR": "read"}
     assert canvas["markdown"].startswith("# Minutes of M-1")
     slack.installation.scopes -= {"canvases:write"}
-    chair.press(card, "Canvas")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "you get files instead"))
+    chair.press(card, "Create canvas")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "send you files instead"))
 
 
 def files(slack):
@@ -252,7 +258,7 @@ def test_a_written_procedure_ends_by_itself(slack, convenor, people):
         ends_on=f"{tomorrow}",
     )
     assert outcome.errors == {}
-    asked = posted(slack, member, "Written procedure until")
+    asked = posted(slack, member, "Voting closes")
     member.press(asked, IN_FAVOUR)
     slack.wait_until(lambda: seen(member, CHANNEL, "has voted on D-1"))
     other.press(asked, IN_FAVOUR)
@@ -261,10 +267,10 @@ def test_a_written_procedure_ends_by_itself(slack, convenor, people):
 
     convenor.deps.wake()
 
-    over = posted(slack, chair, "written procedure on D-1 is over")
+    over = posted(slack, chair, "written procedure on D-1 has closed")
     assert "2 in favour" in str(over.blocks)
     other.press(asked, AGAINST)
-    slack.wait_until(lambda: seen(other, CHANNEL, "The vote on D-1 is closed"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "Voting on D-1 has closed"))
 
 
 @pytest.mark.parametrize("user", ["UGUEST", "USTRANGER"])
@@ -275,9 +281,9 @@ def test_strangers_who_press_change_nothing(slack, people, user):
     vote = posted(slack, chair, "We go on.")
     intruder = slack.person(user)
 
-    for message, label in ((head, "End the meeting"), (vote, IN_FAVOUR)):
+    for message, label in ((head, "End meeting"), (vote, IN_FAVOUR)):
         intruder.press(message, label)
-    slack.wait_until(lambda: len(seen(intruder, CHANNEL, "chair of this")) > 1)
+    slack.wait_until(lambda: len(seen(intruder, CHANNEL, "need an invitation")) > 1)
 
     assert in_channel(chair, "recorded so far") == []
     assert in_channel(chair, "In favour (1)") == []
@@ -291,25 +297,25 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
         posted(slack, chair, text)
         assert number
 
-    say(slack, chair, "/decision", "supersede D-1 D-1", "cannot supersede itself")
-    say(slack, chair, "/decision", "supersede D-1 D-2", "D-2 takes the place of D-1")
+    say(slack, chair, "/decision", "supersede D-1 D-1", "can't supersede itself")
+    say(slack, chair, "/decision", "supersede D-1 D-2", "D-2 supersedes D-1")
     listed = say(slack, chair, "/decision", "list", "2 decisions")
     assert "→ D-2" in str(listed.blocks)
     shown = say(slack, chair, "/decision", "show d1", "D-1 (superseded)")
     assert "Superseded by D-2" in str(shown.blocks)
     slack.wait_until(lambda: in_channel(chair, "Superseded by D-2"))
-    say(slack, chair, "/decision", "D-9", "There is no decision D-9")
+    say(slack, chair, "/decision", "D-9", "There's no decision D-9")
 
 
 def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
     member, _, chair, _ = people
-    say(slack, chair, "/meeting", "end M-9", "There is no meeting M-9")
-    say(slack, member, "/meeting", "start", "The chair and the secretariat can start")
+    say(slack, chair, "/meeting", "end M-9", "find a meeting M-9")
+    say(slack, member, "/meeting", "start", "the chair and the secretariat can start")
     begin(slack, chair)
-    say(slack, chair, "/meeting", "start", "M-1 is running already")
-    say(slack, chair, "/meeting", "end", "is over")
-    say(slack, chair, "/meeting", "end M-1", "has ended already")
-    say(slack, member, "/meeting", "note One more.", "as added after the meeting")
+    say(slack, chair, "/meeting", "start", "M-1 is already in progress")
+    say(slack, chair, "/meeting", "end", "has ended")
+    say(slack, chair, "/meeting", "end M-1", "has already ended")
+    say(slack, member, "/meeting", "note One more.", "as a later addition")
 
 
 def promote(convenor, user):

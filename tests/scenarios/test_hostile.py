@@ -56,10 +56,10 @@ def test_hostile_text_reaches_nobody_as_markup(slack, convenor, entry, form):
     assert member.submit().errors == {}
     member.fill(STEP_2)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "show P-1", channel=CHANNEL)
     chair.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "waiting for acceptance"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "waiting for approval"))
 
     shown = "\n".join(
         text
@@ -187,4 +187,4 @@ def test_a_problem_with_a_button_is_shown_in_the_form(slack, convenor, settings)
     typed = member.view["state"]["values"]["title"]["value"]["value"]
     assert typed == "Typed with care"
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))

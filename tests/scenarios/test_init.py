@@ -38,7 +38,7 @@ def flags(slack):
 def test_two_pasted_tokens_are_enough_to_run(slack, init):
     result = init(typed=[f" {slack.bot_token} ", slack.app_token])
 
-    assert "All in order" in result.output
+    assert "All checks passed" in result.output
     assert "/sig setup" in result.output
     assert ENV.stat().st_mode & 0o777 == 0o600
     assert load().slack_bot_token.get_secret_value() == slack.bot_token

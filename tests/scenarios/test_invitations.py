@@ -105,7 +105,7 @@ def test_one_meeting_can_be_asked_for_by_name(slack, convenor):
     slack.wait_until(lambda: files(member.direct_messages()))
     assert member.command("/meeting", "calendar M-77", channel=CHANNEL).ok
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "There is no meeting M-77"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "find a meeting M-77"))
 
 
 def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, postbox):
@@ -121,10 +121,10 @@ def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, post
     group = group_of(convenor)
     meeting = group.schedule(days(group, 10))
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "Nobody is invited by e-mail"))
-    message = seen(member, CHANNEL, "Nobody is invited by e-mail")[-1]
+    slack.wait_until(lambda: seen(member, CHANNEL, "No one has been invited"))
+    message = seen(member, CHANNEL, "No one has been invited")[-1]
 
-    assert member.press(message, "Invite by e-mail").ok
+    assert member.press(message, "Invite by email").ok
     slack.wait_until(lambda: member.view is not None)
     form = {
         "email": "no address",
@@ -144,16 +144,16 @@ def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, post
     client = Client()
     client.take(part.get_payload(decode=True))
     assert client.shown == [meeting.starts_at]
-    slack.wait_until(lambda: seen(member, CHANNEL, "is invited. The meetings"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been invited. I'll email"))
 
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(member, CHANNEL, "*1 guest*"))
     listed = seen(member, CHANNEL, "*1 guest*")[-1]
-    assert member.press(listed, "End the invitation").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "I forgot their address"))
+    assert member.press(listed, "Remove guest").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "their email address deleted"))
     group.cancel(meeting)
     convenor.deps.wake()
-    slack.wait_until(lambda: seen(member, CHANNEL, "is cancelled"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been cancelled"))
     assert len(postbox.handler.mails) == 1
     assert slack.complaints == []
 
@@ -185,4 +185,4 @@ def test_without_a_mail_server_the_form_says_who_can_help(slack, convenor):
 
     assert chair.command("/meeting", "guests", channel=CHANNEL).ok
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "E-mail is switched off here"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Email isn't set up here"))

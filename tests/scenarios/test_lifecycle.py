@@ -100,7 +100,7 @@ def test_what_runs_when_it_is_stopped_is_finished_and_its_loudest_log_tells_no_t
     with process([script, "run"], environment, tmp_path) as bot:
         slack.wait_for_bot()
         share(slack, member, channel=CHANNEL)
-        slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+        slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
         open_form(slack, member, channel=CHANNEL)
         member.fill(ANOTHER)
         assert member.submit().errors == {}
@@ -144,13 +144,13 @@ def test_killed_between_commit_and_announcement_it_announces_once(
         assert member.submit().ok
         bot.send_signal(signal.SIGKILL)
         bot.wait()
-    assert seen(member, CHANNEL, "was submitted") == []
+    assert seen(member, CHANNEL, "has been submitted") == []
 
     slack.faults.clear()
     later = RunningClock(ahead=2 * LEASE)
     convenor = closing(composition.build(settings, clock=later))
     convenor.start()
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
     posted = [m for m in seen(member, CHANNEL, "P-1") if not m.ephemeral]
     assert len(posted) == 1
@@ -171,7 +171,7 @@ def test_a_token_that_slack_refuses_is_said_plainly(slack, settings, caplog, clo
 
     convenor.start()
 
-    said = "Slack refuses the token (invalid_auth). Run: convenor doctor"
+    said = "Slack rejected the token (invalid_auth). Run: convenor doctor"
     slack.wait_until(lambda: said in caplog.messages)
     assert convenor.problems() == ["Slack is not connected"]
 
@@ -199,7 +199,7 @@ def test_a_channel_that_is_not_there_moves_no_group(slack, settings, start, capl
 
     member.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "*1 practice*"))
-    assert "Channel CNOWHERE: Slack says channel_not_found" in caplog.text
+    assert "Channel CNOWHERE: Slack returned channel_not_found" in caplog.text
 
 
 def test_a_database_that_is_busy_at_the_start_is_waited_for(
@@ -246,7 +246,7 @@ def test_over_signed_http_it_serves_the_same(environment, tmp_path):
             assert echoed(url, "abc", secret="another") is None
             member = slack.person("UMEMBER")
             share(slack, member, channel=CHANNEL)
-            slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+            slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
             now = str(int(system_clock().timestamp()))
             assert post(url, "secret-body", timestamp=now) == 401
             for body in ("{", "payload=[]", "payload={", '{"team": 1, "user": 1}'):

@@ -56,17 +56,27 @@ def titles(db, sig, meeting):
 
 def test_a_member_proposes_and_the_chair_accepts(slack, db, sig, meeting, ask):
     member = form(slack, "UMEMBER", "agenda Licence of the paper")
-    told = send(slack, member, "your point is proposed", minutes="25", kind="decision")
+    told = send(
+        slack,
+        member,
+        "Your proposal has gone to the chair",
+        minutes="25",
+        kind="decision",
+    )
     assert (
         "Proposed: *Licence of the paper* — Decision, <@UMEMBER>, 25 min" in told.text
     )
-    assert "*0 of 90 minutes are planned.*" in told.text
+    assert "*0 of 90 minutes allocated.*" in told.text
 
     chair = slack.person("UCHAIR")
     slack.wait_until(chair.direct_messages)
-    (asked,) = [m for m in chair.direct_messages() if "A point is proposed" in m.text]
+    (asked,) = [
+        m
+        for m in chair.direct_messages()
+        if "An agenda item has been proposed" in m.text
+    ]
     assert "Licence of the paper" in asked.text
-    chair.press(asked, "Look at the agenda")
+    chair.press(asked, "Review agenda")
     shown = slack.wait_until(lambda: chair.direct_messages()[1:])[-1]
     chair.press(shown, "Accept")
     slack.wait_until(lambda: titles(db, sig, meeting) == ["Licence of the paper"])
@@ -82,14 +92,14 @@ def test_the_chair_puts_points_in_order_and_an_overrun_is_said(
 ):
     put(db, sig.id, meeting, "One", "Two", "Three", minutes=40)
     shown = ask("UCHAIR", "agenda", "*120 of 90 minutes")
-    assert "30 minutes more than the meeting has" in shown.text
+    assert "30 minutes over time" in shown.text
 
     (one, _, _) = read(db, sig.id, meeting).agenda
     down = {"block_id": f"agenda_{one.id}"}
-    press(slack, "UCHAIR", shown, "Down", "1. *Two*", **down)
+    press(slack, "UCHAIR", shown, "Move down", "1. *Two*", **down)
     assert titles(db, sig, meeting) == ["Two", "One", "Three"]
     # The same click once more is about an agenda that is gone.
-    press(slack, "UCHAIR", shown, "Down", "Somebody changed this meanwhile", **down)
+    press(slack, "UCHAIR", shown, "Move down", "your change wasn't applied", **down)
     assert titles(db, sig, meeting) == ["Two", "One", "Three"]
 
 
@@ -115,10 +125,10 @@ def test_a_form_moves_puts_off_and_withdraws(slack, db, sig, meeting, ask):
     assert titles(db, sig, meeting) == ["Third & first"]
     (carried,) = read(db, sig.id, later).agenda
     assert (carried.title, carried.carried_from_id) == ("One", one.id)
-    agenda = ask("UCHAIR", "agenda", "Put off to the next meeting: *One*")
+    agenda = ask("UCHAIR", "agenda", "Deferred to the next meeting: *One*")
     assert "Two" not in agenda.text
     following = ask("UCHAIR", "agenda M-2", "Agenda of M-2")
-    assert "1. *One* — Discussion, 10 min, goes on from the last" in following.text
+    assert "1. *One* — Discussion, 10 min, carried over from the last" in following.text
 
 
 def test_a_meeting_opens_with_what_is_open(slack, db, sig, meeting, ask):
@@ -145,7 +155,7 @@ def test_a_meeting_opens_with_what_is_open(slack, db, sig, meeting, ask):
 
     for words in (
         "*Approval of the minutes of M-2*",
-        "2 actions are open (1 past their day), 10 min\n• A-1 Send the figures",
+        "2 actions are open (1 overdue), 10 min\n• A-1 Send the figures",
         "no contact with 1 network for 90 days, 5 min\n• ScanBalt",
     ):
         assert words in shown.text
@@ -163,19 +173,19 @@ def test_an_external_proposes_and_sees_no_names_of_the_group(
 
     person = form(slack, "UEXT", "agenda M-1 Our test bed")
     assert "Cluster EE" not in str(person.view)
-    told = send(slack, person, "your point is proposed")
+    told = send(slack, person, "Your proposal has gone to the chair")
 
     assert "1 action is open" in told.text
     assert "Secret title" not in told.text
     plan(db, sig.id, now=meeting.starts_at)
-    ask("UEXT", "agenda M-2", "There is no meeting M-2 that you are invited to.")
-    ask("UEXT", "agenda M-2 A word", "There is no meeting M-2")
+    ask("UEXT", "agenda M-2", "find a meeting M-2 that you're invited to.")
+    ask("UEXT", "agenda M-2 A word", "find a meeting M-2")
 
 
 @pytest.mark.parametrize("text", ["x" * 3000, "<!channel> *bold* & <@UCHAIR>"])
 def test_text_of_any_kind_becomes_a_title(slack, db, sig, meeting, text):
     member = form(slack, "UMEMBER", f"agenda {text}")
-    send(slack, member, "your point is proposed")
+    send(slack, member, "Your proposal has gone to the chair")
 
     (item,) = read(db, sig.id, meeting).agenda
     assert len(item.title) <= 120
@@ -208,7 +218,7 @@ def test_bad_input_is_answered_beside_its_field_and_changes_nothing(
 def test_a_form_that_comes_twice_makes_one_point(slack, db, sig, meeting):
     member = form(slack, "UMEMBER", "agenda Once")
     slack.faults.duplicate_next()
-    send(slack, member, "your point is proposed")
+    send(slack, member, "Your proposal has gone to the chair")
 
     assert len(read(db, sig.id, meeting).agenda) == 1
 
@@ -217,7 +227,7 @@ def test_a_member_changes_what_is_theirs_until_it_is_accepted(
     slack, db, sig, meeting, ask
 ):
     member = form(slack, "UMEMBER", "agenda Mine")
-    shown = send(slack, member, "your point is proposed")
+    shown = send(slack, member, "Your proposal has gone to the chair")
     member.press(shown, "Edit")
     slack.wait_until(lambda: member.view is not None)
     assert send(slack, member, "Saved.", title="Mine, and better")
@@ -242,7 +252,7 @@ def test_of_two_chairs_the_second_sees_both_texts(slack, db, sig, meeting, ask):
     fill(slack, chair, {"title": "Third words"})
 
     assert chair.submit().errors == {}
-    assert "It now says: *Second words*" in str(chair.view["blocks"][0])
+    assert "It now reads: *Second words*" in str(chair.view["blocks"][0])
     assert titles(db, sig, meeting) == ["Second words"]
     assert chair.submit().errors == {}
     assert titles(db, sig, meeting) == ["Third words"]
@@ -254,9 +264,9 @@ def read_item(session, item_id):
 
 def test_a_meeting_that_is_over_takes_no_points(slack, db, sig, meeting, ask):
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
-    ask("UMEMBER", "agenda M-1 Too late", "M-1 is over.")
+    ask("UMEMBER", "agenda M-1 Too late", "M-1 has ended.")
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    ask("UMEMBER", "agenda M-1 Too late", "M-1 was cancelled.")
-    ask("UMEMBER", "agenda Anything", "No meeting is planned.")
+    ask("UMEMBER", "agenda M-1 Too late", "M-1 has been cancelled.")
+    ask("UMEMBER", "agenda Anything", "No meeting has been scheduled")
 
     assert read(db, sig.id, meeting).agenda == ()

@@ -58,19 +58,19 @@ def test_the_form_is_filled_in_and_nothing_is_noted_before_it_is_sent(
     assert chosen(chair, "present") == ["cl-ee"]
     assert chosen(chair, "apologies") == ["cl-dk"]
     assert len(chosen(chair, "externals")) == 1
-    assert "nothing is noted before you save" in str(chair.view["blocks"])
+    assert "Please check it before saving" in str(chair.view["blocks"])
     assert read(db, sig.id, meeting).attendance == Attendance()
-    shown = ask(slack, "UMEMBER", "attendance", "Nobody has noted yet")
+    shown = ask(slack, "UMEMBER", "attendance", "Attendance hasn't been recorded yet")
     assert "attendance_mark" not in str(shown.blocks)
 
     chair.fill({"guests": "Ministry of health\n\nA <!here> guest"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved."))
     (card,) = seen(chair, CHANNEL, "Saved.")
-    assert "*There:* Cluster EE" in card.text
+    assert "*Present:* Cluster EE" in card.text
     assert "*Apologies:* Cluster DK" in card.text
     assert "*Guests:* Ministry of health, A &lt;!here&gt; guest" in card.text
-    assert "1 of 2 clusters were there: the quorum of 1 was met." in card.text
+    assert "1 of 2 clusters attended. The quorum of 1 was met." in card.text
     assert slack.complaints == []
 
 
@@ -81,23 +81,25 @@ def test_it_can_be_corrected_until_the_minutes_are_approved(slack, db, sig, meet
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved."))
     (card,) = seen(chair, CHANNEL, "Saved.")
     assert "*Absent:* Cluster EE" in card.text
-    assert "0 of 2 clusters were there: too few for the quorum of 1." in card.text
+    assert "0 of 2 clusters attended. The quorum of 1 was not met." in card.text
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
 
-    chair.press(card, "Correct it")
+    chair.press(card, "Edit attendance")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"present": ["cl-ee", "cl-dk"]})
     errors = chair.submit().errors
-    assert "Cluster DK cannot be there and send apologies." in errors["apologies"]
+    assert "Cluster DK is listed both as present and under" in errors["apologies"]
     chair.fill({"apologies": []})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: len(seen(chair, CHANNEL, "Saved.")) > 1)
     assert read(db, sig.id, meeting).attendance.present == ("cl-ee", "cl-dk")
 
     change(db, sig.id, meeting, minutes_status=MinutesStatus.APPROVED)
-    chair.press(card, "Correct it")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "The minutes of M-1 are approved"))
-    shown = ask(slack, "UCHAIR", "attendance M-1", "*There:* Cluster EE, Cluster DK")
+    chair.press(card, "Edit attendance")
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "The minutes of M-1 have been approved")
+    )
+    shown = ask(slack, "UCHAIR", "attendance M-1", "*Present:* Cluster EE, Cluster DK")
     assert "attendance_mark" not in str(shown.blocks)
 
 
@@ -109,8 +111,8 @@ def test_of_two_who_note_it_the_second_sees_both(slack, db, sig, meeting):
 
     assert chair.submit().errors == {}
 
-    assert "Somebody else saved the attendance" in str(chair.view["blocks"][1])
-    assert "*There:* Cluster DK" in str(chair.view["blocks"][1])
+    assert "Someone else saved the attendance" in str(chair.view["blocks"][1])
+    assert "*Present:* Cluster DK" in str(chair.view["blocks"][1])
     assert chosen(chair, "present") == ["cl-ee"]
     assert read(db, sig.id, meeting).attendance == elsewhere
     assert chair.submit().errors == {}
@@ -119,7 +121,9 @@ def test_of_two_who_note_it_the_second_sees_both(slack, db, sig, meeting):
 
 def test_a_meeting_to_come_and_a_cancelled_one_are_refused(slack, db, sig, meeting):
     plan(db, sig.id, now=meeting.starts_at)
-    ask(slack, "UCHAIR", "attendance M-2", "Nobody has noted yet")
+    ask(slack, "UCHAIR", "attendance M-2", "Attendance hasn't been recorded yet")
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    ask(slack, "UCHAIR", "attendance", "No meeting has begun yet")
-    ask(slack, "UEXT", "attendance M-1", "Members of the group can see who comes")
+    ask(slack, "UCHAIR", "attendance", "No meeting has started yet")
+    ask(
+        slack, "UEXT", "attendance M-1", "Members of the group can see who is attending"
+    )

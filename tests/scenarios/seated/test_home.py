@@ -91,19 +91,19 @@ def homes(slack, user):
 def test_the_answer_to_an_invitation_is_given_on_home(slack, sig, meeting):
     member = opened(slack, "UMEMBER")
     assert "M-1: Monthly meeting" in said(member.home)
-    assert "You have not answered yet." in said(member.home)
+    assert "You haven't replied yet." in said(member.home)
     assert f"<!date^{int(meeting.starts_at.timestamp())}^" in said(member.home)
 
-    assert member.press(member.home, "Yes").ok
+    assert member.press(member.home, "Attending").ok
 
-    shows(slack, member, "Your answer: you come.")
-    assert "Thank you. Your answer: you come." in notice(member.home)
-    assert member.press(member.home, "Somebody else goes").ok
+    shows(slack, member, "You're attending.")
+    assert "Thank you. You're attending." in notice(member.home)
+    assert member.press(member.home, "Send a substitute").ok
     slack.wait_until(lambda: member.view is not None)
     member.fill({"represented_by": "A colleague"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: member.view is not None)
-    assert "A colleague goes for you" in said(member.view)
+    assert "sending A colleague as your substitute" in said(member.view)
     shows(slack, member, "A colleague")
     assert member.direct_messages() == []
     assert slack.complaints == []
@@ -127,8 +127,8 @@ def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
     assert member.press(member.home, "Next meeting").ok
     slack.wait_until(lambda: member.view is not None)
     assert "M-1: Monthly meeting" in said(member.view)
-    assert member.press(member.view, "No").ok
-    slack.wait_until(lambda: "you do not come" in said(member.view))
+    assert member.press(member.view, "Not attending").ok
+    slack.wait_until(lambda: "You're not attending" in said(member.view))
     member.close_view()
 
     for button, form in (
@@ -155,13 +155,13 @@ def test_home_follows_what_others_do(slack, convenor, clock, sig, meeting):
     other, watcher = unfolded(slack, "UOTHER"), unfolded(slack, "UWATCH")
     before = homes(slack, "UWATCH")
     clock.later(seconds=10)
-    member.press(member.home, "Yes")
+    member.press(member.home, "Attending")
     slack.wait_until(lambda: notice(member.home))
 
     convenor.tick()
 
-    shows(slack, other, "*Going: 1 of 2 clusters*")
-    shows(slack, watcher, "*Going: 1 of 2 clusters*")
+    shows(slack, other, "*Attending: 1 of 2 clusters*")
+    shows(slack, watcher, "*Attending: 1 of 2 clusters*")
     assert homes(slack, "UWATCH") == before + 1
     assert "Thank you." in notice(member.home)
 
@@ -195,7 +195,7 @@ def test_a_change_that_nobody_told_before_a_crash_is_shown_after_it(
 
     start()
 
-    shows(slack, member, "Your answer: you do not come.")
+    shows(slack, member, "You're not attending.")
 
 
 def test_a_late_home_never_takes_the_place_of_a_newer_one(
@@ -213,7 +213,7 @@ def test_a_late_home_never_takes_the_place_of_a_newer_one(
 
     tabs._publish(origin, old, old.tab.shown_hash)
 
-    assert "Your answer: you come." in said(member.home)
+    assert "You're attending." in said(member.home)
     assert "hash_conflict" in [call.error for call in slack.calls]
 
 
@@ -231,7 +231,7 @@ def test_what_slack_shows_and_nobody_noted_is_replaced(
 
     convenor.tick()
 
-    shows(slack, member, "Your answer: you come.")
+    shows(slack, member, "You're attending.")
 
 
 def test_slack_may_be_busy(slack, convenor, clock, sig, meeting):
@@ -240,7 +240,7 @@ def test_slack_may_be_busy(slack, convenor, clock, sig, meeting):
     clock.later(seconds=10)
     member.press(member.home, "Maybe")
     slack.wait_until(member.direct_messages)
-    assert "you may come" in member.direct_messages()[-1].text
+    assert "You might attend" in member.direct_messages()[-1].text
 
 
 def test_long_lists_have_pages_that_stay(slack, convenor, clock, sig):
@@ -270,8 +270,8 @@ def test_somebody_in_several_groups_chooses(slack, convenor, sig, meeting):
 
     member.choose(member.home, "home_group", str(second.id))
     shows(slack, member, "Of the second")
-    member.press(member.home, "Yes", value=str(later.id))
-    shows(slack, member, "Your answer: you come.")
+    member.press(member.home, "Attending", value=str(later.id))
+    shows(slack, member, "You're attending.")
 
     assert "Of the second" in said(opened(slack, "UMEMBER").home)
     assert slack.complaints == []
@@ -279,7 +279,7 @@ def test_somebody_in_several_groups_chooses(slack, convenor, sig, meeting):
 
 def test_a_newcomer_comes_in_from_home(slack, convenor, sig, meeting):
     newcomer = opened(slack, "UNEW")
-    assert "You are in none of my groups yet" in said(newcomer.home)
+    assert "You're not in a group yet" in said(newcomer.home)
     seat(convenor.deps.db, CHANNEL, "UGUEST", Role.MEMBER)
     with convenor.deps.db.begin() as session:
         session.connection().exec_driver_sql("UPDATE person SET notice_version = NULL")

@@ -47,15 +47,15 @@ def answers(db):
 
 
 def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
-    first = card("UMEMBER", "Yes", "Thank you. Your answer: you come.")
+    first = card("UMEMBER", "Attending", "Thank you. You're attending.")
     assert first.ephemeral
-    assert "*Going: 1 of 2 clusters*." in first.text
+    assert "*Attending: 1 of 2 clusters*." in first.text
     assert "quorum" not in first.text
-    second = card("UOTHER", "Yes", "Thank you.")
-    assert "*Going: 1 of 2 clusters*" in second.text
-    third = card("UTHIRD", "Maybe", "you may come")
-    assert "*Going: 1 of 2 clusters*, 1 maybe." in third.text
-    assert "*Going:* Cluster EE" in third.text
+    second = card("UOTHER", "Attending", "Thank you.")
+    assert "*Attending: 1 of 2 clusters*" in second.text
+    third = card("UTHIRD", "Maybe", "You might attend")
+    assert "*Attending: 1 of 2 clusters*, 1 maybe." in third.text
+    assert "*Attending:* Cluster EE" in third.text
     assert "*Maybe:* Cluster DK" in third.text
 
     assert sorted(answers(db).values()) == [Rsvp.MAYBE, Rsvp.YES, Rsvp.YES]
@@ -65,60 +65,62 @@ def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
 
 
 def test_an_answer_can_be_changed_until_the_meeting_begins(db, card, sig, meeting):
-    card("UMEMBER", "Yes", "you come")
-    changed = card("UMEMBER", "No", "you do not come")
-    assert "*Going: 0 of 2 clusters*" in changed.text
-    assert "*Not going:* Cluster EE" in changed.text
+    card("UMEMBER", "Attending", "You're attending")
+    changed = card("UMEMBER", "Not attending", "You're not attending")
+    assert "*Attending: 0 of 2 clusters*" in changed.text
+    assert "*Not attending:* Cluster EE" in changed.text
 
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
-    refused = card("UMEMBER", "Yes", "M-1 is over, so your answer stays as it is.")
-    assert "The chair notes who was there" in refused.text
+    refused = card(
+        "UMEMBER", "Attending", "M-1 has ended, so you can't change your reply."
+    )
+    assert "The chair records attendance" in refused.text
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    card("UMEMBER", "Yes", "M-1 was cancelled, so nobody needs to answer.")
+    card("UMEMBER", "Attending", "M-1 has been cancelled, so there's no need to reply.")
     assert list(answers(db).values()) == [Rsvp.NO]
 
 
 def test_somebody_else_goes(slack, db, card, meeting):
     member = slack.person("UMEMBER")
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
-    member.press(message, "Somebody else goes")
+    member.press(message, "Send a substitute")
     slack.wait_until(lambda: member.view is not None)
     errors = member.submit().errors
     assert errors == {
-        "represented_by": "Write who goes instead, or choose the person above."
+        "represented_by": "Select your substitute above, or enter their name."
     }
     member.fill({"person": "UMEMBER"})
-    assert "That is you." in member.submit().errors["person"]
+    assert "That's you." in member.submit().errors["person"]
     member.fill({"person": None, "represented_by": "our <!channel> manager"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "goes for you"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "as your substitute"))
 
     (told,) = seen(member, CHANNEL, "Thank you.")
-    assert "our &lt;!channel&gt; manager goes for you" in told.text
-    assert "*Going: 1 of 2 clusters*" in told.text
-    member.press(told, "Who answered what")
-    slack.wait_until(lambda: seen(member, CHANNEL, "goes for them"))
-    (listed,) = seen(member, CHANNEL, "goes for them")
+    assert "our &lt;!channel&gt; manager as your substitute" in told.text
+    assert "*Attending: 1 of 2 clusters*" in told.text
+    member.press(told, "View replies")
+    slack.wait_until(lambda: seen(member, CHANNEL, "is sending"))
+    (listed,) = seen(member, CHANNEL, "is sending")
     assert listed.ephemeral
     assert "<@UMEMBER> (Cluster EE)" in listed.text
 
 
 def test_an_external_sees_numbers_and_no_names(slack, db, sig, card, meeting):
     guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
-    card("UMEMBER", "Yes", "Thank you.")
+    card("UMEMBER", "Attending", "Thank you.")
 
-    told = card("UEXT", "Yes", "Thank you.")
+    told = card("UEXT", "Attending", "Thank you.")
 
-    assert "*Going: 1 of 2 clusters*" in told.text
+    assert "*Attending: 1 of 2 clusters*" in told.text
     assert "Cluster EE" not in told.text
-    assert "And 1 who speak" in told.text
-    assert "Who answered what" not in str(told.blocks)
+    assert "Plus 1 not representing" in told.text
+    assert "View replies" not in str(told.blocks)
 
 
 def test_an_external_who_is_not_invited_is_refused(db, card, sig, meeting):
     guest(db, CHANNEL, "UEXT", meetings=(99,))
-    card("UEXT", "Yes", "There is no meeting M-1 that you are invited to.")
-    card("USTRANGER", "Yes", "Guests take part when a member cluster invites them.")
+    card("UEXT", "Attending", "find a meeting M-1 that you're invited to.")
+    card("USTRANGER", "Attending", "Guests need an invitation from a member cluster")
 
     assert answers(db) == {}
 
@@ -126,17 +128,17 @@ def test_an_external_who_is_not_invited_is_refused(db, card, sig, meeting):
 def test_ones_own_answer_and_the_forecast_by_command(slack, card, meeting):
     watcher = slack.person("UWATCH")
     watcher.command("/meeting", "rsvp", channel=CHANNEL)
-    slack.wait_until(lambda: seen(watcher, CHANNEL, "You have not answered yet."))
-    (shown,) = seen(watcher, CHANNEL, "You have not answered yet.")
-    assert "*No answer yet:* Cluster DK, Cluster EE" in shown.text
-    watcher.press(shown, "Yes")
+    slack.wait_until(lambda: seen(watcher, CHANNEL, "You haven't replied yet."))
+    (shown,) = seen(watcher, CHANNEL, "You haven't replied yet.")
+    assert "*No reply yet:* Cluster DK, Cluster EE" in shown.text
+    watcher.press(shown, "Attending")
     slack.wait_until(lambda: seen(watcher, CHANNEL, "Thank you."))
 
     (told,) = seen(watcher, CHANNEL, "Thank you.")
     # An observer speaks for no cluster.
-    assert "No cluster has replied yet." in told.text
+    assert "No replies yet." in told.text
     watcher.command("/meeting", "rsvp M-77", channel=CHANNEL)
-    slack.wait_until(lambda: seen(watcher, CHANNEL, "There is no meeting M-77"))
+    slack.wait_until(lambda: seen(watcher, CHANNEL, "find a meeting M-77"))
 
 
 def test_many_answers_change_the_announcement_once(db, sig, card, meeting, convenor):
@@ -152,7 +154,7 @@ def test_many_answers_change_the_announcement_once(db, sig, card, meeting, conve
         outbox.enqueue(session, announced)
         row = session.exec(select(OutboxRow).where(OutboxRow.key == "announced")).one()
         row.state, row.ts, row.channel_id = "sent", "1.1", CHANNEL
-    for button in ("Yes", "No", "Maybe", "Yes"):
+    for button in ("Attending", "Not attending", "Maybe", "Attending"):
         card("UMEMBER", button, "Thank you.")
 
     with db.read() as session:
@@ -166,7 +168,7 @@ def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
     chair, member, third = map(slack.person, ("UCHAIR", "UMEMBER", "UTHIRD"))
     chair.command("/meeting", "remind", channel=CHANNEL)
     slack.wait_until(lambda: member.direct_messages() and third.direct_messages())
-    member.press(member.direct_messages()[0], "Yes")
+    member.press(member.direct_messages()[0], "Attending")
     wait_for(lambda: dump(convenor.deps.db)["rsvp"])
 
     chair.command("/meeting", "remind the others", channel=CHANNEL)

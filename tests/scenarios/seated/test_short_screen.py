@@ -43,10 +43,17 @@ def test_a_command_alone_shows_the_next_step(slack, convenor, sig, meeting, comm
 
     assert shown.ephemeral
     assert len(shown.text.splitlines()) <= 5
-    wanted = ["Yes", "Maybe", "No", "Somebody else goes", "Share a practice", "More"]
+    wanted = [
+        "Attending",
+        "Maybe",
+        "Not attending",
+        "Send a substitute",
+        "Share a practice",
+        "More",
+    ]
     assert labels(shown) == wanted
-    member.press(shown, "Yes")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your answer: you come."))
+    member.press(shown, "Attending")
+    slack.wait_until(lambda: seen(member, CHANNEL, "You're attending."))
 
 
 def test_what_waits_is_done_with_one_press(slack, convenor, sig):
@@ -58,10 +65,10 @@ def test_what_waits_is_done_with_one_press(slack, convenor, sig):
 
     shown = short(slack, member, "/sig")
 
-    assert "(and 2 more things: press *More*)" in shown.text
+    assert "(plus 2 other items under *More*)" in shown.text
     member.press(shown, "Done")
     slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is done"))
-    assert "(and 1 more thing: press *More*)" in short(slack, member, "/sig").text
+    assert "(plus 1 other item under *More*)" in short(slack, member, "/sig").text
 
 
 def test_who_leads_has_one_line_more(slack, convenor, sig, meeting):
@@ -80,4 +87,4 @@ def test_somebody_new_is_asked_to_come_in(slack, convenor, sig):
 
     newcomer.command("/meeting", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
