@@ -62,7 +62,7 @@ def test_a_date_that_reads_two_ways_is_a_choice(slack, convenor, people):
     assert labels(shown) == [
         "Save, due Thursday 4 March 2027",
         "Save, due Saturday 3 April 2027",
-        "Save, no date",
+        "Save, no due date",
         "Edit",
         "Discard",
     ]

@@ -72,14 +72,14 @@ def test_done_is_said_in_the_reminder_itself(slack, convenor, clock, member):
     tick(convenor)
 
     at(convenor, clock, START + timedelta(days=3))
-    (reminder,) = told(member, "*You do this for")
+    (reminder,) = told(member, "A reminder about your action")
     member.press(reminder, "Done")
 
     slack.wait_until(lambda: told(member, "Done. Thank you!"))
     assert FIRST in blocks(member, "Done. Thank you!")
     assert "action_done" not in blocks(member, "Done. Thank you!")
     live(convenor, clock, START + timedelta(days=14))
-    assert told(member, "*You do this for") == []
+    assert told(member, "A reminder about your action") == []
     assert told(member, "This week") == []
     assert slack.complaints == []
 
@@ -90,7 +90,7 @@ def test_whoever_presses_done_again_hears_that_it_is_done(
     give(convenor, "UMEMBER", FIRST)
     tick(convenor)
     at(convenor, clock, START + timedelta(days=3))
-    (reminder,) = told(member, "*You do this for")
+    (reminder,) = told(member, "A reminder about your action")
     member.press(reminder, "Done")
     slack.wait_until(lambda: told(member, "Done. Thank you!"))
 

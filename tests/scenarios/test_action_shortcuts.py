@@ -51,7 +51,7 @@ def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
     assert "send the figures to Riga" in str(again)
     other.close_view()
     card = say(slack, member, "/action", "show A-1", "send the figures")
-    assert "this message>, written by <@UOTHER>" in str(card.blocks)
+    assert "this message> from <@UOTHER>" in str(card.blocks)
     assert slack.complaints == []
 
 
@@ -129,7 +129,7 @@ def test_a_message_that_was_deleted_meanwhile_saves_nothing(slack, convenor, peo
     message = other.say(CHANNEL, TEXT)
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
 
-    choose(slack, member, message, "no longer exists")
+    choose(slack, member, message, "message has been deleted")
 
     assert stored(convenor) == []
 

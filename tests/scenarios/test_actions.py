@@ -145,7 +145,7 @@ def test_every_step_by_word_and_by_button(slack, convenor, people):
         "snooze A-1 24 December 2026",
         "can't be snoozed until",
     )
-    say(slack, other, "/action", "done A-1", "A-1 belongs to")
+    say(slack, other, "/action", "done A-1", "A-1 is assigned to someone else")
     done = say(slack, chair, "/action", "done A-1 https://example.org/x", "is done.")
     slack.wait_until(lambda: told(member, "marked *A-1* as done"))
     say(
@@ -184,7 +184,7 @@ def test_forms_keep_what_was_typed_and_say_what_is_wrong(slack, convenor, people
     member.press(card, "Assign")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"owner": "USTRANGER"})
-    assert "not in the group" in member.submit().errors["owner"]
+    assert "isn't in the group" in member.submit().errors["owner"]
     member.fill({"owner": "UOTHER"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "is now assigned to <@UOTHER>"))
@@ -224,7 +224,7 @@ def test_the_files_come_in_private(slack, convenor, people):
     member = people[0]
     act(slack, member, "@member =1+1 by 3 December 2026")
 
-    say(slack, member, "/action", "export", "into your direct messages")
+    say(slack, member, "/action", "export", "files in a direct message")
     slack.wait_until(lambda: told(member, "as CSV and JSON"))
 
     assert slack.complaints == []

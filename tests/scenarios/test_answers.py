@@ -48,7 +48,10 @@ def test_when_its_address_is_over_an_answer_comes_another_way(slack, convenor, r
 
     member.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "No practices yet") or member.direct_messages()
+        lambda: (
+            seen(member, CHANNEL, "No one has shared a practice yet")
+            or member.direct_messages()
+        )
     )
 
     assert bool(member.direct_messages()) is bool(refused)

@@ -95,7 +95,7 @@ def test_a_failure_is_shown_until_it_is_fixed_and_the_chair_hears_once(
     assert len(told(slack.person("UCHAIR"), FAILED)) == 1
     assert metrics(convenor)["convenor_backup_failed"] == 1
     assert metrics(convenor)["convenor_last_backup_timestamp_seconds"] == last_good
-    assert "Can't write" in doctor(slack, database_url).output
+    assert "isn't writable" in doctor(slack, database_url).output
     folder.unlink()
     assert "The last one failed" in doctor(slack, database_url).output
 

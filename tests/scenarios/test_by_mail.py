@@ -226,7 +226,7 @@ def test_a_link_has_one_purpose_ends_and_can_be_taken_back(agreed, clock):
     assert ended.status == 410
     for other in (link.replace("call-", "data-"), link.replace("call-1", "call-2")):
         assert visit(other)[:2] == ended[:2]
-    assert "you answer in their name" in visit(link).text
+    assert "replying on their behalf" in visit(link).text
 
     visit(agreed.link("settings"), do="renew")
     assert visit(link)[:2] == ended[:2]

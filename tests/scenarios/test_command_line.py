@@ -73,7 +73,7 @@ def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
         ("DATABASE_URL", "sqlite:////nowhere/x.db", "Database", "unable to open"),
         ("DATABASE_URL", "sqlite:///old.txt", "Database", "not a database"),
         ("PORT", "x", "Settings", "PORT"),
-        ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "Can't write"),
+        ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "isn't writable"),
     ],
 )
 def test_the_doctor_says_what_to_do(environment, name, value, found, advice):

@@ -74,7 +74,7 @@ def test_words_come_at_once_and_pictures_with_their_words_in_private(slack, conv
 
     told = ask(slack, member)
     place = slack.workspace.direct_channel(member.id).id
-    slack.wait_until(lambda: seen(member, place, "the coverage charts"))
+    slack.wait_until(lambda: seen(member, place, "Here are the coverage charts"))
     sent = files(member, place)
 
     assert told.ephemeral
@@ -151,8 +151,8 @@ def test_somebody_corrects_their_own_roles_and_the_next_draft_says_so(slack, con
     open_roles(slack, member)
     member.fill({"roles": ["software", "data_curation"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "You are credited"))
-    (told,) = seen(member, CHANNEL, "You are credited")
+    slack.wait_until(lambda: seen(member, CHANNEL, "You will be credited"))
+    (told,) = seen(member, CHANNEL, "You will be credited")
     after = draft(slack, chair)["md"]
 
     assert told.ephemeral
@@ -180,5 +180,5 @@ def test_editors_correct_what_others_are_credited_with_and_members_do_not(
     chair.fill({"roles": ["resources"]})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> is credited"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> will be credited"))
     assert slack.complaints == []

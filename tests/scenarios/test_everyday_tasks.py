@@ -73,7 +73,7 @@ def share_an_idea(hand):
 
 
 def answer_a_poll(hand):
-    hand.press(hand.type("/sig", SCREEN), "Answer")
+    hand.press(hand.type("/sig", SCREEN), "Vote")
     first = next(b for b in hand.person.view["blocks"] if b["type"] == "input")
     hand.send("Thank you", **{first["label"]["text"]: "Yes"})
 
@@ -103,7 +103,7 @@ def schedule_the_monthly_call(hand):
 
 def ask_for_a_date(hand):
     hand.type("/meeting poll")
-    hand.send("*Poll 2: Board*", **{"Title": "Board"})
+    hand.send("*Poll 2: Board*", **{"Meeting title": "Board"})
 
 
 def call_for_practices(hand):

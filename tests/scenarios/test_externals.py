@@ -116,7 +116,7 @@ def test_an_external_sees_nothing_that_is_for_members(slack, convenor):
     external.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: external.view is not None)
     external.submit()
-    slack.wait_until(lambda: seen(external, CHANNEL, "practices"))
+    slack.wait_until(lambda: seen(external, CHANNEL, "No one has shared a practice"))
 
     for text in ("show P-1", "edit P-1", "withdraw P-1", "accept P-1", "mine"):
         external.command("/practice", text, channel=CHANNEL)
@@ -170,7 +170,7 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     slack.wait_until(lambda: member.view is not None)
     fill(slack, member, {"meetings": ""})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Meetings: all of them"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Meetings: all"))
 
 
 def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
@@ -192,7 +192,7 @@ def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
     tick(convenor)
 
     (warning,) = member.direct_messages()
-    assert "(University hospital) to *" in warning.text
+    assert "* for <@USTRANGER> (University hospital)" in warning.text
     assert "ends on 8 March 2027" in warning.text
     clock.moment += timedelta(days=8)
     external.press(external.direct_messages()[0], "My practices")
@@ -219,7 +219,7 @@ def test_letting_it_end_needs_nothing_more(slack, start, clock):
     slack.wait_until(member.direct_messages)
 
     member.press(member.direct_messages()[0], "Let it expire")
-    slack.wait_until(lambda: "by itself" in member.direct_messages()[0].text)
+    slack.wait_until(lambda: "end automatically" in member.direct_messages()[0].text)
 
     assert "Extend" not in str(member.direct_messages()[0].blocks)
 

@@ -157,4 +157,4 @@ def test_without_a_public_address_it_says_who_can_help(slack, convenor):
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok
 
     slack.wait_until(lambda: seen(member, CHANNEL, "CONVENOR_URL"))
-    assert "/meeting calendar M-4" in seen(member, CHANNEL, "CONVENOR_URL")[-1].text
+    assert "*Add to my calendar*" in seen(member, CHANNEL, "CONVENOR_URL")[-1].text

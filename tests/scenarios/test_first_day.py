@@ -194,7 +194,7 @@ def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
     for title, place in places.items():
         assert any(title in each for each in headings), title
         assert place in paper
-    assert "Get started" not in str(day.home(chair, "Confirm its vote"))
+    assert "Get started" not in str(day.home(chair, "Confirm cluster"))
     day.type(chair, "/sig", "ask list")
     day.stage.answer(chair, "3 of 3")
     everything = [*chair.messages(CHANNEL), *chair.direct_messages()]
@@ -212,7 +212,7 @@ def test_home_and_the_command_show_the_same_inbox(day):
     for part in ("(2)", "Calls after discharge", "Example Health Porto", "no vote yet"):
         assert part in listed.text
         assert part in str(home)
-    day.chair.press(home, "Confirm its vote")
+    day.chair.press(home, "Confirm cluster")
     day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
     day.chair.press(day.chair.home, "Accept")
     day.told(day.bruno, "has been accepted")

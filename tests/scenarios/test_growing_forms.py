@@ -49,7 +49,7 @@ def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, c
     view = opened(slack, chair, "schedule")
 
     assert asked_in(view) == SMALL
-    assert "As usual: UTC time, 45 minutes, Online" in str(view["blocks"])
+    assert "Same as last time: UTC time, 45 minutes, Online" in str(view["blocks"])
     chair.fill({"day": "2027-02-09", "time": "14:00", "repeats": "once"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
@@ -108,7 +108,7 @@ def test_the_whole_form_still_notices_who_was_quicker(slack, convenor, chair):
     chair.fill({"duration": "30"})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: "while you were editing" in str(chair.view))
+    slack.wait_until(lambda: "while you were typing" in str(chair.view))
     state = chair.view["state"]["values"]
     assert state["title"]["value"]["value"] == "Mine"
     assert state["duration"]["value"]["value"] == "30"
@@ -119,7 +119,7 @@ def test_a_poll_is_asked_with_a_title_and_the_times_that_suit(slack, convenor, c
     view = opened(slack, chair, "poll")
 
     assert asked_in(view) == ["title", "times"]
-    assert "As usual: 1 h, Online" in str(view["blocks"])
+    assert "Same as last time: 1 h, Online" in str(view["blocks"])
     chair.fill({"title": "Kick-off"})
     assert chair.submit().errors == {}
     question = posted(slack, chair, "Poll 1: Kick-off")

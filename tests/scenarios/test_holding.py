@@ -89,7 +89,7 @@ def notes_go_into_the_thread(slack, people, head):
         "Added to the notes",
     )
     assert posted(slack, member, "Estonia shows the figures.").thread_ts == head.ts
-    other.press(head, "Note")
+    other.press(head, "Add note")
     in_form(slack, other)
     fill(slack, other, {"text": "The licence was discussed.", "item": "1. Licence"})
     assert other.submit().errors == {}
@@ -139,8 +139,8 @@ def corrections_come_in(slack, people):
     chair.press(minutes(slack, chair), "Circulate")
     circulated = posted(slack, member, "Please check them")
     assert circulated.thread_ts is None
-    member.press(circulated, "Looks right")
-    slack.wait_until(lambda: in_channel(chair, "1 person says they look right"))
+    member.press(circulated, "Looks good")
+    slack.wait_until(lambda: in_channel(chair, "confirmed by 1 person"))
     other.press(circulated, "Suggest a correction")
     in_form(slack, other)
     fill(slack, other, {"text": "It was Latvia that showed the figures."})
@@ -298,7 +298,7 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
         assert number
 
     say(slack, chair, "/decision", "supersede D-1 D-1", "can't supersede itself")
-    say(slack, chair, "/decision", "supersede D-1 D-2", "D-2 supersedes D-1")
+    say(slack, chair, "/decision", "supersede D-1 D-2", "D-2 now supersedes D-1")
     listed = say(slack, chair, "/decision", "list", "2 decisions")
     assert "→ D-2" in str(listed.blocks)
     shown = say(slack, chair, "/decision", "show d1", "D-1 (superseded)")
@@ -310,7 +310,7 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
 def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
     member, _, chair, _ = people
     say(slack, chair, "/meeting", "end M-9", "find a meeting M-9")
-    say(slack, member, "/meeting", "start", "the chair and the secretariat can start")
+    say(slack, member, "/meeting", "start", "Only the chair or secretariat can start")
     begin(slack, chair)
     say(slack, chair, "/meeting", "start", "M-1 is already in progress")
     say(slack, chair, "/meeting", "end", "has ended")

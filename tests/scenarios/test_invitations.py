@@ -76,7 +76,7 @@ def test_the_button_below_a_meeting_sends_its_file_in_private(slack, convenor):
     assert thread == notice.ts
 
     assert member.press(notice, "Add to my calendar").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "in our direct message"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "in a direct message"))
     slack.wait_until(lambda: files(member.direct_messages()))
     assert member.press(notice, "Add to my calendar").ok
     slack.wait_until(lambda: seen(member, CHANNEL, "already"))

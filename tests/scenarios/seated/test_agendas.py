@@ -127,7 +127,7 @@ def test_a_form_moves_puts_off_and_withdraws(slack, db, sig, meeting, ask):
     assert (carried.title, carried.carried_from_id) == ("One", one.id)
     agenda = ask("UCHAIR", "agenda", "Deferred to the next meeting: *One*")
     assert "Two" not in agenda.text
-    following = ask("UCHAIR", "agenda M-2", "Agenda of M-2")
+    following = ask("UCHAIR", "agenda M-2", "Agenda for M-2")
     assert "1. *One* — Discussion, 10 min, carried over from the last" in following.text
 
 
@@ -267,6 +267,6 @@ def test_a_meeting_that_is_over_takes_no_points(slack, db, sig, meeting, ask):
     ask("UMEMBER", "agenda M-1 Too late", "M-1 has ended.")
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
     ask("UMEMBER", "agenda M-1 Too late", "M-1 has been cancelled.")
-    ask("UMEMBER", "agenda Anything", "No meeting has been scheduled")
+    ask("UMEMBER", "agenda Anything", "No meeting is scheduled.")
 
     assert read(db, sig.id, meeting).agenda == ()

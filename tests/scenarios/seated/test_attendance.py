@@ -69,7 +69,7 @@ def test_the_form_is_filled_in_and_nothing_is_noted_before_it_is_sent(
     (card,) = seen(chair, CHANNEL, "Saved.")
     assert "*Present:* Cluster EE" in card.text
     assert "*Apologies:* Cluster DK" in card.text
-    assert "*Guests:* Ministry of health, A &lt;!here&gt; guest" in card.text
+    assert "*Other guests:* Ministry of health, A &lt;!here&gt; guest" in card.text
     assert "1 of 2 clusters attended. The quorum of 1 was met." in card.text
     assert slack.complaints == []
 
@@ -125,5 +125,8 @@ def test_a_meeting_to_come_and_a_cancelled_one_are_refused(slack, db, sig, meeti
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
     ask(slack, "UCHAIR", "attendance", "No meeting has started yet")
     ask(
-        slack, "UEXT", "attendance M-1", "Members of the group can see who is attending"
+        slack,
+        "UEXT",
+        "attendance M-1",
+        "Only members of the group can see who is attending",
     )
