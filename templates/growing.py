@@ -115,7 +115,7 @@ def small(view: View) -> View:
         return view
     summaries = [
         f"{prefix}: {', '.join(values)}."
-        for prefix, again in (("Same as last time", True), ("Other settings", False))
+        for prefix, again in (("Details", True), ("Other settings", False))
         if (values := [*_said(hidden, view.asks, again=again)])
     ]
     collapsed = copy.copy(view)

@@ -69,7 +69,7 @@ def test_a_date_that_reads_two_ways_is_a_choice(slack, convenor, people):
     member.press(shown, "Edit")
     form = in_form(slack, member)
     assert typed_in(form, "title") == "send the figures by 03/04/2027"
-    assert "work it out from “by 03/04/2027”" in str(form["blocks"][0])
+    assert "read “by 03/04/2027” as a date" in str(form["blocks"][0])
     member.close_view()
 
     member.press(shown, "Save, due Saturday 3 April 2027")

@@ -19,6 +19,8 @@ CHANNEL = "CSIG"
 # A Wednesday at one in the afternoon, where the group is at home.
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
+# Three days before that is a Saturday, so the reminder comes a day earlier.
+FRIDAY = START + timedelta(days=2)
 FIRST, SECOND = "Send the figures", "Ask the ministry"
 
 
@@ -71,7 +73,7 @@ def test_done_is_said_in_the_reminder_itself(slack, convenor, clock, member):
     give(convenor, "UMEMBER", FIRST)
     tick(convenor)
 
-    at(convenor, clock, START + timedelta(days=3))
+    at(convenor, clock, FRIDAY)
     (reminder,) = told(member, "A reminder about your action")
     member.press(reminder, "Done")
 
@@ -89,7 +91,7 @@ def test_whoever_presses_done_again_hears_that_it_is_done(
 ):
     give(convenor, "UMEMBER", FIRST)
     tick(convenor)
-    at(convenor, clock, START + timedelta(days=3))
+    at(convenor, clock, FRIDAY)
     (reminder,) = told(member, "A reminder about your action")
     member.press(reminder, "Done")
     slack.wait_until(lambda: told(member, "Done. Thank you!"))

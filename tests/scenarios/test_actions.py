@@ -23,6 +23,8 @@ from scenarios_forms import seen
 
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
+# Three days before that is a Saturday, so the reminder comes a day earlier.
+FRIDAY = START + timedelta(days=2)
 
 
 @pytest.fixture
@@ -78,7 +80,7 @@ def test_from_the_meeting_to_the_next_meeting(slack, convenor, clock, people):
 
 def the_reminder_takes_done(slack, convenor, clock, member):
     convenor.tick()
-    clock.moment = START + timedelta(days=3)
+    clock.moment = FRIDAY
     convenor.tick()
     slack.wait_until(lambda: told(member, "write the letter"))
     member.press(told(member, "write the letter")[-1], "Done")

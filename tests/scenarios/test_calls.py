@@ -140,7 +140,7 @@ def test_the_chair_ends_it_gives_more_time_and_takes_it_back(slack, people):
     press(slack, chair, "Close survey")
     slack.wait_until(lambda: posted(one, "Survey results"))
     one.press(question, "Answer")
-    slack.wait_until(lambda: private(one, "The survey is closed"))
+    slack.wait_until(lambda: private(one, "This survey has closed"))
 
     press(slack, chair, "Extend deadline", form=True)
     chair.fill({"until": "2026-12-18"})

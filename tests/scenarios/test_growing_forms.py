@@ -49,7 +49,7 @@ def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, c
     view = opened(slack, chair, "schedule")
 
     assert asked_in(view) == SMALL
-    assert "Same as last time: UTC time, 45 minutes, Online" in str(view["blocks"])
+    assert "Details: UTC time, 45 minutes, Online" in str(view["blocks"])
     chair.fill({"day": "2027-02-09", "time": "14:00", "repeats": "once"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
@@ -119,7 +119,7 @@ def test_a_poll_is_asked_with_a_title_and_the_times_that_suit(slack, convenor, c
     view = opened(slack, chair, "poll")
 
     assert asked_in(view) == ["title", "times"]
-    assert "Same as last time: 1 h, Online" in str(view["blocks"])
+    assert "Details: 1 h, Online" in str(view["blocks"])
     chair.fill({"title": "Kick-off"})
     assert chair.submit().errors == {}
     question = posted(slack, chair, "Poll 1: Kick-off")

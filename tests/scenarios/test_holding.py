@@ -74,7 +74,7 @@ def test_from_the_start_to_approved_minutes(slack, convenor, people):
     card = minutes(slack, chair, "M-1")
     assert "Latvia shows the figures." in str(card.blocks)
     assert "Edit" not in str(card.blocks)
-    say(slack, member, "/meeting", "note Too late", "approved")
+    say(slack, member, "/meeting", "note Too late", "no meeting to add this to")
     assert slack.complaints == []
 
 
@@ -312,7 +312,7 @@ def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
     say(slack, chair, "/meeting", "end M-9", "find a meeting M-9")
     say(slack, member, "/meeting", "start", "Only the chair or secretariat can start")
     begin(slack, chair)
-    say(slack, chair, "/meeting", "start", "M-1 is already in progress")
+    say(slack, chair, "/meeting", "start", "M-1 is in progress. To end it")
     say(slack, chair, "/meeting", "end", "has ended")
     say(slack, chair, "/meeting", "end M-1", "has already ended")
     say(slack, member, "/meeting", "note One more.", "as a later addition")
