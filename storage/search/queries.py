@@ -1,4 +1,4 @@
-"""Queries of the search index; both databases return the same hits in the same order.
+"""Queries of the search index, ranked the same way on both databases.
 
 Neither ``bm25`` nor ``ts_rank`` is used: they rank differently, and they unpack every
 matching document. Ranking here needs only the lists of documents that have each token.
@@ -8,7 +8,9 @@ Values are bound, and tokens contain only ASCII letters and digits (``words.fold
 # ruff: noqa: S608 - the statements are built from constants
 
 import json
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import pairwise, product
 from typing import Any, NamedTuple
 
@@ -24,6 +26,8 @@ _ZONE_WEIGHTS = {Zone.TITLE: 1.0, Zone.SUMMARY: 0.75, Zone.FACTS: 0.7, Zone.BODY
 # How many index entries a search for nearest matches may read. In a large group the
 # commonest words are left out, which carry the least weight anyway.
 _MAX_POSTINGS = 4000
+# The best-scoring documents are checked for permissions this many at a time.
+_CANDIDATES = 150
 _RETIRED_WEIGHT = 0.6
 # A record with this many distinct words scores half as much as a very short one.
 _HALVING_SIZE = 1500
@@ -32,6 +36,7 @@ _MIN_SHARE_OF_BEST = 0.3
 _USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off"
 _COLUMNS = "d.kind, d.record_id, d.revision"
 _NEWEST_FIRST = "d.day DESC, d.kind, d.record_id DESC"
+_text = lru_cache(maxsize=256)(sa.text)
 
 
 class Match(NamedTuple):
@@ -80,15 +85,12 @@ class Searcher:
 
         The second value is the number of documents in the group.
         """
-        listed = "SELECT value AS word FROM json_each(:words)"
-        if not self._is_sqlite:
-            listed = "SELECT json_array_elements_text(CAST(:words AS json)) AS word"
         similar = self._matching("search_word", ":query")
         rows = self._run(
             f"SELECT d.word, d.documents FROM {similar} "
             "WHERE d.sig_id = :sig_id UNION ALL "
-            f"SELECT d.word, d.documents FROM ({listed}) w "
-            "CROSS JOIN search_word d WHERE d.word = w.word AND d.sig_id = :sig_id "
+            f"SELECT d.word, d.documents FROM {self._list('words')} "
+            "CROSS JOIN search_word d WHERE d.word = l.value AND d.sig_id = :sig_id "
             "UNION ALL SELECT '', count(*) FROM search_document WHERE sig_id = :sig_id",
             query=self._any(map(self._token, sorted(fragments))),
             words=json.dumps(sorted(words)),
@@ -98,42 +100,62 @@ class Searcher:
 
     def nearest(self, variants: Sequence[Variant], limit: int) -> list[Match]:
         """Return the records that score highest, summing each term's best match."""
-        probes = [
-            [
-                each.term,
-                self._token(f"{zone}{each.word}"),
-                round(1000 * each.weight * w),
-            ]
-            for each in _affordable(variants)
-            for zone, w in _ZONE_WEIGHTS.items()
+        scores = self._scores(variants)
+        candidates = sorted(scores, key=lambda each: (scores[each], each), reverse=True)
+        ranking: list[tuple[float, Match]] = []
+        for start in range(0, len(candidates), _CANDIDATES):
+            rows = self._run(
+                f"SELECT d.id, d.size, d.is_retired, {_COLUMNS} "
+                f"FROM {self._list('ids')} CROSS JOIN search_document d "
+                f"WHERE d.id = CAST(l.value AS bigint) AND {self._in_scope} "
+                f"ORDER BY {_NEWEST_FIRST}",
+                ids=json.dumps(candidates[start : start + _CANDIDATES]),
+            )
+            for document_id, size, is_retired, *match in rows:
+                score = scores[document_id] / (_HALVING_SIZE + size)
+                score *= _RETIRED_WEIGHT if is_retired else 1
+                ranking.append((score, Match(*match)))
+            if len(ranking) >= limit:
+                break
+        ranking.sort(key=lambda each: -each[0])
+        return [
+            match
+            for score, match in ranking[:limit]
+            if score >= _MIN_SHARE_OF_BEST * ranking[0][0]
         ]
-        if self._is_sqlite:
-            source = (
-                "(SELECT json_extract(value, '$[0]') AS term, "
-                "json_extract(value, '$[1]') AS token, "
-                "json_extract(value, '$[2]') AS weight FROM json_each(:probes)) p "
-                "CROSS JOIN"
-            )
-        else:
-            source = (
-                "(SELECT value ->> 0 AS term, value ->> 1 AS token, "
-                "CAST(value ->> 2 AS integer) AS weight "
-                "FROM json_array_elements(CAST(:probes AS json))) p CROSS JOIN LATERAL"
-            )
-        document = f"{_COLUMNS}, d.day, d.size, d.is_retired"
-        rows = self._run(
-            f"SELECT {_COLUMNS}, sum(d.weight) * {_HALVING_SIZE}.0 "
-            f"/ ({_HALVING_SIZE} + d.size) "
-            f"* CASE WHEN d.is_retired THEN {_RETIRED_WEIGHT} ELSE 1 END AS score "
-            f"FROM (SELECT {document}, max(p.weight) AS weight FROM {source} "
-            f"{self._matching('search_document', 'p.token')} WHERE {self._in_scope} "
-            f"GROUP BY {document}, p.term) d "
-            f"GROUP BY {document} ORDER BY score DESC, {_NEWEST_FIRST} LIMIT :limit",
-            probes=json.dumps(probes),
-            limit=limit,
+
+    def _scores(self, variants: Sequence[Variant]) -> Mapping[int, float]:
+        """Score documents by id from the index alone, before any permission check."""
+        probes = sorted(
+            (each.weight * weight, each.term, self._token(f"{zone}{each.word}"))
+            for each in _affordable(variants)
+            for zone, weight in _ZONE_WEIGHTS.items()
         )
-        least = _MIN_SHARE_OF_BEST * float(rows[0].score) if rows else 0
-        return [Match(*row[:3]) for row in rows if row.score >= least]
+        # One string per token, because fetching thousands of rows takes far longer.
+        if self._is_sqlite:
+            ids = "SELECT group_concat(rowid, ' ') FROM search_document_fts(l.value)"
+        else:
+            matching = self._matching("search_document", "l.value")
+            ids = f"SELECT string_agg(CAST(d.id AS text), ' ') FROM {matching}"
+        rows = self._run(
+            f"SELECT l.value, ({ids}) FROM {self._list('tokens')}",
+            tokens=json.dumps(sorted({token for _, _, token in probes})),
+        )
+        postings = {token: (ids or "").split() for token, ids in rows}
+        terms: defaultdict[int, dict[int, float]] = defaultdict(dict)
+        for weight, term, token in probes:  # a heavier match overwrites a lighter one
+            terms[term].update(dict.fromkeys(map(int, postings[token]), weight))
+        scores: defaultdict[int, float] = defaultdict(float)
+        for weights in terms.values():
+            for document_id, weight in weights.items():
+                scores[document_id] += weight
+        return scores
+
+    def _list(self, parameter: str) -> str:
+        """Return a FROM clause with the items of a JSON array as ``l.value``."""
+        if self._is_sqlite:
+            return f"json_each(:{parameter}) l"
+        return f"json_array_elements_text(CAST(:{parameter} AS json)) l"
 
     def _matches(self, query: str, rest: str, limit: int) -> list[Match]:
         rows = self._run(
@@ -174,7 +196,7 @@ class Searcher:
     def _run(self, statement: str, **values: Any) -> Sequence[sa.Row[Any]]:
         scope = self._scope
         values |= {"sig_id": scope.sig_id, "person_id": scope.reach.person_id}
-        return self._connection.execute(sa.text(statement), values).all()
+        return self._connection.execute(_text(statement), values).all()
 
 
 def _affordable(variants: Sequence[Variant]) -> Iterator[Variant]:
