@@ -214,6 +214,8 @@ def hit_for(
         if count([word for word in wanted if word in folded]) > most:
             found = count(matched(words_of(passage.text)))
             best, most = (passage, found) if found > most else (best, most)
+        if most == len(terms):
+            break
     marked = matched(words_of(f"{record.title} {best.text}"))
     return Hit(
         record=record,

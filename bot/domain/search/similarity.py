@@ -11,10 +11,6 @@ from functools import lru_cache
 from math import log
 from typing import NamedTuple
 
-from rapidfuzz import process
-from rapidfuzz.distance import OSA, Prefix
-from rapidfuzz.fuzz import partial_ratio
-
 from bot.domain.search.glossary import related_words
 from bot.domain.words import SearchQuery
 
@@ -85,6 +81,8 @@ def _forms(word: str) -> Iterator[str]:
 
 def similarity(typed: str, word: str) -> float:
     """Rate from 0 to 1 how likely it is that the two words mean the same."""
+    from rapidfuzz.distance import OSA, Prefix  # noqa: PLC0415 - slow to import
+
     if typed == word:
         return 1
     if not (typed.isalpha() and word.isalpha()):
@@ -116,12 +114,17 @@ def variants(
     ``vocabulary`` says how many of the group's ``documents`` use each candidate word.
     A compound with several known parts gives one term per part.
     """
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - slow to import
+
     words = sorted(vocabulary)
     skeletons = list(map(_skeleton, words))
     terms: list[dict[str, float]] = []
     for typed in query.words:
         close = process.extract_iter(
-            _skeleton(typed), skeletons, scorer=partial_ratio, score_cutoff=_MIN_OVERLAP
+            _skeleton(typed),
+            skeletons,
+            scorer=fuzz.partial_ratio,
+            score_cutoff=_MIN_OVERLAP,
         )
         ratings = {words[at]: similarity(typed, words[at]) for _, _, at in close}
         for group in related_words(typed) or [()]:
