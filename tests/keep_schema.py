@@ -25,7 +25,8 @@ FOLDER = Path(__file__).parent / "data" / "schemas"
 
 
 def empty(database):
-    return {name for name, rows in walking.dump(database).items() if not rows}
+    names = {name for name, rows in walking.dump(database).items() if not rows}
+    return names - {"practice_search"}  # only the previous release writes to it
 
 
 def fill(scene, file):

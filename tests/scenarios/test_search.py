@@ -41,7 +41,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
     answer = ask(slack, member, "search ÜLERIIGILINE digiretsept")
     assert answer.ephemeral
     assert names(answer)[0] == "P-1"
-    member.press(answer, "Read")
+    member.press(replace(answer, blocks=answer.blocks[:2]), "Read")
     slack.wait_until(lambda: member.view is not None)
     assert member.view["title"]["text"] == "P-1"
     member.close_view()
@@ -114,7 +114,7 @@ def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, conv
     slack.wait_until(lambda: member.view is not None)
     ask_more(slack, member)
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
 
     assert "No results" in ask(slack, other, "search beehives").text

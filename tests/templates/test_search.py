@@ -131,9 +131,7 @@ def as_slack_gets_it(post):
 def test_free_text_is_offered_as_a_title_and_as_a_search():
     post = views.offer("Remote heart check in <villages>")
 
-    assert (
-        "I do not know `/practice Remote heart check in &lt;villages&gt;`" in post.text
-    )
+    assert "recognise `/practice Remote heart check in &lt;villages&gt;`" in post.text
     begin, look = buttons(post).values()
     assert views.read_beginning(begin.value).title == "Remote heart check in <villages>"
     assert search.read_button(look.value) == (
