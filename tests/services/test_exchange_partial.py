@@ -177,8 +177,8 @@ def test_what_members_decided_about_an_offer_outlives_a_file(database, group, tm
 
     assert report.is_empty
     assert report.doubts == (
-        "need need-1: may not be printed; that stays so.",
-        "offer offer-1: closed here and stays so.",
+        "need need-1: remains excluded from the paper.",
+        "offer offer-1: remains closed.",
     )
 
 
@@ -188,7 +188,7 @@ def test_a_file_does_not_part_merged_themes(database, group, tmp_path):
     report = take(database, {"themes": [{"id": "skills", "merged_into": None}]})
 
     assert report.is_empty
-    assert report.doubts == ("theme skills: merged into ai here and stays so.",)
+    assert report.doubts == ("theme skills: remains merged into ai.",)
 
 
 def test_whoever_left_stays_where_they_are_named(database, group, tmp_path):
@@ -237,8 +237,8 @@ def test_a_history_that_tells_another_text_is_a_doubt(database, group, tmp_path)
     assert report.is_empty
     assert report.doubts == (
         (
-            "Text 1 of the objectives' history differs from the version in the "
-            "file, which wasn't imported."
+            "Revision 1 of the objectives differs from the version in the file,"
+            " which wasn't imported."
         ),
     )
     assert give(database, tmp_path / "after") == before

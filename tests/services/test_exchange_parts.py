@@ -75,7 +75,12 @@ def test_another_history_replaces_no_text_and_is_a_doubt(database, file, tmp_pat
     assert given["body_md"] == "Other three."
     assert given["revisions"] == [text(1, "One."), text(2, "Two.")]
     (doubt,) = report.doubts
-    assert doubt.startswith("The history of executive_summary is another one here;")
+    assert doubt.startswith(
+
+            "The history of executive_summary differs from the version in the file,"
+            " which wasn't imported."
+
+    )
 
 
 def test_a_text_changed_in_the_file_is_nobodys(database, file, tmp_path):
@@ -190,7 +195,7 @@ def test_what_was_said_here_is_not_said_otherwise_by_a_file(database, file, tmp_
     assert exported(database, tmp_path, "after") == before
     assert report.doubts == (
         (
-            "The time for comments w-1 differs from the version in the file, which "
+            "Comment period w-1 differs from the version in the file, which "
             "wasn't imported."
         ),
         "Comment c-1 differs from the version in the file, which wasn't imported.",
@@ -225,9 +230,7 @@ def test_roles_that_somebody_chose_stay(database, file):
         (person,) = credit.contributors(session, 1)
     assert report.is_empty
     assert person.corrected == frozenset({"methodology"})
-    assert report.doubts == (
-        "member m: the roles in the paper were chosen here and stay.",
-    )
+    assert report.doubts == ("member m: the existing contributor roles were kept.",)
     assert take(database, {"members": [{"id": "m", "credit": None}]}).is_empty
 
 

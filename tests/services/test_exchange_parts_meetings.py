@@ -62,7 +62,7 @@ def test_notes_minutes_and_votes_of_here_stay(database, file, tmp_path):
     assert exported(database, tmp_path, "after") == before
     said = "differs from the version in the file, which wasn't imported."
     assert report.doubts == (
-        f"A text of the minutes of M-1 {said}",
+        f"A version of the minutes of M-1 {said}",
         f"Note 1 of M-1 {said}",
         f"The vote of c on D-1 {said}",
     )
@@ -72,7 +72,7 @@ def test_rules_of_series_come_only_to_a_group_without_any(database, file, tmp_pa
     file["meeting_series"] = SERIES
     file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}
     report = take(database, file)
-    assert "  new: the series of meetings" in report.lines
+    assert "  new: the meeting series" in report.lines
     before = exported(database, tmp_path, "before")
     assert before["meeting_series"] == SERIES
     file["meeting_series"] = [SERIES[0] | {"title": "Weekly"}]
@@ -85,7 +85,10 @@ def test_rules_of_series_come_only_to_a_group_without_any(database, file, tmp_pa
     assert after["meeting_series"] == SERIES
     assert "series" not in after["meetings"][1]
     assert report.doubts == (
-        "The group has its own series of meetings; the file's were not taken.",
+        (
+            "The group already has its own meeting series, so those in the file "
+            "weren't imported."
+        ),
     )
 
 
@@ -96,7 +99,7 @@ def test_two_meetings_of_a_series_on_a_day_are_refused(database, file):
     file["meetings"].append(first | {"id": "M-2"})
 
     assert problems_of(database, file) == [
-        "meetings[1] M-2: occurs_on: S-1 has another meeting of that day.",
+        "meetings[1] M-2: occurs_on: S-1 already has a meeting on that day.",
     ]
 
 

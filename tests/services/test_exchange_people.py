@@ -220,7 +220,7 @@ def test_an_account_known_by_another_name_is_not_renamed(database, corpus, tmp_p
 
     found = problems_of(database, {"roles": corpus["roles"]})
 
-    assert found == ["The Slack account of boss is known as chair."]
+    assert found == ["The Slack account of boss already belongs to chair."]
     assert give(database, tmp_path / "after") == before
 
 

@@ -116,8 +116,8 @@ def test_an_older_file_takes_nothing_away(database, sig, tmp_path):
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"merged_into": "nowhere"}, "I do not know nowhere"),
-        ({"merged_into": "ai"}, "cannot be merged with itself"),
+        ({"merged_into": "nowhere"}, "Unknown reference: nowhere"),
+        ({"merged_into": "ai"}, "can't be merged with itself"),
     ],
 )
 def test_a_theme_that_leads_nowhere_is_refused(sqlite_database, change, said):

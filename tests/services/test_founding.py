@@ -164,7 +164,7 @@ def test_the_chairs_channel_is_no_groups_home(database, channel):
     with pytest.raises(InvalidInputError) as caught:
         found(database, chairs_channel_id=channel)
 
-    assert "the home of a group" in caught.value.fields["chairs_channel_id"]
+    assert "This is a group's main channel." in caught.value.fields["chairs_channel_id"]
 
 
 def test_those_who_lead_change_the_settings_and_others_do_not(database):
@@ -175,9 +175,15 @@ def test_those_who_lead_change_the_settings_and_others_do_not(database):
     saved = save(database, caller(database, "USECRETARIAT"), 1, zone="Europe/Lisbon")
 
     assert saved.sig.zone == "Europe/Lisbon"
-    with pytest.raises(NotAllowedError, match="The chair and the secretariat"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only the chair or secretariat can change this group's settings",
+    ):
         save(database, caller(database, "UMEMBER"), 2, zone="Europe/Paris")
-    with pytest.raises(NotAllowedError, match="The chair and the secretariat"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only the chair or secretariat can change this group's settings",
+    ):
         sigs.read(database, clock, caller=caller(database, "UMEMBER"))
 
 
@@ -186,7 +192,7 @@ def test_of_two_who_save_the_second_is_told_and_nothing_is_overwritten(database)
     chair = caller(database)
     save(database, chair, 1, zone="Europe/Lisbon")
 
-    with pytest.raises(StaleVersionError, match="What you typed is still here"):
+    with pytest.raises(StaleVersionError, match="Your changes are still here"):
         save(database, chair, 1, zone="Europe/Paris")
     now = sigs.conflict(
         database,
@@ -318,7 +324,9 @@ def test_a_group_with_a_channel_that_works_stays_there(database):
     sig = found(database).sig
 
     assert sigs.offers(database, clock, founder=ADMIN) == ()
-    with pytest.raises(InvalidTransitionError, match="has a channel that works"):
+    with pytest.raises(
+        InvalidTransitionError, match="Digitalisation SIG already has a working channel"
+    ):
         sigs.move(database, clock, founder=ADMIN, sig_id=sig.id, channel_id="CNEW")
 
 
@@ -327,7 +335,9 @@ def test_a_group_moves_into_no_others_home(database):
     found(database, channel="COTHER", name="Other")
     lose_channel(database, first)
 
-    with pytest.raises(InvalidInputError, match="already the home of Other"):
+    with pytest.raises(
+        InvalidInputError, match="This channel is already used by Other"
+    ):
         sigs.move(database, clock, founder=ADMIN, sig_id=first.id, channel_id="COTHER")
 
 
@@ -358,7 +368,7 @@ def test_an_admin_takes_over_a_group_that_nobody_leads(database):
         zone="Europe/Brussels",
     )
     assert sigs.is_leaderless(database, sig.id)
-    with pytest.raises(NotAllowedError, match="Nobody leads Group"):
+    with pytest.raises(NotAllowedError, match="Group has no chair at the moment"):
         sigs.take_over(database, clock, founder=NOBODY, channel_id="CSIG")
 
     for _ in range(2):
@@ -366,7 +376,9 @@ def test_an_admin_takes_over_a_group_that_nobody_leads(database):
 
     assert caller(database).actor.role is Role.CHAIR
     other = replace(ADMIN, user_id="USECOND")
-    with pytest.raises(NotAllowedError, match="somebody who leads it by now"):
+    with pytest.raises(
+        NotAllowedError, match="Someone else has taken over Group in the meantime"
+    ):
         sigs.take_over(database, clock, founder=other, channel_id="CSIG")
     with pytest.raises(NotFoundError):
         sigs.take_over(database, clock, founder=ADMIN, channel_id="CELSE")

@@ -34,7 +34,7 @@ def waiting(hall, key):
 def test_a_meeting_begins_once(hall):
     begun = hall.start()
 
-    with pytest.raises(InvalidTransitionError, match="M-1 is running already"):
+    with pytest.raises(InvalidTransitionError, match="M-1 is in progress"):
         hall.start()
     assert begun.status is MeetingStatus.IN_PROGRESS
     assert begun.began_at == NOW
@@ -47,12 +47,12 @@ def test_a_meeting_ends_once(hall):
 
     over = hall.end()
 
-    with pytest.raises(InvalidTransitionError, match="M-1 has ended already"):
+    with pytest.raises(InvalidTransitionError, match="M-1 has already ended"):
         hall.end()
     assert over.ended_at == hall.moment
     skeleton = waiting(hall, f"meeting:{over.id}:ended")
     assert skeleton.thread_key == f"meeting:{over.id}:started"
-    with pytest.raises(InvalidTransitionError, match="M-1 is over"):
+    with pytest.raises(InvalidTransitionError, match="M-1 has ended"):
         hall.start()
 
 
@@ -77,7 +77,7 @@ def test_two_meetings_do_not_run_at_once_unless_one_was_forgotten(hall):
     hall.start()
     second = a_planned_meeting(hall.database, hall.sig.id, NOW + timedelta(hours=2))
 
-    with pytest.raises(InvalidTransitionError, match="M-1 is still running"):
+    with pytest.raises(InvalidTransitionError, match="M-1 is still in progress"):
         hall.do(holding.start, "chair", text=second.ref)
     hall.moment = NOW + timedelta(hours=13)
     assert hall.do(holding.start, "chair", text=second.ref).number == 2
@@ -86,7 +86,10 @@ def test_two_meetings_do_not_run_at_once_unless_one_was_forgotten(hall):
 def test_a_meeting_of_another_day_is_not_begun_by_mistake(hall):
     later = a_planned_meeting(hall.database, hall.sig.id, NOW + timedelta(days=20))
 
-    with pytest.raises(InvalidTransitionError, match="move it first"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="If it's taking place today, reschedule it first with /meeting move M-2",
+    ):
         hall.do(holding.start, "chair", text=later.ref)
 
 
@@ -176,7 +179,10 @@ def test_a_note_is_changed_by_its_author_and_those_who_lead(hall):
     hall.start()
     note = hall.note("First").note
 
-    with pytest.raises(NotAllowedError, match="Only whoever wrote a note"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only a note's author, the chair and the secretariat can edit it",
+    ):
         change(hall, note, "Not mine", "other")
     second = change(hall, note, "Second").stored
     assert change(hall, second, "Third", "chair").stored.text == "Third"

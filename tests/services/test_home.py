@@ -130,7 +130,7 @@ def test_what_the_own_cluster_does_is_theirs_too(database, sig):
 
     (to_do,) = screen(database).home.actions.items
     assert to_do.share == Share.CLUSTER
-    assert "your cluster does it" in json.dumps(shown(screen(database)))
+    assert "assigned to your cluster" in json.dumps(shown(screen(database)))
 
 
 def ask(database, sig, chair, nonce="n"):
@@ -169,7 +169,7 @@ def test_a_round_waits_on_the_home_of_each_voice_until_its_cluster_has_spoken(
     assert [asked(database, user) for user in voices] == [[number]] * 3
     assert [asked(database, user) for user in others] == [[]] * 4
     text = json.dumps(shown(screen(database)))
-    assert "Waiting for the word of your cluster" in text
+    assert "Silence counts as agreement." in text
     assert cards.OPEN in text
     answer = Answer(stance=Stance.SUPPORT)
     rounds.say(database, clock, caller=colleague, number=number, answer=answer)
@@ -224,7 +224,7 @@ def test_whoever_has_to_come_in_first_is_asked_to(database, sig):
     assert (found.sig.id, found.home) == (sig.id, None)
     assert shown(found)["blocks"][-1]["elements"][0]["action_id"] == "home_start"
     nobody = shown(screen(database, "UNOBODY"))
-    assert "You are in none of my groups yet" in json.dumps(nobody)
+    assert "You're not in a group yet" in json.dumps(nobody)
 
 
 def test_the_own_answer_and_who_comes(database, sig):

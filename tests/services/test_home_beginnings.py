@@ -45,7 +45,7 @@ def test_before_the_notice_home_says_only_what_will_be_asked(
 
     assert found.asks_cluster is asks_cluster
     assert asked.asks_cluster is asks_cluster  # the form asks the same
-    assert "Press *Start*" in text
+    assert "Select *Start*" in text
     assert ("which cluster" in text) is asks_cluster
 
 

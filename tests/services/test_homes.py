@@ -36,9 +36,9 @@ def found(database, channel, **typed):
 def test_a_group_does_not_begin_where_others_lead_theirs(database):
     found(database, "CSIG", chairs_channel_id="GLEAD")
 
-    with pytest.raises(SetupNeededError, match="those who lead First"):
+    with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
         sigs.require_free(database, team_id=TEAM, channel_id="GLEAD")
-    with pytest.raises(SetupNeededError, match="those who lead First"):
+    with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
         found(database, "GLEAD", name="Second")
 
     with database.read() as session:

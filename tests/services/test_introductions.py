@@ -202,7 +202,7 @@ def test_what_does_not_fit_is_not_proposed(scene):
         (scene.need.id, own.id),
         (scene.need.id, scene.need.id),
     ):
-        with pytest.raises(InvalidTransitionError, match="do not fit"):
+        with pytest.raises(InvalidTransitionError, match="no longer match"):
             matching.propose(
                 scene.db,
                 clock,
@@ -241,7 +241,13 @@ def test_a_pair_of_another_group_does_not_exist(scene):
 def test_where_the_contact_has_left_it_is_said_and_nobody_is_asked(scene):
     scene.remove(scene.has)
 
-    with pytest.raises(NotFoundError, match="nobody to ask at Lisbon Health Cluster"):
+    with pytest.raises(
+        NotFoundError,
+        match=(
+            "There's no one to ask at Lisbon Health Cluster, because the contact no"
+            " longer represents it"
+        ),
+    ):
         scene.propose()
 
     assert scene.queued(MessageKind.INTRODUCTION_ASKED) == []
@@ -298,7 +304,13 @@ def test_who_speaks_for_another_cluster_now_no_longer_answers(scene):
         cluster_id=scene.needs.actor.cluster_id,
     )
 
-    with pytest.raises(NotAllowedError, match="do not speak for Lisbon"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "You're no longer the contact for this at Lisbon Health Cluster, so you"
+            " can't reply"
+        ),
+    ):
         scene.answer(moved, yes=True)
 
 

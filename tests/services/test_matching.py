@@ -84,7 +84,7 @@ def test_the_same_form_sent_twice_is_one_offer(database, group):
 
     assert state(database, mine) == state(database, mine)
     assert len(listed(database, mine)) == 1
-    with pytest.raises(NotAllowedError, match="somebody else"):
+    with pytest.raises(NotAllowedError, match="This form belongs to someone else"):
         state(database, theirs)
 
 
@@ -129,9 +129,21 @@ def test_somebody_without_a_cluster_is_told_what_to_do(database, group):
     sig, *_ = group
     chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
 
-    with pytest.raises(NotAllowedError, match="which one you speak for"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "Offers and requests belong to a cluster, and I don't know which one "
+            "you represent"
+        ),
+    ):
         matching.choices(database, clock, caller=chair)
-    with pytest.raises(NotAllowedError, match="which one you speak for"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "Offers and requests belong to a cluster, and I don't know which one "
+            "you represent"
+        ),
+    ):
         state(database, chair)
 
 
@@ -179,9 +191,13 @@ def test_colleagues_change_what_their_cluster_stated_and_others_do_not(database,
 
     assert (changed.text, changed.version) == ("Two test beds", 2)
     assert changed.person_id == mine.person.id
-    with pytest.raises(NotAllowedError, match="Only people of Tallinn"):
+    with pytest.raises(
+        NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
+    ):
         change(database, theirs, changed)
-    with pytest.raises(NotAllowedError, match="Only people of Tallinn"):
+    with pytest.raises(
+        NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
+    ):
         matching.close(database, clock, caller=theirs, offer_id=offer.id)
 
 
@@ -315,7 +331,13 @@ def test_a_practice_is_chosen_among_ones_own_and_what_is_public(database, group)
     offer = state(database, mine, practice_id=public.id)
     assert offer.practice_number == 2
     for wrong in (waiting, hidden):
-        with pytest.raises(InvalidInputError, match="Please choose a practice"):
+        with pytest.raises(
+            InvalidInputError,
+            match=(
+                "Please select one of your cluster's practices, or an accepted "
+                "public practice"
+            ),
+        ):
             state(database, mine, "other", practice_id=wrong.id)
 
 

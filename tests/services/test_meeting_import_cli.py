@@ -104,7 +104,7 @@ def test_an_attendance_report_in_utf_16(group, run):
 
     result = run(report, "--meeting", "M-1", "--yes", encoding="utf-16")
 
-    assert "Saved the attendance of M-1: 1 cluster present." in result.stdout
+    assert "Attendance saved for M-1: 1 cluster present." in result.stdout
     assert stored(group, meetings.find, 1).attendance.present == ("lv",)
 
 

@@ -39,7 +39,13 @@ def chair(group):
     "profile", [Profile(is_guest=True), Profile(is_outside=True), Profile(is_bot=True)]
 )
 def test_only_full_members_of_the_workspace_come_in_by_themselves(profile):
-    with pytest.raises(NotAllowedError, match="Guests take part when"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "Guests need an invitation from a member cluster, so please ask the "
+            "group's chair"
+        ),
+    ):
         members.require_welcome(profile)
 
 
@@ -185,10 +191,10 @@ def test_a_button_names_its_group(group, database):
     found = members.find(database, replace(origin, sig_id=other.sig.id))
 
     assert found.sig == other.sig
-    with pytest.raises(SetupNeededError, match="not here any more"):
+    with pytest.raises(SetupNeededError, match="This group no longer exists"):
         members.find(database, replace(origin, sig_id=999))
     elsewhere = replace(origin, sig_id=other.sig.id, team_id="TOTHER")
-    with pytest.raises(SetupNeededError, match="not here any more"):
+    with pytest.raises(SetupNeededError, match="This group no longer exists"):
         members.find(database, elsewhere)
 
 
@@ -224,14 +230,17 @@ def test_a_stale_form_changes_nothing(group, chair):
     group.add(Role.MEMBER, "UMEMBER", group.estonia)
     group.change(chair, "UMEMBER", Role.REVIEWER, group.estonia)
 
-    with pytest.raises(StaleVersionError, match="in the meantime"):
+    with pytest.raises(StaleVersionError, match="Someone else has just changed"):
         group.change(chair, "UMEMBER", Role.EDITOR, group.estonia)
 
     assert group.find("UMEMBER").actor.role is Role.REVIEWER
 
 
 def test_nobody_of_another_workspace_becomes_a_member(group, chair):
-    with pytest.raises(InvalidInputError, match="externals only"):
+    with pytest.raises(
+        InvalidInputError,
+        match="People from other workspaces can only take part as guests",
+    ):
         group.change(chair, "UX", Role.MEMBER, version=0, team="TOTHER")
 
     assert group.find("UX", "TOTHER") is None
@@ -256,15 +265,15 @@ def test_only_those_who_lead_change_places(group, chair, role):
 def test_the_last_chair_stays(group, chair):
     secretariat = group.add(Role.SECRETARIAT, "USEC")
 
-    with pytest.raises(NotAllowedError, match="Appoint another chair first"):
+    with pytest.raises(NotAllowedError, match="appoint another one first"):
         group.do(members.leave, chair)
-    with pytest.raises(NotAllowedError, match="last chair"):
+    with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.do(members.require_leavable, chair)
-    with pytest.raises(NotAllowedError, match="last chair"):
+    with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.do(members.remove, secretariat, person_id=chair.person.id)
-    with pytest.raises(NotAllowedError, match="last chair"):
+    with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.do(members.to_remove, secretariat, person_id=chair.person.id)
-    with pytest.raises(NotAllowedError, match="last chair"):
+    with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.change(secretariat, "UCHAIR", Role.MEMBER)
 
     group.change(secretariat, "USECOND", Role.CHAIR, version=0)
@@ -301,7 +310,9 @@ def test_somebody_taken_out_comes_back_only_when_put_back(group, chair):
 
     assert gone.person == again.person
     assert reload(group, member) is None
-    with pytest.raises(NotAllowedError, match="not in Digitalisation any more"):
+    with pytest.raises(
+        NotAllowedError, match="You're no longer a member of Digitalisation"
+    ):
         members.arrival(group.database, group.origin("UMEMBER"))
     with pytest.raises(NotAllowedError):
         group.join("UMEMBER", cluster_id=group.estonia.id)

@@ -126,7 +126,7 @@ def test_who_speaks_for_no_cluster_cannot_invite(group, database):
 
 
 def test_a_member_is_not_invited(group, estonia, chair):
-    with pytest.raises(InvalidInputError, match="needs no invitation"):
+    with pytest.raises(InvalidInputError, match="This person is already in the group"):
         invite(group, estonia, "UCHAIR", team=TEAM)
 
 
@@ -135,7 +135,9 @@ def test_whoever_was_taken_out_is_invited_only_by_those_who_lead(group, estonia,
     group.do(members.remove, chair, person_id=external.id)
     assert warnings(group) == []
 
-    with pytest.raises(InvalidInputError, match="taken out"):
+    with pytest.raises(
+        InvalidInputError, match="This person was removed from the group"
+    ):
         invite(group, estonia)
     group.clock.moment += timedelta(seconds=1)
     assert invite(group, chair).member.place.expires_on == LAST
@@ -145,7 +147,9 @@ def test_an_invitation_is_changed_by_its_cluster_only(group, estonia):
     number = invite(group, estonia).member.person.id
     latvia = group.add(Role.MEMBER, "ULV", group.latvia)
 
-    with pytest.raises(NotAllowedError, match="Another cluster"):
+    with pytest.raises(
+        NotAllowedError, match="This guest was invited by another cluster"
+    ):
         invite(group, latvia, sponsor=str(group.latvia.id), version=1)
     with pytest.raises(NotAllowedError):
         group.do(members.invitation_form, latvia, person_id=number)

@@ -194,7 +194,9 @@ def test_after_a_no_another_cluster_can_be_proposed(group, secretariat):
     assert cluster_names(group) == ["Estonia", "Latvia", "Vilnius valley"]
     assert len(group.messages("cluster_proposal_decided")) == 1
     assert len(group.messages("cluster_proposed")) == 4
-    with pytest.raises(StaleVersionError, match="newer message"):
+    with pytest.raises(
+        StaleVersionError, match="Please use the latest message about it"
+    ):
         decide(group, members.accept_cluster, secretariat)
     accepted = decide(group, members.accept_cluster, secretariat, version=3)
     assert accepted.cluster.name == "Vilnius valley"
@@ -206,9 +208,15 @@ def test_a_yes_after_a_no_and_a_no_after_a_yes_change_nothing(group, secretariat
     decide(group, members.decline_cluster, secretariat, 1)
     decide(group, members.accept_cluster, secretariat, 2)
 
-    with pytest.raises(InvalidTransitionError, match="was declined already"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Health Lithuania has already been declined, so nothing has changed",
+    ):
         decide(group, members.accept_cluster, secretariat, 1)
-    with pytest.raises(InvalidTransitionError, match="was confirmed already"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Vilnius valley has already been confirmed, so nothing has changed",
+    ):
         decide(group, members.decline_cluster, secretariat, 2)
 
 

@@ -81,7 +81,9 @@ def test_an_older_version_comes_back_as_a_new_one(hall):
 def test_minutes_are_circulated_before_they_are_approved(hall):
     hall.edit("# One", revision=0, takes_in=hall.record().takes_in)
 
-    with pytest.raises(InvalidTransitionError, match="were not circulated yet"):
+    with pytest.raises(
+        InvalidTransitionError, match="The minutes of M-1 haven't been circulated yet"
+    ):
         approve(hall)
     hall.circulate("# One", revision=1, takes_in=hall.record().takes_in)
     record = hall.record()
@@ -141,7 +143,10 @@ def test_a_note_after_the_text_has_to_be_circulated_first(hall):
     circulated(hall)
     hall.note("One more thing.")
 
-    with pytest.raises(InvalidTransitionError, match="Circulate the minutes once more"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Please circulate them again so that everyone can see it",
+    ):
         approve(hall)
 
 
@@ -155,7 +160,7 @@ def test_corrections_are_collected_and_settled(hall):
     assert not propose(hall).is_new
     (correction,) = hall.record().corrections
 
-    with pytest.raises(InvalidTransitionError, match="still open: 1"):
+    with pytest.raises(InvalidTransitionError, match=r"unresolved corrections \(1\)"):
         approve(hall)
     first = hall.do(minutes.settle, "chair", answer_id=correction.id)
     again = hall.do(minutes.settle, "chair", answer_id=correction.id)
@@ -213,7 +218,7 @@ def test_minutes_of_a_running_meeting_are_drafted_but_not_circulated(database):
     hall.start()
     hall.edit("# So far", revision=0)
 
-    with pytest.raises(InvalidTransitionError, match="End it with"):
+    with pytest.raises(InvalidTransitionError, match="End it first with /meeting end"):
         hall.circulate("# So far", revision=1)
 
 

@@ -116,13 +116,16 @@ def test_adding_the_same_form_again_is_the_same_network(database, chair):
 def test_a_name_that_reads_the_same_is_refused(database, chair):
     add(database, chair)
 
-    with pytest.raises(InvalidInputError, match="reads the same as ScanBalt"):
+    with pytest.raises(InvalidInputError, match="already used by ScanBalt"):
         add(database, chair, "other", name="SCAN-B\u0430LT")
 
 
 @pytest.mark.parametrize(
     ("user", "said"),
-    [("UNOBODY", "is not in the group yet"), ("UEXT", "An external cannot keep")],
+    [
+        ("UNOBODY", "This person isn't in the group yet."),
+        ("UEXT", "A guest can't be the contact person."),
+    ],
 )
 def test_contact_is_kept_by_somebody_of_the_group(database, sig, chair, user, said):
     a_caller(database, sig, Role.EXTERNAL, "UEXT")
@@ -208,7 +211,7 @@ def test_a_project_that_ended_stays_in_the_list_and_asks_for_nothing(database, c
 def test_a_contact_of_the_future_is_refused(database, chair):
     network = add(database, chair)
 
-    with pytest.raises(InvalidInputError, match="still to come"):
+    with pytest.raises(InvalidInputError, match="That date is in the future"):
         note(database, chair, network, day=TODAY + timedelta(days=1))
 
 

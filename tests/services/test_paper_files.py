@@ -113,7 +113,7 @@ def test_old_records_are_no_new_text(desk, draft, bring):
     said = bring(file, ("Our method.", "Our way."))
 
     assert "Our way." in desk.body("introduction")
-    assert "is generated: “**Purpose.** To learn" in said
+    assert "is filled in automatically: “**Purpose.** To learn" in said
     assert UNPLACED not in desk.bodies()
 
 

@@ -222,7 +222,10 @@ def test_choosing_twice_is_told_and_changes_nothing(desk):
     conflict = a_conflict(desk)
     choose(desk, conflict, Pick.STORED)
 
-    with pytest.raises(InvalidTransitionError, match="chose a text"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="Someone has already resolved the conflict in Introduction",
+    ):
         choose(desk, conflict, Pick.FROM_FILE)
 
     assert desk.body("introduction") == conflict.current
@@ -302,7 +305,9 @@ def test_a_draft_that_was_discarded_is_not_taken(desk):
 def test_a_draft_that_was_taken_cannot_be_discarded(desk):
     looked = desk.bring(desk.draft().replace("Our method.", "Our way."))
 
-    with pytest.raises(InvalidTransitionError, match="in the paper"):
+    with pytest.raises(
+        InvalidTransitionError, match=r"draft\.md has already been imported"
+    ):
         desk.do(importing.discard, import_id=looked.import_id)
 
 
@@ -314,7 +319,7 @@ def test_files_that_nobody_said_yes_to_are_forgotten(desk):
     desk.group.clock.moment = system_clock() + timedelta(days=61)
     importing.forget_old(desk.group.database, desk.group.clock)
 
-    with pytest.raises(NotFoundError, match="not kept"):
+    with pytest.raises(NotFoundError, match="This upload has expired"):
         desk.take(looked)
     assert desk.take(taken).is_taken
 

@@ -28,7 +28,7 @@ def run(sqlite_url, tmp_path):
 def test_it_previews_asks_and_imports(desk, run):
     result = run(desk.draft().replace("Our method.", "Our way."), typed="y\n")
 
-    assert "1 section changes" in result.output
+    assert "1 changed section" in result.output
     assert result.output.endswith("Imported.\n")
     assert "Our way." in desk.body("introduction")
 
