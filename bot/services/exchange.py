@@ -81,7 +81,8 @@ class ImportReport(Difference):
             f"  changed: {_counted(*e, is_listed=True)}" for e in self.changed.items()
         ]
         if self.unchanged:
-            report.append(f"  unchanged: {self.unchanged} records")
+            records = "record" if self.unchanged == 1 else "records"
+            report.append(f"  unchanged: {self.unchanged} {records}")
         return (*report, *to_check)
 
 

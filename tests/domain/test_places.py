@@ -74,7 +74,7 @@ def test_a_country_that_exists_is_fine():
             "UKI",
             "GB",
             "2024",
-            "NUTS code PT17 isn't in the 2024 edition. It's in the 2021 edition.",
+            "NUTS code UKI isn't in the 2024 edition. It's in the 2021 edition.",
             id="UK-2024",
         ),
         pytest.param(

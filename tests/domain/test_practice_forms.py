@@ -235,7 +235,7 @@ def line_of(text, words):
         ),
         (
             {"start": "last year"},
-            "Start: I don't recognise the date “last year”. Write",
+            "Start: I do not know the date “last year”. Write",
         ),
         (
             {"start": "2022", "end": "2021"},

@@ -27,7 +27,7 @@ THEMES = [
         ("established", "1066", "enter a year"),
         ("established", "2031", "That year is in the future."),
         ("members_as_of", "2021-13", "Write a date like"),
-        ("members_as_of", "2030", "That year is in the future."),
+        ("members_as_of", "2030", "That date is in the future."),
         ("strategy_period", "2027-2023", "enter years, for example"),
         ("strategy_url", "javascript:alert(1)", "https://"),
         ("strategy_url", "https://user@example.org", "https://"),
@@ -143,7 +143,7 @@ def test_an_older_contact_never_hides_a_later_one():
 @pytest.mark.parametrize(
     ("day", "said"),
     [
-        ("2026-11-22", "still to come"),
+        ("2026-11-22", "in the future"),
         ("", "Please select a date."),
         ("soon", "enter a date, for example"),
         ("2026-02-30", "enter a date, for example"),

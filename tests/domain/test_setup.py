@@ -128,7 +128,7 @@ def test_what_a_group_has_already_is_never_refused():
 def test_the_settings_of_a_new_group_pass_as_they_are_but_for_its_name():
     start = replace(Sig(), name="")
 
-    with pytest.raises(InvalidInputError, match="give the group a name"):
+    with pytest.raises(InvalidInputError, match="enter a name for the group"):
         applied(typed_of(start), FIELDS, to=Sig())
     assert applied(typed_of(Sig()), FIELDS, to=Sig()) == Sig()
 

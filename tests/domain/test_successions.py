@@ -288,7 +288,7 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
         pytest.param(
             a_plan("merger", [1, 2], named=["X"], country="EL"),
             "country",
-            "I can't find one of these clusters.",
+            "I don't recognise this country.",
             id="EL is no country",
         ),
         pytest.param(

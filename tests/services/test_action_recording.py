@@ -101,7 +101,7 @@ def test_everything_of_a_draft_is_kept(hall):
         ({"title": "x" * 201}, "title", "the limit is 200"),
         ({"detail": "x" * 3001}, "detail", "the limit is 3000"),
         ({"owner": "UNOBODY"}, "owner", "The owner isn't in the group"),
-        ({"co_owners": ("UNOBODY",)}, "co_owners", "The owner isn't in the group"),
+        ({"co_owners": ("UNOBODY",)}, "co_owners", "co-owners isn't in the group"),
         ({"owner": "UOTHER", "cluster": "ee"}, "cluster", "one owner"),
         ({"cluster": "nowhere"}, "cluster", "This cluster is no longer in the group"),
         ({"due_on": NOW.date() - timedelta(days=3)}, "due_on", "has passed"),
@@ -179,7 +179,7 @@ def test_a_date_is_read_on_the_day_of_whoever_writes(hall):
         date(2027, 2, 11),
     )
     record(hall, "other", due_on=date(2027, 2, 10), source="west")
-    with pytest.raises(InvalidInputError, match="is over"):
+    with pytest.raises(InvalidInputError, match="has passed"):
         record(hall, "member", due_on=date(2027, 2, 10), source="east")
 
 

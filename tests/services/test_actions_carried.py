@@ -199,4 +199,7 @@ def test_what_a_merger_leaves_without_an_owner_is_asked_about(office):
     )
 
     assert office.read(1).owner is None
-    assert "1 open action needs an owner" in rendered(office, TO_ASSIGN)["UCHAIR"].text
+    assert (
+        "1 open action needs a new owner because someone has left or the "
+        "clusters have changed."
+    ) in rendered(office, TO_ASSIGN)["UCHAIR"].text

@@ -361,7 +361,7 @@ def test_what_was_done_after_all_goes_on_no_more(database, sig, chair, meeting):
     assert end(database, sig, meeting) == ()
     change(database, sig.id, meeting, minutes_status=MinutesStatus.APPROVED)
     left = stored(database, sig, meeting)["Left"]
-    with pytest.raises(ConvenorError, match="M-1 is over"):
+    with pytest.raises(ConvenorError, match="M-1 has ended"):
         agendas.finish(
             database, clock, caller=chair, item_id=left.id, version=left.version
         )

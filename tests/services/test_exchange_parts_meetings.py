@@ -73,6 +73,7 @@ def test_rules_of_series_come_only_to_a_group_without_any(database, file, tmp_pa
     file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}
     report = take(database, file)
     assert "  new: the meeting series" in report.lines
+    assert "  unchanged: 1 record" in report.lines
     before = exported(database, tmp_path, "before")
     assert before["meeting_series"] == SERIES
     file["meeting_series"] = [SERIES[0] | {"title": "Weekly"}]

@@ -51,7 +51,7 @@ def test_a_group_does_not_move_into_the_channel_of_those_who_lead_it(database):
     with database.begin() as session:
         rows.save(session, replace(sig, state=SigState.ARCHIVED))
 
-    with pytest.raises(SetupNeededError, match="those who lead First"):
+    with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
         sigs.move(database, clock, founder=ADMIN, sig_id=sig.id, channel_id="GLEAD")
 
     with database.read() as session:

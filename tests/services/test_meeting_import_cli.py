@@ -112,8 +112,8 @@ def test_an_attendance_report_in_utf_16(group, run):
     ("text", "options", "error"),
     [
         ("", (), "no text"),
-        (NOTES, ("--meeting", "M-2"), "no meeting M-2 that has taken place"),
-        (NOTES, ("--meeting", "M-9"), "no meeting M-9 that has taken place"),
+        (NOTES, ("--meeting", "M-2"), "M-2 does not exist or has not taken"),
+        (NOTES, ("--meeting", "M-9"), "M-9 does not exist or has not taken"),
         (f"Notes of M-2\n{NOTES}", (), "seem to be for M-2"),
     ],
 )

@@ -1,5 +1,6 @@
 """`/whitepaper status`: the next step is one that the reader may take."""
 
+import json
 import re
 
 import pytest
@@ -53,10 +54,16 @@ def collide(desk):
 
 
 def told(desk, who):
-    """Return everything that the status says to somebody, and its last line."""
+    """Return the status with its buttons' commands, and its last line of text."""
     blocks = editions.status(desk.do(publishing.status, who)).blocks
-    texts = [block.to_dict()["text"]["text"] for block in blocks]
-    return "\n".join(texts), texts[-1]
+    payloads = [block.to_dict() for block in blocks]
+    texts = [each["text"]["text"] for each in payloads if each["type"] != "actions"]
+    commands = [
+        f"`{json.loads(button['value'])['a']}`"
+        for each in payloads
+        for button in each.get("elements", ())
+    ]
+    return "\n".join(texts + commands), texts[-1]
 
 
 def forbidden(desk, who, text):
@@ -91,14 +98,14 @@ def test_the_status_names_no_command_that_the_reader_may_not_use(
     [
         (
             Role.CHAIR,
-            "Next: `/whitepaper draft`, or publish it: `/whitepaper publish`.",
+            "Next: create a draft or publish the paper.",
         ),
         (
             Role.EDITOR,
-            "Next: `/whitepaper draft`. The chair and the secretariat can publish it.",
+            "Next: create a draft. The chair or secretariat can then publish it.",
         ),
-        (Role.REVIEWER, "Next: the chair and the secretariat can publish it."),
-        (Role.OBSERVER, "Next: the chair and the secretariat can publish it."),
+        (Role.REVIEWER, "Next: the chair or secretariat can publish the paper."),
+        (Role.OBSERVER, "Next: the chair or secretariat can publish the paper."),
     ],
 )
 def test_when_all_is_written_who_may_publishes(desk, role, said):
@@ -117,11 +124,11 @@ def test_what_is_missing_is_named_to_whoever_may_write_it(desk):
     assert missing[0].subject == "Summary"
     desk.change("executive_summary", owner_cluster_id=desk.group.estonia.id)
 
-    example = "Next: write what is missing, for example `/whitepaper edit "
+    example = "Next: write the missing sections, for example with `/whitepaper edit "
     assert told(desk, owner)[1] == f"{example}executive_summary`."
     assert told(desk, desk.editor)[1].startswith(example)
     assert told(desk, other)[1] == (
-        "Next: what is missing is written by those who have taken it and the editors."
+        "Next: the section owners and editors need to write the missing sections."
     )
     desk.change("executive_summary", locked=True)
     assert "`" not in told(desk, owner)[1]
@@ -131,8 +138,8 @@ def test_without_a_practice_a_member_is_asked_for_one(desk):
     member = desk.group.add(Role.MEMBER, "UMEMBER")
     observer = desk.group.add(Role.OBSERVER, "UOBSERVER")
 
-    assert told(desk, member)[1] == "Next: share a practice: `/practice`."
+    assert told(desk, member)[1] == "Next: share a practice."
     assert told(desk, observer)[1] == (
-        "Next: the chair, the secretariat and editors settle what is marked above."
+        "Next: the chair, secretariat or editors can resolve the items marked above."
     )
-    assert told(desk, desk.editor)[1] == "Next: settle what is marked above."
+    assert told(desk, desk.editor)[1] == "Next: resolve the items marked above."

@@ -89,7 +89,7 @@ def test_a_draft_is_nobody_elses(group, member):
     draft = collect(group, member).practice
 
     assert collect(group, other).practice.id != draft.id
-    with pytest.raises(NotAllowedError, match="somebody else"):
+    with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
         group.do(practices.discard, other, nonce=draft.nonce)
 
 
@@ -148,7 +148,9 @@ def test_each_who_brings_a_form_has_their_own_draft(group, member):
 def test_a_form_with_a_problem_is_not_taken_in(group, member):
     reading = a_reading(ANSWERS, ANSWERS | {"country": "Narnia"})
 
-    with pytest.raises(InvalidInputError, match="something to mend"):
+    with pytest.raises(
+        InvalidInputError, match="This form has errors that need correcting"
+    ):
         group.do(practices.take_in, member, reading=reading)
     assert stored(group) == 0
 
@@ -214,9 +216,12 @@ def test_the_message_is_given_up_when_its_sponsor_went_on_without(group, member)
 @pytest.mark.parametrize(
     ("cluster", "words"),
     [
-        ("Atlantis", "“Atlantis” is no cluster of this group. There are: Estonia, L"),
-        ("", "Which cluster answers for this form?"),
-        ("Latvia", "Nobody in Slack speaks for Latvia yet."),
+        (
+            "Atlantis",
+            "“Atlantis” is not a cluster in this group. Choose from: Estonia, Latvia.",
+        ),
+        ("", "Which cluster is responsible for this form?"),
+        ("Latvia", "Latvia has no representative in Slack yet."),
     ],
 )
 def test_without_a_sponsor_nothing_is_taken_in(group, member, cluster, words):
@@ -247,7 +252,7 @@ def test_the_channels_group_goes_before_those_of_the_person(group, member):
     assert found(channel_id="CTWO") == ["Second"]
     assert found(channel_id="CUNKNOWN") == ["Digitalisation"]
     assert found(user_id="UBOTH") == ["Second"]
-    with pytest.raises(SetupNeededError, match="You are in no group yet"):
+    with pytest.raises(SetupNeededError, match="You haven't joined a group yet"):
         found(user_id="UNOBODY")
     with pytest.raises(SetupNeededError):
         found(team_id="TOTHER")

@@ -234,7 +234,7 @@ def test_a_draft_of_somebody_else_does_not_become_a_version(board):
     practice = board.submit()
     save(board, "denmark", nonce="theirs")
 
-    with pytest.raises(NotAllowedError, match="belongs to somebody else"):
+    with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
         become(board, practice, nonce="theirs")
     assert len(drafts(board, "denmark")) == 1
 
@@ -243,7 +243,7 @@ def test_what_was_sent_meanwhile_is_no_version_of_another(board):
     practice = board.submit()
     other = board.submit(**OTHER)
 
-    with pytest.raises(NotAllowedError, match="was sent as P-2 already"):
+    with pytest.raises(NotAllowedError, match="You've already submitted this as P-2"):
         become(board, practice, nonce=other.nonce)
 
 
@@ -259,7 +259,9 @@ def test_an_unfinished_version_is_not_lost(board):
     )
     save(board, title="Another")
 
-    with pytest.raises(NotAllowedError, match="Finish that one first"):
+    with pytest.raises(
+        NotAllowedError, match="Please finish those first with /practice edit P-1"
+    ):
         become(board, practice)
     with board.database.read() as session:
         author = board.people["author"].person.id
@@ -354,4 +356,7 @@ def test_the_word_about_patients_is_kept_with_the_consent(board):
             change=lambda _: a_content(**OTHER),
             declaration=replace(DECLARED, names_no_patient=False),
         )
-    assert "no patient can be recognised" in caught.value.fields["consent"]
+    assert (
+        "Please remove anything that could identify a patient, and tick the box"
+        " to confirm."
+    ) in caught.value.fields["consent"]

@@ -115,7 +115,7 @@ def test_the_same_form_twice_is_the_same_draft(run, database, form):
 
     again = run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
 
-    assert "There already, from the same file" in again.stdout
+    assert "Already imported from this file:" in again.stdout
     assert imported(database) == (1, ["UESTONIA"])
 
 
@@ -128,7 +128,7 @@ def test_problems_are_listed_and_nothing_is_imported(run, database, tmp_path):
 
     assert result.exit_code == 1
     assert "form.csv: 2 practices, 2 problems" in result.output
-    assert "Country: I do not know “Narnia”." in result.output
+    assert "Country: I don't recognise “Narnia”." in result.output
     assert "Nothing was imported." in result.output
     assert imported(database) == (0, [])
 
@@ -139,8 +139,11 @@ def test_what_is_still_needed_is_listed(run, database, tmp_path):
 
     result = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
-    assert "  Pôle santé (still needed: What is done?, " in result.stdout
-    assert "please check: This file is not UTF-8" in result.stdout
+    assert "  Pôle santé (still needed: Description, " in result.stdout
+    assert (
+        "please check: This file isn't UTF-8, so I read it as Windows-1252 "
+        "(Western Europe)."
+    ) in result.stdout
     assert imported(database) == (1, ["UESTONIA"])
 
 
@@ -161,15 +164,18 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen_by_an_option(
 
 def test_what_cannot_be_done_is_said_in_a_sentence(run, form, sample_sqlite, tmp_path):
     words = ("practice", "import", form, "--sponsor", "cl-ee", "--yes")
-    assert "There is no group here yet" in run(*words).output
+    assert "There is no group yet." in run(*words).output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
 
-    assert "Nobody in Slack speaks for" in run(*words).output
+    assert (
+        "Connected-health cluster, Estonia has no representative in Slack yet."
+        in run(*words).output
+    )
     unknown = run("practice", "import", form, "--sponsor", "Atlantis", "--yes")
-    assert "is no cluster of this group" in unknown.output
+    assert "“Atlantis” is not a cluster in this group." in unknown.output
     missing = run("practice", "import", tmp_path / "no.md", "--sponsor", "cl-ee")
     assert missing.exit_code == 1
-    assert "cannot be read" in missing.output
+    assert "There is no file" in missing.output
     (tmp_path / "form.docx").write_bytes(b"PK")
     word = run("practice", "import", tmp_path / "form.docx", "--sponsor", "cl-ee")
     assert word.exit_code == 1
@@ -188,7 +194,7 @@ def test_the_import_of_groups_takes_a_form_too(run, database, tmp_path, kind):
 
     assert "Nothing was imported." in no.stdout
     assert f"Draft saved: {ANSWERS['title']}" in first.stdout
-    assert "There already, from the same file" in again.stdout
+    assert "Already imported from this file" in again.stdout
     assert imported(database) == (1, ["UESTONIA"])
 
 
@@ -196,8 +202,8 @@ def test_without_a_sponsor_the_clusters_are_listed(run, database, form):
     result = run("import", form)
 
     assert result.exit_code == 1
-    assert "Which cluster answers for this form? Say it with --sponsor" in result.output
-    assert "There are: " in result.output
+    assert "Which cluster is responsible for this form? Use --sponsor" in result.output
+    assert "with one of: " in result.output
     assert imported(database) == (0, [])
 
 
@@ -208,8 +214,11 @@ def test_what_is_no_form_is_sent_the_right_way(run, database, tmp_path):
     group.write_text("{}", "utf-8")
 
     assert "convenor whitepaper import" in run("import", paper).output
-    assert "Run it without --sponsor" in run("import", group, "--sponsor", "x").output
-    assert "cannot be read" in run("import", tmp_path / "none.csv").output
+    assert (
+        "Run the command without --sponsor"
+        in run("import", group, "--sponsor", "x").output
+    )
+    assert "There is no file" in run("import", tmp_path / "none.csv").output
 
 
 def test_a_form_with_problems_is_refused_by_the_import_of_groups(run, database, form):
@@ -218,5 +227,5 @@ def test_a_form_with_problems_is_refused_by_the_import_of_groups(run, database, 
     result = run("import", form, "--sponsor", "cl-ee", "--yes")
 
     assert result.exit_code == 1
-    assert "Country: I do not know “Narnia”." in result.output
+    assert "Country: I don't recognise “Narnia”." in result.output
     assert imported(database) == (0, [])

@@ -176,9 +176,12 @@ def test_a_newer_practice_takes_the_place_of_an_older_one(board):
 
     with pytest.raises(NotAllowedError):
         replaced("author", new.number)
-    with pytest.raises(InvalidInputError, match="cannot replace itself"):
+    with pytest.raises(InvalidInputError, match="A practice can't replace itself"):
         replaced("france", old.number)
-    with pytest.raises(InvalidInputError, match="P-3 is not accepted"):
+    with pytest.raises(
+        InvalidInputError,
+        match="P-3 hasn't been accepted, so it can't replace another practice yet",
+    ):
         replaced("france", waiting.number)
     with pytest.raises(NotFoundError):
         replaced("france", 99)
@@ -202,7 +205,7 @@ def test_a_draft_is_thrown_away_by_its_author_alone(board):
 
     assert practices.mine(database, clock, caller=author) == ()
     submitted = board.submit()
-    with pytest.raises(InvalidTransitionError, match="P-1 was submitted"):
+    with pytest.raises(InvalidTransitionError, match="P-1 has already been submitted"):
         practices.discard(database, clock, caller=author, nonce=submitted.nonce)
 
 
@@ -233,7 +236,10 @@ def test_an_edition_that_is_published_publishes_what_it_prints(board):
 
 def test_versions_are_compared_by_those_who_may_read_them(board):
     practice = board.submit(title="One")
-    with pytest.raises(InvalidInputError, match="has one version only"):
+    with pytest.raises(
+        InvalidInputError,
+        match="P-1 only has one version, so there's nothing to compare",
+    ):
         board.decide(practices.compare, "member", practice)
     board.edit("author", practice, title="Two")
     board.edit("author", practice, title="Three")
@@ -248,7 +254,7 @@ def test_versions_are_compared_by_those_who_may_read_them(board):
     )
     assert first.before.title == "One"
     for wrong in (3, 4, 99):
-        with pytest.raises(ConvenorError, match="newest"):
+        with pytest.raises(ConvenorError, match="Version 3 is the latest"):
             board.decide(practices.compare, "member", practice, version=wrong)
     board.decide(practices.accept, "chair", practice)
     with pytest.raises(NotAllowedError):

@@ -28,7 +28,7 @@ def test_the_form_opens_and_says_why_there_is_no_menu(board):
 
     checks.check_view(view, kind="modal")
     assert "themes" not in {block.get("block_id") for block in view["blocks"]}
-    assert "this group has none yet" in str(view["blocks"])
+    assert "This group has no themes yet" in str(view["blocks"])
     assert forms_outside.markdown(forms_outside.questions(()), group="Group")
 
 

@@ -119,7 +119,7 @@ def test_somebody_elses_draft_does_not_exist_for_anybody(database, sig):
         read(database, chair, draft)
     with pytest.raises(NotFoundError):
         accept(database, chair, draft)
-    with pytest.raises(NotAllowedError, match="somebody else"):
+    with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
         a_submitted(database, chair, "n")
     assert read(database, member, draft).number is None
 
@@ -294,5 +294,5 @@ def test_somebody_in_two_groups_is_asked_which(database, sig):
     for each in (sig, other):
         a_caller(database, each, Role.MEMBER, user="UBOTH")
 
-    with pytest.raises(Exception, match="You are in several groups"):
+    with pytest.raises(Exception, match="You're in several groups"):
         members.find(database, Origin(team_id=TEAM, user_id="UBOTH"))

@@ -158,7 +158,9 @@ def test_what_the_new_cluster_answered_keeps_the_merger_from_being_taken_back(as
     asking.say(asking.one, Stance.OBJECT, "Too dear.")
     before = said(asking.shown())
 
-    with pytest.raises(InvalidTransitionError, match=r"1 answer .* round \(R-1\)"):
+    with pytest.raises(
+        InvalidTransitionError, match=r"1 response to a recommendation \(R-1\)"
+    ):
         asking.do(successions.undo, None, succession_id=made.id)
 
     assert said(asking.shown()) == before
@@ -176,7 +178,9 @@ def test_after_a_split_the_word_stands_for_both_until_they_speak(asking):
         "Latvia": Stance.SUPPORT,
     }
     # Its people say first for which of the two they speak.
-    with pytest.raises(NotAllowedError, match="no cluster"):
+    with pytest.raises(
+        NotAllowedError, match="You don't represent a cluster, so you can't vote"
+    ):
         asking.say(asking.one, Stance.SUPPORT)
 
 

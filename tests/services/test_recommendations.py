@@ -133,7 +133,10 @@ def test_its_author_and_editors_change_its_words_and_nobody_else(desk):
     typed = TYPED | {"title": "Other words"}
     changed = {"number": 1, "version": shown(desk).proposed.version, "typed": typed}
 
-    with pytest.raises(NotAllowedError, match="Only its author"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only the author and the editors can edit this recommendation",
+    ):
         desk.do(recommendations.edit, desk.latvian, **changed)
     saved = desk.do(recommendations.edit, desk.editor, **changed).standing.proposed
 
@@ -309,13 +312,15 @@ def test_the_last_word_of_a_cluster_counts_whoever_says_it(desk):
 
 def test_who_speaks_for_no_cluster_or_comes_late_is_told(desk):
     propose(desk)
-    with pytest.raises(InvalidTransitionError, match="Nobody is asked"):
+    with pytest.raises(InvalidTransitionError, match="no open consultation"):
         say(desk, desk.estonian, Stance.SUPPORT)
     ask(desk)
-    with pytest.raises(NotAllowedError, match="no cluster"):
+    with pytest.raises(
+        NotAllowedError, match="You don't represent a cluster, so you can't vote"
+    ):
         say(desk, desk.editor, Stance.SUPPORT)
     desk.group.clock.moment += timedelta(days=30)
-    with pytest.raises(InvalidTransitionError, match="Nobody is asked"):
+    with pytest.raises(InvalidTransitionError, match="no open consultation"):
         say(desk, desk.estonian, Stance.SUPPORT)
 
 
@@ -383,7 +388,7 @@ def test_a_second_ruling_with_another_reason_is_told_that_it_is_decided(desk):
     propose(desk)
     rule(desk, Status.REJECTED, reason="Too dear.")
 
-    with pytest.raises(InvalidTransitionError, match="R-1 is rejected already"):
+    with pytest.raises(InvalidTransitionError, match="R-1 has already been rejected"):
         rule(desk, Status.REJECTED, reason="Too late.")
 
     assert shown(desk).proposed.reason == "Too dear."

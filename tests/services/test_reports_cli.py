@@ -39,17 +39,22 @@ def test_a_report_is_printed_and_written(run, sample, tmp_path):
 def test_a_year_of_which_nothing_is_known_writes_no_files(run, sample, tmp_path):
     result = run("report", "--year", "2019", "--output", tmp_path / "out")
 
-    assert "I know nothing of 2019" in result.stdout
+    assert (
+        "No meetings, practices or action items were recorded in 2019." in result.stdout
+    )
     assert not (tmp_path / "out").exists()
 
 
 def test_what_cannot_be_done_is_said_in_a_sentence(run, sample_sqlite, tmp_path):
-    assert "There is no group here yet" in run("report").output
+    assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
-    assert "four digits" in run("report", "--year", "21").output
+    assert (
+        "Please enter a four-digit year, for example /sig report 2026."
+        in run("report", "--year", "21").output
+    )
     (tmp_path / "file").write_text("")
 
     blocked = run("report", "--year", "2021", "--output", tmp_path / "file")
 
     assert blocked.exit_code == 1
-    assert "cannot be written" in blocked.output
+    assert "Can't write to" in blocked.output

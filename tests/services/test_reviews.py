@@ -132,7 +132,13 @@ def test_who_speaks_for_no_cluster_says_so_first_except_the_secretariat(database
     board = Board(database, cast=cast)
     practice = board.submit()
 
-    with pytest.raises(NotAllowedError, match="which cluster you speak for"):
+    with pytest.raises(
+        NotAllowedError,
+        match=(
+            "I need to know which cluster you represent, because no one can review "
+            "their own cluster's practices"
+        ),
+    ):
         board.take_up("reviewer", practice)
     assert board.take_up("secretariat", practice).review.cluster_id is None
 
@@ -141,7 +147,9 @@ def test_a_volunteer_helps_unless_somebody_of_their_cluster_does(board):
     practice = board.submit()
     board.move("france", "DK")
 
-    with pytest.raises(NotAllowedError, match="Somebody of your cluster reviews"):
+    with pytest.raises(
+        NotAllowedError, match="Someone from your cluster is already reviewing P-1"
+    ):
         board.take_up("france", practice)
     assert board.take_up("chair", practice).review.kind is ReviewKind.REVIEWER
 
@@ -277,7 +285,7 @@ def test_sending_the_same_review_again_changes_nothing(board):
     assert again.review == first.review == other.review
     events = board.rows("SELECT verb FROM audit_event WHERE verb = 'reviewed'")
     assert len(events) == 1
-    with pytest.raises(InvalidTransitionError, match="sent your review"):
+    with pytest.raises(InvalidTransitionError, match="You've already reviewed P-1"):
         board.take_up("denmark", practice)
 
 
@@ -334,7 +342,7 @@ def test_a_ruling_ends_the_review_and_is_recorded_as_one(board):
 def test_editors_do_not_rule_on_what_comes_from_their_own_cluster(board):
     practice = board.submit()
 
-    with pytest.raises(NotAllowedError, match="The chair can decide about it too"):
+    with pytest.raises(NotAllowedError, match="The chair can also accept it"):
         board.decide(practices.accept, "near_editor", practice)
     assert board.decide(practices.accept, "france", practice).is_ruling
 

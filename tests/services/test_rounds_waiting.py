@@ -46,7 +46,7 @@ def summaries(board):
     return {
         names[who]: text_of(post)
         for who, post in deliver(board.database, MONDAY)
-        if "Your cluster is asked about" in text_of(post)
+        if "Please give your cluster's position on" in text_of(post)
     }
 
 
@@ -58,7 +58,7 @@ def test_it_asks_one_of_each_silent_cluster(board):
 
     # Of several people of a cluster the one who votes for it.
     assert sorted(found) == ["author", "chair", "france", "member"]
-    assert "*R-1* Vouchers until <!date^" in found["member"]
+    assert "*R-1* Vouchers by <!date^" in found["member"]
 
 
 def test_nothing_is_asked_once_a_round_is_over(board):
@@ -84,5 +84,5 @@ def test_of_many_rounds_five_are_shown(board):
 
     text = summaries(board)["member"]
 
-    assert text.count("Your cluster is asked about") == 5
+    assert text.count("Please give your cluster's position on") == 5
     assert "… and 2 more recommendations." in text

@@ -125,7 +125,10 @@ def test_nobody_answers_after_it_began(database, sig, meeting):
     member = somebody(database, sig, "U1", "EE")
     say(database, member, meeting, Rsvp.YES)
 
-    with pytest.raises(InvalidTransitionError, match="M-1 has begun"):
+    with pytest.raises(
+        InvalidTransitionError,
+        match="M-1 has already started, so you can't change your reply",
+    ):
         say(database, member, meeting, Rsvp.NO, at=later)
     assert expected(database, sig, meeting)[0] == 1
 
@@ -135,7 +138,10 @@ def test_the_list_by_person_is_for_members(database, sig, meeting):
     member = somebody(database, sig, "U1", "EE")
     say(database, member, meeting, Rsvp.REPRESENTED, represented_by="Our manager")
 
-    with pytest.raises(NotAllowedError, match="Members of the group"):
+    with pytest.raises(
+        NotAllowedError,
+        match="Only members of the group can see who is attending a meeting",
+    ):
         rsvps.people(database, clock, caller=guest, meeting_id=meeting.id)
     found = rsvps.shown(database, clock, caller=guest, text="")
     assert (found.guests, found.names) == ((), {})

@@ -56,11 +56,11 @@ def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"ends_on": "2025-01-01"}, "ends_on: It cannot end before it begins."),
-        ({"country": "Greece"}, "country: I do not know this code"),
-        ({"website": "ftp://example.org"}, "website: Write an address"),
+        ({"ends_on": "2025-01-01"}, "ends_on: The end date can't be before the start date."),
+        ({"country": "Greece"}, "country: I don't recognise this"),
+        ({"website": "ftp://example.org"}, "website: Please enter an address"),
         ({"name": ""}, "name: This is empty."),
-        ({"eligible": "x" * 301}, "eligible: That is 301 characters; 300 fit here."),
+        ({"eligible": "x" * 301}, "eligible: That's 301 characters; the limit is 300."),
     ],
 )
 def test_a_file_with_a_wrong_one_is_refused(sqlite_database, change, said):

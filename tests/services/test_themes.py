@@ -122,9 +122,12 @@ def test_a_name_that_reads_the_same_is_refused_also_when_it_was_merged(
 ):
     merge(database, chair, sig, "ai", "data_sharing")
 
-    with pytest.raises(InvalidInputError, match="reads the same as Telehealth"):
+    with pytest.raises(InvalidInputError, match="already a theme called Telehealth"):
         add(database, chair, label="TELEHEALTH and remote-care")
-    with pytest.raises(InvalidInputError, match="which was merged"):
+    with pytest.raises(
+        InvalidInputError,
+        match=r"There's already a theme called Artificial intelligence \(merged\)",
+    ):
         add(database, chair, label="Art\u0456ficial intelligence")
 
 
@@ -247,7 +250,7 @@ def test_a_merge_cannot_be_undone_once_a_practice_has_a_new_text(database, sig, 
             session, now, now.revise(replace(now.content, title="Newer"))
         )
 
-    with pytest.raises(InvalidTransitionError, match="P-1 got a new text"):
+    with pytest.raises(InvalidTransitionError, match="later edits to P-1"):
         undo(database, chair, sig, "ai")
 
     assert themes_of(database, practice) == ("skills",)
@@ -257,7 +260,9 @@ def test_merges_are_undone_in_their_order(database, sig, chair):
     merge(database, chair, sig, "ai", "skills")
     merge(database, chair, sig, "skills", "funding")
 
-    with pytest.raises(InvalidTransitionError, match="was merged itself"):
+    with pytest.raises(
+        InvalidTransitionError, match="Skills and workforce has since been merged too"
+    ):
         undo(database, chair, sig, "ai")
     undo(database, chair, sig, "skills")
     undo(database, chair, sig, "ai")

@@ -306,7 +306,7 @@ def test_a_missing_driver_names_the_extra(monkeypatch):
         engines, "find_spec", lambda name: None if name == "psycopg" else real(name)
     )
 
-    with pytest.raises(UnavailableError, match="convenor doctor says how"):
+    with pytest.raises(UnavailableError, match="convenor doctor shows how"):
         open_database("postgresql://localhost/x")
 
 

@@ -329,7 +329,7 @@ def test_a_decided_poll_cannot_be_changed_any_more(asking):
     asking.decide(asking.chair, poll)
 
     for step in (polls.close, polls.cancel, polls.to_change):
-        with pytest.raises(InvalidTransitionError, match="is over"):
+        with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
             asking.do(step, asking.chair, poll_id=poll.id)
 
 

@@ -41,13 +41,13 @@ def test_a_cluster_is_not_merged_with_itself_nor_in_a_circle(database, chair, tm
     known_ids = ids(database, chair.sig.id)
     one, two, three = (known_ids[key] for key in ("mtic", "chc", "biopeople"))
     assert (
-        "cannot follow itself"
+        "can't take over from itself"
         in refused(database, chair, predecessors=(one, two), successors=(one,), new=())[
             "successors"
         ]
     )
     assert (
-        "two clusters or more"
+        "at least two clusters"
         in refused(database, chair, predecessors=(one, one))["predecessors"]
     )
     merge(database, chair, predecessors=(one,), successors=(two,), new=())
@@ -66,7 +66,7 @@ def test_a_cluster_is_not_merged_with_itself_nor_in_a_circle(database, chair, tm
         database, chair, predecessors=(three,), successors=(one,), new=(), nonce="3"
     )
 
-    assert "this would be a circle" in fields["successors"]
+    assert "is a predecessor of" in fields["successors"]
     assert everything(database, chair, tmp_path / "after") == before
 
 
