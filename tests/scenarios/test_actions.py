@@ -94,7 +94,7 @@ def the_chain_is_shown_from_either_end(slack, member):
     decision = say(slack, member, "/decision", "show D-1", "D-1 (adopted)")
     assert "*A-1* write the letter" in str(decision.blocks)
     meeting = say(slack, member, "/meeting", "show M-1", "M-1")
-    assert "by D-1" in str(meeting.blocks)
+    assert "from D-1" in str(meeting.blocks)
     assert "*D-1* We ask the ministry." in str(meeting.blocks)
 
 
