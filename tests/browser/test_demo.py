@@ -113,7 +113,7 @@ def test_on_a_phone_a_draft_is_kept_and_found_again(become):
     write(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("Which cluster do you represent?").select_option(
-        label="Life-sciences cluster, Lithuania (test record)"
+        label="Life-sciences cluster, Lithuania"
     )
     form.get_by_label("What do you do?").fill("Our first idea")
     form.get_by_role("button", name="Share").click()
@@ -176,7 +176,7 @@ def test_formatted_text_is_typed_shown_again_and_read_from_a_file(become, tmp_pa
 def test_a_guest_and_a_stranger_get_a_polite_answer(become):
     guest = become("Hospital")
     write(guest, "/whitepaper draft")
-    guest.get_by_role("dialog").get_by_role("button", name="Go on").click()
+    guest.get_by_role("dialog").get_by_role("button", name="Continue").click()
     expect(said(guest, "the chair, secretariat or editors")).to_be_visible()
 
     stranger = become("Visitor from another network")
@@ -193,7 +193,7 @@ def test_the_group_is_of_today_and_the_home_tab_shows_what_waits(become):
     home = member.locator("#main")
     expect(home.get_by_text("M-13: Drafting call")).to_be_visible()
     expect(home.get_by_text("Poll 1: Workshop")).to_be_visible()
-    home.get_by_role("button", name="Yes").click()
+    home.get_by_role("button", name="Attending", exact=True).click()
     home.get_by_role("button", name="More").click()
     expect(home.get_by_text("A-28 New wording of R-11")).to_be_visible()
     expect(home.get_by_text("Attending: 3 of 8 clusters").first).to_be_visible()
@@ -210,7 +210,7 @@ def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
     preview = said(secretariat, "1 changed section")
     preview.get_by_role("button", name="Import").click()
 
-    expect(said(secretariat, "Imported: 1 section")).to_be_visible()
+    expect(said(secretariat, "Imported: 1 changed section")).to_be_visible()
 
 
 def test_a_day_passes_and_brings_what_is_due(become):

@@ -33,7 +33,7 @@ def test_the_chair_hears_what_became_of_what_was_due(
     worker.deliver_due()
 
     (said,) = told(slack.person("UCHAIR"), SORRY)
-    assert "1 message came late. I skipped 1 out-of-date message" in said
+    assert "I sent 1 message late. I skipped 1 out-of-date message" in said
 
 
 @pytest.mark.usefixtures("practice")

@@ -168,7 +168,9 @@ def test_many_failures_of_one_cause_are_told_once(slack, database, worker, pract
     pass_time(worker, hours=6)
 
     (notice,) = told(slack)
-    assert notice.startswith("7 messages couldn't be delivered: only some people")
+    assert notice.startswith(
+        "7 messages couldn't be delivered: posting in the channel is restricted"
+    )
     assert "7 about a practice to the channel" in notice
 
     pass_time(worker, hours=24 * 8, step=timedelta(hours=12))

@@ -63,7 +63,7 @@ def test_problems_without_a_field_here_stand_at_the_first(convenor):
     errors = json.loads(response.body)["errors"]
     assert list(errors) == ["title"]
     assert "Please enter a title." in errors["title"]
-    assert "Please give a country." in errors["title"]
+    assert "Please enter a country." in errors["title"]
 
 
 @pytest.mark.parametrize("metadata", ["no json", "[]"])

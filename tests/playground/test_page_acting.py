@@ -28,7 +28,7 @@ def test_what_slack_forbids_is_said_in_a_sentence(paged):
     root = paged.person("UCHAIR").say("CSIG", "root")
 
     for verb, body, reason in [
-        ("send", {"text": "  "}, "There is nothing to send."),
+        ("send", {"text": "  "}, "There's nothing to send."),
         (
             "send",
             {"text": "/sig", "thread_ts": root.ts},

@@ -301,7 +301,7 @@ def test_pictures_of_strangers_are_not_loaded():
     trees = [drawn(block), drawn(small), drawn(aside)]
 
     assert "evil.example" not in json.dumps(trees)
-    assert all("Picture: A map" in words([tree]) for tree in trees)
+    assert all("Image: A map" in words([tree]) for tree in trees)
 
 
 def test_what_the_page_does_not_know_is_named():

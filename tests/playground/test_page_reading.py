@@ -64,7 +64,7 @@ def test_nobody_reads_a_channel_without_being_in_it(paged):
 
     assert messages(paged, "UMEMBER", "CBOARD") == []
     outcome = act(paged, "UMEMBER", "CBOARD", "send", text="hello")
-    assert outcome["text"] == "You are not in this channel."
+    assert outcome["text"] == "You aren't in this channel."
 
 
 def test_files_are_downloaded_by_those_who_see_them(paged):

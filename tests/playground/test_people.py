@@ -93,7 +93,7 @@ def test_buttons_of_the_same_name_are_told_apart(slack, app, connect, client, ch
     client.chat_postMessage(channel="CSIG", text="x", blocks=rows)
     (message,) = chair.messages("CSIG")
 
-    with pytest.raises(CannotError, match="2 things called 'Done'"):
+    with pytest.raises(CannotError, match="2 buttons called 'Done'"):
         chair.press(message, "Done")
     chair.press(message, "Done", value="A-2")
     chair.press(message, "done", block_id="row-A-1")

@@ -117,7 +117,7 @@ def test_a_marker_text_that_is_no_text_and_a_missing_folder_are_refused(tmp_path
     (tmp_path / "analysis.md").write_bytes(b"\xff\xfe")
     with pytest.raises(ConvenorError, match="UTF-8"):
         own_templates.load(tmp_path)
-    with pytest.raises(ConvenorError, match="cannot be read"):
+    with pytest.raises(ConvenorError, match="Can't read the folder"):
         own_templates.load(tmp_path / "none")
 
 

@@ -60,7 +60,7 @@ def test_drawing_again_gives_the_same_bytes(drafted):
 
 def test_a_picture_says_in_a_sentence_what_it_shows(drafted):
     for alt in pictures.descriptions(drafted.document).values():
-        assert re.fullmatch(r"(Heat map|Bar charts) [^.]+\. [^.]+ \(\d+\)\.", alt)
+        assert re.fullmatch(r"(Heat map [^.]+\.|Bar charts) [^.]+ \(\d+\)\.", alt)
 
 
 def test_no_figures_are_both_a_picture_and_a_table(drafted):

@@ -138,7 +138,7 @@ def test_an_invitation_says_everything_that_a_calendar_needs():
         "URL:https://meet.example.eu/x?a=1&b=2",
         'ORGANIZER;CN="Digital health":mailto:group@example.eu',
         (
-            "DESCRIPTION:Digital health, meeting M-4\\n\\nJoin: "
+            "DESCRIPTION:Digital health\\, meeting M-4\\n\\nJoin: "
             "https://meet.example.eu/x?a=1&b=2\\n\\nAgenda\\n1. Welcome (5 min)\\n"
             "2. New names (10 min)"
         ),

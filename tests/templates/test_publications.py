@@ -73,7 +73,7 @@ def test_slides_of_the_messages_and_of_a_practice(sample):
     titles = [each.shapes.title.text for each in deck.slides]
     assert (titles[1], titles[-1][:5]) == ("Key messages", "R-10:")
     assert one.shapes[2].element.nvPicPr.cNvPr.get("descr") == WARD.alt
-    with pytest.raises(NotFoundError, match="P-22 is not in the paper"):
+    with pytest.raises(NotFoundError, match="P-22 isn't in the paper"):
         made(sample, Publication.SLIDES, numbers=[22])
 
 
