@@ -96,7 +96,12 @@ PARTS = {
         5,
         "The latest revision is 4.",
     ),
-    "revision twice": (PAPER, f"{_SUMMARY}.revisions.0.revision", 3, "Revision 3 is"),
+    "revision twice": (
+        PAPER,
+        f"{_SUMMARY}.revisions.0.revision",
+        3,
+        "Revision 3 appears twice.",
+    ),
     "older text": (PAPER, f"{_SUMMARY}.revisions.0.body_md", None, _MISSING),
     "newest text": (
         PAPER,
@@ -117,7 +122,7 @@ PARTS = {
         "This contains a",
     ),
     "writer": (PAPER, f"{_SUMMARY}.revisions.0.author", "nobody", _UNKNOWN),
-    "why": (PAPER, f"{_SUMMARY}.revisions.0.reason", "x" * 201, "That is 201"),
+    "why": (PAPER, f"{_SUMMARY}.revisions.0.reason", "x" * 201, "That's 201"),
     "when": (PAPER, f"{_SUMMARY}.revisions.0.at", "yesterday", "Enter a time such as"),
     "windows": (PAPER, "comment_windows", {}, _LIST),
     "window twice": (PAPER, "comment_windows.0.id", "w-2", "w-2 appears twice."),
@@ -158,7 +163,7 @@ PARTS = {
     "minutes twice": (MEETING, "minutes.0.revision", 2, "2 appears twice."),
     "no minutes": (MEETING, "minutes.0.body_md", None, _MISSING),
     "taken in": (MEETING, "minutes.0.notes", -1, "Enter a number from 0 to"),
-    "answer to minutes": (MEETING, "answers.0.text", "x" * 2001, "That is 2001"),
+    "answer to minutes": (MEETING, "answers.0.text", "x" * 2001, "That's 2001"),
     "approved": (
         MEETING,
         "approval.revision",

@@ -360,7 +360,7 @@ def test_somebody_who_names_no_cluster_hears_what_there_is(database, chair):
     with pytest.raises(NotFoundError, match="Did you mean"):
         clusters.find(database, clock, caller=chair, name="Helth cluster Walonia")
     with pytest.raises(
-        NotFoundError, match=r"matches several clusters: \.*; \.*more of"
+        NotFoundError, match=r"matches several clusters: .*; .*more of"
     ):
         clusters.find(database, clock, caller=chair, name="cl")
     with pytest.raises(NotFoundError, match="Which cluster"):

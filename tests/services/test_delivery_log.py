@@ -99,7 +99,7 @@ def test_it_shows_the_last_ten_and_nothing_of_another_group(database, sig, chair
 
     post = log(database, chair)
 
-    assert "12 sent, 0 missed, 0 failed, 0 waiting" in post.text
+    assert "12 sent, 0 missed, 0 failed, 0 pending." in post.text
     assert post.text.count("• ") == 10
 
 

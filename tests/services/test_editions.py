@@ -114,7 +114,7 @@ def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft(desk):
     assert "{#p-1}" in before
     assert "{#p-1}" not in after
     assert "withdrawn" not in after  # readers are not told; editors are
-    assert newest.summary == "Gone: P-1."
+    assert newest.summary == "Removed: P-1."
 
 
 # --- publishing ---------------------------------------------------------------------

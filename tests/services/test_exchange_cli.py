@@ -80,7 +80,7 @@ def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
         pytest.param(b"nope", "convenor: The file isn't valid JSON", id="no json"),
         pytest.param(
             b"%PDF-1.7",
-            "convenor: This is a PDF",
+            "convenor: Despite its name, this is a PDF",
             id="pdf",
         ),
     ],
@@ -99,9 +99,7 @@ def test_a_missing_file_is_one_line(run, migrated, tmp_path):
     result = run("import", tmp_path / "none.json")
 
     assert result.exit_code == 1
-    assert (
-        result.stderr == f"convenor: I can't find the file {tmp_path / 'none.json'}.\n"
-    )
+    assert result.stderr == f"convenor: There is no file {tmp_path / 'none.json'}.\n"
 
 
 def test_export_of_an_empty_database_says_what_to_do(run, tmp_path):

@@ -254,7 +254,7 @@ def test_versions_are_compared_by_those_who_may_read_them(board):
     )
     assert first.before.title == "One"
     for wrong in (3, 4, 99):
-        with pytest.raises(ConvenorError, match="Version 3 is the latest"):
+        with pytest.raises(ConvenorError, match=r"3 is the latest|latest is 3"):
             board.decide(practices.compare, "member", practice, version=wrong)
     board.decide(practices.accept, "chair", practice)
     with pytest.raises(NotAllowedError):

@@ -38,7 +38,7 @@ def test_an_error_of_the_program_passes_through_and_leaves_nothing(database):
             sigs.add(session, Sig(name="One"))
             sigs.get(session, 77)
 
-    with pytest.raises(NotFoundError, match="no such group"):
+    with pytest.raises(NotFoundError, match="I can't find that group"):
         change_then_fail()
 
     assert names(database) == []
