@@ -82,7 +82,10 @@ def test_an_account_belongs_to_one_person(database):
 
     with (
         database.begin() as session,
-        pytest.raises(InvalidInputError, match="another person"),
+        pytest.raises(
+            InvalidInputError,
+            match="This Slack account already belongs to someone else",
+        ),
     ):
         members.link_person(session, chair.id, team_id="T1", user_id="U9")
 
@@ -176,7 +179,9 @@ def test_a_channel_is_home_of_one_group(database, sig):
 
     with (
         database.begin() as session,
-        pytest.raises(InvalidInputError, match="home of Digitalisation"),
+        pytest.raises(
+            InvalidInputError, match="This channel is already used by Digitalisation"
+        ),
     ):
         sigs.bind(session, other.id, team_id="T1", channel_id="C1")
 
@@ -191,7 +196,7 @@ def test_themes_are_added_once_and_keep_their_order(database, sig):
         themes.ensure_themes(session, sig.id, [replace(wanted[0], label="changed")])
         themes.ensure_themes(session, sig.id, [])
         found = themes.themes(session, sig.id)
-        with pytest.raises(InvalidInputError, match="short name b"):
+        with pytest.raises(InvalidInputError, match="The ID b is already in use"):
             themes.add_theme(session, sig.id, wanted[0])
 
     assert [(theme.slug, theme.label) for theme in found] == [("b", "B"), ("a", "A")]
@@ -219,7 +224,7 @@ def test_a_cluster_comes_back_with_its_profile_and_networks(database, sig):
     with database.begin() as session:
         network = networks.ROWS.add(session, sig.id, network)
         cluster = clusters.add_cluster(session, sig.id, cluster)
-        with pytest.raises(InvalidInputError, match="short name cl-ee"):
+        with pytest.raises(InvalidInputError, match="The ID cl-ee is already in use"):
             clusters.add_cluster(session, sig.id, cluster)
 
     with database.read() as session:

@@ -174,7 +174,7 @@ def test_a_draft_saved_by_somebody_else_is_not_overwritten(database, sig):
 
 
 def test_an_unknown_theme_is_refused_and_nothing_kept(database, sig, author):
-    with pytest.raises(InvalidInputError, match="I do not know the theme alchemy"):
+    with pytest.raises(InvalidInputError, match="I can't find the theme alchemy"):
         a_draft(
             database,
             sig,
