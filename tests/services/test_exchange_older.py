@@ -64,7 +64,7 @@ def test_an_older_file_does_not_bring_a_practice_back(database, corpus, status):
 
     assert report.is_empty
     assert len(report.doubts) == 1
-    assert report.doubts[0].startswith("P-01 is ")
+    assert report.doubts[0].startswith("P-01 remains ")
     with database.read() as session:
         assert practices.get(session, 1, 1).status == status
 

@@ -117,7 +117,7 @@ def test_an_earlier_text_is_read_with_its_themes(board):
         newest = practice_rows.by_id(session, practice.id)
         first = loading.text(session, newest, 1)
         with pytest.raises(
-            NotFoundError, match="P-1 has no version 3; its newest is 2"
+            NotFoundError, match="P-1 has no version 3; the latest is 2"
         ):
             loading.text(session, newest, 3)
 

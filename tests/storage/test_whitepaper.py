@@ -332,7 +332,7 @@ def test_an_edition_is_kept_once_under_its_number(database, sig):
     )
     with database.begin() as session:
         kept = editions.add(session, sig.id, edition)
-        with pytest.raises(StaleVersionError, match=r"Edition 0\.1 was just drafted"):
+        with pytest.raises(StaleVersionError, match=r"just created edition 0\.1"):
             editions.add(session, sig.id, replace(edition, sha256="c"))
 
     assert stored(database, sig, editions.all_editions) == (kept,)
