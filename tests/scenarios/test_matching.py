@@ -10,7 +10,7 @@ from storage.tables import MembershipRow
 from groups import TEAM
 from scenarios_forms import seen
 
-YES, NO = "Yes, introduce us", "No, thank you"
+YES, NO = "Yes, introduce us", "No, thanks"
 
 
 @pytest.fixture
@@ -48,8 +48,8 @@ def test_two_clusters_find_each_other(slack, people):
     both_state(slack, people)
 
     asked, _ = introduce(slack, people)
-    (told,) = seen(chair, CHANNEL, "I ask the two people")
-    assert "they decide" in str(told.blocks)
+    (told,) = seen(chair, CHANNEL, "I'll ask the contacts")
+    assert "Both have been asked privately" in str(told.blocks)
     assert "Lisbon Health Cluster offers" in asked.blocks[0]["text"]["text"]
     assert FITTING in str(asked.blocks)
     assert "UOTHER" not in str(asked.blocks)
@@ -75,15 +75,15 @@ def test_a_no_is_told_to_nobody_and_settles_it(slack, people):
     asked, other = introduce(slack, people)
 
     needs.press(asked, NO)
-    slack.wait_until(lambda: "You said no" in question(needs).text)
+    slack.wait_until(lambda: "You declined" in question(needs).text)
     assert question(has).text == other.text
     has.press(other, YES)
-    slack.wait_until(lambda: "It does not suit the other side" in question(has).text)
-    slack.wait_until(lambda: "nothing follows" in question(needs).text)
+    slack.wait_until(lambda: "The other person has declined" in question(has).text)
+    slack.wait_until(lambda: "You declined" in question(needs).text)
 
     assert together(slack, needs) == []
     shown = str(match(slack, chair).blocks)
-    assert "they decide" in shown
+    assert "Both have been asked privately" in shown
     assert "Introduce them" not in shown
 
 
@@ -93,7 +93,7 @@ def test_a_mind_can_be_changed_before_the_other_answers(slack, people):
     asked, other = introduce(slack, people)
 
     needs.press(asked, NO)
-    slack.wait_until(lambda: "You said no" in question(needs).text)
+    slack.wait_until(lambda: "You declined" in question(needs).text)
     needs.press(question(needs), YES)
     slack.wait_until(lambda: "You said yes" in question(needs).text)
     has.press(other, YES)
@@ -166,10 +166,14 @@ def test_guests_who_press_the_buttons_of_a_list_change_nothing(slack, people, us
     both_state(slack, people)
     found, intruder = match(slack, chair), slack.person(user)
     slack.workspace.post(slack.workspace.channels[CHANNEL], **shared(slack, found))
-    (copied,) = [m for m in intruder.messages(CHANNEL) if "that fit" in m.text]
+    (copied,) = [
+        m
+        for m in intruder.messages(CHANNEL)
+        if "Matching offers and requests" in m.text
+    ]
 
     intruder.press(copied, "Introduce them")
-    slack.wait_until(lambda: seen(intruder, CHANNEL, "Guests take part"))
+    slack.wait_until(lambda: seen(intruder, CHANNEL, "Guests need an invitation"))
 
     assert question(needs) is None
 
@@ -191,7 +195,7 @@ def test_who_left_in_between_is_said(slack, convenor, people):
         )
 
     needs.press(asked, YES)
-    slack.wait_until(lambda: "I cannot introduce you" in question(needs).text)
+    slack.wait_until(lambda: "I can't introduce you" in question(needs).text)
 
     assert together(slack, needs) == []
     assert together(slack, has) == []
@@ -203,7 +207,7 @@ def test_an_account_that_is_gone_is_said(slack, people):
     slack.workspace.users["UOTHER"].deleted = True
     chair.press(match(slack, chair), "Introduce them")
     slack.wait_until(lambda: question(needs))
-    slack.wait_until(lambda: seen_directly(chair, "could not be delivered"))
+    slack.wait_until(lambda: seen_directly(chair, "couldn't be delivered"))
 
     needs.press(question(needs), YES)
     slack.wait_until(lambda: "cannot be reached" in question(needs).text)

@@ -101,7 +101,7 @@ def test_a_series_from_the_form_to_the_channel(slack, convenor, chair):
 
     assert again == shown
     assert "On the second Tuesday of every month at 14:00 Brussels time" in shown
-    assert "The channel is reminded 7 days and 1 hour before." in shown
+    assert "I'll post a reminder in the channel 7 days and 1 hour before" in shown
     assert "Tallinn 15:00 (1 person)" in shown
     assert "Lisbon 13:00 (1 person)" in shown
     assert shown.count("*Tuesday ") == 6
@@ -130,7 +130,7 @@ def test_mistakes_stand_beside_their_fields(slack, chair):
 
     errors = chair.submit().errors
 
-    assert "This is over" in errors["day"]
+    assert "That time has passed" in errors["day"]
     assert "end before it begins" in errors["ends_on"]
     assert "https://" in errors["join_url"]
     typed = chair.view["state"]["values"]["join_url"]["value"]["value"]
@@ -153,14 +153,14 @@ def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     )
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 was moved"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was changed; more below"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been updated (see below)"))
     assert seen(chair, CHANNEL, "M-1 is coming up") == []
     open_form(slack, chair, "cancel M-1")
     chair.fill({"reason": "Nobody can come."})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 is cancelled"))
     assert chair.command("/meeting", "reopen M-1", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "takes place after all"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "is going ahead after all"))
 
     (meeting,), _ = of_group(convenor)
     assert meeting.starts_local == datetime.combine(day, datetime.min.time()).replace(
@@ -168,8 +168,8 @@ def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     )
     assert (meeting.sequence, meeting.status) == (3, "scheduled")
     assert meeting.moved_from == day - timedelta(days=1)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "more below")) == 3)
-    assert len(seen(chair, CHANNEL, "takes place after all")) == 1
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "(see below)")) == 3)
+    assert len(seen(chair, CHANNEL, "is going ahead after all")) == 1
 
 
 def test_the_second_of_two_chairs_sees_what_the_first_did(
@@ -184,7 +184,7 @@ def test_the_second_of_two_chairs_sees_what_the_first_did(
     assert second.submit().errors == {}
     chair.fill({"day": later.isoformat(), "reason": "Holiday"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: "while you typed" in str(chair.view))
+    slack.wait_until(lambda: "while you were editing" in str(chair.view))
 
     assert chair.view["state"]["values"]["day"]["value"]["selected_date"] == str(later)
     assert chair.view["state"]["values"]["reason"]["value"]["value"] == "Holiday"
@@ -206,12 +206,12 @@ def test_all_meetings_to_come_follow_a_new_rule(slack, convenor, chair):
     wednesday = second_tuesday() + timedelta(days=1)
     chair.fill({"scope": "all", "day": wednesday.isoformat(), "time": "10:00"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: chair.view["title"]["text"] == "Change the series")
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Edit series")
     shown = preview_of(slack, chair)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been rescheduled"))
 
-    assert "M-2 stays as it is" in shown
+    assert "M-2 wasn't updated" in shown
     made, (old, new) = of_group(convenor)
     assert [each.number for each in made] == [1, 2, 3]
     assert made[0].starts_local.date() == wednesday
@@ -233,7 +233,7 @@ def test_a_changed_series_keeps_how_many_meetings_exist_ahead(slack, convenor, c
     open_form(slack, chair, "move M-1")
     chair.fill({"scope": "all", "time": "10:00"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: chair.view["title"]["text"] == "Change the series")
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Edit series")
     preview_of(slack, chair)
     assert chair.submit().errors == {}
 
@@ -261,15 +261,15 @@ def test_the_list_shows_what_is_asked_for(slack, convenor, chair):
     assert chair.submit().errors == {}
 
     member.command("/meeting", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Meetings to come:* 2"))
-    listed = seen(member, CHANNEL, "Meetings to come")[-1]
+    slack.wait_until(lambda: seen(member, CHANNEL, "Upcoming meetings:* 2"))
+    listed = seen(member, CHANNEL, "Upcoming meetings")[-1]
     assert "Schedule" not in str(listed.blocks)
     member.press(listed, "Cancelled")
     slack.wait_until(lambda: seen(member, CHANNEL, "Cancelled meetings"))
-    member.press(seen(member, CHANNEL, "Cancelled meetings")[-1], "Show")
+    member.press(seen(member, CHANNEL, "Cancelled meetings")[-1], "View")
     slack.wait_until(lambda: seen(member, CHANNEL, "*Cancelled.* August"))
     member.command("/meeting", "next", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "One of a series"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Repeats "))
 
     member.command("/meeting", "schedule", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Please ask your chair"))
@@ -308,10 +308,10 @@ def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair)
         return [m for m in chair.direct_messages() if "public holiday" in m.text]
 
     slack.wait_until(question)
-    chair.press(question()[0], "Next working day")
+    chair.press(question()[0], "Move to next working day")
     slack.wait_until(lambda: of_group(convenor)[0][0].sequence == 1)
 
-    assert "Christmas Day (Belgium, Estonia). I will ask you what to do." in shown
+    assert "Christmas Day (Belgium, Estonia). I'll ask you what to do." in shown
     (meeting,), _ = of_group(convenor)
     assert meeting.starts_local.date() > next_christmas() + timedelta(days=1)
     assert meeting.starts_local.weekday() < 5
@@ -327,8 +327,8 @@ def test_an_hour_that_the_clocks_leave_out_is_said_before_saving(slack, chair):
 
     shown = preview_of(slack, chair)
 
-    assert "There is no 02:30 in Brussels on this day" in shown
-    assert "the meeting is at 03:30" in shown
+    assert "go forward in Brussels that day and skip 02:30" in shown
+    assert "the meeting will start at 03:30" in shown
 
 
 def test_the_help_shows_what_one_may_do(slack, convenor, chair):

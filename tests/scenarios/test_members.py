@@ -112,12 +112,14 @@ def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, es
 
     slack.faults.duplicate_next()
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "no practices yet"))
+    slack.wait_until(
+        lambda: seen(newcomer, CHANNEL, "haven't shared any practices yet")
+    )
     newcomer.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "No practices yet"))
 
     assert len(seen(newcomer, CHANNEL, "You represent")) == 1
-    assert len(seen(newcomer, CHANNEL, "no practices yet")) == 1
+    assert len(seen(newcomer, CHANNEL, "haven't shared any practices yet")) == 1
 
 
 def test_a_button_that_a_newcomer_presses_goes_on_too(slack, convenor, estonia):
@@ -129,9 +131,9 @@ def test_a_button_that_a_newcomer_presses_goes_on_too(slack, convenor, estonia):
         {"evidence": "x", "transfer": "y", "consent": ["rights", "publish", "patients"]}
     )
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "has been submitted"))
 
-    newcomer.press(seen(newcomer, CHANNEL, "was submitted")[0], "Read")
+    newcomer.press(seen(newcomer, CHANNEL, "has been submitted")[0], "Read")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "Latvia"})
     assert newcomer.submit().errors == {}
@@ -202,8 +204,8 @@ def test_among_many_clusters_one_types_a_few_letters(slack, convenor):
     texts = [option["text"]["text"] for option in found]
     assert texts == [
         "Põhjala",
-        "My cluster is not listed",
-        "I do not speak for a cluster",
+        "My cluster isn't listed",
+        "I don't represent a cluster",
     ]
     newcomer.fill({"cluster": found[0]})
     assert newcomer.submit().errors == {}
@@ -222,7 +224,7 @@ def test_a_known_person_reads_the_notice_only(slack, convenor, estonia):
     assert "Which cluster" not in str(view)
     assert view["submit"]["text"] == "Go on"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "no practices yet"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
 
     assert seen(member, CHANNEL, "Welcome") == []
 
@@ -244,7 +246,7 @@ def test_a_command_too_long_to_keep_is_asked_for_again(slack, convenor, estonia)
     newcomer.fill({"cluster": "Estonia"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "too long to keep"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "too long to save"))
 
 
 def test_the_list_shows_clusters_roles_and_votes_to_the_reader_alone(
@@ -258,13 +260,13 @@ def test_the_list_shows_clusters_roles_and_votes_to_the_reader_alone(
 
     assert shown.ephemeral
     assert "*Estonia*" in shown.text
-    assert "<@UMEMBER> — Member, votes for the cluster" in shown.text
+    assert "<@UMEMBER> — Member, cluster representative" in shown.text
     assert "<@UOTHER> — Alternate\n" in f"{shown.text}\n"
-    assert "Change a role" not in str(shown.blocks)
+    assert "Change role" not in str(shown.blocks)
     assert ask(slack, member, "members chair", "1 person")
-    assert ask(slack, member, "members zzz", "I find nobody")
-    card = ask(slack, member, "members show @other", "In the group since")
-    assert "Take out" not in str(card.blocks)
+    assert ask(slack, member, "members zzz", "No one matches")
+    card = ask(slack, member, "members show @other", "Joined on")
+    assert "Remove" not in str(card.blocks)
     assert ask(slack, member, "members show", "Whom do you mean?")
 
 
@@ -279,7 +281,7 @@ def test_a_long_list_turns_its_pages_in_place(slack, convenor):
     member = slack.person("UMEMBER")
 
     shown = ask(slack, member, "members", "23 people, 1 to 15")
-    member.press(shown, "Later")
+    member.press(shown, "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, "16 to 23"))
 
     assert seen(member, CHANNEL, "1 to 15") == []
@@ -293,10 +295,10 @@ def add(session, sig, team, user):
 
 def test_the_chair_appoints_another_and_may_leave_then(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    assert ask(slack, chair, "members leave", "Appoint another chair first")
+    assert ask(slack, chair, "members leave", "appoint another one first")
 
     shown = ask(slack, chair, "members", "3 people")
-    chair.press(shown, "Change a role or cluster")
+    chair.press(shown, "Change role or cluster")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"person": "UMEMBER"})
     assert chair.submit().errors == {}
@@ -305,11 +307,11 @@ def test_the_chair_appoints_another_and_may_leave_then(slack, convenor, estonia)
     slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> is *Chair"))
 
     question = ask(slack, chair, "members leave", "Leave *")
-    chair.press(question, "Leave the group")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "You have left"))
+    chair.press(question, "Leave group")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "You've left"))
     assert place_of(slack, convenor, "UCHAIR") is None
     assert place_of(slack, convenor, "UMEMBER").role is Role.CHAIR
-    assert ask(slack, member, "members remove @member", "Appoint another chair first")
+    assert ask(slack, member, "members remove @member", "appoint another one first")
 
 
 def test_a_stale_form_is_answered_and_changes_nothing(slack, convenor, estonia):
@@ -327,16 +329,16 @@ def test_a_stale_form_is_answered_and_changes_nothing(slack, convenor, estonia):
 def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     question = ask(slack, chair, "members remove @member", "Take <@UMEMBER>")
-    chair.press(question, "Take out", confirm=False)
+    chair.press(question, "Remove", confirm=False)
     assert place_of(slack, convenor, "UMEMBER") is not None
 
-    chair.press(question, "Take out")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "not in the group any more"))
+    chair.press(question, "Remove")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "no longer in the group"))
     member.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Ask its chair to come back"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "To rejoin, please ask its chair"))
     assert member.view is None
 
-    chair.press(seen(chair, CHANNEL, "not in the group any more")[0], "Put back")
+    chair.press(seen(chair, CHANNEL, "no longer in the group")[0], "Put back")
     slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> is *Member*"))
     open_form(slack, member, channel=CHANNEL)
     assert member.view["callback_id"] == "practice_step_1"
@@ -380,7 +382,7 @@ def test_a_deactivated_chair_is_raised_with_the_secretariat(slack, convenor, est
     slack.admin.change_user("UCHAIR", real_name="Gone")
 
     (told,) = secretariat.direct_messages()
-    assert "Please appoint one" in told.text
+    assert "To appoint a new one" in told.text
     slack.admin.change_user("UCHAIR", deleted=False)
     chair = slack.person("UCHAIR")
     assert ask(slack, chair, "members", "3 people")

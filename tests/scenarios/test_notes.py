@@ -214,7 +214,7 @@ def test_last_months_actions_are_offered_as_done(group):
 
     assert [e.number for e in group.actions() if not e.is_open] == [1]
     assert [e.title for e in group.actions() if e.meeting == 2] == ["Draft the survey"]
-    assert "Done since the last meeting\n\n- **A-1**" in group.minutes(2)[-1].body
+    assert "Completed since the last meeting\n\n- **A-1**" in group.minutes(2)[-1].body
 
 
 def test_items_can_be_unticked_corrected_added_and_asked_about(group, slack):
@@ -270,7 +270,7 @@ def test_two_reminders_follow_and_no_more(group):
     ("button", "answer", "status"),
     [
         ("No minutes needed", "won't ask again", MeetingStatus.HELD),
-        ("It did not take place", "marked as cancelled", MeetingStatus.CANCELLED),
+        ("It didn't take place", "marked as cancelled", MeetingStatus.CANCELLED),
     ],
 )
 def test_either_other_answer_ends_the_reminders(group, button, answer, status):
@@ -285,9 +285,9 @@ def test_either_other_answer_ends_the_reminders(group, button, answer, status):
 
 def test_did_not_take_place_can_be_undone(group):
     chair = group.chair
-    chair.press(group.wait(chair, "Do you have notes"), "It did not take place")
+    chair.press(group.wait(chair, "Do you have notes"), "It didn't take place")
     chair.press(group.wait(chair, "marked as cancelled"), "Undo")
-    group.wait(chair, "counts as held again")
+    group.wait(chair, "has been marked as held again")
 
     group.at(FIRST + timedelta(hours=3))
 
@@ -299,7 +299,7 @@ def test_replies_in_the_thread_go_through_the_preview(empty, slack):
     empty.schedule(FIRST)
     empty.at(FIRST)
     chair.command("/meeting", "start", channel=CHANNEL)
-    head = empty.wait(piet, "Reply in this thread")
+    head = empty.wait(piet, "reply in this thread")
     piet.say(CHANNEL, "Action: @member to send the survey", thread_ts=head.ts)
     piet.say(CHANNEL, "The hospital liked the pilot.", thread_ts=head.ts)
 
@@ -374,8 +374,8 @@ def test_approved_minutes_are_not_replaced(group):
 def test_a_member_can_pass_notes_on_to_the_chair(group, slack):
     piet = slack.person("UOTHER")
 
-    piet.press(group.paste(NOTES, piet, "Shall I pass it on?"), "Pass it on")
-    group.chair.press(group.wait(group.chair, "has sent you notes"), "Review them")
+    piet.press(group.paste(NOTES, piet, "Shall I forward your notes"), "Forward notes")
+    group.chair.press(group.wait(group.chair, "has sent you notes"), "Review notes")
     group.save(group.wait(group.chair, "Check the minutes"))
 
     assert len(group.actions()) == 5
@@ -407,7 +407,7 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100
     group.wait(group.slack.person("UOTHER"), "100 new actions")
-    group.wait(chair, "There is more: press Read them")
+    group.wait(chair, "Click Read minutes to see the rest")
 
 
 @pytest.mark.parametrize(
@@ -448,13 +448,13 @@ def test_a_missing_link_is_pointed_out_and_set_in_one_field(empty):
     empty.schedule(SECOND)
     empty.at(SECOND - timedelta(days=3))
 
-    empty.open(chair, empty.wait(chair, "has no link to join"), "Add the link")
+    empty.open(chair, empty.wait(chair, "has no join link"), "Add join link")
     assert len(chair.view["blocks"]) == 1
     chair.fill({"join_url": "https://meet.example.org/late"})
     assert chair.submit().errors == {}
     empty.at(SECOND - timedelta(minutes=14))
 
-    assert "https://meet.example.org/late" in empty.wait(chair, "Beginning soon").text
+    assert "https://meet.example.org/late" in empty.wait(chair, "Starting soon").text
 
 
 def test_a_meeting_that_only_counted_as_held_can_still_be_moved(group):
@@ -474,12 +474,12 @@ def test_the_link_of_a_series_is_set_by_one_command(empty):
     chair = empty.chair
     chair.command("/meeting", "schedule", channel=CHANNEL)
     empty.slack.wait_until(lambda: chair.view is not None)
-    assert "Link to join" in json.dumps(chair.view["blocks"])
+    assert "Join link" in json.dumps(chair.view["blocks"])
     chair.fill({"day": "2026-12-15", "time": "14:00"})
     chair.submit()
-    assert "no link to join" in json.dumps(chair.view["blocks"])
+    assert "no join link" in json.dumps(chair.view["blocks"])
     chair.submit()
-    empty.wait(chair, "Add the link")
+    empty.wait(chair, "Add join link")
 
     chair.command(
         "/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL

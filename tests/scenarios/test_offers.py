@@ -31,14 +31,14 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
 
     outcome = member.submit()
 
-    assert "day is over" in outcome.errors["until"]
+    assert "date has passed" in outcome.errors["until"]
     assert "what it is" in outcome.errors["text"]
     typed = member.view["state"]["values"]
     assert typed["text"]["value"]["value"] == text
     fill(slack, member, {"until": in_days(20), "text": TEXT})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved until"))
-    (saved,) = seen(member, CHANNEL, "Saved until")
+    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
+    (saved,) = seen(member, CHANNEL, "Saved and open until")
     assert "may be listed in the white paper's annex" in saved.text
 
 
@@ -51,10 +51,10 @@ def test_contact_details_are_asked_about_before_they_are_saved(slack, people):
     assert member.submit().errors == {}
     slack.wait_until(lambda: "looks like contact details" in str(member.view))
     assert member.view["state"]["values"]["text"]["value"]["value"] == text
-    assert seen(member, CHANNEL, "Saved until") == []
+    assert seen(member, CHANNEL, "Saved and open until") == []
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved until"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
     assert member.view is None
 
 
@@ -64,26 +64,28 @@ def test_the_list_keeps_its_filter_and_its_page(slack, people):
         kind = "need" if number else "offer"
         state(slack, member, kind, f"Number {number} of eight")
     member.command("/sig", "offer list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "of you and your cluster"))
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "Your cluster's offers and requests")
+    )
 
     def listed():
         return seen(member, CHANNEL, "*")[-1]
 
-    member.press(listed(), "Needs")
-    slack.wait_until(lambda: "What clusters look for" in listed().text)
-    member.press(listed(), "Later")
+    member.press(listed(), "Requests")
+    slack.wait_until(lambda: "Open requests" in listed().text)
+    member.press(listed(), "Next")
     slack.wait_until(lambda: "7 to 7" in listed().text)
     assert "Number 1 of eight" in str(listed().blocks)
     member.press(listed(), "Close")
     slack.wait_until(lambda: "Closed. This need" in listed().text)
 
-    assert "What clusters look for:* 6." in listed().text
+    assert "Open requests:* 6." in listed().text
     member.press(listed(), "Ours")
-    slack.wait_until(lambda: "of you and your cluster" in listed().text)
-    member.press(listed(), "Later")
+    slack.wait_until(lambda: "Your cluster's offers and requests" in listed().text)
+    member.press(listed(), "Next")
     slack.wait_until(lambda: "7 to 8" in listed().text)
-    member.press(listed(), "Re-open")
-    slack.wait_until(lambda: "Open again until" in listed().text)
+    member.press(listed(), "Reopen")
+    slack.wait_until(lambda: "Reopened until" in listed().text)
 
 
 def test_two_who_change_it_at_once_lose_no_text(slack, convenor, people):
@@ -91,16 +93,20 @@ def test_two_who_change_it_at_once_lose_no_text(slack, convenor, people):
     state(slack, member, "need", TEXT)
     join_cluster_of(convenor, member, colleague)
     colleague.command("/sig", "offer list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(colleague, CHANNEL, "of you and your cluster"))
-    member.press(seen(member, CHANNEL, "Saved until")[0], "Edit")
-    colleague.press(seen(colleague, CHANNEL, "of you and your cluster")[0], "Edit")
+    slack.wait_until(
+        lambda: seen(colleague, CHANNEL, "Your cluster's offers and requests")
+    )
+    member.press(seen(member, CHANNEL, "Saved and open until")[0], "Edit")
+    colleague.press(
+        seen(colleague, CHANNEL, "Your cluster's offers and requests")[0], "Edit"
+    )
     slack.wait_until(lambda: member.view and colleague.view)
 
     fill(slack, colleague, {"text": "Saved first"})
     assert colleague.submit().errors == {}
     fill(slack, member, {"text": "Saved second"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: "Somebody saved another text" in str(member.view))
+    slack.wait_until(lambda: "Someone else saved a different text" in str(member.view))
 
     assert "Saved first" in str(member.view["blocks"][0])
     assert member.view["state"]["values"]["text"]["value"]["value"] == "Saved second"
@@ -122,7 +128,7 @@ def join_cluster_of(convenor, member, colleague):
 def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     member, other, chair = people
     share(slack, other, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     open_offer(slack, member)
     unfold(slack, member)
     assert member.options("practice", "p-1") == []
@@ -133,11 +139,11 @@ def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     fill(slack, member, {"kind": "offer", "theme": "ai", "text": FITTING})
     fill(slack, member, {"practice": "1"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved until"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
 
     other.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(lambda: slack.said("Needs and offers"))
-    (card,) = slack.said("Needs and offers")
+    slack.wait_until(lambda: slack.said("Offers and requests"))
+    (card,) = slack.said("Offers and requests")
     assert f"Tallinn Health Cluster offers: {FITTING}" in str(card["body"])
 
 
@@ -145,7 +151,7 @@ def test_somebody_without_a_cluster_is_told_what_to_do(slack, people):
     *_, chair = people
 
     chair.command("/sig", "offer", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I do not know which one you"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I don't know which one you"))
 
     assert chair.view is None
 
@@ -161,7 +167,7 @@ def test_an_unknown_word_is_answered_with_help(slack, people):
 def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
     member, other, _ = people
     member.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Nothing fits at the moment"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "no matches at the moment"))
     for number in range(5):
         state(slack, member, "need", f"{TEXT} {number}")
     state(slack, other, "offer", FITTING)
@@ -171,9 +177,9 @@ def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
 
     member.command("/sig", "match", channel=CHANNEL)
     slack.wait_until(lambda: "5, here 1 to 4" in listed())
-    member.press(member.messages(CHANNEL)[-1], "Later")
+    member.press(member.messages(CHANNEL)[-1], "Next")
     slack.wait_until(lambda: "5, here 5 to 5" in listed())
-    member.press(member.messages(CHANNEL)[-1], "Earlier")
+    member.press(member.messages(CHANNEL)[-1], "Previous")
     slack.wait_until(lambda: "5, here 1 to 4" in listed())
 
 

@@ -116,7 +116,7 @@ def test_a_pasted_table_with_a_row_that_stays_out(slack, convenor, text, table, 
     post = said(slack, chair, "read as", lambda: chair.say(place, text))
 
     assert words in post.text
-    assert "Row 3" in post.text.partition("Left out")[2]
+    assert "Row 3" in post.text.partition("Skipped")[2]
     assert "1 row, 1 left out" in save(slack, chair, post).text
     assert len(dump(convenor.deps.db)[table]) == 1
 
@@ -136,9 +136,9 @@ def test_a_long_preview_can_be_had_whole(slack, convenor, chair):
     rows = "".join(f"\nWrite report {at};15.3.2027" for at in range(30))
     post = bring(slack, chair, "a.csv", f"Task;Due{rows}".encode())
 
-    chair.press(post, "Show everything")
+    chair.press(post, "Show full preview")
 
-    slack.wait_until(lambda: slack.said("Here is the full preview"))
+    slack.wait_until(lambda: slack.said("Here's the full preview"))
     (file,) = chair.direct_messages()[-1].files
     assert b"Write report 29: no owner yet, due 15 March 2027" in chair.download(file)
     assert slack.complaints == []
@@ -192,7 +192,7 @@ def test_the_form_comes_back_from_word_and_excel(slack, convenor, chair, way):
 def test_a_picture_reaches_the_booklet_and_is_taken_out(slack, convenor, chair):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
-    command(slack, chair, "/whitepaper draft booklet", "nothing to print yet")
+    command(slack, chair, "/whitepaper draft booklet", "nothing to include yet")
     command(slack, chair, "/practice accept P-1 good", "accepted")
     for data, words in (
         (b"no picture", "were: A ward"),
@@ -210,7 +210,7 @@ def test_a_picture_reaches_the_booklet_and_is_taken_out(slack, convenor, chair):
     assert b'alt="A ward"' in chair.download(page)
     member.command("/practice", "picture P-1", channel=CHANNEL)
     slack.wait_until(lambda: member.view)
-    member.press(member.view, "Take it out")
+    member.press(member.view, "Remove")
     wait_for(lambda: not dump(convenor.deps.db)["picture"])
     assert slack.complaints == []
 

@@ -98,13 +98,13 @@ def test_two_texts_of_one_sentence_are_shown_and_one_is_chosen(slack, convenor, 
     chair.press(seen(chair, CHANNEL, "1 conflict")[0], "Import")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Imported:*"))
     assert "As Slack has it." in introduction(convenor).body
-    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Choose a text")
+    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"choice": "mine", "body": "As both have it."})
     assert chair.submit().errors == {}
 
     slack.wait_until(lambda: introduction(convenor).body == "As both have it.")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has its text"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been resolved"))
     assert slack.complaints == []
 
 
@@ -117,7 +117,7 @@ def test_what_was_written_while_the_form_was_open_is_not_overwritten(
     slack.wait_until(lambda: seen(chair, CHANNEL, "1 conflict"))
     chair.press(seen(chair, CHANNEL, "1 conflict")[0], "Import")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Imported:*"))
-    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Choose a text")
+    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
     slack.wait_until(lambda: chair.view is not None)
     write(convenor, "Newer than both.")
 
@@ -125,7 +125,7 @@ def test_what_was_written_while_the_form_was_open_is_not_overwritten(
     chair.submit()
 
     assert introduction(convenor).body == "Newer than both."
-    assert "changed this section just now" in str(chair.view)
+    assert "has just edited this section" in str(chair.view)
     assert "What I typed." in str(chair.view)
 
 
@@ -150,7 +150,7 @@ def test_a_draft_sent_to_the_bot_alone_is_previewed_there(slack, convenor, paper
 
     slack.wait_until(lambda: seen(chair, place, "1 section changes"))
     chair.press(seen(chair, place, "1 section changes")[0], "Discard")
-    slack.wait_until(lambda: seen(chair, place, "was discarded"))
+    slack.wait_until(lambda: seen(chair, place, "has been discarded"))
     assert introduction(convenor).body == INTRODUCTION
 
 
@@ -168,8 +168,8 @@ def test_the_word_file_comes_back_with_edits_suggestions_and_comments(
     chair.upload(place, "with my edits.docx", word.saved())
     slack.wait_until(lambda: seen(chair, place, "1 section changes, 2 suggestions"))
     preview = seen(chair, place, "1 section changes")[0]
-    chair.press(preview, "Keep as comments")
-    slack.wait_until(lambda: seen(chair, place, "Kept as comments on: Introduction"))
+    chair.press(preview, "Save as comments")
+    slack.wait_until(lambda: seen(chair, place, "Saved as comments on Introduction"))
     chair.press(preview, "Import")
     slack.wait_until(lambda: seen(chair, place, "*Imported:*"))
 
@@ -221,9 +221,9 @@ def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
     add(slack, chair, paper.replace(before, after, 1))
     slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to import"))
     preview = seen(chair, CHANNEL, "There is nothing to import")[0]
-    chair.press(preview, "Keep as comments")
+    chair.press(preview, "Save as comments")
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Kept as comments on: About this paper")
+        lambda: seen(chair, CHANNEL, "Saved as comments on About this paper")
     )
 
     chair.command("/whitepaper", "comments colophon", channel=CHANNEL)
@@ -235,7 +235,7 @@ def test_who_is_no_editor_is_told_who_may(slack, convenor):
 
     member.command("/whitepaper", "import", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "take an edited draft"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "import an edited draft"))
 
 
 def test_a_new_group_sends_its_own_paper_and_gets_a_draft(slack, convenor):
@@ -258,7 +258,7 @@ def test_a_new_group_sends_its_own_paper_and_gets_a_draft(slack, convenor):
     chair.press(preview, "Import")
     slack.wait_until(lambda: seen(chair, place, "*Imported:*"))
     (done,) = seen(chair, place, "*Imported:*")
-    chair.press(done, "Make a draft")
+    chair.press(done, "Create draft")
 
     slack.wait_until(lambda: any(e.name.endswith(".md") for e in files(chair)))
     (file,) = [each for each in files(chair) if each.name.endswith(".md")]

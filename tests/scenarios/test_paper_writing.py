@@ -45,7 +45,7 @@ def shown(slack, person, words):
         return [
             each
             for each in seen(person, CHANNEL, words)
-            if "Outline of the white paper" not in str(each.blocks)
+            if "White paper outline" not in str(each.blocks)
         ]
 
     slack.wait_until(found)
@@ -69,9 +69,9 @@ def edit(slack, person, key):
 def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     slack, convenor, chair, member
 ):
-    ask(slack, chair, "outline", "Outline of the white paper")
+    ask(slack, chair, "outline", "White paper outline")
     history = ask(slack, chair, "section introduction", "Introduction")
-    assert "Nobody has written in it yet" in str(history.blocks)
+    assert "This section hasn't been written yet" in str(history.blocks)
 
     edit(slack, chair, "introduction")
     chair.fill({"body": "The chair's text.", "reason": "First attempt"})
@@ -83,48 +83,48 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     slack.wait_until(lambda: seen(chair, CHANNEL, "is saved as revision 2"))
     assert other.submit().errors == {}
 
-    assert "Somebody else saved this section" in str(other.view["blocks"])
+    assert "Someone else saved this section" in str(other.view["blocks"])
     assert "The chair's text." in str(other.view["blocks"])
     assert typed_in(other.view, "body") == "The editor's text."
     other.fill({"body": "The chair's text. The editor's text."})
     other.submit()
     slack.wait_until(lambda: seen(other, CHANNEL, "is saved as revision 3"))
-    press(
-        slack, other, seen(other, CHANNEL, "revision 3")[-1], "What changed", "Put in"
-    )
+    press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "View changes", "Added")
     history = ask(slack, other, "section introduction", "revision 3")
     assert "First attempt" in str(history.blocks)
-    press(slack, other, history, "Restore", "revision 2 is back, as revision 4")
+    press(
+        slack, other, history, "Restore", "revision 2 has been restored as revision 4"
+    )
     assert slack.complaints == []
 
 
 def test_a_chair_arranges_the_outline(slack, chair, member):
-    outline = ask(slack, chair, "outline", "Outline of the white paper")
+    outline = ask(slack, chair, "outline", "White paper outline")
     first = outline.blocks[1]["accessory"]["value"]
-    chair.press(outline, "Show", value=first)
+    chair.press(outline, "View", value=first)
     card = shown(slack, chair, "*1. Title page*")
 
     open_form(slack, chair, lambda: chair.press(card, "Change"))
     chair.fill({"title": "Cover", "due": "2026-12-24"})
     assert chair.submit().errors == {}
     shown(slack, chair, "*1. Cover*")
-    open_form(slack, chair, lambda: chair.press(outline, "Add a section"))
+    open_form(slack, chair, lambda: chair.press(outline, "Add section"))
     chair.fill({"title": "Ethics"})
     assert chair.submit().errors == {}
     card = shown(slack, chair, "*12. Ethics*")
     for button, words in (
-        ("Up", "*11. Ethics*"),
+        ("Move up", "*11. Ethics*"),
         ("Lock", ":lock:"),
         ("Unlock", "*11. Ethics* `ethics`"),
-        ("Take out", "is out of the paper"),
-        ("Put it back", "It is back"),
+        ("Remove", "is out of the paper"),
+        ("Restore section", "have been restored"),
     ):
         chair.press(card, button)
         card = shown(slack, chair, words)
-    press(slack, chair, outline, "Start from the short outline", "*3. Key issues*")
+    press(slack, chair, outline, "Use short outline", "*3. Key issues*")
 
-    assert "Add a section" not in str(
-        ask(slack, member, "outline", "Outline of the white paper").blocks
+    assert "Add section" not in str(
+        ask(slack, member, "outline", "White paper outline").blocks
     )
     assert slack.complaints == []
 
@@ -133,10 +133,10 @@ def test_the_group_comments_and_the_author_hears_the_answer(
     slack, convenor, chair, member
 ):
     comments = ask(slack, chair, "comments", "Comments on the white paper")
-    open_form(slack, chair, lambda: chair.press(comments, "Ask for comments"))
+    open_form(slack, chair, lambda: chair.press(comments, "Request comments"))
     chair.fill({"until": "2099-01-01", "sections": ["analysis"]})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your comments on the white paper"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Please comment on the white paper"))
 
     open_form(
         slack,
@@ -146,7 +146,7 @@ def test_the_group_comments_and_the_author_hears_the_answer(
     assert member.submit().errors.keys() == {"text"}
     member.fill({"text": "Say more about costs.", "proposal": "Costs fell."})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Thank you. Your comment"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Thanks. Your comment"))
     open_form(
         slack,
         member,
@@ -157,7 +157,7 @@ def test_the_group_comments_and_the_author_hears_the_answer(
     slack.wait_until(lambda: seen(member, CHANNEL, "The position of Cluster EE"))
 
     board = ask(slack, chair, "comments analysis", "Comments on Cross-cutting")
-    assert "in the position of the cluster" in str(board.blocks)
+    assert "included in the cluster's position" in str(board.blocks)
     open_form(slack, chair, lambda: chair.press(board, "Answer", value="1"))
     chair.fill({"state": "accepted", "answer": "It is in."})
     assert chair.submit().errors == {}
@@ -189,7 +189,7 @@ def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
             now=convenor.deps.clock(),
         )
 
-    ask(slack, chair, "edit introduction", "a form of Slack takes 3000")
+    ask(slack, chair, "edit introduction", "Slack forms only allow 3000")
     slack.wait_until(
         lambda: [m for m in chair.direct_messages() if "for you alone" in m.text]
     )

@@ -166,13 +166,13 @@ def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
     clock.moment = DEADLINE
     convenor.tick()
     slack.wait_until(lambda: told(chair, "is closed"))
-    shows(slack, one, "the chair chooses now")
+    shows(slack, one, "The chair will now select a time")
     assert "Answer" not in str(posted(one).blocks)
     result = told(chair, "is closed")[0]
     winner = result.blocks[1]
-    assert "Most clusters can come" in winner["text"]["text"]
+    assert "Suits the most clusters" in winner["text"]["text"]
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
-    assert "if two are equal" in str(result.blocks)
+    assert "Ties go to" in str(result.blocks)
     assert told(one, "is closed") == []
 
     chair.press(result, "poll_decide", block_id=winner["block_id"])
@@ -195,7 +195,7 @@ def test_a_double_click_makes_one_meeting(slack, convenor, chair, one):
     chair.press(result, "poll_decide", **block)
     slack.redeliver_last()
     slack.wait_until(lambda: seen(chair, CHANNEL, "Decided: *M-1*"))
-    slack.wait_until(lambda: "Decided" in posted(one).text)
+    slack.wait_until(lambda: "Meeting scheduled" in posted(one).text)
 
     assert len(planned(convenor)) == 1
 
@@ -249,16 +249,16 @@ def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one
     clock.moment = DEADLINE
     errors = one.submit().errors
 
-    assert "time for answers is over" in errors[slots[0]]
+    assert "Voting has closed" in errors[slots[0]]
     assert "0 of 2" in str(command(slack, one, "poll 1", "Poll 1: ").blocks)
 
 
 @pytest.mark.parametrize(
     ("user", "said"),
     [
-        ("USTRANGER", "Guests take part"),
-        ("UGUEST", "Those who speak for a cluster"),
-        ("UCHAIR", "which cluster you speak for"),
+        ("USTRANGER", "Guests need an invitation"),
+        ("UGUEST", "cluster representatives"),
+        ("UCHAIR", "which cluster you represent"),
     ],
 )
 def test_who_has_no_voice_is_told_so_in_private(slack, chair, one, user, said):
@@ -277,15 +277,15 @@ def test_the_chair_corrects_the_zone_and_who_answered_is_told(
     ask(slack, chair)
     answer(slack, one, "Yes", "No")
     shows(slack, one, "1 of 2")
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Correct the time zone")
+    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
 
     fill(slack, chair, {"zone": "Europe/Lisbon"})
     assert chair.submit().errors == {}
 
     shows(slack, one, "8 December 2026, 14:00 UTC")
-    slack.wait_until(lambda: told(one, "was corrected"))
-    assert "Your answers are kept" in told(one, "was corrected")[0].text
+    slack.wait_until(lambda: told(one, "has been corrected"))
+    assert "I've kept your answers" in told(one, "has been corrected")[0].text
     assert "1 yes (Cluster ee)" in str(posted(one).blocks)
 
 
@@ -294,14 +294,14 @@ def test_an_answer_to_times_that_moved_is_looked_at_again(slack, chair, one):
     one.press(posted(one), "Answer")
     slack.wait_until(lambda: one.view is not None)
     fill(slack, one, {times(one.view)[0]: "Yes"})
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Correct the time zone")
+    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"zone": "Europe/Lisbon"})
     chair.submit()
 
     one.submit()
 
-    assert "was corrected while you answered" in str(one.view["blocks"][0])
+    assert "was changed while you were voting" in str(one.view["blocks"][0])
     assert one.submit().errors == {}
     shows(slack, chair, "1 yes (Cluster ee)")
 
@@ -309,16 +309,16 @@ def test_an_answer_to_times_that_moved_is_looked_at_again(slack, chair, one):
 def test_more_time_and_the_end(slack, convenor, chair, one):
     ask(slack, chair)
     card = command(slack, chair, "poll 1", "Poll 1: ")
-    chair.press(card, "Change the deadline")
+    chair.press(card, "Change deadline")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"deadline_day": "2026-12-09"})
-    assert "before the first of the times" in chair.submit().errors["deadline_day"]
+    assert "before the first proposed time" in chair.submit().errors["deadline_day"]
     fill(slack, chair, {"deadline_day": "2026-12-02"})
     assert chair.submit().errors == {}
     shows(slack, one, "2 December 2026, 16:00 UTC")
 
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel the poll")
-    shows(slack, one, "This poll was cancelled")
+    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel poll")
+    shows(slack, one, "This poll has been cancelled")
 
     assert "Answer" not in str(posted(one).blocks)
     listed = command(slack, one, "poll list", "1 poll")
@@ -327,7 +327,7 @@ def test_more_time_and_the_end(slack, convenor, chair, one):
 
 def test_members_cannot_ask_for_a_date(slack, one):
     assert one.command("/meeting", "poll", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(one, CHANNEL, "The chair and the secretariat"))
+    slack.wait_until(lambda: seen(one, CHANNEL, "the chair or secretariat"))
 
     assert one.view is None
 

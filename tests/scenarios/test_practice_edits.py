@@ -71,7 +71,7 @@ def test_an_edit_shows_on_the_announcement_and_hides_what_is_for_members(
     assert member.submit().errors == {}
 
     slack.wait_until(lambda: not seen(guest, CHANNEL, STEP_1["title"]))
-    assert seen(guest, CHANNEL, "(for members only)")
+    assert seen(guest, CHANNEL, "(members only)")
 
 
 def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
@@ -94,21 +94,21 @@ def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
 def test_what_was_read_is_what_is_accepted(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
-    (announcement,) = seen(chair, CHANNEL, "was submitted")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    (announcement,) = seen(chair, CHANNEL, "has been submitted")
     open_form(slack, member, channel=CHANNEL, text="edit P-1")
     member.fill({"title": "Something else"})
     assert member.submit().errors == {}
     assert member.submit().errors == {}
 
     chair.press(announcement, "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was changed in the meantime"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has changed since you opened it"))
     # The announcement itself is brought up to date by the outbox, a moment later.
     slack.wait_until(
-        lambda: "“Something else”" in seen(chair, CHANNEL, "was submitted")[0].text
+        lambda: "“Something else”" in seen(chair, CHANNEL, "has been submitted")[0].text
     )
-    chair.press(seen(chair, CHANNEL, "was submitted")[0], "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+    chair.press(seen(chair, CHANNEL, "has been submitted")[0], "Accept")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
 
 def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
@@ -125,7 +125,7 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     assert chair.submit().errors == {}
 
     told = str(chair.view["blocks"][0])
-    assert "Somebody changed P-1 while you were writing" in told
+    assert "Someone else changed P-1 while you were editing" in told
     assert "How do you know that it works?" in told
     assert typed_in(chair.view, "evidence") == "What the chair says."
     assert newest(convenor, 1).content.evidence == "What the author says."

@@ -96,7 +96,7 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
     ("typed", "field", "said"),
     [
         ({"funding_total": "12.50"}, "funding_total", "whole amount in figures"),
-        ({"funding_total": "5"}, "funding_currency", "choose the currency"),
+        ({"funding_total": "5"}, "funding_currency", "select a currency"),
         ({"nuts": "DK03"}, "nuts", "not in Estonia"),
         ({"nuts": "EE99"}, "nuts", "There is no NUTS code"),
     ],
@@ -118,7 +118,7 @@ def test_a_mistake_in_the_details_stands_beside_its_field(
 def test_facts_are_not_of_the_future(slack, member):
     second_step(slack, member)
     member.fill(STEP_2 | {"valid_as_of": "2999-01"})
-    assert "not of the future" in member.submit().errors["valid_as_of"]
+    assert "can't be later than today" in member.submit().errors["valid_as_of"]
 
     member.fill({"valid_as_of": "20x"})
     assert "Write a date" in member.submit().errors["valid_as_of"]
@@ -138,7 +138,7 @@ def test_formatting_is_kept_shown_and_edited(slack, convenor, member):
     member.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "1. A nurse comes\n  • with a"))
     (card,) = seen(member, CHANNEL, "1. A nurse comes")
-    member.press(card, "Read all of it")
+    member.press(card, "Read in full")
     slack.wait_until(lambda: member.view is not None)
     assert "rich_text_list" in str(member.view["blocks"])
     member.close_view()
@@ -176,7 +176,7 @@ def test_a_long_description_fits_and_a_longer_one_is_kept_in_the_form(
     chair = slack.person("UCHAIR")
     chair.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "x y x y"))
-    chair.press(seen(chair, CHANNEL, "x y x y")[0], "Read all of it")
+    chair.press(seen(chair, CHANNEL, "x y x y")[0], "Read in full")
     slack.wait_until(lambda: chair.view is not None)
 
     assert str(chair.view["blocks"]).count("x y ") >= limit // 4 - 60
@@ -211,7 +211,7 @@ def test_a_tower_of_accents_is_refused_or_shown(slack, convenor, member, field):
 
 def from_file(slack, member, name, data):
     """Put a file into the form; return what is said beside it."""
-    press(slack, member, "Take the text from a file", "practice_from_file")
+    press(slack, member, "Upload description", "practice_from_file")
     member.fill({"file": [member.new_file(name, data)]})
     outcome = member.submit()
     assert outcome.error is None
@@ -228,7 +228,7 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
     assert from_file(slack, member, "story.md", story.encode("utf-16")) == {}
 
     assert member.view["callback_id"] == "practice_step_1"
-    assert "now has the text of story.md" in str(member.view["blocks"][0])
+    assert "loaded the *description* from story.md" in str(member.view["blocks"][0])
     assert typed_in(member.view, "title") == STEP_1["title"]
     assert "1. A nurse comes" in typed_in(member.view, "description")
     assert member.submit().errors == {}
@@ -239,7 +239,7 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
 @pytest.mark.parametrize(
     ("name", "data", "said"),
     [
-        ("forged.md", b"%PDF-1.7 and so on", "This is a PDF, whatever its name says"),
+        ("forged.md", b"%PDF-1.7 and so on", "Despite its name, this is a PDF"),
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
         ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "not a text file"),
         ("long.txt", b"word " * 9000, "44,999 characters; 40,000 fit"),
@@ -264,10 +264,10 @@ def test_what_is_no_text_is_refused_beside_the_file(slack, member, name, data, s
 def test_a_file_of_somebody_else_or_none_is_refused(slack, member):
     theirs = slack.person("UOTHER").new_file("theirs.txt", b"Their text.")
     open_form(slack, member, channel=CHANNEL)
-    press(slack, member, "Take the text from a file", "practice_from_file")
+    press(slack, member, "Upload description", "practice_from_file")
 
     member.fill({"file": [theirs]})
-    assert "belongs to somebody else" in member.submit().errors["file"]
+    assert "belongs to someone else" in member.submit().errors["file"]
     del slack.workspace.files[theirs.id]
     assert "not there any more" in member.submit().errors["file"]
     member.fill({"file": None})

@@ -44,9 +44,12 @@ def test_three_answers_are_a_practice_that_the_group_sees(slack, convenor, membe
 
     assert answer.ephemeral
     other = slack.person("UOTHER")
-    slack.wait_until(lambda: seen(other, CHANNEL, "is a new idea"))
-    (line,) = seen(other, CHANNEL, "is a new idea")
-    assert line.text == "*P-1* “We call every patient” (Estonia) is a new idea."
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been shared as an idea"))
+    (line,) = seen(other, CHANNEL, "has been shared as an idea")
+    assert (
+        line.text
+        == "*P-1* “We call every patient” (Estonia) has been shared as an idea."
+    )
     other.press(line, "Read")
     slack.wait_until(lambda: other.view is not None)
     assert "Fewer come back" in str(other.view)
@@ -86,7 +89,7 @@ def test_an_idea_goes_on_in_the_whole_form_when_its_author_likes(
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
     assert newest(convenor).status is PracticeStatus.SUBMITTED
     other = slack.person("UOTHER")
-    slack.wait_until(lambda: seen(other, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been submitted"))
     assert len(seen(other, CHANNEL, "P-1")) == 1
 
 
@@ -148,7 +151,7 @@ def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
     answer = send(slack, member, title="Calls after discharge")
     assert newest(convenor).consent is None
 
-    member.press(answer, "Allow printing")
+    member.press(answer, "Allow publication")
 
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     assert newest(convenor).consent.publish
@@ -161,7 +164,7 @@ def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
 def test_an_idea_without_a_title_gets_one_before_it_is_printed(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."
-    member.press(send(slack, member, what=what), "Complete it")
+    member.press(send(slack, member, what=what), "Add missing details")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"publish": ["publish"]})
 
@@ -192,7 +195,7 @@ def test_a_guest_is_turned_away_before_anything_is_asked(slack, convenor):
 
     guest.command("/practice", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests take part"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
     assert guest.view is None
 
 
@@ -265,9 +268,9 @@ def test_an_editor_completes_an_idea_and_its_author_says_yes(slack, convenor, me
 
     slack.wait_until(member.direct_messages)
     question = member.direct_messages()[0]
-    assert "An editor has changed your idea" in question.text
+    assert "An editor has updated your idea" in question.text
     assert "Show what changed" in str(question.blocks)
-    member.press(question, "Allow printing")
+    member.press(question, "Allow publication")
 
     slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)
     assert newest(convenor).status is PracticeStatus.SUBMITTED

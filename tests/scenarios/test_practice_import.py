@@ -46,13 +46,13 @@ def test_a_file_sent_to_the_bot_becomes_a_draft_and_a_practice(slack, convenor):
     post = share(slack, member, answer="*form.md*: 1 practice, no problems.")
     assert drafts(convenor) == ()
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
+    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
     (draft,) = drafts(convenor)
     assert draft.content.title == ANSWERS["title"]
     assert draft.consent is None
     assert other.direct_messages() == []
 
-    member.press(direct(member, "*1 draft is saved.*")[-1], "Continue")
+    member.press(direct(member, "*1 draft has been saved.*")[-1], "Continue")
     slack.wait_until(lambda: member.view is not None)
     assert member.submit().errors == {}
     assert "may share this text" in member.submit().errors["consent"]
@@ -71,7 +71,7 @@ def test_the_same_file_twice_is_the_same_draft(slack, convenor):
 
     second = share(slack, member, "again.md", answer="*again.md*: 1 practice")
     member.press(second, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft is there already*"))
+    slack.wait_until(lambda: direct(member, "*1 draft has already been imported*"))
 
     assert len(drafts(convenor)) == 1
 
@@ -106,21 +106,21 @@ def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, conve
 
     post = share(slack, member, data=b"## Title\nHalf", answer="1 practice")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
+    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
 
-    assert "Half: still needed are What is done?; Country" in post.text
+    assert "Half. Still needed: What is done?; Country" in post.text
 
 
 def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
     member = slack.person("UMEMBER")
     data = "## Title\nSainte-Hélène".encode("cp1252")
 
-    post = share(slack, member, data=data, answer="Which is right?")
+    post = share(slack, member, data=data, answer="Which spelling is right?")
     assert "Import" not in str(post.blocks)
     member.press(post, "Sainte-Hélène")
     slack.wait_until(lambda: direct(member, "Sainte-Hélène: still needed"))
     member.press(direct(member, "Sainte-Hélène: still needed")[-1], "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
+    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
 
     (draft,) = drafts(convenor)
     assert draft.content.title == "Sainte-Hélène"
@@ -135,7 +135,7 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
         ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this."),
         ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is a picture"),
         ("form.md", bytes(range(128)) * 9, "This is not a text file"),
-        ("form.md", bytes(range(256)) * 9, "I cannot read the letters of this"),
+        ("form.md", bytes(range(256)) * 9, "I can't read the characters in this"),
         ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
         ("form.md", b"", "There is no text in this file."),
         ("<!here>.md", b"## Title\n" + b"<@U1>" * 9, "1 practice, no problems"),
@@ -159,7 +159,7 @@ def test_of_a_file_in_a_channel_only_the_name_is_asked(slack, convenor, caplog):
 
     share(slack, member, "mine.md", answer="*mine.md*")
 
-    assert "lies outside Slack" not in caplog.text
+    assert "is stored outside Slack" not in caplog.text
 
 
 def test_the_bots_own_files_are_not_looked_at(slack, convenor):
@@ -167,13 +167,13 @@ def test_the_bots_own_files_are_not_looked_at(slack, convenor):
     member.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
 
-    member.press(member.view, "Send me the empty form")
-    slack.wait_until(lambda: direct(member, "The empty form, as text and for a"))
+    member.press(member.view, "Send me the blank form")
+    slack.wait_until(lambda: direct(member, "the blank form, as a text file and as a"))
 
     files = [file for m in member.direct_messages() for file in m.files]
     assert [file.name for file in files] == ["practice-form.md", "practice-form.csv"]
     assert member.download(files[0]).startswith(b"# Practice")
-    assert direct(member, "No question of this form") == []
+    assert direct(member, "None of the questions in this form") == []
 
 
 def add(slack, person, *, name="form.md", data=FORM):
@@ -193,7 +193,7 @@ def test_a_form_is_added_in_the_modal_and_previewed_in_private(slack, convenor):
     (post,) = seen(member, CHANNEL, "*form.md*: 1 practice")
     assert post.ephemeral
     member.press(post, "Import")
-    slack.wait_until(lambda: seen(member, CHANNEL, "*1 draft is saved.*"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "*1 draft has been saved.*"))
 
     assert len(drafts(convenor)) == 1
     assert seen(member, CHANNEL, "*form.md*") == []
@@ -205,7 +205,7 @@ def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, ca
     slack.wait_until(lambda: member.view is not None)
     come_in(slack, member)
 
-    assert member.submit().errors == {"file": "Please add a file, or paste a table."}
+    assert member.submit().errors == {"file": "Please upload a file or paste a table."}
     member.fill({"file": [member.new_file("form.md", FORM)]})
     member.submit()
     slack.wait_until(lambda: seen(member, CHANNEL, "*form.md*: 1 practice"))
@@ -229,8 +229,12 @@ def test_without_the_permission_the_answer_names_it(slack, convenor):
 
     assert add(slack, member).errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I may not read files here."))
-    assert "files:read" in seen(member, CHANNEL, "I may not read")[0].text
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "I don't have permission to read files here.")
+    )
+    assert (
+        "files:read" in seen(member, CHANNEL, "I don't have permission to read")[0].text
+    )
 
 
 def test_a_file_that_is_gone_or_a_slack_that_is_silent(slack, convenor):
@@ -239,10 +243,10 @@ def test_a_file_that_is_gone_or_a_slack_that_is_silent(slack, convenor):
 
     slack.faults.refuse("file_not_found", method="files.info")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "This file is not there any more."))
+    slack.wait_until(lambda: direct(member, "This file is no longer available."))
     slack.faults.server_error(method="files.info")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "Slack did not give me the file"))
+    slack.wait_until(lambda: direct(member, "I couldn't download the file"))
 
     assert drafts(convenor) == ()
 
@@ -258,7 +262,7 @@ def test_a_file_of_somebody_else_is_not_taken_in(slack, convenor):
 
     member.press(stolen.snapshot(), "Import")
 
-    slack.wait_until(lambda: direct(member, "Somebody else shared this file."))
+    slack.wait_until(lambda: direct(member, "Someone else shared this file."))
     assert drafts(convenor) == ()
 
 
@@ -274,7 +278,7 @@ def test_a_file_outside_slack_is_not_fetched_with_the_token(slack, convenor):
         channel_id=slack.workspace.direct_channel(member.id).id,
     )
 
-    slack.wait_until(lambda: direct(member, "This file lies outside Slack"))
+    slack.wait_until(lambda: direct(member, "This file is stored outside Slack"))
 
 
 def test_who_may_not_submit_or_is_new_hears_why(slack, convenor):
@@ -282,7 +286,7 @@ def test_who_may_not_submit_or_is_new_hears_why(slack, convenor):
 
     share(slack, slack.person("UOTHER"), answer="can submit a practice")
     share(slack, slack.person("UNEW"), answer="Please join")
-    share(slack, slack.person("UGUEST"), answer="Guests take part")
+    share(slack, slack.person("UGUEST"), answer="Guests need an invitation")
 
 
 def test_somebody_new_comes_in_by_the_command(slack, convenor):

@@ -43,13 +43,13 @@ def test_pages_of_ten_lead_on_and_keep_the_filter(slack, convenor):
     assert total > 20
     assert len([b for b in first.blocks if b.get("accessory")]) == 10
 
-    member.press(first, "Later")
+    member.press(first, "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, "status: accepted, 11 to 20"))
     (second,) = seen(member, CHANNEL, "status: accepted, 11 to 20")
-    member.press(second, "Later")
+    member.press(second, "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, f"accepted, 21 to {total}"))
     (last,) = seen(member, CHANNEL, f"accepted, 21 to {total}")
-    member.press(last, "Earlier")
+    member.press(last, "Previous")
     slack.wait_until(lambda: seen(member, CHANNEL, "accepted, 11 to 20"))
 
     assert len([m for m in member.messages(CHANNEL) if m.ephemeral]) == 1
@@ -59,8 +59,10 @@ def test_pages_of_ten_lead_on_and_keep_the_filter(slack, convenor):
 def test_each_line_names_country_and_state_and_opens(slack, convenor):
     member = slack.person("UMEMBER")
 
-    post = ask(slack, member, "list country:Eesti", answer="I do not know the country")
-    assert "Write for example Estonia" in post.text
+    post = ask(
+        slack, member, "list country:Eesti", answer="I don't recognise the country"
+    )
+    assert "Try, for example, Estonia" in post.text
     post = ask(slack, member, "list country:estonia theme:ePresc", answer="of 2")
 
     assert "country: Estonia" in post.text
@@ -77,10 +79,10 @@ def test_each_line_names_country_and_state_and_opens(slack, convenor):
         ("list theme:zzz", "I do not know the theme “zzz”. There are: "),
         ("list mine", "*0 practices*: yours."),
         ("list theme:skills country:MT", "*0 practices*: theme: "),
-        ("export", "Choose one: `/practice export csv`"),
-        ("export xlsx", "I do not know a file of the kind “xlsx”"),
+        ("export", "Choose a format: `/practice export csv`"),
+        ("export xlsx", "I can't export to “xlsx”"),
         ("export csv theme:zzz", "I do not know the theme “zzz”."),
-        ("export csv mine", "There is no practice with yours to put into a file."),
+        ("export csv mine", "There are no practices with yours to export."),
         ("export <!channel>", "“&lt;!channel&gt;”"),
     ],
 )
@@ -151,10 +153,10 @@ def test_without_uploads_or_direct_messages_the_answer_says_so(slack, convenor):
     member = slack.person("UMEMBER")
     slack.installation.scopes.discard("files:write")
     ask(slack, member, "export csv", answer="into your direct messages")
-    slack.wait_until(lambda: direct(member, "I may not upload files here."))
+    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
 
     slack.installation.methods_off.add("chat.postMessage")
-    ask(slack, member, "export csv", answer="I cannot write to you directly")
+    ask(slack, member, "export csv", answer="I can't send you a direct message")
 
 
 def test_the_practice_of_the_month_is_for_the_inside(slack, convenor):
@@ -180,7 +182,7 @@ def test_a_card_says_all_of_it_to_a_screen_reader(slack, convenor):
     assert "🇪🇪 Estonia" in head
     assert "shared by" in head
     assert "accepted" in head
-    assert "facts as of" in head
+    assert "correct as of" in head
     for block in card.blocks:
         if block["type"] == "section" and block["text"]["text"].startswith("*Problem"):
             assert block["text"]["text"].split("\n", 1)[1][:60] in card.text

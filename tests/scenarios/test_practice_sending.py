@@ -69,7 +69,7 @@ def test_contact_details_are_asked_about_once_and_nothing_is_lost(
     assert member.submit().errors == {}
 
     warning = str(member.view["blocks"][0])
-    assert "Please look once more" in warning
+    assert "Please check before you continue" in warning
     assert "*Which problem does it solve?*: doctor@example.org, +372 5123" in warning
     assert "Submit* again" in warning
     assert typed_in(member.view, "evidence") == STEP_2["evidence"]
@@ -173,7 +173,7 @@ def test_closing_the_question_loses_nothing(slack, convenor, first, other):
 def test_back_to_the_text_keeps_it_and_the_ticks(slack, convenor, first, other):
     to_the_end(slack, other, LIKE)
     assert other.submit().errors == {}
-    other.press(other.view, "Back to my text")
+    other.press(other.view, "Back to my draft")
     slack.wait_until(lambda: other.view["callback_id"] == "practice_step_1")
     other.fill({"title": "Drones for blood samples", "summary": "Quick and cold."})
     assert other.submit().errors == {}
@@ -205,7 +205,7 @@ def test_mine_is_discarded(slack, convenor, first, other):
     slack.faults.duplicate_next()
     assert other.submit().errors == {}
 
-    assert "The draft is gone" in str(other.view["blocks"])
+    assert "Your draft has been deleted" in str(other.view["blocks"])
     assert drafts(convenor, "UOTHER") == []
     assert seen(other, CHANNEL, "P-2") == []
 
@@ -218,12 +218,14 @@ def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
     member.fill({"choice": f"version:{newest(convenor, 1).id}"})
     member.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
-    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw it")
-    slack.wait_until(lambda: seen(member, CHANNEL, "*P-1* is withdrawn. The next"))
+    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn. The next")
+    )
 
     errors = member.submit().errors
 
-    assert "withdrawn, so it cannot be changed" in errors["choice"]
+    assert "withdrawn, so it can no longer be changed" in errors["choice"]
     member.fill({"choice": "new"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-2"))
@@ -232,7 +234,7 @@ def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
 def test_both_are_asked_one_after_the_other(slack, convenor, first, other):
     to_the_end(slack, other, LIKE | {"problem": "Write to doctor@example.org."})
     assert other.submit().errors == {}
-    assert "Please look once more" in str(other.view["blocks"][0])
+    assert "Please check before you continue" in str(other.view["blocks"][0])
     assert other.submit().errors == {}
     assert other.view["callback_id"] == "practice_alike"
     other.fill({"choice": "new"})

@@ -139,7 +139,7 @@ def test_a_message_of_the_bot_or_without_text_is_refused(slack, convenor):
     member.upload(CHANNEL, "picture.png", b"x")
     picture = member.messages(CHANNEL)[-1]
     member.message_shortcut("save_as_practice", CHANNEL, picture.ts)
-    slack.wait_until(lambda: "no text in this message" in str(member.view))
+    slack.wait_until(lambda: "This message has no text" in str(member.view))
 
     assert drafts(convenor, "UMEMBER") == ()
 

@@ -21,11 +21,11 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
 
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
 
     (confirmation,) = seen(member, CHANNEL, "sent to the chair", "P-1")
     assert confirmation.ephemeral
-    assert "Your own name won't be printed" in confirmation.text
+    assert "Your own name won't be published" in confirmation.text
     assert seen(chair, CHANNEL, "has been sent to the chair") == []
     (announcement,) = seen(chair, CHANNEL, "P-1")
     assert STEP_1["title"] in announcement.text
@@ -67,11 +67,11 @@ def test_consent_is_asked_for_beside_its_box(slack, convenor):
     member.fill(STEP_2 | {"consent": []})
     missing = member.submit().errors["consent"]
     assert "may share this text" in missing
-    assert "no patient can be recognised" in missing
+    assert "no patient can be identified" in missing
     member.fill({"consent": ["rights", "patients"]})
-    assert "may be printed" in member.submit().errors["consent"]
+    assert "may be published" in member.submit().errors["consent"]
     member.fill({"consent": ["rights", "publish"]})
-    assert "no patient can be recognised" in member.submit().errors["consent"]
+    assert "no patient can be identified" in member.submit().errors["consent"]
     member.fill(
         {
             "attribution": "name_and_organisation",
@@ -87,7 +87,7 @@ def test_consent_is_asked_for_beside_its_box(slack, convenor):
 def test_the_same_submission_delivered_twice_is_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
     slack.redeliver_last()
     slack.wait_until(
@@ -95,7 +95,7 @@ def test_the_same_submission_delivered_twice_is_one_practice(slack, convenor):
     )
 
     assert seen(member, CHANNEL, "P-2") == []
-    assert len(seen(member, CHANNEL, "was submitted")) == 1
+    assert len(seen(member, CHANNEL, "has been submitted")) == 1
 
 
 def test_two_deliveries_at_the_same_moment_are_one_practice(slack, convenor):
@@ -110,7 +110,7 @@ def test_two_deliveries_at_the_same_moment_are_one_practice(slack, convenor):
     slack.wait_until(
         lambda: len(seen(member, CHANNEL, "sent to the chair", "P-1")) == 2
     )
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
     assert seen(member, CHANNEL, "P-2") == []
 
@@ -164,7 +164,7 @@ def test_a_draft_is_nobody_elses(slack, convenor):
     slack.wait_until(lambda: "is saved" in str(member.view))
 
     other.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "no practices yet"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "haven't shared any practices yet"))
     other.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(other, CHANNEL, "No practices yet"))
 
@@ -186,11 +186,11 @@ def test_a_draft_is_thrown_away_for_good(slack, convenor):
 
     slack.faults.duplicate_next()
     member.press(member.view, "Discard")
-    slack.wait_until(lambda: "The draft is gone" in str(member.view))
+    slack.wait_until(lambda: "Your draft has been deleted" in str(member.view))
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "no practices yet"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
 
 
 def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor):
@@ -203,8 +203,10 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
 
     member.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
-    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw it")
-    slack.wait_until(lambda: seen(member, CHANNEL, "*P-1* is withdrawn. The next"))
+    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn. The next")
+    )
     slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  is withdrawn."))
 
     shown = [m.text for m in other.messages(CHANNEL) if not m.ephemeral]
@@ -266,10 +268,10 @@ def test_twenty_submissions_at_once_get_twenty_numbers_without_gaps(slack, conve
         list(crowd.map(submit_until_saved, people))
 
     chair = slack.person("UCHAIR")
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "was submitted")) == 20)
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "has been submitted")) == 20)
     numbers = sorted(
         int(message.text.split("*")[1].removeprefix("P-"))
-        for message in seen(chair, CHANNEL, "was submitted")
+        for message in seen(chair, CHANNEL, "has been submitted")
     )
     assert numbers == list(range(1, 21))
 

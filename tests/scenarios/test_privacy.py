@@ -67,7 +67,7 @@ def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
     do(convenor, "UMEMBER", members.leave)
 
     member.press(
-        right(slack, member, "See my data", "Action items:* Write to the"),
+        right(slack, member, "View my data", "Action items:* Write to the"),
         "privacy_send",
     )
 
@@ -82,7 +82,7 @@ def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
 
 def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
     member = slack.person("UMEMBER")
-    right(slack, member, "Correct and choose")
+    right(slack, member, "Name and consent")
     member.fill({"consents": []})
     answer(slack, member, "Saved.", member.submit)
     for owner in ("UMEMBER", "UOTHER"):
@@ -101,13 +101,17 @@ def test_deleting_oneself_twice_with_a_form_open(slack, convenor):
     member = slack.person("UMEMBER")
     give_action(convenor, "UMEMBER")
     assert "UMEMBER" in in_channel(slack)
-    first, second = (right(slack, member, "Delete me", "What goes") for _ in range(2))
+    first, second = (
+        right(slack, member, "Delete my data", "What will be deleted") for _ in range(2)
+    )
     assert "action items" in first.text
     open_small_form(slack, member, channel=CHANNEL)
     member.fill({"what": "Nurses call patients"})
 
-    answer(slack, member, "is deleted", lambda: member.press(first, "Delete"))
-    answer(slack, member, "nothing stored", lambda: member.press(second, "Delete"))
+    answer(slack, member, "has been deleted", lambda: member.press(first, "Delete"))
+    answer(
+        slack, member, "hasn't stored any data", lambda: member.press(second, "Delete")
+    )
     member.submit()
     tick(convenor)
 
@@ -121,11 +125,11 @@ def test_the_chair_deletes_somebody_and_a_restart_finishes_it(slack, start):
     convenor, chair = start(), slack.person("UCHAIR")
     give_action(convenor, "UOTHER", "Call Island Officer")
     slack.faults.refuse("service_unavailable", 100, method="conversations.history")
-    right(slack, chair, "Delete somebody who asked")
+    right(slack, chair, "Delete someone's data")
     assert [*chair.submit().errors] == ["account"]
     chair.fill({"account": "UMEMBER", "names": "Island Officer, Call"})
-    shown = answer(slack, chair, "What goes", chair.submit)
-    answer(slack, chair, "is deleted", lambda: chair.press(shown, "Delete"))
+    shown = answer(slack, chair, "What will be deleted", chair.submit)
+    answer(slack, chair, "has been deleted", lambda: chair.press(shown, "Delete"))
     tick(convenor)
     convenor.close()
     assert "Island Officer" in in_channel(slack)
@@ -140,10 +144,13 @@ def test_the_chair_deletes_somebody_and_a_restart_finishes_it(slack, start):
 
 @pytest.mark.parametrize(
     ("user", "words"),
-    [("UCHAIR", "chair"), ("UNEW", "nothing stored")],
+    [("UCHAIR", "chair"), ("UNEW", "hasn't stored any data")],
 )
 def test_the_last_chair_and_strangers_are_told_why_not(slack, convenor, user, words):
-    assert "What goes" not in right(slack, slack.person(user), "Delete me", words).text
+    assert (
+        "What will be deleted"
+        not in right(slack, slack.person(user), "Delete my data", words).text
+    )
 
 
 def test_somebody_of_another_workspace_asks_with_a_mention(slack, convenor):
@@ -162,9 +169,12 @@ def test_somebody_of_another_workspace_asks_with_a_mention(slack, convenor):
         slack, stranger, "Your rights", lambda: stranger.say(CHANNEL, words)
     )
     shown = answer(
-        slack, stranger, "What goes", lambda: stranger.press(notice, "Delete me")
+        slack,
+        stranger,
+        "What will be deleted",
+        lambda: stranger.press(notice, "Delete my data"),
     )
-    answer(slack, stranger, "is deleted", lambda: stranger.press(shown, "Delete"))
+    answer(slack, stranger, "has been deleted", lambda: stranger.press(shown, "Delete"))
 
     assert "TOTHER" not in str(dump(db)["person"])
 
@@ -176,9 +186,12 @@ def test_it_is_on_home_too(slack, convenor):
     member.press(member.home, "More")
     slack.wait_until(lambda: "My data" in str(member.home))
     member.press(member.home, "My data")
-    for words, label in (("Your rights", "Delete me"), ("What goes", "Delete")):
+    for words, label in (
+        ("Your rights", "Delete my data"),
+        ("What will be deleted", "Delete"),
+    ):
         slack.wait_until(lambda words=words: words in str(member.view))
         member.press(member.view, label)
 
-    slack.wait_until(lambda: "is deleted" in str(member.view))
+    slack.wait_until(lambda: "has been deleted" in str(member.view))
     assert "UMEMBER" not in str(dump(convenor.deps.db)["person"])

@@ -31,13 +31,15 @@ def propose(slack, person):
 
 def ask(slack, convenor, chair):
     """Let the chair ask the clusters and return the question in the channel."""
-    chair.press(propose(slack, chair), "Ask the clusters…")
+    chair.press(propose(slack, chair), "Consult clusters…")
     slack.wait_until(lambda: chair.view is not None)
     day = convenor.deps.clock().date() + timedelta(days=7)
     chair.fill({"closes_on": day.isoformat()})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "What does your cluster say?"))
-    return seen(chair, CHANNEL, "What does your cluster say?")[0]
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "Does your cluster support this recommendation?")
+    )
+    return seen(chair, CHANNEL, "Does your cluster support this recommendation?")[0]
 
 
 def test_clusters_are_asked_in_the_channel_and_an_objection_goes_to_the_chair(
@@ -56,9 +58,9 @@ def test_clusters_are_asked_in_the_channel_and_an_objection_goes_to_the_chair(
     assert seen(member, CHANNEL, "objects (R-1)")[0].ephemeral
     chair.command("/whitepaper", "recommend R-1", channel=CHANNEL)
     slack.wait_until(lambda: "Who pays for it?" in str(chair.messages(CHANNEL)))
-    chair.press(card(chair), "Count now")
+    chair.press(card(chair), "Close consultation")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "had objections"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "objected"))
     assert slack.complaints == []
 
 
@@ -80,7 +82,7 @@ def test_nobody_objects_and_it_is_adopted(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "supports it (R-1)"))
     chair.command("/whitepaper", "recommend R-1", channel=CHANNEL)
     slack.wait_until(lambda: "recommendation_end" in str(chair.messages(CHANNEL)))
-    chair.press(card(chair), "Count now")
+    chair.press(card(chair), "Close consultation")
 
     slack.wait_until(lambda: seen(member, CHANNEL, "it is *adopted* (decision D-1)"))
     assert slack.complaints == []
@@ -94,7 +96,7 @@ def test_a_form_without_an_addressee_comes_back_with_everything_kept(slack, conv
 
     errors = chair.submit().errors
 
-    assert errors == {"addressees": "Choose who should do it."}
+    assert errors == {"addressees": "Select at least one addressee."}
     assert chair.view is not None
 
 
@@ -174,9 +176,9 @@ def test_an_objection_to_earlier_words_comes_back_with_what_was_typed(slack, con
     assert "Who pays for it?" in shown
     # The button of the first round asks about words that are not there any more.
     member.press(question, "Support")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Nothing was noted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Your reply hasn't been saved"))
 
-    posts = seen(member, CHANNEL, "Nothing was noted")
+    posts = seen(member, CHANNEL, "Your reply hasn't been saved")
     assert "The EU should pay for them." in str(posts[-1].blocks)
     assert slack.complaints == []
 

@@ -147,7 +147,7 @@ def test_a_name_that_reads_the_same_is_answered_with_the_one_that_is_there(
     outcome = chair.submit()
 
     assert outcome.errors == {
-        "name": "This reads the same as Health cluster Estonia. "
+        "name": "This name is already used by Health cluster Estonia. "
         "See /sig clusters show cl-ee."
     }
     assert "2 clusters" in ask(slack, chair, "clusters", "*2 clusters*").text
@@ -165,10 +165,10 @@ def test_a_member_edits_their_own_cluster_and_no_other(slack, group):
     (card,) = seen(member, CHANNEL, "Saved.")
     assert "1 person" in card.text
     assert "ScanBalt" in card.text
-    assert "at least half a post" in str(card.blocks)
+    assert "at least 0.5 full-time staff" in str(card.blocks)
 
-    ask(slack, member, "clusters edit denmark", "add and change clusters")
-    ask(slack, member, "clusters add", "add and change clusters")
+    ask(slack, member, "clusters edit denmark", "add and edit clusters")
+    ask(slack, member, "clusters add", "add and edit clusters")
     shown = ask(slack, member, "clusters show cl-dk", "Life science Denmark")
     assert "Edit" not in str(shown.blocks)
 
@@ -187,7 +187,9 @@ def test_going_back_keeps_what_the_second_step_says(slack, group):
 
     fill(slack, member, {"members_total": "twelve"})
     member.press(member.view, "Back")
-    slack.wait_until(lambda: "Write a whole number" in str(member.view["blocks"][0]))
+    slack.wait_until(
+        lambda: "Please enter a whole number" in str(member.view["blocks"][0])
+    )
     assert typed(member, "members_total") == "twelve"
 
 
@@ -201,7 +203,7 @@ def test_of_two_editors_the_second_sees_both_texts(slack, group):
 
     assert chair.submit().errors == {}
 
-    assert "Somebody else saved this cluster" in str(chair.view["blocks"][0])
+    assert "Someone else saved this cluster" in str(chair.view["blocks"][0])
     assert "*City:* Tartu" in str(chair.view["blocks"][0])
     assert typed(chair, "city") == "Tallinn"
     assert chair.submit().errors == {}
@@ -220,14 +222,14 @@ def test_a_list_of_sixty_clusters_keeps_its_place(slack, convenor):
 
     listed = ask(slack, chair, "clusters", "*60 clusters*, 1 to 10")
     assert "there are 60" in listed.text
-    listed = answer(slack, chair, listed, "Later", "11 to 20")
+    listed = answer(slack, chair, listed, "Next", "11 to 20")
     assert "Cluster 19" in listed.text
-    shown = answer(slack, chair, listed, "Show", "*Cluster 15*", value="16")
+    shown = answer(slack, chair, listed, "View", "*Cluster 15*", value="16")
     assert "Denmark" in str(shown.blocks)
     (still,) = seen(chair, CHANNEL, "11 to 20")
-    listed = answer(slack, chair, still, "Earlier", "*60 clusters*, 1 to 10")
+    listed = answer(slack, chair, still, "Previous", "*60 clusters*, 1 to 10")
 
-    assert "Earlier" not in str(listed.blocks)
+    assert "Previous" not in str(listed.blocks)
     assert slack.complaints == []
 
 
@@ -266,13 +268,13 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
     listed = ask(slack, member, "networks", "*1 network*")
-    assert "No contact for 90 days or more: 1." in listed.text
+    assert "1 not contacted for 90 days or more." in listed.text
     assert "We are a member, <@UMEMBER> keeps contact" in listed.text
-    card = answer(slack, member, listed, "Show", "*ECHAlliance*\n")
+    card = answer(slack, member, listed, "View", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
-    open_by(slack, member, card, "Note a contact")
+    open_by(slack, member, card, "Log a contact")
     fill(slack, member, {"day": "2100-01-01"})
-    assert "still to come" in member.submit().errors["day"]
+    assert "in the future" in member.submit().errors["day"]
     fill(slack, member, {"day": "2020-01-01", "next_step": "Invite them in May"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *ECHAlliance*"))
@@ -294,12 +296,12 @@ def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
     open_by(slack, chair, card, "Merge")
     fill(slack, chair, {"into": "data_sharing"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is now part of"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been merged into"))
 
     listed = ask(slack, chair, "themes", "*13 themes*")
-    assert "and 1 merged at the end" in listed.text
-    (merged,) = seen(chair, CHANNEL, "is now part of")
-    answer(slack, chair, merged, "Undo the merge", "The merge is undone.")
+    assert "plus 1 merged (listed last)" in listed.text
+    (merged,) = seen(chair, CHANNEL, "has been merged into")
+    answer(slack, chair, merged, "Undo merge", "The merge has been undone.")
 
     assert "*14 themes*, 1 to 10" in ask(slack, chair, "themes", "*14 themes*").text
     assert slack.complaints == []
@@ -309,7 +311,7 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "themes add")
     fill(slack, chair, {"label": "TELEHEALTH & remote care"})
-    assert "reads the same as Telehealth" in chair.submit().errors["label"]
+    assert "is already used by Telehealth" in chair.submit().errors["label"]
     fill(
         slack,
         chair,
@@ -328,7 +330,7 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     chair.press(card, "Remove", confirm=False)
     answer(slack, chair, card, "Remove", "*Ethics and trust* is removed")
 
-    ask(slack, chair, "themes show ethics", "I do not know a theme called")
+    ask(slack, chair, "themes show ethics", "I can't find a theme called")
 
 
 def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor):
@@ -348,8 +350,8 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
         },
     )
     assert chair.submit().errors == {
-        "ends_on": "It cannot end before it begins.",
-        "website": "Write an address that starts with https://, for example "
+        "ends_on": "The end date can't be before the start date.",
+        "website": "Please enter an address that starts with https://, for example "
         "https://example.org.",
     }
     assert typed(chair, "name") == "EIC *Accelerator*"
@@ -363,7 +365,7 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
 
     listed = ask(slack, editor, "funding", "*1 scheme*")
     assert "Estonia, from 2026-03-01, until 2026-04-01" in listed.text
-    card = answer(slack, editor, listed, "Show", "*Who may apply:* SMEs")
+    card = answer(slack, editor, listed, "View", "*Who can apply:* SMEs")
     assert "<https://example.org>" in card.text
     open_by(slack, editor, card, "Edit")
     open_form(slack, chair, "schemes edit eic")
@@ -371,12 +373,12 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
     assert chair.submit().errors == {}
     fill(slack, editor, {"eligible": "Universities"})
     assert editor.submit().errors == {}
-    assert "*Who may apply:* Start-ups" in str(editor.view["blocks"][0])
+    assert "*Who can apply:* Start-ups" in str(editor.view["blocks"][0])
     assert typed(editor, "eligible") == "Universities"
     assert editor.submit().errors == {}
-    slack.wait_until(lambda: seen(editor, CHANNEL, "Who may apply:* Universities"))
+    slack.wait_until(lambda: seen(editor, CHANNEL, "Who can apply:* Universities"))
 
-    answer(slack, editor, card, "Remove", "is removed.")
+    answer(slack, editor, card, "Remove", "has been removed.")
     ask(slack, chair, "funding", "No schemes yet.")
     assert slack.complaints == []
 
@@ -411,14 +413,14 @@ def test_who_may_not_change_hears_who_can(slack, group, role):
     with_role(group, "UOTHER", role)
 
     ask(slack, other, "clusters", "*2 clusters*")
-    ask(slack, other, "clusters add", "can add and change clusters")
-    ask(slack, other, "clusters edit cl-ee", "can add and change clusters")
-    ask(slack, other, "networks add", "can add and change networks")
+    ask(slack, other, "clusters add", "can add and edit clusters")
+    ask(slack, other, "clusters edit cl-ee", "can add and edit clusters")
+    ask(slack, other, "networks add", "can add and edit networks")
     ask(slack, other, "themes add", "can add, merge and rename themes")
-    ask(slack, other, "funding add", "can add, change and remove funding schemes")
+    ask(slack, other, "funding add", "can add, edit and remove funding schemes")
     ask(slack, other, "themes merge ai", "can add, merge and rename themes")
     if role is Role.OBSERVER:
-        ask(slack, other, "networks contact sb", "can note a contact")
+        ask(slack, other, "networks contact sb", "can log a contact")
 
     assert other.view is None
 
@@ -449,8 +451,10 @@ def test_strangers_and_guests_press_every_button_and_nothing_changes(slack, grou
                             element["action_id"],
                             value=element.get("value"),
                         )
-        slack.wait_until(lambda who=outsider: seen(who, CHANNEL, "Guests take part"))
-        answers += len(seen(outsider, CHANNEL, "Guests take part"))
+        slack.wait_until(
+            lambda who=outsider: seen(who, CHANNEL, "Guests need an invitation")
+        )
+        answers += len(seen(outsider, CHANNEL, "Guests need an invitation"))
         assert outsider.view is None
     guest.command("/sig", "themes", channel=CHANNEL)
 

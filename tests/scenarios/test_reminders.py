@@ -76,9 +76,9 @@ def test_the_channel_hears_four_times_and_each_time_once(slack, start, clock):
     (call,) = reminders(slack, "*Save the date:*")
     (agenda,) = reminders(slack, "*Agenda of M-1")
     (day,) = reminders(slack, "*Reminder:*")
-    (soon,) = reminders(slack, "*Beginning soon:*")
+    (soon,) = reminders(slack, "*Starting soon:*")
     assert "8 December 2026, 13:00 UTC" in call
-    assert "No points yet." in agenda
+    assert "No agenda items yet." in agenda
     assert "Join: <https://meet.example.org/sig>" in day
     assert "Join: <https://meet.example.org/sig>" in soon
     assert slack.complaints == []
@@ -106,11 +106,13 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     assert late.endswith("(posted late)")
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Only you who lead the group"))
-    status = seen(chair, CHANNEL, "Only you who lead the group")[-1]
-    assert "1 sent late, 2 missed, because it was too late for them" in status.text
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "Visible only to the chair and secretariat")
+    )
+    status = seen(chair, CHANNEL, "Visible only to the chair and secretariat")[-1]
+    assert "1 sent late, 2 skipped as out of date" in status.text
     assert "Reminder of M-2 (14 days before) to the channel, due" in status.text
-    assert status.text.count("*missed*: it would have come too late") == 2
+    assert status.text.count("*missed*: it would have arrived too late") == 2
 
     chair.press(status, "Delivery log")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Delivery log.*"))
@@ -125,13 +127,15 @@ def test_who_no_longer_leads_the_group_does_not_see_the_log(slack, start):
     convenor = start()
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Only you who lead the group"))
-    status = seen(chair, CHANNEL, "Only you who lead the group")[-1]
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "Visible only to the chair and secretariat")
+    )
+    status = seen(chair, CHANNEL, "Visible only to the chair and secretariat")[-1]
     seat(convenor.deps.db, CHANNEL, "UCHAIR", Role.MEMBER)
 
     chair.press(status, "Delivery log")
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "The chair and the secretariat"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "the chair or secretariat"))
     assert not seen(chair, CHANNEL, "*Delivery log.*")
 
 
@@ -164,5 +168,5 @@ def test_a_channel_that_was_archived_meanwhile_is_noticed(slack, start, clock):
     at(convenor, clock, FIRST + timedelta(minutes=15))
 
     told = [each.text for each in slack.person("UCHAIR").direct_messages()]
-    assert len([text for text in told if "was archived" in text]) == 1
+    assert len([text for text in told if "has been archived" in text]) == 1
     assert channel(slack) == before

@@ -37,7 +37,7 @@ def test_a_member_gets_the_text_at_once_and_the_files_alone(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     message = ask(slack, member)
-    slack.wait_until(lambda: direct(member, "The figures of 2021 as files"))
+    slack.wait_until(lambda: direct(member, "The figures for 2021 as files"))
 
     assert message.ephemeral
     assert "Meetings 10 of 11" in message.text
@@ -56,7 +56,7 @@ def test_progress_and_result_are_one_message(slack, convenor):
     member = slack.person("UMEMBER")
 
     ask(slack, member)
-    slack.wait_until(lambda: direct(member, "The figures of 2021 as files"))
+    slack.wait_until(lambda: direct(member, "The figures for 2021 as files"))
 
     texts = [m.text for m in member.direct_messages() if not m.files]
     assert len(texts) == 1
@@ -65,10 +65,10 @@ def test_progress_and_result_are_one_message(slack, convenor):
 @pytest.mark.parametrize(
     ("text", "answer"),
     [
-        ("report twenty", "I need a year with four digits"),
-        ("report 2999", "2999 has not begun"),
-        ("report 1066", "I keep no figures from before 2000"),
-        ("report 2019", "I know nothing of 2019"),
+        ("report twenty", "Please enter a four-digit year"),
+        ("report 2999", "2999 hasn't started yet"),
+        ("report 1066", "Reports aren't available for years before 2000"),
+        ("report 2019", "No meetings, practices or action items were recorded in 2019"),
     ],
 )
 def test_a_bad_year_gets_a_clear_answer_and_no_files(slack, convenor, text, answer):
@@ -93,7 +93,7 @@ def test_without_file_uploads_the_message_says_how_to_get_them(slack, convenor):
     member = slack.person("UMEMBER")
 
     ask(slack, member)
-    slack.wait_until(lambda: direct(member, "I may not upload files here."))
+    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
 
     assert direct(member, "`convenor report --year 2021`")
 
@@ -105,7 +105,7 @@ def test_without_direct_messages_the_text_stands_and_the_way_to_the_files(
     member = slack.person("UMEMBER")
 
     ask(slack, member)
-    ask(slack, member, answer="I cannot write to you directly")
+    ask(slack, member, answer="I can't send you a direct message")
 
     assert member.direct_messages() == []
 
@@ -116,7 +116,7 @@ def test_an_upload_that_slack_does_not_confirm_is_told_as_that(slack, convenor):
 
     ask(slack, member)
 
-    slack.wait_until(lambda: direct(member, "Slack did not confirm the upload"))
+    slack.wait_until(lambda: direct(member, "Slack didn't confirm the upload"))
 
 
 def test_without_changing_messages_the_files_still_come(slack, convenor):

@@ -132,7 +132,9 @@ def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
     old = member.new_file("practices.csv", saved(rows).encode())
     member.fill({"file": [old]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 was changed after this table"))
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "P-1 has changed since this spreadsheet")
+    )
     assert slack.complaints == []
 
 
@@ -141,6 +143,6 @@ def test_the_text_to_read_says_which_file_can_be_changed(slack, convenor):
     share(slack, member, channel=CHANNEL)
     text = taken_out(slack, member, "/practice", "export md", "practices.md")
 
-    said = bring(slack, member, "practices.md", text, "This file is to read")
+    said = bring(slack, member, "practices.md", text, "This export is read-only")
 
     assert "`/practice export csv`" in said.text

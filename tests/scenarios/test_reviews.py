@@ -49,10 +49,10 @@ def draft_resume_and_submit(slack, author):
 
 def change_what_was_asked(slack, author, evidence):
     """Open the form from the message of the reviewers and send the new text."""
-    author.press(told(author, "ask for a change")[0], "Change it")
+    author.press(told(author, "ask for a change")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
     field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
-    assert "A reviewer asks: Since when?" in field["hint"]["text"]
+    assert "Reviewer's comment: Since when?" in field["hint"]["text"]
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
 
@@ -60,7 +60,7 @@ def change_what_was_asked(slack, author, evidence):
 def withdraw(slack, person):
     person.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(person, CHANNEL, "Withdraw *P-1*"))
-    person.press(seen(person, CHANNEL, "Withdraw *P-1*")[0], "Withdraw it")
+    person.press(seen(person, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
     slack.wait_until(lambda: seen(person, CHANNEL, "*P-1* is withdrawn"))
 
 
@@ -69,7 +69,7 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     draft_resume_and_submit(slack, author)
     slack.wait_until(lambda: seen(author, CHANNEL, "sent for review", "P-1"))
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers: Denmark, Portugal."))
-    (announcement,) = seen(chair, CHANNEL, "was submitted")
+    (announcement,) = seen(chair, CHANNEL, "has been submitted")
     assert "Accept" not in str(announcement.blocks)
 
     remark = {"evidence": "Since when? Which year?"}
@@ -81,9 +81,9 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
 
     change_what_was_asked(slack, author, "412 checks in 2025, since January 2024.")
     assert stored(convenor, 1).status is PracticeStatus.SUBMITTED
-    review(slack, denmark, ACCEPT, "has a new text")
-    slack.wait_until(lambda: told(denmark, "It waits for the others"))
-    review(slack, portugal, ACCEPT | {"label": "promising"}, "has a new text")
+    review(slack, denmark, ACCEPT, "has been updated")
+    slack.wait_until(lambda: told(denmark, "waiting for the other reviews"))
+    review(slack, portugal, ACCEPT | {"label": "promising"}, "has been updated")
     slack.wait_until(lambda: told(author, "was accepted as *promising practice*"))
     slack.wait_until(lambda: seen(chair, CHANNEL, ") is accepted as a promising"))
     assert "412 checks in 2025, since" in printed(convenor)
@@ -92,7 +92,9 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     assert author.submit().errors == {}
     author.fill({"evidence": "500 checks in 2026."})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "will be printed until they are"))
+    slack.wait_until(
+        lambda: seen(author, CHANNEL, "will use the earlier version until they're")
+    )
     assert stored(convenor, 1).content.evidence == "500 checks in 2026."
     assert "412 checks in 2025, since" in printed(convenor)
     assert "500 checks" not in printed(convenor)
@@ -101,7 +103,9 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     chair.close_view()
 
     withdraw(slack, author)
-    slack.wait_until(lambda: told(denmark, "is withdrawn: you need not review"))
+    slack.wait_until(
+        lambda: told(denmark, "is withdrawn, so you no longer need to review")
+    )
     assert "412 checks" not in printed(convenor)
     assert slack.complaints == []
 
@@ -114,16 +118,16 @@ def test_who_has_a_part_in_it_does_not_review(slack, convenor, board):
     same, other = slack.person("UESTONIA"), slack.person("UOTHER")
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: seen(denmark, CHANNEL, "was submitted"))
-    (announcement,) = seen(denmark, CHANNEL, "was submitted")
+    slack.wait_until(lambda: seen(denmark, CHANNEL, "has been submitted"))
+    (announcement,) = seen(denmark, CHANNEL, "has been submitted")
 
     for person in (author, same, other, guest, stranger):
         person.press(announcement, "Review")
-    slack.wait_until(lambda: seen(same, CHANNEL, "comes from your own cluster"))
+    slack.wait_until(lambda: seen(same, CHANNEL, "is from your own cluster"))
     slack.wait_until(lambda: seen(other, CHANNEL, "can review a practice"))
     slack.wait_until(lambda: seen(author, CHANNEL, "can review a practice"))
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests take part"))
-    slack.wait_until(lambda: seen(stranger, CHANNEL, "Guests take part"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(lambda: seen(stranger, CHANNEL, "Guests need an invitation"))
 
     assert stored(convenor, 1).status is PracticeStatus.SUBMITTED
     assert same.view is None
@@ -132,28 +136,28 @@ def test_who_has_a_part_in_it_does_not_review(slack, convenor, board):
 def test_withdrawn_while_somebody_reviews(slack, convenor, board):
     _, author, denmark, _ = board
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: told(denmark, "Would you review"))
-    denmark.press(told(denmark, "Would you review")[0], "Review")
+    slack.wait_until(lambda: told(denmark, "Could you review"))
+    denmark.press(told(denmark, "Could you review")[0], "Review")
     slack.wait_until(lambda: denmark.view is not None)
     denmark.fill(DECLINE)
 
     withdraw(slack, author)
     assert denmark.submit().errors == {}
 
-    assert "is withdrawn since you began" in str(denmark.view["blocks"])
+    assert "is now withdrawn, so your review" in str(denmark.view["blocks"])
     assert "It is an advertisement." in str(denmark.view["blocks"])
     denmark.close_view()
-    denmark.press(told(denmark, "Would you review")[0], "Review")
-    slack.wait_until(lambda: told(denmark, "that button was out of date"))
-    assert told(denmark, "Would you review") == []
+    denmark.press(told(denmark, "Could you review")[0], "Review")
+    slack.wait_until(lambda: told(denmark, "That button was out of date"))
+    assert told(denmark, "Could you review") == []
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 
 def test_the_author_changes_it_while_somebody_reviews(slack, convenor, board):
     _, author, denmark, _ = board
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: told(denmark, "Would you review"))
-    denmark.press(told(denmark, "Would you review")[0], "Review")
+    slack.wait_until(lambda: told(denmark, "Could you review"))
+    denmark.press(told(denmark, "Could you review")[0], "Review")
     slack.wait_until(lambda: denmark.view is not None)
     denmark.fill(ACCEPT | {"comment": "Fine."})
     open_form(slack, author, channel=CHANNEL, text="edit P-1")
@@ -163,7 +167,7 @@ def test_the_author_changes_it_while_somebody_reviews(slack, convenor, board):
 
     assert denmark.submit().errors == {}
 
-    assert "saved a new text while you were" in str(denmark.view["blocks"][0])
+    assert "saved a new version while you were" in str(denmark.view["blocks"][0])
     state = denmark.view["state"]["values"]
     assert state["comment"]["value"]["value"] == "Fine."
     assert state["equity"]["value"]["selected_option"]["value"] == "partly"
@@ -183,45 +187,47 @@ def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
     france = slack.person("UFRANCE")
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers:"))
-    asked = [p for p in (denmark, portugal, france) if told(p, "Would you review")]
+    asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
     slack.wait_until(
         lambda: sum(bool(told(p, "Would")) for p in (denmark, portugal, france)) == 2
     )
-    asked = [p for p in (denmark, portugal, france) if told(p, "Would you review")]
+    asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
     (third,) = {denmark, portugal, france} - set(asked)
 
     review(slack, asked[0], ACCEPT)
     review(slack, asked[1], DECLINE)
-    slack.wait_until(lambda: told(third, "disagree. Would you read it too?"))
+    slack.wait_until(lambda: told(third, "disagree. Could you give a third opinion?"))
     assert not told(author, "advertisement")
-    review(slack, third, DECLINE, "disagree. Would you")
+    review(slack, third, DECLINE, "disagree. Could you")
     slack.wait_until(lambda: told(chair, "disagree"))
-    chair.press(told(chair, "disagree")[0], "What reviewers said")
+    chair.press(told(chair, "disagree")[0], "View reviews")
     slack.wait_until(lambda: "It is an advertisement." in str(chair.view))
     chair.close_view()
-    chair.press(told(chair, "disagree")[0], "Do not accept")
+    chair.press(told(chair, "disagree")[0], "Reject")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"reason": "It speaks of a product, not of a practice."})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: told(author, "was not accepted"))
-    assert "speaks of a product" in told(author, "was not accepted")[0].text
+    slack.wait_until(lambda: told(author, "hasn't been accepted"))
+    assert "speaks of a product" in told(author, "hasn't been accepted")[0].text
     assert stored(convenor, 1).status is PracticeStatus.REJECTED
-    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1*  is not accepted."))
+    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1*  has been rejected."))
 
 
 def test_the_chair_may_rule_and_replace(slack, convenor, board):
     chair, author, denmark, _ = board
     share(slack, author, channel=CHANNEL)
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "was submitted")) == 2)
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "has been submitted")) == 2)
     chair.command("/practice", "accept P-1 brilliant", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I do not know the label"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I don't recognise the category"))
     assert stored(convenor, 1).status is PracticeStatus.SUBMITTED
     for number in (1, 2):
         chair.command("/practice", f"accept P-{number} good", channel=CHANNEL)
         slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted as good"))
-    slack.wait_until(lambda: told(denmark, "is accepted: you need not review it"))
+    slack.wait_until(
+        lambda: told(denmark, "is accepted, so you no longer need to review it")
+    )
     assert stored(convenor, 1).is_ruling
 
     slack.wait_until(lambda: stored(convenor, 2).is_ruling)
@@ -232,7 +238,7 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     chair.command("/practice", "supersede P-1 P-2", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"newer": "P-1"})
-    assert "cannot replace itself" in chair.submit().errors["newer"]
+    assert "can't replace itself" in chair.submit().errors["newer"]
     chair.fill({"newer": "P-2"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: told(author, "is replaced by *P-2*"))
@@ -248,7 +254,7 @@ def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
     withdraw(slack, author)
 
     chair.press(card, "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "that button was out of date"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     assert seen(chair, CHANNEL, f"P-1 {STEP_1['title']}") == []
     assert "is withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
@@ -260,16 +266,16 @@ def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
 ):
     author, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     slack.faults.refuse("message_not_found", method="chat.update")
     withdraw(slack, author)
     slack.wait_until(lambda: [c for c in slack.calls if c.method == "chat.update"])
-    (announcement,) = seen(chair, CHANNEL, "was submitted")
+    (announcement,) = seen(chair, CHANNEL, "has been submitted")
 
     chair.press(announcement, "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "that button was out of date"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
-    slack.wait_until(lambda: not seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: not seen(chair, CHANNEL, "has been submitted"))
     assert seen(author, CHANNEL, "*P-1*  is withdrawn.")
 
 
@@ -277,7 +283,7 @@ def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):
     _, author, denmark, _ = board
     for title in ("First one", "Second one"):
         share(slack, author, channel=CHANNEL, step_1=STEP_1 | {"title": title})
-    slack.wait_until(lambda: len(told(denmark, "Would you review")) == 2)
+    slack.wait_until(lambda: len(told(denmark, "Could you review")) == 2)
 
     denmark.command("/practice", "review", channel=CHANNEL)
     slack.wait_until(lambda: seen(denmark, CHANNEL, "2 practices wait"))
@@ -300,7 +306,7 @@ def test_nudges_wait_for_the_morning_and_stop_when_the_review_is_there(
 ):
     _, author, denmark, _ = board
     share(slack, author, channel=CHANNEL)
-    slack.wait_until(lambda: told(denmark, "Would you review"))
+    slack.wait_until(lambda: told(denmark, "Could you review"))
 
     def nudges(state):
         with convenor.deps.db.read() as session:

@@ -47,7 +47,9 @@ def test_an_admin_sets_a_group_up_with_its_name_alone(slack, admin):
     assert fill(admin, {"name": "Prevention SIG"}).errors == {}
 
     slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
-    slack.wait_until(lambda: seen(member, ELSE, "now home of Prevention SIG"))
+    slack.wait_until(
+        lambda: seen(member, ELSE, "Prevention SIG has been set up in this channel")
+    )
     assert seen(admin, ELSE, "you're its chair")[0].ephemeral
     assert admin.view is None
     assert slack.complaints == []
@@ -91,13 +93,13 @@ def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin)
             3,
             "holiday_countries",
             {"selected_options": [{"value": "QQ"}]},
-            "do not know the country QQ",
+            "don't recognise the country QQ",
         ),
-        (3, "quiet_from", {"selected_time": "99:99"}, "a time such as 20:00"),
+        (3, "quiet_from", {"selected_time": "99:99"}, "a time, for example 20:00"),
         (2, "language", {"selected_option": {"value": "klingon"}}, "this language"),
-        (2, "licence", {"selected_option": {"value": "mine"}}, "choose one of"),
-        (2, "max_clusters", {"value": "2"}, "below the smallest"),
-        (1, "name", {"value": "\u202e"}, "give the group a name"),
+        (2, "licence", {"selected_option": {"value": "mine"}}, "select one of"),
+        (2, "max_clusters", {"value": "2"}, "lower than the minimum"),
+        (1, "name", {"value": "\u202e"}, "enter a name for the group"),
     ],
 )
 def test_a_forged_answer_is_explained_and_changes_nothing(slack, admin, forgery):
@@ -128,10 +130,10 @@ def test_the_same_form_delivered_twice_is_one_group(slack, admin):
     assert admin.submit().errors == {}
 
     slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 2)
-    slack.wait_until(lambda: seen(admin, ELSE, "now home of"))
+    slack.wait_until(lambda: seen(admin, ELSE, "has been set up in this channel"))
     slack.redeliver_last()
     slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 3)
-    assert len(seen(admin, ELSE, "now home of")) == 1
+    assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
 
 
 def test_of_two_admins_the_second_is_told_and_loses_nothing(slack, admin):
@@ -144,23 +146,25 @@ def test_of_two_admins_the_second_is_told_and_loses_nothing(slack, admin):
     assert second.submit().errors == {}
 
     shown = str(second.view)
-    assert "Somebody has just set this channel up" in shown
+    assert "Someone has just set up a group in this channel" in shown
     assert "First SIG" in shown
     assert "Second SIG" in shown  # what was typed, to copy
     assert "UADMIN" not in shown
     assert "Change" not in shown  # only those who lead change the settings
-    slack.wait_until(lambda: seen(admin, ELSE, "now home of First SIG"))
+    slack.wait_until(
+        lambda: seen(admin, ELSE, "First SIG has been set up in this channel")
+    )
 
 
 def test_whoever_is_no_admin_is_told_whom_to_ask(slack, admin):
     member = slack.person("UMEMBER")
 
     member.command("/sig", "setup", channel=ELSE)
-    slack.wait_until(lambda: seen(member, ELSE, "Only an admin or owner"))
+    slack.wait_until(lambda: seen(member, ELSE, "Only a workspace admin or owner"))
 
     assert member.view is None
     assert "Ask one of them to type /sig setup" in texts(member, ELSE)[0]
-    assert seen(member, ELSE, "Only an admin")[0].ephemeral
+    assert seen(member, ELSE, "Only a workspace admin")[0].ephemeral
 
 
 @pytest.mark.parametrize(
@@ -175,7 +179,7 @@ def test_guests_and_members_set_nothing_up(slack, admin, fields):
     somebody = an_admin(slack, "USOMEBODY", **fields)
 
     somebody.command("/sig", "setup", channel=ELSE)
-    slack.wait_until(lambda: seen(somebody, ELSE, "Only an admin or owner"))
+    slack.wait_until(lambda: seen(somebody, ELSE, "Only a workspace admin or owner"))
 
     assert somebody.view is None
 
@@ -192,7 +196,7 @@ def test_an_admin_of_another_workspace_is_none_here(slack, admin):
     outcome = stranger.submit()
 
     assert opened.ok
-    assert "Only an admin or owner" in " ".join(outcome.errors.values())
+    assert "Only a workspace admin or owner" in " ".join(outcome.errors.values())
 
 
 def test_who_is_no_admin_any_more_founds_nothing(slack, admin):
@@ -202,7 +206,7 @@ def test_who_is_no_admin_any_more_founds_nothing(slack, admin):
 
     outcome = admin.submit()
 
-    assert "Only an admin or owner" in " ".join(outcome.errors.values())
+    assert "Only a workspace admin or owner" in " ".join(outcome.errors.values())
     assert typed(admin, "name") == GROUP["name"]
 
 
@@ -213,7 +217,7 @@ def test_while_slack_does_not_answer_nothing_typed_is_lost(slack, admin):
 
     outcome = admin.submit()
 
-    assert "could not check your account" in " ".join(outcome.errors.values())
+    assert "couldn't check your account" in " ".join(outcome.errors.values())
     assert admin.submit().errors == {}
     slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
 
@@ -222,7 +226,7 @@ def test_in_a_direct_message_it_says_where_to_type_it(slack, admin):
     admin.command("/sig", "setup")
     direct = slack.workspace.direct_channel("UADMIN").id
 
-    slack.wait_until(lambda: seen(admin, direct, "Type this in the channel"))
+    slack.wait_until(lambda: seen(admin, direct, "run this in the channel"))
 
 
 @pytest.mark.parametrize("is_in_it", [False, True])
@@ -233,7 +237,7 @@ def test_in_a_group_message_it_says_where_to_type_it(slack, admin, is_in_it):
 
     admin.command("/sig", "setup", channel=talk.id)
 
-    slack.wait_until(lambda: slack.said("Type this in the channel"))
+    slack.wait_until(lambda: slack.said("run this in the channel"))
     assert admin.view is None
 
 
@@ -244,7 +248,7 @@ def test_where_the_bot_is_not_it_asks_to_be_invited(slack, admin, private):
     )
 
     admin.command("/sig", "setup", channel="CNEW")
-    slack.wait_until(lambda: "/invite @Convenor" in str(slack.said("I am not in this")))
+    slack.wait_until(lambda: "/invite @Convenor" in str(slack.said("I'm not in this")))
 
     assert admin.view is None
 
@@ -262,9 +266,9 @@ def test_a_chairs_channel_must_be_private_and_with_the_bot_in_it(slack, admin):
         said[channel] = admin.submit().errors.get("chairs_channel_id", "")
 
     assert "/invite @Convenor" in said["GOUT"]
-    assert "choose a private one" in said[CHANNEL]
-    assert "choose a private one" in said["GSHARED"]
-    assert "choose a private one" in said[ELSE]
+    assert "select a private one" in said[CHANNEL]
+    assert "select a private one" in said["GSHARED"]
+    assert "select a private one" in said[ELSE]
     slack.admin.invite_bot("GOUT")
     admin.fill({"chairs_channel_id": "GOUT"})
     assert admin.submit().errors == {}
@@ -283,16 +287,20 @@ def test_two_groups_live_in_one_workspace_each_in_its_channel(slack, admin):
     second = an_admin(slack, "USECOND")
     set_up(slack, admin, ELSE)
     set_up(slack, second, CHANNEL, name="Other SIG")
-    slack.wait_until(lambda: seen(admin, ELSE, "now home of Prevention SIG"))
-    slack.wait_until(lambda: seen(admin, CHANNEL, "now home of Other SIG"))
+    slack.wait_until(
+        lambda: seen(admin, ELSE, "Prevention SIG has been set up in this channel")
+    )
+    slack.wait_until(
+        lambda: seen(admin, CHANNEL, "Other SIG has been set up in this channel")
+    )
 
     admin.command("/sig", "setup", channel=CHANNEL)
     second_shown = the_settings(slack, second, CHANNEL)
 
     assert "Prevention SIG" not in second_shown
     assert "Other SIG" in second_shown
-    assert len(seen(admin, ELSE, "now home")) == 1
-    assert len(seen(admin, CHANNEL, "now home")) == 1
+    assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
+    assert len(seen(admin, CHANNEL, "has been set up in this channel")) == 1
 
 
 def test_of_two_who_change_the_settings_both_keep_what_they_typed(
@@ -310,7 +318,7 @@ def test_of_two_who_change_the_settings_both_keep_what_they_typed(
     assert second.submit().errors == {}
     assert "Saved." in str(second.view)
     assert admin.submit().errors == {}
-    assert "Somebody else changed these settings" in str(admin.view)
+    assert "Someone else changed these settings" in str(admin.view)
     assert "21:00 to 07:00" in str(admin.view)
     zone = admin.view["state"]["values"]["zone"]["sig_zone"]["selected_option"]
     assert zone["value"] == "Europe/Paris"
@@ -326,7 +334,7 @@ def test_a_member_does_not_see_the_settings(slack, admin):
     open_setup(slack, member, ELSE)
     come_in(slack, member)
 
-    slack.wait_until(lambda: seen(member, ELSE, "The chair and the secretariat"))
+    slack.wait_until(lambda: seen(member, ELSE, "the chair or secretariat"))
     assert member.view is None
 
 
@@ -341,7 +349,7 @@ def the_settings(slack, person, channel):
 def come_in(slack, person):
     """Send the welcome that people see before their first answer."""
     if person.view["callback_id"].startswith("members"):
-        person.fill({"cluster": "I do not speak for a cluster"})
+        person.fill({"cluster": "I don't represent a cluster"})
         assert person.submit().errors == {}
 
 

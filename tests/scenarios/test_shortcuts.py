@@ -47,7 +47,7 @@ def test_the_next_meeting_is_shown_and_answered(slack, convenor, sig):
 
     assert "M-1: Monthly meeting" in opened(slack, member, "answer")
     member.press(member.view, "Yes")
-    slack.wait_until(lambda: "you come" in str(member.view["blocks"]))
+    slack.wait_until(lambda: "You're attending" in str(member.view["blocks"]))
     assert slack.complaints == []
 
 

@@ -144,7 +144,7 @@ def test_the_trigger_of_a_submitted_modal_opens_nothing(slack, convenor):
 
     assert answer["ok"]
     assert chair.view is None
-    assert slack.complaints == ["views.open: the trigger is that of a submitted modal"]
+    assert slack.complaints == ["views.open: the trigger belongs to a submitted modal"]
 
 
 def test_a_meeting_is_moved_to_a_day_and_time_with_a_zone(slack, convenor):

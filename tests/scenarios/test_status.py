@@ -44,7 +44,7 @@ def test_a_member_sees_the_group_but_nothing_about_single_people(slack, convenor
 
     assert message.ephemeral
     assert "*Clusters:* 8 (5 to 10 expected)." in message.text
-    assert "Only you who lead" not in message.text
+    assert "Visible only to the chair" not in message.text
     assert "<@U" not in message.text
     assert slack.complaints == []
 
@@ -52,9 +52,11 @@ def test_a_member_sees_the_group_but_nothing_about_single_people(slack, convenor
 def test_the_chair_sees_people_and_delivery_too(slack, convenor):
     chair = slack.person("UCHAIR")
 
-    text = ask(slack, chair, "status", answer="Only you who lead the group").text
+    text = ask(
+        slack, chair, "status", answer="Visible only to the chair and secretariat"
+    ).text
 
-    assert "All messages of the last 30 days arrived in time." in text
+    assert "All messages in the last 30 days were delivered on time." in text
     assert "Without a cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
 
 

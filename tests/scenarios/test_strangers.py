@@ -15,7 +15,7 @@ def test_a_guest_is_told_whom_to_ask(slack, convenor):
     guest = slack.person("UGUEST")
 
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests take part"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
 
     assert guest.view is None
     assert seen(slack.person("UMEMBER"), CHANNEL, "Guests") == []
@@ -24,12 +24,14 @@ def test_a_guest_is_told_whom_to_ask(slack, convenor):
 def test_a_stranger_presses_every_button_and_nothing_changes(slack, convenor):
     stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
     share(slack, slack.person("UMEMBER"), channel=CHANNEL)
-    slack.wait_until(lambda: seen(stranger, CHANNEL, "was submitted"))
-    (announcement,) = seen(stranger, CHANNEL, "was submitted")
+    slack.wait_until(lambda: seen(stranger, CHANNEL, "has been submitted"))
+    (announcement,) = seen(stranger, CHANNEL, "has been submitted")
 
     for button in ("Accept", "Read"):
         stranger.press(announcement, button)
-    slack.wait_until(lambda: len(seen(stranger, CHANNEL, "Guests take part")) == 2)
+    slack.wait_until(
+        lambda: len(seen(stranger, CHANNEL, "Guests need an invitation")) == 2
+    )
 
     assert stranger.view is None
     chair.command("/practice", "list", channel=CHANNEL)
@@ -39,22 +41,22 @@ def test_a_stranger_presses_every_button_and_nothing_changes(slack, convenor):
 def test_a_member_cannot_accept(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
-    member.press(seen(member, CHANNEL, "was submitted")[0], "Accept")
+    member.press(seen(member, CHANNEL, "has been submitted")[0], "Accept")
     slack.wait_until(lambda: seen(member, CHANNEL, "editors can accept a practice"))
 
 
 def test_a_double_click_on_accept_is_answered_the_same_twice(slack, convenor):
     chair = slack.person("UCHAIR")
     share(slack, slack.person("UMEMBER"), channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
-    (announcement,) = seen(chair, CHANNEL, "was submitted")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    (announcement,) = seen(chair, CHANNEL, "has been submitted")
 
     chair.press(announcement, "Accept")
     chair.press(announcement, "Accept")
     slack.wait_until(
-        lambda: len(seen(chair, CHANNEL, "has been accepted. I've told")) == 2
+        lambda: len(seen(chair, CHANNEL, "has been accepted. I've notified")) == 2
     )
     slack.wait_until(slack.person("UMEMBER").direct_messages)
 
@@ -75,7 +77,7 @@ def test_a_practice_for_members_only_is_not_named_in_the_channel(slack, convenor
         }
     )
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(guest, CHANNEL, "for members only"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "members only"))
 
     assert STEP_1["title"] not in str(guest.messages(CHANNEL))
 
@@ -84,7 +86,7 @@ def test_a_channel_of_no_group_says_how_to_set_one_up(slack, convenor):
     member = slack.person("UNEW")
 
     member.command("/practice", channel="CELSE")
-    slack.wait_until(lambda: seen(member, "CELSE", "is not set up for a group yet"))
+    slack.wait_until(lambda: seen(member, "CELSE", "There's no group in this channel"))
 
     assert "/sig setup" in seen(member, "CELSE", "set up")[0].text
 
@@ -105,9 +107,9 @@ def test_while_slack_does_not_say_who_it_is_nobody_is_let_in(slack, convenor, er
     slack.faults.refuse(error, method="users.info")
 
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "could not check your account"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "couldn't check your account"))
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests take part"))
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
 
     assert guest.view is None
 
@@ -146,9 +148,9 @@ def test_a_slack_without_a_method_still_serves(slack, convenor, method):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: "was accepted" in str(member.direct_messages()))
+    slack.wait_until(lambda: "has been accepted" in str(member.direct_messages()))
 
 
 def test_variables_of_oauth_do_not_take_the_token_away(slack, settings, monkeypatch):
@@ -167,5 +169,5 @@ def test_nothing_starts_before_start(slack, settings):
     convenor = composition.build(settings)
 
     assert slack.calls == []
-    assert convenor.problems() == ["Slack has not answered yet"]
+    assert convenor.problems() == ["Slack has not responded yet"]
     convenor.close()

@@ -80,10 +80,13 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     assert chair.submit().errors == {}
 
     preview = said(chair.view)
-    assert "5 practices keep their old names, as in “Biopeople " + SINCE in preview
+    assert (
+        "5 practices will keep their original cluster names, as in “Biopeople " + SINCE
+        in preview
+    )
     assert "5 people speak for Danish Life Science Cluster from now on." in preview
-    assert "5 seats with one vote each become 1." in preview
-    assert "2 open actions need a new owner" in preview
+    assert "5 votes will become 1." in preview
+    assert "2 open action items need a new owner" in preview
     assert "hubs in Copenhagen, Aalborg, Aarhus and Odense" in preview
     assert seen(member, CHANNEL, "became part of") == [], "nothing has happened yet"
 
@@ -97,7 +100,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
     slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))
     (told,) = seen(member, CHANNEL, "became part of")
-    assert "Together they have one vote from now on." in told.text
+    assert "They now share one vote." in told.text
     assert "As announced" not in told.text
     between = paper(slack, chair)
     assert f"Welfare Tech {SINCE}" in between
@@ -106,7 +109,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     assert done.ephemeral
     chair.press(done, "Undo")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Undone.*"))
-    slack.wait_until(lambda: seen(member, CHANNEL, "Taken back:"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "The change has been undone:"))
 
     assert without_number(paper(slack, chair)) == without_number(before)
     assert len(seen(member, CHANNEL, "became part of")) == 1
@@ -133,7 +136,7 @@ def test_errors_stand_beside_their_fields_and_keep_what_was_filled_in(slack, cha
 
     errors = chair.submit().errors
 
-    assert "cannot follow itself" in errors["successors"]
+    assert "can't be its own successor" in errors["successors"]
     assert "come back on that day" in errors["effective_on"]
     typed = chair.view["state"]["values"]
     assert len(typed["predecessors"]["value"]["selected_options"]) == 2
@@ -150,7 +153,7 @@ def test_whoever_comes_second_is_told_why_it_is_too_late(slack, chair, convenor)
 
     late = other.submit()
 
-    assert "has ended already" in " ".join(late.errors.values())
+    assert "has already ended" in " ".join(late.errors.values())
     slack.wait_until(lambda: seen(other, CHANNEL, "became part of"))
     assert len(seen(other, CHANNEL, "became part of")) == 1
 
@@ -165,7 +168,7 @@ def make_vice_chair(database, user_id):
 
 def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
     assert chair.command("/sig", "merge list", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Nothing has become of any"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "No clusters have been merged"))
     open_form(slack, chair)
     fill_in(slack, chair)
     chair.submit()
@@ -174,8 +177,8 @@ def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
 
     chair.command("/sig", "merge list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*What became of clusters*"))
-    (listed,) = seen(chair, CHANNEL, "*What became of clusters*")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "*Cluster changes*"))
+    (listed,) = seen(chair, CHANNEL, "*Cluster changes*")
     assert "As announced in 2020." in listed.text
     chair.press(listed, "Undo")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Undone.*"))
@@ -197,7 +200,7 @@ def test_a_member_reads_the_list_and_changes_nothing(slack, chair):
     chair.submit()
     slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))
     member.command("/sig", "merge list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "*What became of clusters*"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "*Cluster changes*"))
 
-    (listed,) = seen(member, CHANNEL, "*What became of clusters*")
+    (listed,) = seen(member, CHANNEL, "*Cluster changes*")
     assert "Undo" not in str(listed.blocks)

@@ -198,8 +198,8 @@ def test_every_word_of_a_table_is_saved_or_named(convenor, kind, seed):
     preview = imported(convenor, data)
 
     stored = str(dump(convenor.deps.db))
-    named = " ".join([*part(preview, "Please check"), *part(preview, "Left out")])
-    left_out = "\n".join(part(preview, "Left out"))
+    named = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
+    left_out = "\n".join(part(preview, "Skipped"))
     assert len(part(preview, "Will be saved")) > 1
     assert ("Comments on cells are left out" in preview) is is_excel
     for number, row in enumerate(rows, start=1):

@@ -103,14 +103,14 @@ def test_a_teams_meeting_from_outlook_is_online_with_its_link(plan):
         ("Meeting;Date;Time\nCanceled: Board;16.6.2027;9:00", "“Canceled”"),
         ("Meeting;Date;Time\nBoard (cancelled);16.6.2027;9:00", "“cancelled”"),
         ("Date;Time;Time zone\n16.6.2027;9:00;Moon", "time zone Moon"),
-        ("Task;Due;Done\nWrite;16.6.2027;✓", "done already"),
-        ("Task;Due;Done\nWrite;16.6.2027;TRUE", "done already"),
-        ("Task;Due;Completed on\nWrite;16.6.2027;2.11.2026", "done already"),
+        ("Task;Due;Done\nWrite;16.6.2027;✓", "already done"),
+        ("Task;Due;Done\nWrite;16.6.2027;TRUE", "already done"),
+        ("Task;Due;Completed on\nWrite;16.6.2027;2.11.2026", "already done"),
         ("Meeting;Date;Time\nCANCELLED Board;16.6.2027;9:00", "“CANCELLED”"),
-        ("Task;Due;Status\nWrite;16.6.2027;Completed on 3 Nov", "done already"),
-        ("Task;Status;Erledigt\nWrite;open;x", "done already"),
-        ("Task;Due;% complete\nWrite;16.6.2027;100%", "done already"),
-        ("Task;Due\n~~Write~~;16.6.2027", "struck out"),
+        ("Task;Due;Status\nWrite;16.6.2027;Completed on 3 Nov", "already done"),
+        ("Task;Status;Erledigt\nWrite;open;x", "already done"),
+        ("Task;Due;% complete\nWrite;16.6.2027;100%", "already done"),
+        ("Task;Due\n~~Write~~;16.6.2027", "crossed out"),
         ("Cluster;Country;Membership\nIsland Health;Malta;former", "“former”"),
     ],
 )
@@ -160,8 +160,8 @@ def test_what_excel_shows_counts_and_what_it_hides_is_named(plan):
     assert spring.values["join_url"] == "https://example.org/spring"
     assert moved.summary.startswith("Moved: 8 April 2027, 09:00")
     assert moved.values["join_url"] == "https://example.org/moved"
-    assert moved.doubts == ("Date “1.4.2027” is struck out",)
-    assert (dropped.summary, dropped.refusal) == ("Dropped", "It is struck out.")
+    assert moved.doubts == ("Date “1.4.2027” is crossed out",)
+    assert (dropped.summary, dropped.refusal) == ("Dropped", "It's crossed out.")
     assert found.notes == ("Hidden columns are left out: “Internal”.",)
 
 
@@ -177,9 +177,9 @@ def test_a_word_table_with_the_headings_of_the_form_stays_a_table(plan):
 def test_a_list_of_people_is_called_a_guess(plan):
     found = plan("Name;Date of birth;Status\nAnna Berg;15.3.1980;active")
 
-    assert "only my guess" in plain_text(found)
+    assert "so I've assumed" in plain_text(found)
     assert "Date of birth →" not in plain_text(found)
-    assert "only my guess" not in plain_text(plan("Task;Due\nWrite;15.3.2027"))
+    assert "so I've assumed" not in plain_text(plan("Task;Due\nWrite;15.3.2027"))
 
 
 def test_an_interrupted_import_counts_what_it_had_saved(convenor, chair, plan, clock):
@@ -197,10 +197,13 @@ def test_an_interrupted_import_counts_what_it_had_saved(convenor, chair, plan, c
     [
         ("Action,Due\rWrite,2027-03-15\r", "Saved: 1 row"),
         ("Meeting,Date,Time\n", "at least one row below them"),
-        ("Action,Due\n" + "Write,2027-03-15\n" * 150_000, "2.6 MB. I can read 2 MB"),
+        (
+            "Action,Due\n" + "Write,2027-03-15\n" * 150_000,
+            "(2.6 MB). The limit is 2 MB",
+        ),
         (
             "Action,Due\n" + "Write,2027-03-15\n" * 1_600_000,
-            "27.3 MB. I can read 25 MB",
+            "(27.3 MB). The limit is 25 MB",
         ),
     ],
     ids=["carriage returns", "no rows", "large", "larger than any file"],
@@ -236,7 +239,7 @@ def test_hidden_text_in_a_word_table_is_left_out_and_named(plan):
     found = plan(bytes_of(document))
 
     assert [row.practice.title for row in found.rows()] == ["Ward"]
-    assert found.notes == ("Hidden text is left out.",)
+    assert found.notes == ("Hidden text was skipped.",)
 
 
 def test_a_form_is_not_blown_up_by_empty_cells_and_lines():

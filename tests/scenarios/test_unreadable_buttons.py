@@ -43,4 +43,4 @@ def test_a_button_that_is_not_understood_says_so(floor):
         chair, lambda: floor.forge_press(chair, "practice_compare", Pressed("x"))
     )
 
-    assert "I cannot read what this button says" in said
+    assert "This button no longer works" in said

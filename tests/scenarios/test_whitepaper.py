@@ -18,9 +18,9 @@ MAIN = ["pdf", "docx", "md"]
 def test_the_paper_says_what_was_typed(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
     paper = draft(slack, chair)
 
@@ -42,9 +42,9 @@ def test_drafting_again_without_a_change_is_the_same_edition(slack, convenor):
     assert second == first
 
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
     third = draft(slack, chair)
 
     assert third != second
@@ -55,7 +55,7 @@ def test_only_those_who_may_draft_hear_more_than_a_polite_no(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "The chair, the secretariat"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "the chair, secretariat"))
 
     assert all(message.ephemeral for message in member.messages(CHANNEL))
     assert files(member) == []
@@ -115,7 +115,7 @@ def test_a_lost_answer_does_not_leave_the_work_undone(slack, convenor, method):
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
 
     assert [each.name.rpartition(".")[2] for each in files(chair)][:3] == MAIN
-    unconfirmed = bool(seen(chair, CHANNEL, "Slack did not confirm the upload"))
+    unconfirmed = bool(seen(chair, CHANNEL, "Slack didn't confirm the upload"))
     assert unconfirmed is (method != "chat.update")
 
 
@@ -138,12 +138,12 @@ def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(
         lambda: (
-            seen(chair, CHANNEL, "I cannot read now")
-            or seen(chair, CHANNEL, "could not be assembled")
+            seen(chair, CHANNEL, "I couldn't load the data")
+            or seen(chair, CHANNEL, "couldn't create the white paper")
         )
     )
 
-    assert seen(chair, CHANNEL, "Assembling the white paper") == []
+    assert seen(chair, CHANNEL, "Creating a draft of the white paper") == []
 
 
 def test_help_is_private(slack, convenor):

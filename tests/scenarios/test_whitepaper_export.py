@@ -60,7 +60,7 @@ def test_a_member_gets_every_format_privately(slack, convenor, edition):
     assert found[Format.HTML].startswith(b"<!DOCTYPE html>")
     assert found[Format.PDF].startswith(b"%PDF-1.7")
     assert zipfile.ZipFile(BytesIO(found[Format.DOCX])).testzip() is None
-    assert direct(member, "printed in other words: 🚀 as [rocket]")
+    assert direct(member, "so I wrote 🚀 as [rocket]")
     # One message for each, changed as the work went on, beside the files.
     assert len([each for each in member.direct_messages() if not each.files]) == 4
     assert sent(other) == []
@@ -87,7 +87,7 @@ def test_before_the_first_draft_somebody_hears_what_to_do(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export pdf", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "There is no edition yet"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "There are no editions yet"))
 
     assert seen(member, CHANNEL, "/whitepaper draft")[0].ephemeral
     assert member.direct_messages() == []
@@ -142,11 +142,11 @@ def test_a_free_workspace_has_the_canvas_of_the_channel(slack, convenor, edition
     member = slack.person("UMEMBER")
     slack.workspace.is_free = True
     for _ in range(2):
-        before = len(direct(member, "the one of the group's channel"))
+        before = len(direct(member, "It's in the group's channel"))
         member.command("/whitepaper", "export canvas", channel=CHANNEL)
         slack.wait_until(
             lambda known=before: (
-                len(direct(member, "the one of the group's channel")) > known
+                len(direct(member, "It's in the group's channel")) > known
             )
         )
         (canvas,) = slack.workspace.canvases.values()
@@ -176,10 +176,10 @@ def test_without_the_extra_somebody_hears_how_to_add_it(
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", f"export {form}", channel=CHANNEL)
-    slack.wait_until(lambda: direct(member, "did not come about"))
+    slack.wait_until(lambda: direct(member, "couldn't be created"))
 
-    assert direct(member, "convenor doctor says how")
-    assert direct(member, "Edition 0.1 is kept as it was.")
+    assert direct(member, "convenor doctor shows how")
+    assert direct(member, "Edition 0.1 itself isn't affected.")
     assert sent(member) == []
 
 
@@ -190,7 +190,7 @@ def test_without_file_uploads_the_edition_is_kept_and_said(
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
-    slack.wait_until(lambda: direct(member, "I may not send files here"))
+    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here"))
 
     assert direct(member, "`convenor whitepaper draft --format md`")
 
@@ -201,5 +201,5 @@ def test_somebody_who_cannot_be_written_to_hears_it(slack, convenor, edition, ca
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I cannot write to you directly"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "I can't send you a direct message"))
     assert sent(member) == []

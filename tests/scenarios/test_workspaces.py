@@ -138,7 +138,7 @@ def test_each_workspace_has_its_own_group_and_no_token_is_stored_as_it_is(host):
     (first, one), (second, other) = host.group("A"), host.group("B")
 
     share(second, other, channel="CB")
-    second.wait_until(lambda: seen(other, "CB", "was submitted"))
+    second.wait_until(lambda: seen(other, "CB", "has been submitted"))
     one.open_home()
     first.wait_until(lambda: one.home)
 
@@ -170,7 +170,7 @@ def test_a_guest_of_a_group_does_not_carry_it_into_their_own_workspace(host):
 
     guest.command("/practice", "list", channel="CB")
 
-    slack.wait_until(lambda: seen(guest, "CB", "not set up for a group"))
+    slack.wait_until(lambda: seen(guest, "CB", "no group in this channel"))
 
 
 def test_an_imported_group_is_not_offered_to_strangers(host):
@@ -188,10 +188,10 @@ def test_an_imported_group_is_not_offered_to_strangers(host):
 def test_what_is_no_installation_changes_nothing_and_says_why(host):
     back, cookie = host.allowed("A")
 
-    assert "another browser" in host.open(back)[1]
-    assert "another browser" in host.open(f"{back}%C3%A4", cookie)[1]
+    assert "a different browser" in host.open(back)[1]
+    assert "a different browser" in host.open(f"{back}%C3%A4", cookie)[1]
     assert "not allowed" in host.open(back.replace("code=", "error="), cookie)[1]
-    assert "did not confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
+    assert "didn't confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
     assert "let TEAMC in" in host.install("C")
     assert not host.bot.deps.workspaces.listed()
     host.slacks["C"].person("UCADMIN").command("/practice", channel="CC")
@@ -233,7 +233,7 @@ def test_a_renewal_that_fails_is_tried_again(host, clock):
 
 def test_the_key_is_changed_by_naming_both_once(host):
     host.install("A")
-    with pytest.raises(SettingsError, match="CONVENOR_KEY does not open"):
+    with pytest.raises(SettingsError, match="CONVENOR_KEY can't decrypt"):
         host.another(convenor_key=NEW_KEY).seal_anew()
 
     host.another(convenor_key=f"{NEW_KEY}, {KEY}").seal_anew()
@@ -294,7 +294,7 @@ def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left
         ({"convenor_key": ""}, "needs CONVENOR_KEY"),
         ({"convenor_key": f"{KEY},short"}, "too short"),
         ({"convenor_url": None}, "needs CONVENOR_URL"),
-        ({"convenor_channel": "CSIG"}, "for one workspace"),
+        ({"convenor_channel": "CSIG"}, "only works with a single workspace"),
         ({"convenor_workspaces": "cebr.slack.com"}, "workspace ids"),
     ],
 )
