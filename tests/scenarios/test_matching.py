@@ -34,7 +34,11 @@ def introduce(slack, people):
 
 def question(person):
     """Return the newest question to the person as it reads now."""
-    asked = [m for m in person.direct_messages() if "looks for" in str(m.blocks)]
+    asked = [
+        m
+        for m in person.direct_messages()
+        if "Would you like an introduction?" in str(m.blocks)
+    ]
     return asked[-1] if asked else None
 
 
@@ -119,7 +123,9 @@ def test_double_clicks_change_nothing(slack, people):
     assert len(together(slack, needs)) == 1
     for person in (needs, has):
         questions = [
-            m for m in person.direct_messages() if "looks for" in str(m.blocks)
+            m
+            for m in person.direct_messages()
+            if "Would you like an introduction?" in str(m.blocks)
         ]
         assert len(questions) == 1
 
@@ -210,6 +216,6 @@ def test_an_account_that_is_gone_is_said(slack, people):
     slack.wait_until(lambda: seen_directly(chair, "couldn't be delivered"))
 
     needs.press(question(needs), YES)
-    slack.wait_until(lambda: "cannot be reached" in question(needs).text)
+    slack.wait_until(lambda: "can't be reached" in question(needs).text)
 
     assert question(has) is None

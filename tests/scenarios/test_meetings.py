@@ -1,6 +1,7 @@
 """`/meeting` as the chair meets it: schedule, preview, list, move, cancel, re-open."""
 
 from dataclasses import replace
+import re
 from datetime import date, datetime, timedelta
 
 import pytest
@@ -69,7 +70,9 @@ def plan(slack, person, **values):
     fill_in(person, **values)
     preview_of(slack, person)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "Saved: on the second Tuesday"))
+    slack.wait_until(
+        lambda: seen(person, CHANNEL, "Saved. The series repeats on the second Tuesday")
+    )
 
 
 def of_group(convenor):
@@ -131,7 +134,7 @@ def test_mistakes_stand_beside_their_fields(slack, chair):
     errors = chair.submit().errors
 
     assert "That time has passed" in errors["day"]
-    assert "end before it begins" in errors["ends_on"]
+    assert "end date is before the first meeting" in errors["ends_on"]
     assert "https://" in errors["join_url"]
     typed = chair.view["state"]["values"]["join_url"]["value"]["value"]
     assert typed == "http://example.org/room"
@@ -152,13 +155,13 @@ def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
         {"day": day.isoformat(), "time": "15:30", "reason": "The chair travels."}
     )
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 was moved"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been rescheduled"))
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been updated (see below)"))
     assert seen(chair, CHANNEL, "M-1 is coming up") == []
     open_form(slack, chair, "cancel M-1")
     chair.fill({"reason": "Nobody can come."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 is cancelled"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been cancelled"))
     assert chair.command("/meeting", "reopen M-1", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(chair, CHANNEL, "is going ahead after all"))
 
@@ -184,7 +187,7 @@ def test_the_second_of_two_chairs_sees_what_the_first_did(
     assert second.submit().errors == {}
     chair.fill({"day": later.isoformat(), "reason": "Holiday"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: "while you were editing" in str(chair.view))
+    slack.wait_until(lambda: "while you were typing" in str(chair.view))
 
     assert chair.view["state"]["values"]["day"]["value"]["selected_date"] == str(later)
     assert chair.view["state"]["values"]["reason"]["value"]["value"] == "Holiday"
@@ -211,7 +214,7 @@ def test_all_meetings_to_come_follow_a_new_rule(slack, convenor, chair):
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been rescheduled"))
 
-    assert "M-2 wasn't updated" in shown
+    assert re.search(r"M-2 \(.*\) won't change", shown)
     made, (old, new) = of_group(convenor)
     assert [each.number for each in made] == [1, 2, 3]
     assert made[0].starts_local.date() == wednesday
@@ -228,7 +231,9 @@ def test_a_changed_series_keeps_how_many_meetings_exist_ahead(slack, convenor, c
     preview_of(slack, chair)
     chair.fill({"ahead": "5"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved: on the second Tuesday"))
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "Saved. The series repeats on the second Tuesday")
+    )
 
     open_form(slack, chair, "move M-1")
     chair.fill({"scope": "all", "time": "10:00"})
@@ -246,11 +251,11 @@ def test_a_series_ends_with_one_of_its_meetings(slack, convenor, chair):
     open_form(slack, chair, "cancel M-2")
     chair.fill({"scope": "following", "reason": "The project is over."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "* ends:"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, ") is ending."))
 
     made, _ = of_group(convenor)
     assert [each.status for each in made] == ["scheduled", "cancelled", "cancelled"]
-    assert slack.said("M-2 is cancelled") == []
+    assert slack.said("M-2 has been cancelled") == []
 
 
 def test_the_list_shows_what_is_asked_for(slack, convenor, chair):
@@ -315,7 +320,7 @@ def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair)
     (meeting,), _ = of_group(convenor)
     assert meeting.starts_local.date() > next_christmas() + timedelta(days=1)
     assert meeting.starts_local.weekday() < 5
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 was moved"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been rescheduled"))
 
 
 def test_an_hour_that_the_clocks_leave_out_is_said_before_saving(slack, chair):

@@ -116,7 +116,9 @@ def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, es
         lambda: seen(newcomer, CHANNEL, "haven't shared any practices yet")
     )
     newcomer.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "No practices yet"))
+    slack.wait_until(
+        lambda: seen(newcomer, CHANNEL, "No one has shared a practice yet")
+    )
 
     assert len(seen(newcomer, CHANNEL, "You represent")) == 1
     assert len(seen(newcomer, CHANNEL, "haven't shared any practices yet")) == 1
@@ -160,12 +162,12 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     slack.wait_until(chair.direct_messages)
     (asked,) = chair.direct_messages()
     assert "Health &lt;Lithuania&gt;*, Lithuania, <https://example.org>" in asked.text
-    chair.press(asked, "Confirm its vote")
+    chair.press(asked, "Confirm cluster")
     slack.wait_until(newcomer.direct_messages)
 
     assert "You represent it" in newcomer.direct_messages()[0].text
-    slack.wait_until(lambda: "confirmed its vote" in chair.direct_messages()[0].text)
-    assert "Confirm its vote" not in str(chair.direct_messages()[0].blocks)
+    slack.wait_until(lambda: "confirmed it" in chair.direct_messages()[0].text)
+    assert "Confirm cluster" not in str(chair.direct_messages()[0].blocks)
     assert slack.complaints == []
 
 
@@ -191,7 +193,7 @@ def test_a_declined_proposal_leads_to_another_choice(slack, convenor, estonia):
     slack.wait_until(lambda: "You represent" in str(newcomer.direct_messages()))
     assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
     newcomer.command("/sig", "members cluster", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "*Estonia* already"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "already belong to *Estonia*"))
 
 
 def test_among_many_clusters_one_types_a_few_letters(slack, convenor):
@@ -222,7 +224,7 @@ def test_a_known_person_reads_the_notice_only(slack, convenor, estonia):
 
     view = type_first(slack, member, "mine")
     assert "Which cluster" not in str(view)
-    assert view["submit"]["text"] == "Go on"
+    assert view["submit"]["text"] == "Continue"
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
 
@@ -237,7 +239,7 @@ def test_a_form_that_is_open_goes_on_when_the_notice_changes(slack, convenor):
         session.connection().exec_driver_sql("UPDATE person SET notice_version = NULL")
 
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
 
 
 def test_a_command_too_long_to_keep_is_asked_for_again(slack, convenor, estonia):
@@ -267,7 +269,7 @@ def test_the_list_shows_clusters_roles_and_votes_to_the_reader_alone(
     assert ask(slack, member, "members zzz", "No one matches")
     card = ask(slack, member, "members show @other", "Joined on")
     assert "Remove" not in str(card.blocks)
-    assert ask(slack, member, "members show", "Whom do you mean?")
+    assert ask(slack, member, "members show", "Who do you mean?")
 
 
 def test_a_long_list_turns_its_pages_in_place(slack, convenor):
@@ -304,7 +306,7 @@ def test_the_chair_appoints_another_and_may_leave_then(slack, convenor, estonia)
     assert chair.submit().errors == {}
     chair.fill({"role": "chair", "cluster": "Estonia"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> is *Chair"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Chair"))
 
     question = ask(slack, chair, "members leave", "Leave *")
     chair.press(question, "Leave group")
@@ -321,14 +323,14 @@ def test_a_stale_form_is_answered_and_changes_nothing(slack, convenor, estonia):
     give(slack, convenor, "UMEMBER", role=Role.REVIEWER)
     chair.fill({"role": "editor"})
 
-    assert "in the meantime" in " ".join(chair.submit().errors.values())
+    assert "Someone else has just changed" in " ".join(chair.submit().errors.values())
     assert place_of(slack, convenor, "UMEMBER").role is Role.REVIEWER
     assert chair.view["state"]["values"]["role"]["value"]["selected_option"]
 
 
 def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    question = ask(slack, chair, "members remove @member", "Take <@UMEMBER>")
+    question = ask(slack, chair, "members remove @member", "Remove <@UMEMBER>")
     chair.press(question, "Remove", confirm=False)
     assert place_of(slack, convenor, "UMEMBER") is not None
 
@@ -338,8 +340,10 @@ def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
     slack.wait_until(lambda: seen(member, CHANNEL, "To rejoin, please ask its chair"))
     assert member.view is None
 
-    chair.press(seen(chair, CHANNEL, "no longer in the group")[0], "Put back")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> is *Member*"))
+    chair.press(seen(chair, CHANNEL, "no longer in the group")[0], "Undo")
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Member*")
+    )
     open_form(slack, member, channel=CHANNEL)
     assert member.view["callback_id"] == "practice_step_1"
 
@@ -355,7 +359,9 @@ def test_somebody_new_is_given_a_role_but_no_bot_is(slack, convenor, estonia):
     assert chair.submit().errors == {}
     chair.fill({"role": "secretariat"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UNEW> is *Secretariat*"))
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "<@UNEW> now has the role *Secretariat*")
+    )
 
     newcomer = slack.person("UNEW")
     view = type_first(slack, newcomer, "mine")
@@ -367,7 +373,7 @@ def test_a_member_cannot_change_anybody(slack, convenor, estonia):
 
     for text in ("members change @other", "members remove @other", "members change"):
         member.command("/sig", text, channel=CHANNEL)
-    words = "chair and the secretariat can"
+    words = "chair or secretariat can"
     slack.wait_until(lambda: len(seen(member, CHANNEL, words)) == 3)
 
     assert member.view is None

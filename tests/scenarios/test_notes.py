@@ -423,7 +423,7 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
 def test_the_action_command_knows_owners_by_name(group, slack, line, button, owners):
     group.chair.command("/action", line, channel=CHANNEL)
 
-    group.chair.press(group.wait(group.chair, "Is that right?"), button)
+    group.chair.press(group.wait(group.chair, "Is this right?"), button)
 
     for user in owners:
         assert "action_done" in words_of(group.wait(slack.person(user), "a new action"))
@@ -432,7 +432,7 @@ def test_the_action_command_knows_owners_by_name(group, slack, line, button, own
 
 def test_an_action_for_all_is_one_line_with_a_count(group, slack):
     group.chair.command("/action", "All: send the figures", channel=CHANNEL)
-    group.chair.press(group.wait(group.chair, "Is that right?"), "Save")
+    group.chair.press(group.wait(group.chair, "Is this right?"), "Save")
     piet = slack.person("UOTHER")
 
     piet.press(group.wait(piet, "a new action"), "Done")
@@ -515,8 +515,8 @@ def test_after_the_summary_nothing_else_is_asked_that_week(empty, slack):
     empty.at(monday + timedelta(days=1))
 
     (summary,) = piet.direct_messages()
-    piet.press(summary, "Yes")
-    empty.wait(piet, "Going: 1 of 3")
+    piet.press(summary, "Attending")
+    empty.wait(piet, "Attending: 1 of 3")
     assert shown(piet, "This week in")
 
 

@@ -32,7 +32,7 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
     outcome = member.submit()
 
     assert "date has passed" in outcome.errors["until"]
-    assert "what it is" in outcome.errors["text"]
+    assert "describe it in a sentence" in outcome.errors["text"]
     typed = member.view["state"]["values"]
     assert typed["text"]["value"]["value"] == text
     fill(slack, member, {"until": in_days(20), "text": TEXT})
@@ -77,7 +77,7 @@ def test_the_list_keeps_its_filter_and_its_page(slack, people):
     slack.wait_until(lambda: "7 to 7" in listed().text)
     assert "Number 1 of eight" in str(listed().blocks)
     member.press(listed(), "Close")
-    slack.wait_until(lambda: "Closed. This need" in listed().text)
+    slack.wait_until(lambda: "Closed. This request" in listed().text)
 
     assert "Open requests:* 6." in listed().text
     member.press(listed(), "Ours")
@@ -133,7 +133,7 @@ def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     unfold(slack, member)
     assert member.options("practice", "p-1") == []
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted"))
 
     assert [each["value"] for each in member.options("practice", "p-1")] == ["1"]
     fill(slack, member, {"kind": "offer", "theme": "ai", "text": FITTING})
@@ -161,7 +161,7 @@ def test_an_unknown_word_is_answered_with_help(slack, people):
 
     member.command("/sig", "offer lst", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I do not know"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "I don't recognise"))
 
 
 def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
@@ -176,11 +176,11 @@ def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
         return member.messages(CHANNEL)[-1].text
 
     member.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: "5, here 1 to 4" in listed())
+    slack.wait_until(lambda: "1 to 4 of 5" in listed())
     member.press(member.messages(CHANNEL)[-1], "Next")
-    slack.wait_until(lambda: "5, here 5 to 5" in listed())
+    slack.wait_until(lambda: "5 to 5 of 5" in listed())
     member.press(member.messages(CHANNEL)[-1], "Previous")
-    slack.wait_until(lambda: "5, here 1 to 4" in listed())
+    slack.wait_until(lambda: "1 to 4 of 5" in listed())
 
 
 def test_the_list_opens_the_form_too(slack, people):
@@ -188,6 +188,6 @@ def test_the_list_opens_the_form_too(slack, people):
     member.command("/sig", "offer list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "none yet"))
 
-    member.press(seen(member, CHANNEL, "none yet")[0], "New")
+    member.press(seen(member, CHANNEL, "none yet")[0], "New offer or request")
 
     slack.wait_until(lambda: member.view is not None)

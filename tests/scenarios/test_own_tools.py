@@ -82,7 +82,7 @@ def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
     assert {each.cluster_id for each in dump(db)["practice"]} == {cluster.id, None}
     slack.wait_until(lambda: "Ward" in str(slack.person("UMEMBER").direct_messages()))
     again = bring(slack, chair, "list.csv", saved(rows, "csv;cp1252"))
-    assert again.text.count("there already") == 2
+    assert again.text.count("already exists") == 2
     assert slack.complaints == []
 
 
@@ -117,7 +117,7 @@ def test_a_pasted_table_with_a_row_that_stays_out(slack, convenor, text, table, 
 
     assert words in post.text
     assert "Row 3" in post.text.partition("Skipped")[2]
-    assert "1 row, 1 left out" in save(slack, chair, post).text
+    assert "1 row, 1 skipped" in save(slack, chair, post).text
     assert len(dump(convenor.deps.db)[table]) == 1
 
 
@@ -195,8 +195,8 @@ def test_a_picture_reaches_the_booklet_and_is_taken_out(slack, convenor, chair):
     command(slack, chair, "/whitepaper draft booklet", "nothing to include yet")
     command(slack, chair, "/practice accept P-1 good", "accepted")
     for data, words in (
-        (b"no picture", "were: A ward"),
-        (photo(), "picture of P-1 is saved"),
+        (b"no picture", "Your description was: A ward"),
+        (photo(), "image for P-1 has been saved"),
     ):
         member.command("/practice", "picture P-1", channel=CHANNEL)
         slack.wait_until(lambda: member.view)
@@ -229,7 +229,9 @@ def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, cha
     heading.insert_paragraph_before().add_run().add_picture(io.BytesIO(photo()))
 
     post = bring(slack, chair, file.name, bytes_of(document), file.name)
-    told = said(slack, member, "A proposal", lambda: chair.press(post, imports.REMARK))
+    told = said(
+        slack, member, "has a suggestion for", lambda: chair.press(post, imports.REMARK)
+    )
     chair.press(post, imports.TAKE)
     wait_for(lambda: "picture-" in str(dump(convenor.deps.db)["section_revision"]))
     command(slack, chair, "/whitepaper draft", "*Edition 0.2")
@@ -242,7 +244,7 @@ def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, cha
 def test_the_page_is_made_once_and_kept_true(slack, convenor, chair, clock):
     db, canvases = convenor.deps.db, slack.workspace.canvases
     for _ in range(2):
-        command(slack, chair, "/sig page", "is a tab")
+        command(slack, chair, "/sig page", "in a tab at the top")
     (canvas,) = canvases.values()
 
     plan(db, group_in(db, CHANNEL).id, title="Board ![](@UCHAIR)")
@@ -255,5 +257,5 @@ def test_the_page_is_made_once_and_kept_true(slack, convenor, chair, clock):
     canvases.clear()
     slack.faults.refuse("missing_scope", method="canvases.create")
     command(slack, chair, "/sig page", "canvases:write")
-    command(slack, chair, "/sig page", "is a tab")
+    command(slack, chair, "/sig page", "in a tab at the top")
     assert len(canvases) == 1

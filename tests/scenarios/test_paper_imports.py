@@ -64,8 +64,8 @@ def test_an_edited_draft_is_previewed_imported_and_in_the_next_draft(
     chair = slack.person("UCHAIR")
 
     add(slack, chair, paper.replace("Our method.", "Our *own* way."))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 section changes"))
-    (preview,) = seen(chair, CHANNEL, "1 section changes")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
+    (preview,) = seen(chair, CHANNEL, "1 changed section")
     assert preview.ephemeral
     assert introduction(convenor).body == INTRODUCTION
     chair.press(preview, "Import")
@@ -86,7 +86,7 @@ def test_a_draft_that_the_command_line_wrote_is_previewed_too(slack, convenor):
 
     add(slack, chair, markdown.replace("Our method.", "Our way."))
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 section changes"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
 
 
 def test_two_texts_of_one_sentence_are_shown_and_one_is_chosen(slack, convenor, paper):
@@ -148,8 +148,8 @@ def test_a_draft_sent_to_the_bot_alone_is_previewed_there(slack, convenor, paper
 
     chair.upload(place, "draft.md", paper.replace("Our thanks.", "Thanks.").encode())
 
-    slack.wait_until(lambda: seen(chair, place, "1 section changes"))
-    chair.press(seen(chair, place, "1 section changes")[0], "Discard")
+    slack.wait_until(lambda: seen(chair, place, "1 changed section"))
+    chair.press(seen(chair, place, "1 changed section")[0], "Discard")
     slack.wait_until(lambda: seen(chair, place, "has been discarded"))
     assert introduction(convenor).body == INTRODUCTION
 
@@ -166,8 +166,8 @@ def test_the_word_file_comes_back_with_edits_suggestions_and_comments(
     word.comment("Our mandate.", "Since when?", author="An editor")
 
     chair.upload(place, "with my edits.docx", word.saved())
-    slack.wait_until(lambda: seen(chair, place, "1 section changes, 2 suggestions"))
-    preview = seen(chair, place, "1 section changes")[0]
+    slack.wait_until(lambda: seen(chair, place, "1 changed section, 2 suggestions"))
+    preview = seen(chair, place, "1 changed section")[0]
     chair.press(preview, "Save as comments")
     slack.wait_until(lambda: seen(chair, place, "Saved as comments on Introduction"))
     chair.press(preview, "Import")
@@ -179,7 +179,7 @@ def test_the_word_file_comes_back_with_edits_suggestions_and_comments(
     chair.command("/whitepaper", "comments introduction", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Comments on Introduction"))
     said = str(seen(chair, CHANNEL, "*Comments on Introduction")[0].blocks)
-    assert "A reviewer suggests in “with my edits.docx”." in said
+    assert "A reviewer suggested a change in “with my edits.docx”." in said
     assert "Our method. In short." in said
     assert "An editor wrote in “with my edits.docx”:\\nSince when?" in said
 
@@ -193,12 +193,12 @@ def test_a_draft_in_the_channel_is_previewed_for_whoever_may_take_it(slack, pape
     chair.upload(CHANNEL, "white-paper-0.1 (0).md", paper.encode())
     chair.upload(CHANNEL, "white-paper-0.1 (1).md", edited)
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 section changes"))
-    (preview,) = seen(chair, CHANNEL, "1 section changes")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
+    (preview,) = seen(chair, CHANNEL, "1 changed section")
     assert preview.ephemeral
     assert "(1)" in preview.text
-    assert seen(member, CHANNEL, "1 section changes") == []
-    assert seen(chair, CHANNEL, "There is nothing to import") == []
+    assert seen(member, CHANNEL, "1 changed section") == []
+    assert seen(chair, CHANNEL, "There's nothing to import") == []
 
 
 def test_an_empty_word_file_is_refused(slack, convenor):
@@ -219,8 +219,8 @@ def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
     before, after = "How to cite", "Citation"
 
     add(slack, chair, paper.replace(before, after, 1))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to import"))
-    preview = seen(chair, CHANNEL, "There is nothing to import")[0]
+    slack.wait_until(lambda: seen(chair, CHANNEL, "There's nothing to import"))
+    preview = seen(chair, CHANNEL, "There's nothing to import")[0]
     chair.press(preview, "Save as comments")
     slack.wait_until(
         lambda: seen(chair, CHANNEL, "Saved as comments on About this paper")

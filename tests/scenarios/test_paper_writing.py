@@ -80,7 +80,7 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     edit(slack, other, "Introduction")
     other.fill({"body": "The editor's text."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is saved as revision 2"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been saved as revision 2"))
     assert other.submit().errors == {}
 
     assert "Someone else saved this section" in str(other.view["blocks"])
@@ -88,7 +88,7 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     assert typed_in(other.view, "body") == "The editor's text."
     other.fill({"body": "The chair's text. The editor's text."})
     other.submit()
-    slack.wait_until(lambda: seen(other, CHANNEL, "is saved as revision 3"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been saved as revision 3"))
     press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "View changes", "Added")
     history = ask(slack, other, "section introduction", "revision 3")
     assert "First attempt" in str(history.blocks)
@@ -104,7 +104,7 @@ def test_a_chair_arranges_the_outline(slack, chair, member):
     chair.press(outline, "View", value=first)
     card = shown(slack, chair, "*1. Title page*")
 
-    open_form(slack, chair, lambda: chair.press(card, "Change"))
+    open_form(slack, chair, lambda: chair.press(card, "Settings"))
     chair.fill({"title": "Cover", "due": "2026-12-24"})
     assert chair.submit().errors == {}
     shown(slack, chair, "*1. Cover*")
@@ -116,7 +116,7 @@ def test_a_chair_arranges_the_outline(slack, chair, member):
         ("Move up", "*11. Ethics*"),
         ("Lock", ":lock:"),
         ("Unlock", "*11. Ethics* `ethics`"),
-        ("Remove", "is out of the paper"),
+        ("Remove", "has been removed"),
         ("Restore section", "have been restored"),
     ):
         chair.press(card, button)
@@ -158,7 +158,7 @@ def test_the_group_comments_and_the_author_hears_the_answer(
 
     board = ask(slack, chair, "comments analysis", "Comments on Cross-cutting")
     assert "included in the cluster's position" in str(board.blocks)
-    open_form(slack, chair, lambda: chair.press(board, "Answer", value="1"))
+    open_form(slack, chair, lambda: chair.press(board, "Reply", value="1"))
     chair.fill({"state": "accepted", "answer": "It is in."})
     assert chair.submit().errors == {}
     slack.wait_until(
@@ -171,7 +171,7 @@ def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
     edit(slack, chair, "introduction")
     chair.fill({"body": "Words. " * 400})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is saved as revision 2"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been saved as revision 2"))
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         kept = next(

@@ -116,7 +116,7 @@ def ask(slack, chair, **changes):
 
 def answer(slack, person, *choices):
     """Press the button in the channel, fill in the form, save."""
-    person.press(posted(person), "Answer")
+    person.press(posted(person), "Vote")
     slack.wait_until(lambda: person.view is not None)
     fill(slack, person, dict(zip(times(person.view), choices, strict=False)))
     done = person.submit()
@@ -147,37 +147,37 @@ def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
     question = ask(slack, chair)
     assert "<!channel>" not in question.text
     assert "<!date^" in str(question.blocks)
-    assert "0 of 2 clusters have answered" in str(question.blocks)
+    assert "0 of 2 clusters have voted" in str(question.blocks)
 
     answer(slack, one, "No", "Yes")
-    shows(slack, other, "1 of 2 clusters have answered")
+    shows(slack, other, "1 of 2 clusters have voted")
     clock.moment = DEADLINE - timedelta(days=1)
     convenor.tick()
-    slack.wait_until(lambda: told(other, "has not answered"))
-    assert told(one, "has not answered") == []
-    other.press(told(other, "has not answered")[0], "Answer")
+    slack.wait_until(lambda: told(other, "hasn't voted"))
+    assert told(one, "hasn't voted") == []
+    other.press(told(other, "hasn't voted")[0], "Vote")
     slack.wait_until(lambda: other.view is not None)
     fill(slack, other, dict(zip(times(other.view), ("No", "If need be"), strict=True)))
     assert other.submit().errors == {}
-    shows(slack, one, "2 of 2 clusters have answered")
+    shows(slack, one, "2 of 2 clusters have voted")
     assert "1 yes (Cluster ee)" in str(posted(one).blocks)
     assert "UMEMBER" not in str(posted(one).blocks)
 
     clock.moment = DEADLINE
     convenor.tick()
-    slack.wait_until(lambda: told(chair, "is closed"))
+    slack.wait_until(lambda: told(chair, "has closed"))
     shows(slack, one, "The chair will now select a time")
-    assert "Answer" not in str(posted(one).blocks)
-    result = told(chair, "is closed")[0]
+    assert "Vote" not in str(posted(one).blocks)
+    result = told(chair, "has closed")[0]
     winner = result.blocks[1]
     assert "Suits the most clusters" in winner["text"]["text"]
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
     assert "Ties go to" in str(result.blocks)
-    assert told(one, "is closed") == []
+    assert told(one, "has closed") == []
 
     chair.press(result, "poll_decide", block_id=winner["block_id"])
-    slack.wait_until(lambda: told(chair, "Decided: *M-1*"))
-    shows(slack, one, "Decided: *M-1*")
+    slack.wait_until(lambda: told(chair, "scheduled as *M-1*"))
+    shows(slack, one, "scheduled as *M-1*")
     (meeting,) = planned(convenor)
     assert meeting.starts_at.isoformat() == "2026-12-08T13:00:00+00:00"
     assert slack.complaints == []
@@ -188,13 +188,13 @@ def test_a_double_click_makes_one_meeting(slack, convenor, chair, one):
     answer(slack, one, "Yes", "No")
     card = command(slack, chair, "poll 1", "Poll 1: ")
     chair.press(card, "Close now")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Choose a time"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Select a time and"))
 
-    result = seen(chair, CHANNEL, "Choose a time")[-1]
+    result = seen(chair, CHANNEL, "Select a time and")[-1]
     block = {"block_id": result.blocks[1]["block_id"]}
     chair.press(result, "poll_decide", **block)
     slack.redeliver_last()
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Decided: *M-1*"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "scheduled as *M-1*"))
     slack.wait_until(lambda: "Meeting scheduled" in posted(one).text)
 
     assert len(planned(convenor)) == 1
@@ -241,7 +241,7 @@ def test_suggested_times_fill_the_form_and_keep_what_was_typed(slack, chair):
 
 def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one):
     ask(slack, chair)
-    one.press(posted(one), "Answer")
+    one.press(posted(one), "Vote")
     slack.wait_until(lambda: one.view is not None)
     slots = times(one.view)
     fill(slack, one, {slots[0]: "Yes"})
@@ -264,7 +264,7 @@ def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one
 def test_who_has_no_voice_is_told_so_in_private(slack, chair, one, user, said):
     question, intruder = ask(slack, chair), slack.person(user)
 
-    intruder.press(question, "Answer")
+    intruder.press(question, "Vote")
     slack.wait_until(lambda: seen(intruder, CHANNEL, said))
 
     assert intruder.view is None
@@ -291,7 +291,7 @@ def test_the_chair_corrects_the_zone_and_who_answered_is_told(
 
 def test_an_answer_to_times_that_moved_is_looked_at_again(slack, chair, one):
     ask(slack, chair)
-    one.press(posted(one), "Answer")
+    one.press(posted(one), "Vote")
     slack.wait_until(lambda: one.view is not None)
     fill(slack, one, {times(one.view)[0]: "Yes"})
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
@@ -320,7 +320,7 @@ def test_more_time_and_the_end(slack, convenor, chair, one):
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel poll")
     shows(slack, one, "This poll has been cancelled")
 
-    assert "Answer" not in str(posted(one).blocks)
+    assert "Vote" not in str(posted(one).blocks)
     listed = command(slack, one, "poll list", "1 poll")
     assert "Cancelled" in listed.text
 
@@ -342,7 +342,7 @@ def test_after_days_of_downtime_the_poll_closes_late_and_once(
 
     for _ in range(2):
         convenor.tick()
-    slack.wait_until(lambda: told(chair, "is closed"))
+    slack.wait_until(lambda: told(chair, "has closed"))
 
-    assert len(told(chair, "is closed")) == 1
-    assert told(slack.person("UOTHER"), "has not answered") == []
+    assert len(told(chair, "has closed")) == 1
+    assert told(slack.person("UOTHER"), "hasn't voted") == []

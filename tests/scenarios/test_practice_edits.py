@@ -45,7 +45,7 @@ def test_nobody_sees_a_new_text_before_it_is_saved(slack, convenor):
     assert member.submit().errors == {}
     member.fill({"evidence": "Half a sente"})
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
 
     chair.command("/practice", "show P-1", channel=CHANNEL)
@@ -126,11 +126,11 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
 
     told = str(chair.view["blocks"][0])
     assert "Someone else changed P-1 while you were editing" in told
-    assert "How do you know that it works?" in told
+    assert "How do you know it works?" in told
     assert typed_in(chair.view, "evidence") == "What the chair says."
     assert newest(convenor, 1).content.evidence == "What the author says."
 
-    chair.press(chair.view, "Show what changed")
+    chair.press(chair.view, "Show changes")
     slack.wait_until(lambda: "changes" in chair.view["title"]["text"])
     assert "What the author says." in str(chair.view["blocks"])
     chair.close_view()

@@ -97,8 +97,8 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
     [
         ({"funding_total": "12.50"}, "funding_total", "whole amount in figures"),
         ({"funding_total": "5"}, "funding_currency", "select a currency"),
-        ({"nuts": "DK03"}, "nuts", "not in Estonia"),
-        ({"nuts": "EE99"}, "nuts", "There is no NUTS code"),
+        ({"nuts": "DK03"}, "nuts", "isn't in Estonia"),
+        ({"nuts": "EE99"}, "nuts", "NUTS code EE99 isn't in"),
     ],
 )
 def test_a_mistake_in_the_details_stands_beside_its_field(
@@ -168,7 +168,9 @@ def test_a_long_description_fits_and_a_longer_one_is_kept_in_the_form(
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"description": "x" * (limit + 1)})
 
-    assert "40001 characters; 40000 fit" in member.submit().errors["description"]
+    assert (
+        "40001 characters; the limit is 40000" in member.submit().errors["description"]
+    )
     assert typed_in(member.view, "description") == "x" * (limit + 1)
     member.fill({"description": "x y " * (limit // 4)})
     assert member.submit().errors == {}
@@ -200,7 +202,7 @@ def test_a_tower_of_accents_is_refused_or_shown(slack, convenor, member, field):
     member.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Remote") or field == "title")
     member.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "waiting for acceptance"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "waiting for approval"))
 
     assert slack.complaints == []
     assert len(getattr(newest(convenor).content, field)) > 90
@@ -241,10 +243,10 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
     [
         ("forged.md", b"%PDF-1.7 and so on", "Despite its name, this is a PDF"),
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
-        ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "not a text file"),
-        ("long.txt", b"word " * 9000, "44,999 characters; 40,000 fit"),
-        ("huge.md", b"x" * 320_001, "320 kB fit"),
-        ("gigantic.md", b"x" * 3_000_000, "320 kB fit"),
+        ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "isn't a text file"),
+        ("long.txt", b"word " * 9000, "44,999 characters, and the limit is 40,000"),
+        ("huge.md", b"x" * 320_001, "the limit is 320 kB"),
+        ("gigantic.md", b"x" * 3_000_000, "the limit is 320 kB"),
         ("empty.txt", b" ", "no text in this file"),
     ],
 )
@@ -269,7 +271,7 @@ def test_a_file_of_somebody_else_or_none_is_refused(slack, member):
     member.fill({"file": [theirs]})
     assert "belongs to someone else" in member.submit().errors["file"]
     del slack.workspace.files[theirs.id]
-    assert "not there any more" in member.submit().errors["file"]
+    assert "no longer available" in member.submit().errors["file"]
     member.fill({"file": None})
     assert "required" in member.submit().errors["file"]
 
@@ -292,7 +294,7 @@ def keep(slack, member, **typed):
     open_form(slack, member, channel=CHANNEL)
     member.fill(typed)
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
 
 

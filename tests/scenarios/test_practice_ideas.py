@@ -120,7 +120,7 @@ def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, membe
 def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_small_form(slack, newcomer, channel=CHANNEL)
-    assert "Your data in this group" in str(newcomer.view)
+    assert "*Your data:* I store" in str(newcomer.view)
 
     answer = send(slack, newcomer, cluster="Cluster EE")
 
@@ -242,10 +242,10 @@ def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member)
     slack.wait_until(lambda: len(member.direct_messages()) > 1)
     following = member.direct_messages()[1]
     assert "*Thank you!*" in following.text
-    assert "What can others take over?" in following.text
+    assert "What could others adopt?" in following.text
     member.press(following, "I don't know")
     slack.wait_until(
-        lambda: "Which problem does it solve?" in member.direct_messages()[1].text
+        lambda: "What problem does it solve?" in member.direct_messages()[1].text
     )
     member.press(member.direct_messages()[1], "Not now")
     slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
@@ -269,7 +269,7 @@ def test_an_editor_completes_an_idea_and_its_author_says_yes(slack, convenor, me
     slack.wait_until(member.direct_messages)
     question = member.direct_messages()[0]
     assert "An editor has updated your idea" in question.text
-    assert "Show what changed" in str(question.blocks)
+    assert "Show changes" in str(question.blocks)
     member.press(question, "Allow publication")
 
     slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)

@@ -55,7 +55,7 @@ def test_a_file_sent_to_the_bot_becomes_a_draft_and_a_practice(slack, convenor):
     member.press(direct(member, "*1 draft has been saved.*")[-1], "Continue")
     slack.wait_until(lambda: member.view is not None)
     assert member.submit().errors == {}
-    assert "may share this text" in member.submit().errors["consent"]
+    assert "permission to share this text" in member.submit().errors["consent"]
     member.fill(STEP_2)
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(other, CHANNEL, f"“{ANSWERS['title']}” (Estonia)"))
@@ -95,8 +95,8 @@ def test_problems_are_named_by_line_and_question_and_nothing_is_saved(slack, con
     post = share(slack, member, "form.csv", wrong.encode("utf-8-sig"), answer="problem")
 
     assert "*form.csv*: 2 practices, 2 problems." in post.text
-    assert "Cell C2, Title: That is 130 characters; 100 fit here." in post.text
-    assert "Country: I do not know “&lt;!channel&gt;”." in post.text
+    assert "Cell C2, Title: That's 130 characters; the limit is 100." in post.text
+    assert "Country: I don't recognise “&lt;!channel&gt;”." in post.text
     assert "Import" not in str(post.blocks)
     assert drafts(convenor) == ()
 
@@ -118,8 +118,8 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
     post = share(slack, member, data=data, answer="Which spelling is right?")
     assert "Import" not in str(post.blocks)
     member.press(post, "Sainte-Hélène")
-    slack.wait_until(lambda: direct(member, "Sainte-Hélène: still needed"))
-    member.press(direct(member, "Sainte-Hélène: still needed")[-1], "Import")
+    slack.wait_until(lambda: direct(member, "Sainte-Hélène. Still needed"))
+    member.press(direct(member, "Sainte-Hélène. Still needed")[-1], "Import")
     slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
 
     (draft,) = drafts(convenor)
@@ -130,11 +130,11 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
 @pytest.mark.parametrize(
     ("name", "data", "answer"),
     [
-        ("form.docx", b"PK\x03\x04", "I can't open this."),
+        ("form.docx", b"PK\x03\x04", "I can't open this file."),
         ("form.pdf", b"%PDF-1.7 broken", "PDF"),
-        ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this."),
+        ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this file."),
         ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is a picture"),
-        ("form.md", bytes(range(128)) * 9, "This is not a text file"),
+        ("form.md", bytes(range(128)) * 9, "This isn't a text file"),
         ("form.md", bytes(range(256)) * 9, "I can't read the characters in this"),
         ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
         ("form.md", b"", "There is no text in this file."),
@@ -219,7 +219,7 @@ def test_a_file_that_is_too_large_is_refused_beside_the_field(slack, convenor):
 
     outcome = add(slack, member, data=b"x" * 26_000_000)
 
-    assert "larger than 25 MB" in outcome.errors["file"]
+    assert "over the 25 MB limit" in outcome.errors["file"]
     assert member.view is not None
 
 
@@ -340,7 +340,9 @@ def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
         post = share(slack, member, name, data, answer=f"*{name}*")
         assert f"{len(part)} practices, no problems" in post.text
         member.press(post, "Import")
-        slack.wait_until(lambda: direct(member, f"*{len(part)} drafts are saved.*"))  # noqa: B023
+        slack.wait_until(
+            lambda: direct(member, f"*{len(part)} drafts have been saved.*")
+        )  # noqa: B023
     member.command("/practice", "list mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, f"*{len(answers)} practices*"))
 

@@ -76,12 +76,12 @@ def test_each_line_names_country_and_state_and_opens(slack, convenor):
     ("text", "answer"),
     [
         ("list topic:x", "There are: mine, theme:…, country:…, cluster:…, status:…."),
-        ("list theme:zzz", "I do not know the theme “zzz”. There are: "),
-        ("list mine", "*0 practices*: yours."),
-        ("list theme:skills country:MT", "*0 practices*: theme: "),
+        ("list theme:zzz", "I don't recognise the theme “zzz”. There are: "),
+        ("list mine", "*No practices* match yours."),
+        ("list theme:skills country:MT", "*No practices* match theme: "),
         ("export", "Choose a format: `/practice export csv`"),
         ("export xlsx", "I can't export to “xlsx”"),
-        ("export csv theme:zzz", "I do not know the theme “zzz”."),
+        ("export csv theme:zzz", "I don't recognise the theme “zzz”."),
         ("export csv mine", "There are no practices with yours to export."),
         ("export <!channel>", "“&lt;!channel&gt;”"),
     ],
@@ -97,7 +97,12 @@ def test_what_is_not_understood_gets_a_private_answer(slack, convenor, text, ans
 
 def test_an_empty_group_says_how_to_begin(slack, start):
     start()
-    post = ask(slack, slack.person("UMEMBER"), "list", answer="No practices yet")
+    post = ask(
+        slack,
+        slack.person("UMEMBER"),
+        "list",
+        answer="No one has shared a practice yet",
+    )
 
     assert "`/practice`" in post.text
 
@@ -105,8 +110,8 @@ def test_an_empty_group_says_how_to_begin(slack, start):
 def test_a_table_comes_into_the_direct_messages(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
-    ask(slack, member, "export csv country:EE", answer="into your direct messages")
-    slack.wait_until(lambda: direct(member, "as a CSV file, for you alone"))
+    ask(slack, member, "export csv country:EE", answer="in a direct message")
+    slack.wait_until(lambda: direct(member, "as a CSV file."))
 
     (file,) = files(member)
     assert file.name == "practices.csv"
@@ -121,7 +126,7 @@ def test_the_exchange_format_names_no_author(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.CHAIR)
     member = slack.person("UMEMBER")
 
-    ask(slack, member, "export json", answer="into your direct messages")
+    ask(slack, member, "export json", answer="in a direct message")
     slack.wait_until(lambda: direct(member, "as a JSON file"))
 
     value = json.loads(member.download(files(member)[0]))
@@ -139,7 +144,7 @@ def test_a_text_to_read_holds_what_the_list_holds(slack, convenor):
         slack,
         member,
         "export MD theme:ePrescription",
-        answer="into your direct messages",
+        answer="in a direct message",
     )
     slack.wait_until(lambda: direct(member, "as a Markdown file"))
 
@@ -152,7 +157,7 @@ def test_a_text_to_read_holds_what_the_list_holds(slack, convenor):
 def test_without_uploads_or_direct_messages_the_answer_says_so(slack, convenor):
     member = slack.person("UMEMBER")
     slack.installation.scopes.discard("files:write")
-    ask(slack, member, "export csv", answer="into your direct messages")
+    ask(slack, member, "export csv", answer="in a direct message")
     slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
 
     slack.installation.methods_off.add("chat.postMessage")

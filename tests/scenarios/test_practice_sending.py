@@ -70,7 +70,7 @@ def test_contact_details_are_asked_about_once_and_nothing_is_lost(
 
     warning = str(member.view["blocks"][0])
     assert "Please check before you continue" in warning
-    assert "*Which problem does it solve?*: doctor@example.org, +372 5123" in warning
+    assert "*What problem does it solve?*: doctor@example.org, +372 5123" in warning
     assert "Submit* again" in warning
     assert typed_in(member.view, "evidence") == STEP_2["evidence"]
     ticked = member.view["state"]["values"]["consent"]["value"]["selected_options"]
@@ -136,7 +136,7 @@ def test_a_look_alike_is_shown_before_it_is_sent_as_new(slack, convenor, first, 
 
     assert other.view["callback_id"] == "practice_alike"
     shown = str(other.view["blocks"])
-    assert "This looks like *P-1*" in shown
+    assert "This looks similar to *P-1*" in shown
     assert f"“{STEP_1['title']}” (Cluster EE)" in shown
     assert "new version" not in shown
     assert drafts(convenor, "UOTHER") == [LIKE["title"]]

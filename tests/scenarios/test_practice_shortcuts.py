@@ -65,7 +65,7 @@ def test_the_same_message_twice_is_the_same_draft_with_what_was_typed_since(
     member.fill({"title": "A better title"})
     ask_more(slack, member)
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
 
     save(slack, member, message)
@@ -123,7 +123,9 @@ def test_a_message_that_was_deleted_meanwhile_is_not_saved(slack, convenor):
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
 
     member.message_shortcut("save_as_practice", CHANNEL, message.ts)
-    slack.wait_until(lambda: "is not there any more" in str(member.view))
+    slack.wait_until(
+        lambda: "has been deleted, so nothing was saved" in str(member.view)
+    )
 
     assert drafts(convenor, "UMEMBER") == ()
 
@@ -160,7 +162,7 @@ def test_a_window_closed_too_early_loses_nothing(slack, convenor):
 
     member.close_view()
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "You closed the window."))
+    slack.wait_until(lambda: seen(member, CHANNEL, "You closed the window, but"))
     assert len(drafts(convenor, "UMEMBER")) == 1
 
 
@@ -222,7 +224,9 @@ def test_who_is_in_no_group_is_shown_the_way(slack, convenor):
     newcomer.shortcut("propose_practice")
     slack.wait_until(newcomer.direct_messages)
 
-    assert "Type /practice in the channel of" in newcomer.direct_messages()[0].text
+    assert (
+        "Type /practice in your group's channel" in newcomer.direct_messages()[0].text
+    )
     assert newcomer.view is None
 
 
@@ -250,7 +254,7 @@ def test_who_is_in_two_groups_is_asked_which(slack, convenor, two_groups):
     ask_more(slack, member)
     member.fill({"title": "For the second"})
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
 
     (draft,) = drafts(convenor, "UMEMBER", ELSEWHERE)
     assert draft.content.title == "For the second"

@@ -32,9 +32,9 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
 
     chair.press(announcement, "Accept")
     slack.wait_until(member.direct_messages)
-    slack.wait_until(lambda: seen(member, CHANNEL, "(Estonia) is accepted"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "(Estonia) has been accepted"))
 
-    assert "was accepted. Thank you!" in member.direct_messages()[0].text
+    assert "has been accepted. Thank you!" in member.direct_messages()[0].text
     (announcement,) = (e for e in seen(member, CHANNEL, "*P-1*") if not e.ephemeral)
     assert "Accept" not in str(announcement.blocks)
     assert slack.complaints == []
@@ -66,7 +66,7 @@ def test_consent_is_asked_for_beside_its_box(slack, convenor):
 
     member.fill(STEP_2 | {"consent": []})
     missing = member.submit().errors["consent"]
-    assert "may share this text" in missing
+    assert "permission to share this text" in missing
     assert "no patient can be identified" in missing
     member.fill({"consent": ["rights", "patients"]})
     assert "may be published" in member.submit().errors["consent"]
@@ -126,7 +126,7 @@ def test_what_was_saved_for_later_waits_on_any_device(slack, convenor):
     member.fill(half)
 
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
     open_form(slack, member, channel=CHANNEL)
     assert "You have an unfinished draft" in str(member.view["blocks"][1])
@@ -161,12 +161,12 @@ def test_a_draft_is_nobody_elses(slack, convenor):
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Secret so far"})
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
 
     other.command("/practice", "mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(other, CHANNEL, "haven't shared any practices yet"))
     other.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "No practices yet"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "No one has shared a practice yet"))
 
     shown = [message.text for message in other.messages(CHANNEL)]
     assert not any("Secret" in text for text in shown)
@@ -177,7 +177,7 @@ def test_a_draft_is_thrown_away_for_good(slack, convenor):
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Never mind"})
     member.press(member.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Your practices: 1"))
@@ -199,7 +199,9 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
     slack.wait_until(lambda: seen(other, CHANNEL, STEP_1["title"]))
 
     other.command("/practice", "withdraw P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "can withdraw a practice of"))
+    slack.wait_until(
+        lambda: seen(other, CHANNEL, "can withdraw someone else's practice")
+    )
 
     member.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
@@ -207,7 +209,7 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
     slack.wait_until(
         lambda: seen(member, CHANNEL, "*P-1* has been withdrawn. The next")
     )
-    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  is withdrawn."))
+    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  has been withdrawn."))
 
     shown = [m.text for m in other.messages(CHANNEL) if not m.ephemeral]
     assert not any(STEP_1["title"] in text for text in shown)
@@ -224,7 +226,7 @@ def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor)
         member.press(member.view, button)
         slack.wait_until(lambda: "2 of 2" not in str(member.view))
 
-    slack.wait_until(lambda: "is saved" in str(member.view))
+    slack.wait_until(lambda: "has been saved" in str(member.view))
     assert member.messages(CHANNEL) == []
 
 
@@ -233,14 +235,14 @@ def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor)
     [
         ("lsit", "Did you mean `/practice list`"),
         ("acept P-1", "Did you mean `/practice accept`"),
-        ("p-9", "There is no practice P-9"),
+        ("p-9", "I can't find a practice P-9"),
         ("R&D", "`/practice R&amp;D`"),
         ("help", "/practice show P-7"),
         ("HELP", "/practice show P-7"),
-        ("<!channel>", "I do not know"),
-        ("show", "Write it like P-7"),
-        ("show P-99", "There is no practice P-99"),
-        ("accept A-1", "Write it like P-7"),
+        ("<!channel>", "I don't recognise"),
+        ("show", "Use its number, such as P-7"),
+        ("show P-99", "I can't find a practice P-99"),
+        ("accept A-1", "Use its number, such as P-7"),
     ],
 )
 def test_every_word_gets_a_private_answer(slack, convenor, text, answer):

@@ -84,7 +84,9 @@ def test_nobody_objects_and_it_is_adopted(slack, convenor):
     slack.wait_until(lambda: "recommendation_end" in str(chair.messages(CHANNEL)))
     chair.press(card(chair), "Close consultation")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "it is *adopted* (decision D-1)"))
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "it has been *adopted* (decision D-1)")
+    )
     assert slack.complaints == []
 
 
@@ -142,7 +144,7 @@ def test_a_ruling_about_words_that_changed_comes_back_with_its_reason(slack, con
     assert "Nobody was against it." in shown
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "It is now *adopted*: Nobody was"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "It has been *adopted*: Nobody was"))
     assert slack.complaints == []
 
 

@@ -97,7 +97,7 @@ def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
 
     errors = chair.submit().errors
 
-    assert errors["nuts"] == "NUTS writes EL for Greece: EL30."
+    assert errors["nuts"] == "NUTS codes use EL for Greece: EL30."
     assert errors["zone"].endswith("Did you mean Europe/Athens?")
     assert "https://" in errors["website"]
     assert typed(chair, "city") == "Athens"
@@ -262,14 +262,14 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
         chair,
         {"name": "ECHAlliance", "liaison": "UGUEST", "relation": "member_of"},
     )
-    assert "not in the group yet" in chair.submit().errors["liaison"]
+    assert "isn't in the group yet" in chair.submit().errors["liaison"]
     fill(slack, chair, {"liaison": "UMEMBER"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
     listed = ask(slack, member, "networks", "*1 network*")
     assert "1 not contacted for 90 days or more." in listed.text
-    assert "We are a member, <@UMEMBER> keeps contact" in listed.text
+    assert "We are a member, <@UMEMBER> is the contact person" in listed.text
     card = answer(slack, member, listed, "View", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
     open_by(slack, member, card, "Log a contact")
@@ -328,7 +328,7 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics and trust*"))
     card = ask(slack, chair, "themes show ethics", "*Ethics and trust*\nWho")
     chair.press(card, "Remove", confirm=False)
-    answer(slack, chair, card, "Remove", "*Ethics and trust* is removed")
+    answer(slack, chair, card, "Remove", "*Ethics and trust* has been removed")
 
     ask(slack, chair, "themes show ethics", "I can't find a theme called")
 

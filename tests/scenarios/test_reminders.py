@@ -74,7 +74,7 @@ def test_the_channel_hears_four_times_and_each_time_once(slack, start, clock):
     live(convenor, clock, FIRST + timedelta(days=1))
 
     (call,) = reminders(slack, "*Save the date:*")
-    (agenda,) = reminders(slack, "*Agenda of M-1")
+    (agenda,) = reminders(slack, "*Agenda for M-1")
     (day,) = reminders(slack, "*Reminder:*")
     (soon,) = reminders(slack, "*Starting soon:*")
     assert "8 December 2026, 13:00 UTC" in call
@@ -118,7 +118,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Delivery log.*"))
     log = seen(chair, CHANNEL, "*Delivery log.*")[-1]
     assert log.ephemeral
-    assert "1 of them late, 2 missed, 0 failed, 0 waiting" in log.text
+    assert "1 of them late, 2 missed, 0 failed, 0 pending" in log.text
     assert "Reminder of M-1 (15 minutes before) to the channel, due" in log.text
     assert slack.complaints == []
 

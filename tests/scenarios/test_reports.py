@@ -37,7 +37,7 @@ def test_a_member_gets_the_text_at_once_and_the_files_alone(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     message = ask(slack, member)
-    slack.wait_until(lambda: direct(member, "The figures for 2021 as files"))
+    slack.wait_until(lambda: direct(member, "Here are the report files for 2021"))
 
     assert message.ephemeral
     assert "Meetings 10 of 11" in message.text
@@ -56,7 +56,7 @@ def test_progress_and_result_are_one_message(slack, convenor):
     member = slack.person("UMEMBER")
 
     ask(slack, member)
-    slack.wait_until(lambda: direct(member, "The figures for 2021 as files"))
+    slack.wait_until(lambda: direct(member, "Here are the report files for 2021"))
 
     texts = [m.text for m in member.direct_messages() if not m.files]
     assert len(texts) == 1

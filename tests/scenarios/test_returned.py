@@ -89,7 +89,7 @@ def test_action_items_are_changed_in_a_spreadsheet(slack, convenor):
     assert "State: open → done" in post.text
     assert "Thing 2" not in post.text
     member.press(post, "Save")
-    slack.wait_until(lambda: direct(member, "is saved."))
+    slack.wait_until(lambda: direct(member, "has been saved."))
 
     now = held(convenor)
     assert now["Thing 1"].status is ActionStatus.DONE
@@ -98,7 +98,7 @@ def test_action_items_are_changed_in_a_spreadsheet(slack, convenor):
     assert len(now) == 3
 
     member.press(bring(slack, member, "actions.csv", saved(rows), "New: Write"), "Save")
-    slack.wait_until(lambda: len(direct(member, "is saved.")) > 1)
+    slack.wait_until(lambda: len(direct(member, "has been saved.")) > 1)
     assert held(convenor) == now
     assert slack.complaints == []
 
@@ -115,16 +115,16 @@ def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
     assert "Save" not in str(refused.blocks)
     post = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
     member.press(post, "Save")
-    slack.wait_until(lambda: direct(member, "P-1 is saved."))
+    slack.wait_until(lambda: direct(member, "P-1 has been saved."))
 
     assert title(convenor) == "Remote heart check at sea"
     again = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
-    assert "nothing to change" in again.text
+    assert "no changes to import" in again.text
 
     given = taken_out(slack, member, "/practice", "export json", "practices.json")
     given = given.replace(" at sea", " on board")
     member.press(bring(slack, member, "practices.json", given, " on board"), "Save")
-    slack.wait_until(lambda: len(direct(member, "P-1 is saved.")) == 2)
+    slack.wait_until(lambda: len(direct(member, "P-1 has been saved.")) == 2)
     assert title(convenor) == "Remote heart check on board"
 
     member.command("/practice", "import", channel=CHANNEL)

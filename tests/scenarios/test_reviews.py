@@ -35,7 +35,7 @@ def draft_resume_and_submit(slack, author):
     open_form(slack, author, channel=CHANNEL)
     author.fill(STEP_1 | {"title": "Half a title"})
     author.press(author.view, "Save and finish later")
-    slack.wait_until(lambda: "is saved" in str(author.view))
+    slack.wait_until(lambda: "has been saved" in str(author.view))
     author.close_view()
     author.command("/practice", "mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(author, CHANNEL, "Your practices: 1"))
@@ -49,7 +49,7 @@ def draft_resume_and_submit(slack, author):
 
 def change_what_was_asked(slack, author, evidence):
     """Open the form from the message of the reviewers and send the new text."""
-    author.press(told(author, "ask for a change")[0], "Edit")
+    author.press(told(author, "have requested changes")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
     field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
     assert "Reviewer's comment: Since when?" in field["hint"]["text"]
@@ -61,7 +61,7 @@ def withdraw(slack, person):
     person.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(person, CHANNEL, "Withdraw *P-1*"))
     person.press(seen(person, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
-    slack.wait_until(lambda: seen(person, CHANNEL, "*P-1* is withdrawn"))
+    slack.wait_until(lambda: seen(person, CHANNEL, "*P-1* has been withdrawn"))
 
 
 def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
@@ -74,8 +74,8 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
 
     remark = {"evidence": "Since when? Which year?"}
     review(slack, denmark, CHANGES, remarks=remark)
-    slack.wait_until(lambda: told(author, "ask for a change"))
-    assert "Since when? Which year?" in told(author, "ask for a change")[0].text
+    slack.wait_until(lambda: told(author, "have requested changes"))
+    assert "Since when? Which year?" in told(author, "have requested changes")[0].text
     assert not told(author, "Denmark")
     assert stored(convenor, 1).status is PracticeStatus.CHANGES_REQUESTED
 
@@ -84,8 +84,8 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     review(slack, denmark, ACCEPT, "has been updated")
     slack.wait_until(lambda: told(denmark, "waiting for the other reviews"))
     review(slack, portugal, ACCEPT | {"label": "promising"}, "has been updated")
-    slack.wait_until(lambda: told(author, "was accepted as *promising practice*"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, ") is accepted as a promising"))
+    slack.wait_until(lambda: told(author, "has been accepted as *promising practice*"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, ") has been accepted as a promising"))
     assert "412 checks in 2025, since" in printed(convenor)
 
     open_form(slack, author, channel=CHANNEL, text="edit P-1")
@@ -104,7 +104,7 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
 
     withdraw(slack, author)
     slack.wait_until(
-        lambda: told(denmark, "is withdrawn, so you no longer need to review")
+        lambda: told(denmark, "has been withdrawn, so you no longer need to review")
     )
     assert "412 checks" not in printed(convenor)
     assert slack.complaints == []
@@ -171,11 +171,11 @@ def test_the_author_changes_it_while_somebody_reviews(slack, convenor, board):
     state = denmark.view["state"]["values"]
     assert state["comment"]["value"]["value"] == "Fine."
     assert state["equity"]["value"]["selected_option"]["value"] == "partly"
-    denmark.press(denmark.view, "Show what changed")
+    denmark.press(denmark.view, "Show changes")
     slack.wait_until(lambda: "changes" in denmark.view["title"]["text"])
     denmark.close_view()
     assert denmark.submit().errors == {}
-    slack.wait_until(lambda: told(denmark, "Thank you for your review"))
+    slack.wait_until(lambda: told(denmark, "Thank you for reviewing"))
     assert stored(convenor, 1).status is PracticeStatus.UNDER_REVIEW
 
 
@@ -189,7 +189,7 @@ def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers:"))
     asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
     slack.wait_until(
-        lambda: sum(bool(told(p, "Would")) for p in (denmark, portugal, france)) == 2
+        lambda: sum(bool(told(p, "Could")) for p in (denmark, portugal, france)) == 2
     )
     asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
     (third,) = {denmark, portugal, france} - set(asked)
@@ -226,7 +226,7 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
         chair.command("/practice", f"accept P-{number} good", channel=CHANNEL)
         slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted as good"))
     slack.wait_until(
-        lambda: told(denmark, "is accepted, so you no longer need to review it")
+        lambda: told(denmark, "has been accepted, so you no longer need to review it")
     )
     assert stored(convenor, 1).is_ruling
 
@@ -241,8 +241,8 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     assert "can't replace itself" in chair.submit().errors["newer"]
     chair.fill({"newer": "P-2"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: told(author, "is replaced by *P-2*"))
-    slack.wait_until(lambda: seen(author, CHANNEL, "is replaced by P-2."))
+    slack.wait_until(lambda: told(author, "has been replaced by *P-2*"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "has been replaced by P-2."))
 
 
 def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
@@ -257,7 +257,7 @@ def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     assert seen(chair, CHANNEL, f"P-1 {STEP_1['title']}") == []
-    assert "is withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
+    assert "has been withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 
@@ -276,7 +276,7 @@ def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     slack.wait_until(lambda: not seen(chair, CHANNEL, "has been submitted"))
-    assert seen(author, CHANNEL, "*P-1*  is withdrawn.")
+    assert seen(author, CHANNEL, "*P-1*  has been withdrawn.")
 
 
 def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):
@@ -322,6 +322,6 @@ def test_nudges_wait_for_the_morning_and_stop_when_the_review_is_there(
     assert {each[:10] for each in planned} <= soon | set(after)
 
     review(slack, denmark, ACCEPT)
-    slack.wait_until(lambda: told(denmark, "Thank you for your review"))
+    slack.wait_until(lambda: told(denmark, "Thank you for reviewing"))
 
     assert len(nudges("cancelled")) == 2

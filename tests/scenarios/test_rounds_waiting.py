@@ -70,7 +70,7 @@ def position(convenor):
 def test_the_cluster_speaks_from_home(slack, convenor, member):
     member.open_home()
     slack.wait_until(lambda: "Needs your attention" in str(member.home))
-    assert member.press(member.home, "Answer").ok
+    assert member.press(member.home, "Reply").ok
     slack.wait_until(lambda: member.view is not None)
     assert "Regions should let them." in str(member.view)
 
@@ -91,7 +91,7 @@ def test_the_cluster_speaks_from_the_summary_of_monday(slack, convenor, clock, m
     (summary,) = [each for each in member.direct_messages() if "This week" in each.text]
     assert "1 recommendation." in summary.text
 
-    member.press(summary, "Answer")
+    member.press(summary, "Reply")
     slack.wait_until(lambda: any_with(member, "recommendation_say_object"))
     card = any_with(member, "recommendation_say_object")[0]
     member.press(card, "Object…")

@@ -87,7 +87,7 @@ def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin)
             3,
             "holiday_countries",
             {"selected_options": [{"value": "EL"}]},
-            "Greece has the code GR",
+            "code GR for Greece",
         ),
         (
             3,

@@ -46,7 +46,7 @@ def test_the_next_meeting_is_shown_and_answered(slack, convenor, sig):
     assert member.shortcut("next_meeting").ok
 
     assert "M-1: Monthly meeting" in opened(slack, member, "answer")
-    member.press(member.view, "Yes")
+    member.press(member.view, "Attending")
     slack.wait_until(lambda: "You're attending" in str(member.view["blocks"]))
     assert slack.complaints == []
 
@@ -84,7 +84,7 @@ def test_somebody_in_no_group_is_told_how_to_get_into_one(slack, sig, callback_i
     assert newcomer.shortcut(callback_id).ok
 
     slack.wait_until(newcomer.direct_messages)
-    assert "You are in no group yet." in newcomer.direct_messages()[-1].text
+    assert "You haven't joined a group yet." in newcomer.direct_messages()[-1].text
 
 
 def test_no_meeting_is_planned(slack, sig):

@@ -57,7 +57,7 @@ def test_the_chair_sees_people_and_delivery_too(slack, convenor):
     ).text
 
     assert "All messages in the last 30 days were delivered on time." in text
-    assert "Without a cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
+    assert "No cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
 
 
 def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, convenor):

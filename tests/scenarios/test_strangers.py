@@ -35,7 +35,7 @@ def test_a_stranger_presses_every_button_and_nothing_changes(slack, convenor):
 
     assert stranger.view is None
     chair.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: slack.said("waiting for acceptance"))
+    slack.wait_until(lambda: slack.said("waiting for approval"))
 
 
 def test_a_member_cannot_accept(slack, convenor):
@@ -94,7 +94,7 @@ def test_a_channel_of_no_group_says_how_to_set_one_up(slack, convenor):
 def test_elsewhere_a_member_reaches_the_only_group_they_are_in(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "No practices yet"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "No one has shared a practice yet"))
 
     open_form(slack, member, channel="CELSE")
 
@@ -125,7 +125,7 @@ def test_a_form_that_is_still_open_lets_nobody_back_in(slack, convenor):
 
     outcome = member.submit()
 
-    assert "not in this group any more" in " ".join(outcome.errors.values())
+    assert "no longer in this group" in " ".join(outcome.errors.values())
 
 
 def test_the_first_submission_after_a_start_does_not_wait_for_slack(slack, start):

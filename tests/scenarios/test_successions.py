@@ -185,13 +185,13 @@ def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
     chair.command("/sig", "merge list", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "(undone)"))
     chair.command("/sig", "merge somebody", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "opens the form"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Use `/sig merge` to merge"))
 
 
 def test_a_member_reads_the_list_and_changes_nothing(slack, chair):
     member = slack.person("UMEMBER")
     member.command("/sig", "merge", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "The chair and the secretariat can"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "the chair or secretariat can"))
     assert member.view is None
 
     open_form(slack, chair)

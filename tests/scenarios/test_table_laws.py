@@ -201,7 +201,7 @@ def test_every_word_of_a_table_is_saved_or_named(convenor, kind, seed):
     named = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
     left_out = "\n".join(part(preview, "Skipped"))
     assert len(part(preview, "Will be saved")) > 1
-    assert ("Comments on cells are left out" in preview) is is_excel
+    assert ("Cell comments were skipped" in preview) is is_excel
     for number, row in enumerate(rows, start=1):
         for at, cell in enumerate(row):
             heading = rows[head][at] or f"Column {at + 1}"

@@ -162,7 +162,7 @@ def test_what_excel_shows_counts_and_what_it_hides_is_named(plan):
     assert moved.values["join_url"] == "https://example.org/moved"
     assert moved.doubts == ("Date “1.4.2027” is crossed out",)
     assert (dropped.summary, dropped.refusal) == ("Dropped", "It's crossed out.")
-    assert found.notes == ("Hidden columns are left out: “Internal”.",)
+    assert found.notes == ("Hidden columns were skipped: “Internal”.",)
 
 
 def test_a_word_table_with_the_headings_of_the_form_stays_a_table(plan):

@@ -67,7 +67,7 @@ class Months:
         chair.command("/sig", "setup", channel=CHANNEL)
         self.submit(chair, "sig_setup", {"name": "Digital Health SIG"})
         checklist = self.stage.answer(chair, "Get started")
-        chair.press(checklist, "Schedule")
+        chair.press(checklist, "Schedule a meeting")
         link = "https://meet.example.org/sig"
         meeting = {"day": "2027-01-12", "time": "14:00", "join_url": link}
         self.submit(chair, "meeting_schedule", meeting)
@@ -80,14 +80,14 @@ class Months:
             cluster = {"name": who.cluster, "country": who.country}
             self.submit(person, "members_not_listed", cluster)
             asked = self.told(chair, "has joined", who.cluster)
-            chair.press(asked, "Confirm its vote")
+            chair.press(asked, "Confirm cluster")
             self.slack.wait_until(lambda: not self.unconfirmed())
 
     def unconfirmed(self):
         return [
             e
             for e in self.chair.direct_messages()
-            if "has joined" in e.text and "Confirm its vote" in str(e.blocks)
+            if "has joined" in e.text and "Confirm cluster" in str(e.blocks)
         ]
 
     def remind(self):

@@ -88,7 +88,7 @@ def test_where_the_bot_is_not_the_paper_goes_to_the_groups_channel(
         private=private,
     )
     chair.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "No practices yet"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "No one has shared a practice yet"))
 
     chair.command("/whitepaper", "draft", channel="CPRIVATE")
     slack.wait_until(lambda: files(chair))

@@ -98,8 +98,8 @@ def test_before_the_first_draft_somebody_hears_what_to_do(slack, convenor):
     [
         ("", "md, html, pdf, docx, canvas"),
         ("rtf", "md, html, pdf, docx, canvas"),
-        ("pdf 7.7", "There is no edition 7.7"),
-        ("pdf <!channel>", "There is no edition"),
+        ("pdf 7.7", "There's no edition 7.7"),
+        ("pdf <!channel>", "There's no edition"),
     ],
 )
 def test_what_is_not_understood_is_answered_privately(
