@@ -1,7 +1,7 @@
 """`/meeting` as the chair meets it: schedule, preview, list, move, cancel, re-open."""
 
-from dataclasses import replace
 import re
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 import pytest

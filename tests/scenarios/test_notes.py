@@ -545,7 +545,7 @@ def test_an_action_is_assigned_by_name_and_two_matches_are_a_question(group):
     assert "Anna Tamm" in group.wait(chair, "Do you mean").text
     chair.command("/action", "assign A-1 Anna Kairys", channel=CHANNEL)
 
-    group.wait(chair, "belongs to <@UNEW>")
+    group.wait(chair, "is now assigned to <@UNEW>")
 
 
 def test_a_few_words_ask_for_the_minutes_and_are_no_notes(group):

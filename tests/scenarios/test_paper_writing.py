@@ -191,7 +191,9 @@ def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
 
     ask(slack, chair, "edit introduction", "Slack forms only allow 3000")
     slack.wait_until(
-        lambda: [m for m in chair.direct_messages() if "for you alone" in m.text]
+        lambda: [
+            m for m in chair.direct_messages() if "between the two markers" in m.text
+        ]
     )
 
     ask(slack, chair, "edit introdction", "Did you mean Introduction")

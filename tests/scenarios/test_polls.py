@@ -195,7 +195,7 @@ def test_a_double_click_makes_one_meeting(slack, convenor, chair, one):
     chair.press(result, "poll_decide", **block)
     slack.redeliver_last()
     slack.wait_until(lambda: seen(chair, CHANNEL, "scheduled as *M-1*"))
-    slack.wait_until(lambda: "Meeting scheduled" in posted(one).text)
+    slack.wait_until(lambda: "has been scheduled" in posted(one).text)
 
     assert len(planned(convenor)) == 1
 
@@ -249,7 +249,7 @@ def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one
     clock.moment = DEADLINE
     errors = one.submit().errors
 
-    assert "Voting has closed" in errors[slots[0]]
+    assert "Poll 1 has closed" in errors[slots[0]]
     assert "0 of 2" in str(command(slack, one, "poll 1", "Poll 1: ").blocks)
 
 

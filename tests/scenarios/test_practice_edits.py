@@ -102,7 +102,7 @@ def test_what_was_read_is_what_is_accepted(slack, convenor):
     assert member.submit().errors == {}
 
     chair.press(announcement, "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has changed since you opened it"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
     # The announcement itself is brought up to date by the outbox, a moment later.
     slack.wait_until(
         lambda: "“Something else”" in seen(chair, CHANNEL, "has been submitted")[0].text
@@ -130,7 +130,7 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     assert typed_in(chair.view, "evidence") == "What the chair says."
     assert newest(convenor, 1).content.evidence == "What the author says."
 
-    chair.press(chair.view, "Show changes")
+    chair.press(chair.view, "Show what changed")
     slack.wait_until(lambda: "changes" in chair.view["title"]["text"])
     assert "What the author says." in str(chair.view["blocks"])
     chair.close_view()

@@ -73,7 +73,7 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
     assert member.submit().errors == {}
 
     assert member.view["callback_id"] == "practice_step_2"
-    assert "Details (11 given)" in str(member.view["blocks"])
+    assert "Details (11 added)" in str(member.view["blocks"])
     assert typed_in(member.view, "difficulties") == "Snow."
     assert typed_in(member.view, "printed_name") == "A name"
     assert member.submit().errors == {}

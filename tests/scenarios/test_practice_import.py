@@ -133,7 +133,7 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
         ("form.docx", b"PK\x03\x04", "I can't open this file."),
         ("form.pdf", b"%PDF-1.7 broken", "PDF"),
         ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this file."),
-        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is a picture"),
+        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is an image"),
         ("form.md", bytes(range(128)) * 9, "This isn't a text file"),
         ("form.md", bytes(range(256)) * 9, "I can't read the characters in this"),
         ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
@@ -342,7 +342,7 @@ def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
         member.press(post, "Import")
         slack.wait_until(
             lambda: direct(member, f"*{len(part)} drafts have been saved.*")
-        )  # noqa: B023
+        )
     member.command("/practice", "list mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, f"*{len(answers)} practices*"))
 

@@ -75,8 +75,11 @@ def test_each_line_names_country_and_state_and_opens(slack, convenor):
 @pytest.mark.parametrize(
     ("text", "answer"),
     [
-        ("list topic:x", "There are: mine, theme:…, country:…, cluster:…, status:…."),
-        ("list theme:zzz", "I don't recognise the theme “zzz”. There are: "),
+        (
+            "list topic:x",
+            "You can filter by: mine, theme:…, country:…, cluster:…, status:….",
+        ),
+        ("list theme:zzz", "I don't recognise the theme “zzz”. Choose from: "),
         ("list mine", "*No practices* match yours."),
         ("list theme:skills country:MT", "*No practices* match theme: "),
         ("export", "Choose a format: `/practice export csv`"),

@@ -233,7 +233,7 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     slack.wait_until(lambda: stored(convenor, 2).is_ruling)
     chair.command("/practice", "accept P-1 lessons", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "was accepted as good practice before")
+        lambda: seen(chair, CHANNEL, "has already been accepted as good practice")
     )
     chair.command("/practice", "supersede P-1 P-2", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
@@ -286,8 +286,8 @@ def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):
     slack.wait_until(lambda: len(told(denmark, "Could you review")) == 2)
 
     denmark.command("/practice", "review", channel=CHANNEL)
-    slack.wait_until(lambda: seen(denmark, CHANNEL, "2 practices wait"))
-    (queue,) = seen(denmark, CHANNEL, "2 practices wait")
+    slack.wait_until(lambda: seen(denmark, CHANNEL, "2 practices waiting"))
+    (queue,) = seen(denmark, CHANNEL, "2 practices waiting")
     assert queue.ephemeral
     assert "First one" in str(queue.blocks)
     denmark.command("/practice", "review P-2", channel=CHANNEL)

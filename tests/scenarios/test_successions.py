@@ -84,7 +84,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
         "5 practices will keep their original cluster names, as in “Biopeople " + SINCE
         in preview
     )
-    assert "5 people speak for Danish Life Science Cluster from now on." in preview
+    assert "5 people will represent Danish Life Science Cluster." in preview
     assert "5 votes will become 1." in preview
     assert "2 open action items need a new owner" in preview
     assert "hubs in Copenhagen, Aalborg, Aarhus and Odense" in preview

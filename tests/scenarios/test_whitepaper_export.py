@@ -1,5 +1,6 @@
 """`/whitepaper export` as members meet it."""
 
+import re
 import zipfile
 from datetime import date
 from io import BytesIO
@@ -17,6 +18,8 @@ from templates.documents import pdf, word
 from scenarios_forms import seen
 
 CHANNEL = "CSIG"
+# The progress message in its final state, once the upload is confirmed.
+DONE = re.compile(r"\*Edition .* of the white paper as [^.…]+\.$", re.MULTILINE)
 FILES = [Format.MARKDOWN, Format.HTML, Format.PDF, Format.DOCX]
 
 
@@ -43,7 +46,7 @@ def export(slack, person, text, channel=CHANNEL):
     before = len(sent(person))
     assert person.command("/whitepaper", f"export {text}", channel=channel).ok
     slack.wait_until(lambda: len(sent(person)) == before + 1)
-    slack.wait_until(lambda: direct(person, "for you alone"))
+    slack.wait_until(lambda: any(DONE.match(m.text) for m in direct(person, "")))
     return sent(person)[-1]
 
 
