@@ -108,7 +108,7 @@ def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, conve
     member.press(post, "Import")
     slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
 
-    assert "Half. Still needed: What is done?; Country" in post.text
+    assert "Half. Still needed: Description; Country" in post.text
 
 
 def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
@@ -133,7 +133,7 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
         ("form.docx", b"PK\x03\x04", "I can't open this file."),
         ("form.pdf", b"%PDF-1.7 broken", "PDF"),
         ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this file."),
-        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is an image"),
+        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "this is an image"),
         ("form.md", bytes(range(128)) * 9, "This isn't a text file"),
         ("form.md", bytes(range(256)) * 9, "I can't read the characters in this"),
         ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
@@ -341,7 +341,7 @@ def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
         assert f"{len(part)} practices, no problems" in post.text
         member.press(post, "Import")
         slack.wait_until(
-            lambda: direct(member, f"*{len(part)} drafts have been saved.*")
+            lambda: direct(member, f"*{len(part)} drafts have been saved.*")  # noqa: B023
         )
     member.command("/practice", "list mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, f"*{len(answers)} practices*"))

@@ -85,7 +85,7 @@ def test_each_line_names_country_and_state_and_opens(slack, convenor):
         ("export", "Choose a format: `/practice export csv`"),
         ("export xlsx", "I can't export to “xlsx”"),
         ("export csv theme:zzz", "I don't recognise the theme “zzz”."),
-        ("export csv mine", "There are no practices with yours to export."),
+        ("export csv mine", "There are no practices matching yours to export."),
         ("export <!channel>", "“&lt;!channel&gt;”"),
     ],
 )
@@ -107,7 +107,7 @@ def test_an_empty_group_says_how_to_begin(slack, start):
         answer="No one has shared a practice yet",
     )
 
-    assert "`/practice`" in post.text
+    assert "Share a practice" in str(post.blocks)
 
 
 def test_a_table_comes_into_the_direct_messages(slack, convenor):
@@ -164,7 +164,7 @@ def test_without_uploads_or_direct_messages_the_answer_says_so(slack, convenor):
     slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
 
     slack.installation.methods_off.add("chat.postMessage")
-    ask(slack, member, "export csv", answer="I can't send you a direct message")
+    ask(slack, member, "export csv", answer="I can't send you direct messages")
 
 
 def test_the_practice_of_the_month_is_for_the_inside(slack, convenor):
@@ -172,7 +172,7 @@ def test_the_practice_of_the_month_is_for_the_inside(slack, convenor):
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
 
     post = ask(slack, member, "suggest", answer="*Practice of the month:*")
-    ask(slack, guest, "suggest", answer="Members of the group can read the practices")
+    ask(slack, guest, "suggest", answer="Only members of the group can read this")
 
     assert post.ephemeral
     member.press(post, "Read")

@@ -220,7 +220,7 @@ def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
     slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
     member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn. The next")
+        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn and won't")
     )
 
     errors = member.submit().errors

@@ -67,11 +67,11 @@ def test_consent_is_asked_for_beside_its_box(slack, convenor):
     member.fill(STEP_2 | {"consent": []})
     missing = member.submit().errors["consent"]
     assert "permission to share this text" in missing
-    assert "no patient can be identified" in missing
+    assert "could identify a patient" in missing
     member.fill({"consent": ["rights", "patients"]})
     assert "may be published" in member.submit().errors["consent"]
     member.fill({"consent": ["rights", "publish"]})
-    assert "no patient can be identified" in member.submit().errors["consent"]
+    assert "could identify a patient" in member.submit().errors["consent"]
     member.fill(
         {
             "attribution": "name_and_organisation",
@@ -207,9 +207,9 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
     slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
     member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn. The next")
+        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn and won't")
     )
-    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  has been withdrawn."))
+    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  is withdrawn."))
 
     shown = [m.text for m in other.messages(CHANNEL) if not m.ephemeral]
     assert not any(STEP_1["title"] in text for text in shown)
@@ -235,7 +235,7 @@ def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor)
     [
         ("lsit", "Did you mean `/practice list`"),
         ("acept P-1", "Did you mean `/practice accept`"),
-        ("p-9", "I can't find a practice P-9"),
+        ("p-9", "There is no practice P-9"),
         ("R&D", "`/practice R&amp;D`"),
         ("help", "/practice show P-7"),
         ("HELP", "/practice show P-7"),

@@ -139,7 +139,7 @@ def test_a_ruling_about_words_that_changed_comes_back_with_its_reason(slack, con
 
     assert chair.submit().errors == {}
     shown = str(chair.view)
-    assert "R-1 has changed since you opened this form: what should be done." in shown
+    assert "R-1 has changed since you opened this form: its wording." in shown
     assert "Regions must let them." in shown
     assert "Nobody was against it." in shown
     assert chair.submit().errors == {}

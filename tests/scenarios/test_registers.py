@@ -279,7 +279,7 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *ECHAlliance*"))
 
-    listed = ask(slack, chair, "networks", "Next: Invite them in May")
+    listed = ask(slack, chair, "networks", "Next step: Invite them in May")
     assert "days ago (2020-01-01)" in listed.text
     assert ":hourglass:" in listed.text
     open_form(slack, chair, "networks edit echalliance")
@@ -311,7 +311,7 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "themes add")
     fill(slack, chair, {"label": "TELEHEALTH & remote care"})
-    assert "is already used by Telehealth" in chair.submit().errors["label"]
+    assert "already a theme called Telehealth" in chair.submit().errors["label"]
     fill(
         slack,
         chair,
@@ -364,7 +364,7 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *EIC"))
 
     listed = ask(slack, editor, "funding", "*1 scheme*")
-    assert "Estonia, from 2026-03-01, until 2026-04-01" in listed.text
+    assert "Estonia, opens 2026-03-01, closes 2026-04-01" in listed.text
     card = answer(slack, editor, listed, "View", "*Who can apply:* SMEs")
     assert "<https://example.org>" in card.text
     open_by(slack, editor, card, "Edit")

@@ -111,7 +111,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     )
     status = seen(chair, CHANNEL, "Visible only to the chair and secretariat")[-1]
     assert "1 sent late, 2 skipped as out of date" in status.text
-    assert "Reminder of M-2 (14 days before) to the channel, due" in status.text
+    assert "Reminder for M-2 (14 days before) to the channel, due" in status.text
     assert status.text.count("*missed*: it would have arrived too late") == 2
 
     chair.press(status, "Delivery log")
@@ -119,7 +119,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     log = seen(chair, CHANNEL, "*Delivery log.*")[-1]
     assert log.ephemeral
     assert "1 of them late, 2 missed, 0 failed, 0 pending" in log.text
-    assert "Reminder of M-1 (15 minutes before) to the channel, due" in log.text
+    assert "Reminder for M-1 (15 minutes before) to the channel, due" in log.text
     assert slack.complaints == []
 
 

@@ -105,7 +105,7 @@ def test_without_direct_messages_the_text_stands_and_the_way_to_the_files(
     member = slack.person("UMEMBER")
 
     ask(slack, member)
-    ask(slack, member, answer="I can't send you a direct message")
+    ask(slack, member, answer="I can't send you the files by direct message")
 
     assert member.direct_messages() == []
 

@@ -104,7 +104,7 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
 
     withdraw(slack, author)
     slack.wait_until(
-        lambda: told(denmark, "has been withdrawn, so you no longer need to review")
+        lambda: told(denmark, "is now withdrawn, so you no longer need to review")
     )
     assert "412 checks" not in printed(convenor)
     assert slack.complaints == []
@@ -211,7 +211,7 @@ def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
     slack.wait_until(lambda: told(author, "hasn't been accepted"))
     assert "speaks of a product" in told(author, "hasn't been accepted")[0].text
     assert stored(convenor, 1).status is PracticeStatus.REJECTED
-    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1*  has been rejected."))
+    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1*  is rejected."))
 
 
 def test_the_chair_may_rule_and_replace(slack, convenor, board):
@@ -226,7 +226,7 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
         chair.command("/practice", f"accept P-{number} good", channel=CHANNEL)
         slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted as good"))
     slack.wait_until(
-        lambda: told(denmark, "has been accepted, so you no longer need to review it")
+        lambda: told(denmark, "is now accepted, so you no longer need to review it")
     )
     assert stored(convenor, 1).is_ruling
 
@@ -241,7 +241,9 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     assert "can't replace itself" in chair.submit().errors["newer"]
     chair.fill({"newer": "P-2"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: told(author, "has been replaced by *P-2*"))
+    slack.wait_until(
+        lambda: told(author, "has been replaced in the white paper by *P-2*")
+    )
     slack.wait_until(lambda: seen(author, CHANNEL, "has been replaced by P-2."))
 
 
@@ -257,7 +259,7 @@ def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     assert seen(chair, CHANNEL, f"P-1 {STEP_1['title']}") == []
-    assert "has been withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
+    assert "is withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 
@@ -276,7 +278,7 @@ def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     slack.wait_until(lambda: not seen(chair, CHANNEL, "has been submitted"))
-    assert seen(author, CHANNEL, "*P-1*  has been withdrawn.")
+    assert seen(author, CHANNEL, "*P-1*  is withdrawn.")
 
 
 def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):

@@ -65,7 +65,7 @@ def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, conveno
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
 
     for text in ("status", "report 2021"):
-        said = ask(slack, guest, text, answer="Members of the group can see how")
+        said = ask(slack, guest, text, answer="members of the group can see how")
         assert said.ephemeral
     # Slack offers no commands of an app to people of another workspace.
     assert not stranger.command("/sig", "status", channel=CHANNEL).ok
