@@ -241,7 +241,7 @@ def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor)
         ("HELP", "/practice show P-7"),
         ("<!channel>", "I don't recognise"),
         ("show", "Use its number, such as P-7"),
-        ("show P-99", "I can't find a practice P-99"),
+        ("show P-99", "There is no practice P-99"),
         ("accept A-1", "Use its number, such as P-7"),
     ],
 )

@@ -180,4 +180,4 @@ def test_somebody_of_a_sister_workspace_only_is_an_outsider(slack, convenor):
 
     outsider.say(CHANNEL, "@convenor next meeting")
 
-    slack.wait_until(lambda: seen(outsider, CHANNEL, "invite"))
+    slack.wait_until(lambda: seen(outsider, CHANNEL, "Guests need an invitation"))

@@ -57,7 +57,7 @@ def test_the_chair_sees_people_and_delivery_too(slack, convenor):
     ).text
 
     assert "All messages in the last 30 days were delivered on time." in text
-    assert "No cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
+    assert "Without a cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
 
 
 def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, convenor):
@@ -65,7 +65,7 @@ def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, conveno
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
 
     for text in ("status", "report 2021"):
-        said = ask(slack, guest, text, answer="members of the group can see how")
+        said = ask(slack, guest, text, answer="Only members of the group can see this")
         assert said.ephemeral
     # Slack offers no commands of an app to people of another workspace.
     assert not stranger.command("/sig", "status", channel=CHANNEL).ok

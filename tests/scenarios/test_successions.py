@@ -86,7 +86,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     )
     assert "5 people will represent Danish Life Science Cluster." in preview
     assert "5 votes will become 1." in preview
-    assert "2 open action items need a new owner" in preview
+    assert "2 open action items will be reassigned" in preview
     assert "hubs in Copenhagen, Aalborg, Aarhus and Odense" in preview
     assert seen(member, CHANNEL, "became part of") == [], "nothing has happened yet"
 
@@ -136,7 +136,7 @@ def test_errors_stand_beside_their_fields_and_keep_what_was_filled_in(slack, cha
 
     errors = chair.submit().errors
 
-    assert "can't be its own successor" in errors["successors"]
+    assert "can't take over from itself" in errors["successors"]
     assert "come back on that day" in errors["effective_on"]
     typed = chair.view["state"]["values"]
     assert len(typed["predecessors"]["value"]["selected_options"]) == 2
@@ -153,7 +153,7 @@ def test_whoever_comes_second_is_told_why_it_is_too_late(slack, chair, convenor)
 
     late = other.submit()
 
-    assert "has already ended" in " ".join(late.errors.values())
+    assert "no longer exists" in " ".join(late.errors.values())
     slack.wait_until(lambda: seen(other, CHANNEL, "became part of"))
     assert len(seen(other, CHANNEL, "became part of")) == 1
 

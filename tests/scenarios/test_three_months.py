@@ -67,7 +67,7 @@ class Months:
         chair.command("/sig", "setup", channel=CHANNEL)
         self.submit(chair, "sig_setup", {"name": "Digital Health SIG"})
         checklist = self.stage.answer(chair, "Get started")
-        chair.press(checklist, "Schedule a meeting")
+        chair.press(checklist, "Schedule")
         link = "https://meet.example.org/sig"
         meeting = {"day": "2027-01-12", "time": "14:00", "join_url": link}
         self.submit(chair, "meeting_schedule", meeting)

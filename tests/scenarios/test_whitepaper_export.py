@@ -145,11 +145,11 @@ def test_a_free_workspace_has_the_canvas_of_the_channel(slack, convenor, edition
     member = slack.person("UMEMBER")
     slack.workspace.is_free = True
     for _ in range(2):
-        before = len(direct(member, "It's in the group's channel"))
+        before = len(direct(member, "It's the canvas of the group's channel"))
         member.command("/whitepaper", "export canvas", channel=CHANNEL)
         slack.wait_until(
             lambda known=before: (
-                len(direct(member, "It's in the group's channel")) > known
+                len(direct(member, "It's the canvas of the group's channel")) > known
             )
         )
         (canvas,) = slack.workspace.canvases.values()

@@ -191,7 +191,7 @@ def test_what_is_no_installation_changes_nothing_and_says_why(host):
     assert "a different browser" in host.open(back)[1]
     assert "a different browser" in host.open(f"{back}%C3%A4", cookie)[1]
     assert "not allowed" in host.open(back.replace("code=", "error="), cookie)[1]
-    assert "didn't confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
+    assert "didn&#39;t confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
     assert "allow TEAMC" in host.install("C")
     assert not host.bot.deps.workspaces.listed()
     host.slacks["C"].person("UCADMIN").command("/practice", channel="CC")
