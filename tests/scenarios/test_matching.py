@@ -34,11 +34,7 @@ def introduce(slack, people):
 
 def question(person):
     """Return the newest question to the person as it reads now."""
-    asked = [
-        m
-        for m in person.direct_messages()
-        if "Would you like an introduction?" in str(m.blocks)
-    ]
+    asked = [m for m in person.direct_messages() if "is looking for" in str(m.blocks)]
     return asked[-1] if asked else None
 
 
@@ -123,9 +119,7 @@ def test_double_clicks_change_nothing(slack, people):
     assert len(together(slack, needs)) == 1
     for person in (needs, has):
         questions = [
-            m
-            for m in person.direct_messages()
-            if "Would you like an introduction?" in str(m.blocks)
+            m for m in person.direct_messages() if "is looking for" in str(m.blocks)
         ]
         assert len(questions) == 1
 

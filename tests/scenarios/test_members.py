@@ -335,12 +335,12 @@ def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
     assert place_of(slack, convenor, "UMEMBER") is not None
 
     chair.press(question, "Remove")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "no longer in the group"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been removed from the group"))
     member.command("/practice", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "To rejoin, please ask its chair"))
     assert member.view is None
 
-    chair.press(seen(chair, CHANNEL, "no longer in the group")[0], "Undo")
+    chair.press(seen(chair, CHANNEL, "has been removed from the group")[0], "Undo")
     slack.wait_until(
         lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Member*")
     )

@@ -401,8 +401,8 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
     chair.fill({"file": [chair.new_file("long.txt", "\n".join(pages).encode())]})
     chair.submit()
 
-    chair.press(group.wait(chair, "Items 1 to 12 of 100"), "Next")
-    group.save(group.wait(chair, "Items 13 to 24 of 100"))
+    chair.press(group.wait(chair, "items 1 to 12 of 100"), "Next")
+    group.save(group.wait(chair, "items 13 to 24 of 100"))
 
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100

@@ -190,7 +190,10 @@ def test_what_is_no_installation_changes_nothing_and_says_why(host):
 
     assert "a different browser" in host.open(back)[1]
     assert "a different browser" in host.open(f"{back}%C3%A4", cookie)[1]
-    assert "not allowed" in host.open(back.replace("code=", "error="), cookie)[1]
+    assert (
+        "Permission wasn&#39;t granted"
+        in host.open(back.replace("code=", "error="), cookie)[1]
+    )
     assert "didn&#39;t confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
     assert "allow TEAMC" in host.install("C")
     assert not host.bot.deps.workspaces.listed()
@@ -295,7 +298,7 @@ def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left
         ({"convenor_key": f"{KEY},short"}, "too short"),
         ({"convenor_url": None}, "needs CONVENOR_URL"),
         ({"convenor_channel": "CSIG"}, "only works with a single workspace"),
-        ({"convenor_workspaces": "cebr.slack.com"}, "workspace ids"),
+        ({"convenor_workspaces": "cebr.slack.com"}, "workspace IDs"),
     ],
 )
 def test_a_setting_that_is_missing_is_named(changes, said):
