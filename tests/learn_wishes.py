@@ -1,126 +1,166 @@
-"""Weighs which words speak for which command: `make wishes`.
+"""Trains the intent classifier and the slot tagger: `make wishes`.
 
-A softmax regression on the sentences beside ``templates/wishes/reading.py``, which a
-language model wrote and sorted. It takes half a minute and gives the same each time.
+The classifier is a softmax regression and the tagger an averaged perceptron. A language
+model wrote and labelled the training sentences in ``templates/wishes/``. Training takes
+about a minute and is deterministic.
 """
 
+import gzip
+import json
 import math
 import random
 import re
 from collections import Counter, defaultdict
-from itertools import chain
+from functools import cache
+from typing import NamedTuple
 
-from templates.wishes.reading import (
-    GIVEN,
-    HERE,
-    LEARNED,
-    TOKEN,
-    Learned,
-    Place,
-    marks,
-    plain,
-    source,
-    written,
-)
+from templates.wishes import reading
+from templates.wishes.catalogue import INTENTS, OTHER_LANGUAGE
+from templates.wishes.reading import TOKEN, Model, features, words_of
 
-_ROUNDS = 5
-_STEP = 5.0
-# A mark that one sentence has says nothing; nor does a weight that is next to none.
-_FEWEST = 2
-_LEAST = 3
+EPOCHS = 8
+STEP = 1.6
+DROPOUT = 0.2
+SMALLEST_WEIGHT = 4
+SMALLEST_ERROR = 0.005
 
 
-def sentences():
-    """Yield each sentence with the command it stands for."""
-    for path in sorted(HERE.glob("*.txt")):
+class Example(NamedTuple):
+    """A training sentence, cut at its slot; ``slot`` is None where none is marked."""
+
+    intent: str
+    language: str
+    before: str
+    slot: str | None = None
+    after: str = ""
+
+
+def examples():
+    for path in sorted(reading.HERE.glob("*.txt")):
         for line in path.read_text("utf-8").splitlines():
             if line.startswith("# "):
-                command = line.removeprefix("# ")
+                intent = line.removeprefix("# ")
             elif line:
-                yield command, line
+                yield Example(intent, path.stem, *re.split(r"[][]", line)[:3])
 
 
-def learn(known):
-    """Return how much each mark speaks for each command."""
-    commands = sorted({command for command, _ in known})
-    seen = [(commands.index(command), marks(text)) for command, text in known]
-    often = Counter(chain.from_iterable(found for _, found in seen))
-    rare = {
-        mark: math.log(len(seen) / count) + 1
-        for mark, count in often.items()
-        if count >= _FEWEST
+def train_classifier(data, intents, rng):
+    """Return each feature's weights, trained with AdaGrad.
+
+    Slots are swapped between sentences and features are dropped at random, so that an
+    intent is recognised by its wording and not by a topic or a single word.
+    """
+    cached_words = cache(words_of)
+    topics = defaultdict(list)
+    for example in data:
+        if example.slot and example.intent not in {"/action …", "/sig ask"}:
+            topics[example.language].append(example.slot)
+    sizes = Counter(example.intent for example in data)
+    importance = {name: min((150 / size) ** 0.5, 2) for name, size in sizes.items()}
+
+    @cache
+    def rivals(kinds):
+        return [
+            index
+            for index, name in enumerate(intents)
+            if name not in INTENTS or INTENTS[name].accepts(kinds)
+        ]
+
+    weights, squares = defaultdict(lambda: [0.0] * len(intents)), Counter()
+    for _ in range(EPOCHS):
+        rng.shuffle(data)
+        for intent, language, before, written, after in data:
+            is_swapped = written and intent != "/action …" and rng.random() < 0.5
+            slot = rng.choice(topics[language]) if is_swapped else written or ""
+            words = [word for part in (before, slot, after) for word in cached_words(part)]
+            values = {
+                name: value
+                for name, value in features(words).items()
+                if rng.random() > DROPOUT
+            }
+            kinds = frozenset(w[1].upper() for w in words if re.fullmatch("<.>", w))
+            target = intents.index(intent)
+            if not values or target not in rivals(kinds):
+                continue
+            rows, length = [weights[name] for name in values], math.hypot(*values.values())
+            scores = list(map(sum, zip(*rows, strict=True)))
+            odds = {index: math.exp(scores[index] / length) for index in rivals(kinds)}
+            total = sum(odds.values())
+            errors = [
+                (index, error * importance[intent])
+                for index, odd in odds.items()
+                if abs(error := odd / total - (index == target)) > SMALLEST_ERROR
+            ]
+            size = sum(error**2 for _, error in errors) / length**2
+            for (name, value), row in zip(values.items(), rows, strict=True):
+                squares[name] += size
+                step = STEP * value**2 / length / math.sqrt(squares[name] + 0.1)
+                for index, error in errors:
+                    row[index] -= step * error
+    return dict(_rounded(weights))
+
+
+def _rounded(weights):
+    for name, row in sorted(weights.items()):
+        scaled = (round(weight * reading.PRECISION * (1 - DROPOUT) ** 0.5) for weight in row)
+        if kept := [pair for pair in enumerate(scaled) if abs(pair[1]) >= SMALLEST_WEIGHT]:
+            yield name, kept
+
+
+def train_tagger(data, frame_words, rng):
+    """Return the tagger's weights, averaged over all steps."""
+    weights, weighted_changes, step = Counter(), Counter(), 0
+    for _ in range(EPOCHS + 4):
+        rng.shuffle(data)
+        for intent, _, *texts in data:
+            before, slot, after = ([t[0] for t in TOKEN.finditer(text)] for text in texts)
+            tokens = [*before, *slot, *after]
+            known = {w for w in map(reading.normalise, tokens) if rng.random() > 0.08}
+            rows = reading.span_features(tokens, intent, known & frame_words)
+            right = range(len(before), len(before) + len(slot))
+            is_required = INTENTS[intent].needs_text
+            guess = reading.best_span(rows, weights, is_required=is_required)
+            step += 1
+            for span, change in ((right, 1), (guess, -1)) if guess != right else ():
+                for name in _span_names(rows, span):
+                    weights[name] += change
+                    weighted_changes[name] += change * step
+    averages = {
+        name: round(reading.PRECISION * (weight - weighted_changes[name] / step))
+        for name, weight in sorted(weights.items())
     }
-    examples = [(number, _unit(found, rare)) for number, found in seen]
-    weights = _regress(examples, len(commands))
-    return Learned(
-        source=source(),
-        commands=commands,
-        weights=dict(_rounded(weights, rare)),
-        places=_places(known),
+    return {name: weight for name, weight in averages.items() if weight}
+
+
+def _span_names(rows, span):
+    if span:
+        yield from (*rows[span[0]].first, *rows[span[-1]].last)
+        for index in span:
+            yield from rows[index].inside
+
+
+def train():
+    data, rng = list(examples()), random.Random(1)  # noqa: S311 - must be repeatable
+    intents = sorted({example.intent for example in data})
+    vocabulary, foreign, frame_words = set(), set(), set()
+    for intent, _, before, slot, after in data:
+        words = foreign if intent == OTHER_LANGUAGE else vocabulary
+        words.update(words_of(f"{before} {slot or ''} {after}"))
+        if slot is not None:
+            frame_words.update(words_of(f"{before} {after}"))
+    tagged = [example for example in data if example.slot is not None]
+    return Model(
+        source=reading.source_hash(),
+        intents=intents,
+        weights=train_classifier(data, intents, rng),
+        span_weights=train_tagger(tagged, frame_words, rng),
+        vocabulary=sorted(vocabulary),
+        foreign=sorted(foreign - vocabulary),
+        frame_words=sorted(frame_words),
     )
 
 
-def _unit(found, rare):
-    """Return the marks of a sentence as a vector of length one."""
-    there = sorted(mark for mark in found if mark in rare)
-    length = math.sqrt(sum(rare[mark] ** 2 for mark in there)) or 1
-    return [(mark, rare[mark] / length) for mark in there]
-
-
-def _regress(examples, many):
-    weights = defaultdict(lambda: [0.0] * many)
-    order = random.Random(1)  # noqa: S311 - the same order each time
-    for number in range(_ROUNDS):
-        order.shuffle(examples)
-        step = _STEP * (1 - number / _ROUNDS)
-        for right, vector in examples:
-            rows = [(weights[mark], value) for mark, value in vector]
-            scores = [sum(row[at] * value for row, value in rows) for at in range(many)]
-            top = max(scores)
-            powers = [math.exp(score - top) for score in scores]
-            whole = sum(powers)
-            for at, power in enumerate(powers):
-                wrong = power / whole - (at == right)
-                for row, value in rows:
-                    row[at] -= step * wrong * value
-    return weights
-
-
-def _rounded(weights, rare):
-    for mark, row in weights.items():
-        middle = sum(row) / len(row)
-        kept = {at: round((each - middle) * rare[mark]) for at, each in enumerate(row)}
-        if kept := [each for each in kept.items() if abs(each[1]) > _LEAST]:
-            yield mark, kept
-
-
-def _places(known):
-    """Say of each word whether it is given to a command, or stands beside what is."""
-    inside, around, before, after, elsewhere = (Counter() for _ in range(5))
-    for text in (text for command, text in known if command.endswith(GIVEN)):
-        parts = re.split(r"[][]", text)
-        lead, what, rest = (
-            [plain(w) for w in TOKEN.findall(each)] for each in parts[:3]
-        )
-        inside.update(what)
-        around.update(lead + rest)
-        before.update(lead[-1:])
-        after.update(rest[:1])
-        elsewhere.update(lead + what + rest)
-    return {
-        word: Place(
-            inside=_odds(inside[word] + 0.5, around[word] + 0.5),
-            before=_odds(before[word] + 0.2, elsewhere[word] - before[word] + 2),
-            after=_odds(after[word] + 0.2, elsewhere[word] - after[word] + 2),
-        )
-        for word in sorted(elsewhere)
-    }
-
-
-def _odds(speaks, against):
-    return round(10 * math.log(speaks / against))
-
-
 if __name__ == "__main__":
-    LEARNED.write_bytes(written(learn(list(sentences()))))
-    print(f"{LEARNED.name}: {LEARNED.stat().st_size:,} bytes")
+    text = json.dumps(train(), ensure_ascii=False, separators=(",", ":"))
+    reading.MODEL_FILE.write_bytes(gzip.compress(text.encode(), mtime=0))
+    print(f"{reading.MODEL_FILE.name}: {reading.MODEL_FILE.stat().st_size:,} bytes")

@@ -1,132 +1,180 @@
-"""What somebody means who writes to the bot instead of typing a command."""
+"""Intent recognition: turns a request in plain words into a command."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from bot.domain.text import normalise_line
-from templates.wishes.reading import GIVEN, given, guesses
+from templates.wishes import reading
+from templates.wishes.catalogue import (
+    GREETING,
+    INTENTS,
+    OTHER_LANGUAGE,
+    UNCLEAR,
+    Effect,
+    fill,
+)
+from templates.wishes.context import Context, complete
+from templates.wishes.reading import Prediction
+from templates.wishes.slots import REFERENCE
 
-__all__ = ["Commands", "Wish", "wanted"]
+__all__ = ["Choice", "Commands", "Recognition", "Wish", "recognise", "wanted"]
 
-# The words of each slash command, as they are bound: what none is there for is not
-# understood.
+# The subcommands of each slash command; an intent without one is never recognised.
 Commands = Mapping[str, Collection[str]]
 _LONGEST = 300
-START, _DONE = "start", "/action done"
-# What is surer is done; what is less sure is asked about, or no guess at all.
-_SURELY, _HARDLY = 0.7, 0.2
-# These change something, or need a form.
-_CHANGES = frozenset(
-    {
-        *("/meeting schedule", "/meeting move", "/meeting cancel", "/meeting poll"),
-        *("/meeting start", "/meeting end", f"/meeting agenda{GIVEN}", _DONE),
-        *(f"/action{GIVEN}", f"/decision{GIVEN}", "/practice new", "/sig offer"),
-        *("/whitepaper draft", "/whitepaper edit", "/whitepaper recommend"),
-        *("/whitepaper draft booklet", "/whitepaper draft position", "/meeting remind"),
-    }
-)
-# In a sentence only with its hyphen; alone also as "p7" or "A 13".
-_IN_SENTENCE = re.compile(
-    r"(?<![\w-])([PMADR])[-\u2010-\u2015]0*([1-9]\d{0,8})\b", re.IGNORECASE
-)
-_ALONE = re.compile(r"([PMADR])\s?0*([1-9]\d{0,8})", re.IGNORECASE)
-_TO_CLUSTERS = re.compile(
-    r"(?:please )?(?:ask|frage?|demandez?(?: à)?|pregunta a)"
-    r" (?:all|the|every|each|all the|alle|die|jeden|tous les|chaque|todos los|cada)"
-    r" cl[uú]ster(?:s|es)?[,:]? (?:for |nach )?(.+)",
-    re.IGNORECASE,
-)
-_FORMAT = re.compile(r"\b(pdf|word|docx|markdown|canvas)\b")
-_TO = re.compile(r".*\b(?:to|auf) ((?:next )?(?:\d|\w+(?:day|tag|woch)\b|tomorrow).*)")
-_KINDS = {
-    "P": "/practice",
-    "M": "/meeting",
-    "A": "/action",
-    "D": "/decision",
-    "R": "/recommendation",
-}
+# The probability above which an intent is acted on, and above which it is offered.
+_SURE = {Effect.READS: 0.6, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.85}
+_OFFERED = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+_LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
+_SHORT_REQUEST = 4
+# Typed without a slash, only these run without confirmation.
+_SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
+# Letters that none of the supported languages uses.
+_FOREIGN_LETTERS = re.compile(r"\b[a-z]*[ãõåøæðþčšžřěůľťďňőűășțāēīūėįųļņğışđα-ωа-я]")
 
 
 class Wish(NamedTuple):
-    """What a command would be typed for; ``asks_first``: it changes something."""
+    """A command and its arguments; with ``asks_first`` the user must confirm it."""
 
     command: str
     about: str = ""
     asks_first: bool = False
 
+    @property
+    def line(self) -> str:
+        """The command line."""
+        return f"{self.command} {self.about}".strip()
+
+
+class Choice(NamedTuple):
+    """A command and its description; ``unmatched`` is a date with no meeting on it."""
+
+    wish: Wish
+    label: str
+    unmatched: str = ""
+
+
+class Recognition(NamedTuple):
+    """The intent of a request and its command, if it has one.
+
+    If the intent is ``UNCLEAR`` or ``OTHER_LANGUAGE``, the choices are the nearest ones.
+    """
+
+    intent: str
+    choices: Sequence[Choice] = ()
+
+    @property
+    def is_sure(self) -> bool:
+        """Whether the request was understood."""
+        return self.intent not in {UNCLEAR, OTHER_LANGUAGE}
+
 
 def wanted(text: str, commands: Commands) -> Sequence[Wish]:
     """Return what a message asks for: two if either may be meant, none if unclear."""
-    line = normalise_line(text)[:_LONGEST].strip(" .,;:!?¿¡")
-    typed = _typed(line, commands)
-    if typed := typed or _asking(line, commands):
-        return (typed,)
-    return _named(line, commands) or _said(line, commands)
+    recognition = recognise(text, commands)
+    wishes = tuple(choice.wish for choice in recognition.choices)
+    if recognition.is_sure or len(wishes) > 1:
+        return wishes
+    return tuple(wish._replace(asks_first=True) for wish in wishes)
 
 
-def _typed(line: str, commands: Commands) -> Wish | None:
+def recognise(
+    text: str, commands: Commands, context: Context | None = None
+) -> Recognition:
+    """Recognise a request; after a slash command, only that command's intents count."""
+    line = with_references(normalise_line(text[: _LONGEST * 4])[:_LONGEST].strip(" ¿¡"))
+    if typed := _typed_command(line.strip(" .,;:!?"), commands):
+        return Recognition(typed.line, [Choice(typed, f"Run {typed.line}")])
+    if line.startswith("/"):
+        command, _, line = line.partition(" ")
+        if command not in commands:
+            return Recognition(UNCLEAR)
+        commands = {command: commands[command]}
+    words = reading.words_of(line)
+    if not any(len(word) > 1 for word in words):
+        return Recognition(GREETING)
+    kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
+    predictions = reading.classify(words, lambda name: _fits(name, kinds, commands))
+    best = predictions[0]
+    if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
+        return Recognition(OTHER_LANGUAGE)
+    intent = INTENTS.get(best.intent)
+    is_likely = best.probability > _SURE[intent.effect if intent else Effect.READS]
+    if is_likely and _is_familiar(line, best):
+        choices = [_choice(best, line, context)] if intent else []
+        return Recognition(best.intent, choices)
+    nearest = (_choice(each, line, context) for each in predictions[:4] if _is_near(each))
+    distinct = {choice.wish: choice for choice in nearest}
+    return Recognition(UNCLEAR, list(distinct.values())[:2])
+
+
+def with_references(line: str) -> str:
+    """Write references in their usual form; "p7" is one only in a short request."""
+    dash = r"[-\u2010-\u2015]"
+    if re.fullmatch(r"\w \d+\W*", line):
+        dash = " "
+    elif len(line.split()) <= _SHORT_REQUEST:
+        dash += "?"
+    pattern = _LOOSE_REFERENCE.format(dash)
+    return re.sub(pattern, lambda m: f"{m[1].upper()}-{m[2]}", line, flags=re.IGNORECASE)
+
+
+def _typed_command(line: str, commands: Commands) -> Wish | None:
     """Read a command, with or without its slash: ``practice search diabetes``."""
     name, _, rest = line.partition(" ")
-    name, rest = name.lower().lstrip("/"), rest.strip()
+    has_slash, name, rest = name.startswith("/"), name.lower().lstrip("/"), rest.strip()
     if name == "help":
         name, rest = rest.lower().lstrip("/"), "help"
+    word, *arguments = rest.lower().split() or [""]
     for command in (f"/{name}", f"/{name.removesuffix('s')}"):
-        word = rest.lower().partition(" ")[0]
-        if command in commands and (word == "help" or word in commands[command]):
-            return Wish(command, rest) if word else None
+        if word and command in commands and word in {"help", *commands[command]}:
+            if has_slash or (word in _SAFE_WORDS and (word == "search" or not arguments[1:])):
+                return Wish(command, rest)
+            # "Meeting start time?" is a question, not a command.
+            if f"{command} {word}" not in INTENTS and not arguments[1:]:
+                return Wish(command, rest, asks_first=True)
     return None
 
 
-def _asking(line: str, commands: Commands) -> Wish | None:
-    """Read what all clusters are asked: the words behind them are the question."""
-    asked = _TO_CLUSTERS.fullmatch(line)
-    if asked is None or "ask" not in commands.get("/sig", ()):
-        return None
-    return Wish("/sig", f"ask {asked[1]}", asks_first=True)
+def _fits(name: str, kinds: frozenset[str], commands: Commands) -> bool:
+    if name not in INTENTS:
+        return not kinds or name in {UNCLEAR, OTHER_LANGUAGE}
+    command, word, *_ = (*name.removesuffix("…").split(), "")
+    return word in commands.get(command, ()) and _accepts(name, kinds)
 
 
-def _named(line: str, commands: Commands) -> Sequence[Wish]:
-    """Find the name of something: what about P-7? A-13 is done."""
-    alone = _ALONE.fullmatch(line)
-    for found in (alone,) if alone else _IN_SENTENCE.finditer(line):
-        command, name = _KINDS[found[1].upper()], f"{found[1].upper()}-{found[2]}"
-        words = commands.get(command, ())
-        if command == "/action" and "done" in words and not alone:
-            likely = guesses(line, lambda wish: wish.startswith("/action"))
-            if likely and likely[0].command == _DONE:
-                return (Wish(command, f"done {name}", asks_first=True),)
-        if "show" in words:
-            return (Wish(command, f"show {name}"),)
-    return ()
+@lru_cache(maxsize=4096)
+def _accepts(name: str, kinds: frozenset[str]) -> bool:
+    return INTENTS[name].accepts(kinds)
 
 
-def _said(line: str, commands: Commands) -> Sequence[Wish]:
-    """Read a sentence; behind a command only as one of what that command does."""
-    behind = ""
-    if line.startswith("/"):
-        behind, _, line = line.partition(" ")
-        if behind not in commands:
-            return ()
-
-    def is_known(wish: str) -> bool:
-        command, _, word = wish.removesuffix(GIVEN).partition(" ")
-        is_there = word.partition(" ")[0] in commands.get(command, ())
-        return wish == START or (
-            is_there and wish != _DONE and (not behind or behind == command)
-        )
-
-    found = [each for each in guesses(line, is_known) if each.sure > _HARDLY][:2]
-    if found and found[0].sure > _SURELY:
-        del found[1:]
-    return tuple(_wish(each.command, line) for each in found if each.command != START)
+def _is_foreign(line: str, words: Sequence[str]) -> bool:
+    """Whether a request seems to be in a language without training sentences."""
+    model = reading.model()
+    spoken = [word for word in words if word.isalpha() and len(word) > 1]
+    signs = sum(word in model.foreign for word in spoken)
+    signs += len(_FOREIGN_LETTERS.findall(line))
+    return bool(signs) and signs * 2 >= sum(word in model.vocabulary for word in spoken)
 
 
-def _wish(found: str, line: str) -> Wish:
-    command, _, word = found.removesuffix(GIVEN).partition(" ")
-    about = given(line) if found.endswith(GIVEN) else ""
-    if found == "/whitepaper export":
-        about = next(iter(_FORMAT.findall(line.lower())), "html")
-    elif found == "/meeting move" and (when := _TO.match(line)):
-        about = f"to {when[1]}"
-    return Wish(command, f"{word} {about}".strip(), asks_first=found in _CHANGES)
+def _is_familiar(line: str, best: Prediction) -> bool:
+    """Whether at least half of the words outside the free text are known ones."""
+    if best.intent in INTENTS and "{text}" in INTENTS[best.intent].line:
+        line = line.replace(reading.tag(line, best.intent, is_required=False), "", 1)
+    words = [word for word in reading.words_of(line) if len(word) > 1]
+    known = sum(word in reading.model().vocabulary for word in words)
+    return bool(words) and known * 2 >= len(words)
+
+
+def _is_near(prediction: Prediction) -> bool:
+    intent = INTENTS.get(prediction.intent)
+    return intent is not None and prediction.probability > _OFFERED[intent.effect]
+
+
+def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:
+    intent, slots = complete(INTENTS[prediction.intent], line.rstrip(" .!?"), context)
+    command, _, about = fill(intent.line, slots).partition(" ")
+    wish = Wish(command, about, asks_first=intent.effect is not Effect.READS)
+    return Choice(wish, fill(intent.label, slots), slots.get("unmatched", ""))

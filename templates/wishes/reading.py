@@ -1,8 +1,8 @@
-"""Recognises what a sentence asks for, from thousands of sentences that ask for it.
+"""The intent classifier and the tagger that finds the free-text slot of a request.
 
-``english.txt`` and the files beside it have them, each below the command that it stands
-for; what the command is given stands in brackets. ``make wishes`` weighs which words
-speak for which command and keeps that in ``learned.gz``.
+Both are linear models trained on the sentences in the ``.txt`` files beside this module.
+Each sentence is listed under its intent; square brackets mark the slot, and ``[]`` says
+that there is none. ``make wishes`` trains the models and writes ``learned.gz``.
 """
 
 import gzip
@@ -10,143 +10,170 @@ import hashlib
 import json
 import math
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from anyascii import anyascii
+from templates.wishes.slots import REFERENCE, URL, fold, word_class
 
 HERE = Path(__file__).parent
-LEARNED = HERE / "learned.gz"
-# What follows a command's name where it is given words of the sentence.
-GIVEN = " …"
-TOKEN = re.compile(r"@|[✅✔:?]|[^\W_]+")
-# Letters and numbers alone say nothing.
-_SPOKEN = re.compile(r"[^\W\d_]{2}")
-# I can't, I'm, who's: one word. L'ordre, d'accord: two.
-_SHORTENED = re.compile(r"['\u2019](?=(?:t|s|re|ll|ve|m|d)\b)", re.IGNORECASE)
-# One says it in three ways.
+MODEL_FILE = HERE / "learned.gz"
+TOKEN = re.compile(
+    rf"<@[^<>]*>|@\w+|{URL.pattern}|{REFERENCE.pattern}|[✅✔:?,]|\d+\.\d+"
+    r"|[^\W_]+(?:['\u2019](?:t|s|re|ll|ve|m|d)\b)?",
+    re.IGNORECASE,
+)
+UNKNOWN = "<unknown>"
+# Weights are stored as integers, in these parts of one.
+PRECISION = 10
 _CANNOT = re.compile(r"\bcan ?not\b", re.IGNORECASE)
-_NUMBER = "#"
-# So that nine of ten guesses are right that are called 90 % sure.
-_SCALE = 6.0
-# Longer words count with their beginning too: to share, shared, sharing.
 _STEM = 4
+# Fragments of a word cover inflection and typing mistakes, but there are many of them.
+_FRAGMENT_VALUE = 0.4
 
 
-class Guess(NamedTuple):
-    """A command that a sentence may stand for, and how sure that is, from 0 to 1."""
+class Model(NamedTuple):
+    """The trained weights; ``source`` is the hash of the training sentences.
 
-    command: str
-    sure: float
-
-
-class Place(NamedTuple):
-    """How much speaks for a word's being given to a command, or beside what is."""
-
-    inside: int
-    before: int
-    after: int
-
-
-# A word that no sentence has is what somebody is looking for.
-_UNHEARD = Place(inside=7, before=-23, after=-23)
-
-
-class Learned(NamedTuple):
-    """The commands, how much each word speaks for which, and where words stand.
-
-    ``source`` tells the sentences from which it was learned.
+    ``weights`` maps a feature to pairs of an intent's index and its weight.
+    ``vocabulary`` holds the words of the supported languages, ``foreign`` those seen
+    only in others, and ``frame_words`` those seen outside a slot.
     """
 
     source: str
-    commands: Sequence[str]
-    weights: Mapping[str, Sequence[tuple[int, int]]]
-    places: Mapping[str, Place]
+    intents: Sequence[str]
+    weights: Mapping[str, Sequence[Sequence[int]]]
+    span_weights: Mapping[str, int]
+    vocabulary: Collection[str]
+    foreign: Collection[str]
+    frame_words: Collection[str]
 
 
-def guesses(sentence: str, is_known: Callable[[str], bool]) -> list[Guess]:
-    """Return the commands that a sentence may stand for, the likeliest first.
+class Prediction(NamedTuple):
+    """An intent and its probability."""
 
-    ``is_known`` says which of them there are.
-    """
-    _, commands, weighed, _ = learned()
-    found = [weighed[each] for each in marks(sentence) if each in weighed]
-    if not found or not _SPOKEN.search(sentence):
-        return []
-    sums = dict.fromkeys(range(len(commands)), 0)
-    for weights in found:
-        for number, weight in weights:
-            sums[number] += weight
-    scale = math.sqrt(len(found)) * _SCALE
-    powers = {
-        commands[number]: math.exp(total / scale)
-        for number, total in sums.items()
-        if is_known(commands[number])
+    intent: str
+    probability: float
+
+
+class SpanFeatures(NamedTuple):
+    """A token's features as the first, as any and as the last token of a slot."""
+
+    first: Sequence[str]
+    inside: Sequence[str]
+    last: Sequence[str]
+
+
+def normalise(token: str) -> str:
+    """Fold case and accents; numbers, mentions, links and references become classes."""
+    if token.startswith(("@", "<@")):
+        return "@"
+    if URL.match(token):
+        return "<url>"
+    if REFERENCE.match(token):
+        return f"<{token[0].lower()}>"
+    if token[0].isdecimal():
+        return "#.#" if "." in token else "#"
+    return fold(token).replace("'", "") if token[0].isalnum() else token
+
+
+def words_of(sentence: str) -> list[str]:
+    """Return the normalised tokens of a sentence."""
+    tokens = TOKEN.finditer(_CANNOT.sub("can't", sentence))
+    return [normalise(token[0]) for token in tokens]
+
+
+def features(words: Sequence[str]) -> dict[str, float]:
+    """Return the classifier's features: words, stems, bigrams and word fragments."""
+    values: dict[str, float] = {}
+    for word in words:
+        padded = f"_{word}_"
+        for start in range(len(word) - 1 if len(word) > _STEM else 0):
+            values[f"~{padded[start : start + _STEM]}"] = _FRAGMENT_VALUE
+    stems = [word_class(word) or word[:_STEM] for word in words if word != ","]
+    bigrams = map(" ".join, pairwise(["^", *stems, "$"]))
+    return values | dict.fromkeys([*words, *(f"{s}*" for s in stems), *bigrams], 1.0)
+
+
+def classify(
+    words: Sequence[str], is_possible: Callable[[str], bool]
+) -> list[Prediction]:
+    """Return the possible intents, the likeliest first."""
+    trained, values = model(), features(words)
+    scores = [0] * len(trained.intents)
+    for feature in values:
+        for index, weight in trained.weights.get(feature, ()):
+            scores[index] += weight
+    # Unknown features count here too, so unfamiliar text lowers the confidence.
+    scale = math.hypot(*values.values()) * PRECISION
+    odds = {
+        intent: math.exp(score / scale)
+        for intent, score in zip(trained.intents, scores, strict=True)
+        if is_possible(intent)
     }
-    whole = sum(powers.values())
-    likely = sorted(powers, key=powers.__getitem__, reverse=True)
-    return [Guess(command, powers[command] / whole) for command in likely]
+    total = sum(odds.values())
+    ranked = sorted(odds, key=odds.__getitem__, reverse=True)
+    return [Prediction(intent, odds[intent] / total) for intent in ranked]
 
 
-def given(sentence: str) -> str:
-    """Return the words that a command is given, without those that lead to them."""
-    words = list(TOKEN.finditer(sentence))
-    known = learned().places
-    places = [known.get(plain(word[0]), _UNHEARD) for word in words]
-    best, found = -math.inf, ""
-    for begin in range(len(words)):
-        score = places[begin - 1].before if begin else 0
-        for end in range(begin, len(words)):
-            score += places[end].inside
-            closes = places[end + 1].after if end + 1 < len(words) else 0
-            if score + closes > best:
-                best = score + closes
-                found = sentence[words[begin].start() : words[end].end()]
-    return found
+def span_features(
+    tokens: Sequence[str], intent: str, frame_words: Collection[str]
+) -> list[SpanFeatures]:
+    """Return the tagger's features of each token, in general and for this intent."""
+    plain = map(normalise, tokens)
+    known = [word_class(w) or (w if w in frame_words else UNKNOWN) for w in plain]
+    padded, rows = ["^", "^", *known, "$", "$"], []
+    for index, token in enumerate(tokens):
+        earlier, before, word, after, later = padded[index : index + 5]
+        case = f"{token[0].isupper()} {before == '^'}"
+        groups = (
+            (f"b {before}", f"bb {earlier} {before}", f"f {word}", f"fc {case}"),
+            (f"i {word}", f"ii {before} {word}", f"ic {case}"),
+            (f"a {after}", f"aa {after} {later}", f"l {word}", f"la {word} {after}"),
+        )
+        both = ([*group, *(f"{intent} {name}" for name in group)] for group in groups)
+        rows.append(SpanFeatures(*both))
+    return rows
 
 
-def marks(sentence: str) -> set[str]:
-    """Return what tells sentences apart: words, their beginnings, and neighbours."""
-    shortened = _SHORTENED.sub("", _CANNOT.sub("can't", sentence))
-    words = [plain(each) for each in TOKEN.findall(shortened)]
-    stems = ["^", *(word[:_STEM] for word in words), "$"]
-    pairs = {f"{one} {following}" for one, following in pairwise(stems)}
-    return {
-        *words,
-        *(f"{word[:_STEM]}*" for word in words if len(word) > _STEM),
-    } | pairs
+def best_span(
+    rows: Sequence[SpanFeatures], weights: Mapping[str, int], *, is_required: bool
+) -> range:
+    """Return the tokens of the best slot; an optional one needs a positive score."""
+    best, span = -math.inf if is_required else 0, range(0)
+    running, start = -math.inf, 0
+    for index, row in enumerate(rows):
+        first, inside, last = (sum(weights.get(n, 0) for n in group) for group in row)
+        if first > running:
+            running, start = first, index
+        running += inside
+        if running + last > best:
+            best, span = running + last, range(start, index + 1)
+    return span
 
 
-def plain(word: str) -> str:
-    """Return a word without accents and capitals; all numbers are alike."""
-    if word.isdecimal():
-        return _NUMBER
-    return anyascii(word).lower() if word[0].isalnum() else word
+def tag(sentence: str, intent: str, *, is_required: bool) -> str:
+    """Return the free-text slot of a request as it was written; empty if it has none."""
+    trained, tokens = model(), list(TOKEN.finditer(sentence))
+    rows = span_features([token[0] for token in tokens], intent, trained.frame_words)
+    span = best_span(rows, trained.span_weights, is_required=is_required)
+    if not span:
+        return ""
+    return sentence[tokens[span[0]].start() : tokens[span[-1]].end()].strip(" ,:")
 
 
-def source() -> str:
-    """Return what changes with any of the sentences."""
+def source_hash() -> str:
+    """Return the hash of the training sentences."""
     texts = (path.read_bytes() for path in sorted(HERE.glob("*.txt")))
     return hashlib.sha256(b"".join(texts)).hexdigest()
 
 
-def written(known: Learned) -> bytes:
-    """Return what ``make wishes`` keeps."""
-    return gzip.compress(json.dumps(known, ensure_ascii=False).encode(), mtime=0)
-
-
 @cache
-def learned() -> Learned:
-    """Return what was learned; it is read once."""
-    source, commands, weights, places = json.loads(
-        gzip.decompress(LEARNED.read_bytes())
+def model() -> Model:
+    """Load the trained model, once."""
+    source, intents, weights, span_weights, *word_lists = json.loads(
+        gzip.decompress(MODEL_FILE.read_bytes())
     )
-    return Learned(
-        source=source,
-        commands=commands,
-        weights=weights,
-        places={word: Place(*place) for word, place in places.items()},
-    )
+    return Model(source, intents, weights, span_weights, *map(frozenset, word_lists))
