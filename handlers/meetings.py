@@ -6,7 +6,8 @@ from dataclasses import replace
 from slack_sdk.models.views import View
 
 from bot.domain.dates.clocks import day_and_time
-from bot.domain.meetings.schedules import Scope, typed_of_meeting, typed_of_rule
+from bot.domain.meetings.prefill import read_schedule
+from bot.domain.meetings.schedules import REASON_LIMIT, Scope, typed_of_meeting, typed_of_rule
 from bot.domain.meetings.views import Changed, Versions, Which
 from bot.domain.references import Kind, label
 from bot.domain.registers.typed import Values
@@ -91,7 +92,7 @@ def _show(ask: Ask, text: str) -> None:
 def _schedule(ask: Ask, text: str) -> None:
     blank, nonce = ask.read(scheduling.blank), ask.new().nonce
     day, zone = today(ask.deps.clock, ask.who.sig), str(blank["zone"])
-    typed = {**blank, **day_and_time(text, today=day, near=day, zone=zone)}
+    typed = {**blank, **read_schedule(text, today=day, zone=zone)}
     ask.open(form.schedule(Form(sig_id=ask.who.sig.id, nonce=nonce, typed=typed)))
 
 
@@ -182,8 +183,10 @@ def _save_link(ask: Ask, number: int, typed: Values) -> Post:
 
 
 def _cancel(ask: Ask, text: str) -> None:
-    editable = ask.read(changing.editable, text=text)
-    ask.open(form.call_off(_about(ask, editable), editable, reader=ask.zone))
+    name, _, reason = f" {text}".partition(" because ")
+    editable = ask.read(changing.editable, text=name.strip())
+    about = replace(_about(ask, editable), typed={"reason": reason[:REASON_LIMIT]})
+    ask.open(form.call_off(about, editable, reader=ask.zone))
 
 
 def _take_cancel(ask: Ask) -> Post | View:

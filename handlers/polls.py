@@ -1,12 +1,15 @@
 """`/meeting poll`: create a date poll, vote in it and pick the date."""
 
 from dataclasses import replace
+from datetime import date, timedelta
 
 from slack_sdk.models.views import View
 
+from bot.domain.dates.clocks import day_and_time
 from bot.domain.polls import Poll
 from bot.domain.polls.drafting import Draft
 from bot.services import polls
+from bot.services.callers import today
 from bot.services.work import UseCase
 from handlers.asking import Ask, Asking
 from templates import pages
@@ -35,17 +38,31 @@ def register(on: Asking) -> None:
 
 
 def _typed(ask: Ask, text: str) -> None:
-    match text.lower():
-        case "" | "new":
-            draft, nonce = ask.read(polls.blank), ask.new().nonce
+    match text.lower().split():
+        case [] | ["new", *_]:
+            draft, nonce = _blank(ask, text.partition(" ")[2]), ask.new().nonce
             about = Form(
                 sig_id=ask.who.sig.id, nonce=nonce, generation=draft.generation
             )
             ask.open(form.short(about, draft))
-        case "list":
+        case ["list"]:
             ask.tell(cards.listing(ask.read(polls.listed), sig_id=ask.who.sig.id))
         case _:
             ask.tell(cards.card(ask.read(polls.numbered, text=text)))
+
+
+def _blank(ask: Ask, first_day: str) -> Draft:
+    """Return a new poll's defaults, with suggestions from ``first_day`` if it is later."""
+    draft, now = ask.read(polls.blank), today(ask.deps.clock, ask.who.sig)
+    day = day_and_time(first_day, today=now, near=now).get("day", "")
+    deadline = str(draft.values["deadline_day"])
+    if day <= deadline:
+        return draft
+    # Suggestions start on the day after the deadline.
+    values = {k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))}
+    values["deadline_day"] = str(date.fromisoformat(day) - timedelta(days=1))
+    later = ask.read(polls.suggest, values=values, shown=draft.shown)
+    return replace(later, values={**later.values, "deadline_day": deadline})
 
 
 def _turn(ask: Ask) -> None:

@@ -9,6 +9,7 @@ from templates import rsvps as views
 from templates.messages import Post
 
 COMMAND = "/meeting"
+_REPLIES = {**{each.value: each for each in Rsvp}, "substitute": Rsvp.REPRESENTED}
 
 
 def register(on: Asking) -> None:
@@ -20,18 +21,24 @@ def register(on: Asking) -> None:
 
 
 def _typed(ask: Ask, text: str) -> None:
-    ask.tell(views.shown(ask.read(rsvps.shown, text=text)))
+    """Show the replies to an invitation, or save the one that ends the command."""
+    name, _, word = text.rpartition(" ")
+    if reply := _REPLIES.get(word.lower()):
+        _reply(ask, reply, ask.read(rsvps.shown, text=name).meeting.id)
+    else:
+        ask.tell(views.shown(ask.read(rsvps.shown, text=text)))
 
 
 def _remind(ask: Ask, text: str) -> None:
-    name = (
-        text if any(map(str.isdigit, text)) else ""
-    )  # ignore text such as "the others"
+    name = text if any(map(str.isdigit, text)) else ""  # not "the others"
     ask.tell(views.reminded(ask.save(rsvps.remind, text=name)))
 
 
 def _answer(ask: Ask) -> None:
-    reply, meeting_id = views.ANSWERS[ask.pressed], int(ask.value)
+    _reply(ask, views.ANSWERS[ask.pressed], int(ask.value))
+
+
+def _reply(ask: Ask, reply: Rsvp, meeting_id: int) -> None:
     if reply is Rsvp.REPRESENTED:
         view = ask.read(rsvps.answerable, meeting_id=meeting_id)
         ask.open(views.who(ask.new(meeting_id), view))

@@ -2,7 +2,7 @@
 
 The classifier is a softmax regression and the tagger an averaged perceptron. A language
 model wrote and labelled the training sentences in ``templates/wishes/``. Training takes
-about a minute and is deterministic.
+two minutes and is deterministic.
 """
 
 import gzip
@@ -19,9 +19,9 @@ from templates.wishes.catalogue import INTENTS, OTHER_LANGUAGE
 from templates.wishes.reading import TOKEN, Model, features, words_of
 
 EPOCHS = 8
-STEP = 1.6
+STEP = 2.2
 DROPOUT = 0.2
-SMALLEST_WEIGHT = 4
+SMALLEST_WEIGHT = 5
 SMALLEST_ERROR = 0.005
 
 
@@ -102,7 +102,7 @@ def train_classifier(data, intents, rng):
 
 def _rounded(weights):
     for name, row in sorted(weights.items()):
-        scaled = (round(weight * reading.PRECISION * (1 - DROPOUT) ** 0.5) for weight in row)
+        scaled = (round(weight * reading.PRECISION) for weight in row)
         if kept := [pair for pair in enumerate(scaled) if abs(pair[1]) >= SMALLEST_WEIGHT]:
             yield name, kept
 

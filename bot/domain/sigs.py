@@ -201,6 +201,11 @@ class Person:
     notice_version: str | None = None
     notice_seen_at: datetime | None = None
     is_reminded: bool = True
+    paused_until: date | None = None
+
+    def is_paused(self, day: date) -> bool:
+        """Whether they have paused their reminders on this day; the last is included."""
+        return self.paused_until is not None and day <= self.paused_until
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -95,7 +95,8 @@ def for_message(db: Database, message: Message, *, now: datetime) -> Letter | No
 def _wanted(work: Asked, box: Mailbox) -> Iterator[Message]:
     if not box.agreed_at or is_over(box.member.place, work.today):
         return
-    is_reminded = box.member.person.is_reminded
+    person = box.member.person
+    is_reminded = person.is_reminded and not person.is_paused(work.today)
     for matter in _open(work, box):
         is_soon = is_reminded and matter.until - work.now < _SOON
         yield _message(work, box, matter, "last" if is_soon else "first")

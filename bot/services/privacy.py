@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from bot.domain.clock import Clock
-from bot.domain.errors import NotFoundError
+from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.mailboxes import Purpose
 from bot.domain.members import require_chair_left
 from bot.domain.outbox import REMINDERS, Message, MessageKind
@@ -36,6 +36,10 @@ from storage.whitepaper import editions
 
 _NOTHING = "This group hasn't stored any data about {}."
 
+# What a pause suppresses; Home still shows all of it.
+_PAUSABLE = REMINDERS | {MessageKind.CALL_ASKED, MessageKind.ACTIONS_ASSIGNED}
+_LONGEST_PAUSE = timedelta(days=366)
+
 
 def uses() -> Mapping[Use, Sequence[str]]:
     """Return the kinds of personal data that may be stored, by purpose."""
@@ -60,12 +64,31 @@ def subject(db: Database, origin: Origin) -> Caller:
 
 
 def is_unwanted(db: Database, message: Message) -> bool:
-    """Return whether a message is a reminder for someone who has opted out."""
-    if message.kind not in REMINDERS:
+    """Return whether a message is a reminder for someone who has opted out or paused."""
+    if message.kind not in _PAUSABLE:
         return False
     with db.read() as session:
         readers = members.in_group(session, message.sig_id, user_id=message.recipient)
-    return any(not each.is_reminded for each in readers)
+        sig = sigs.get(session, message.sig_id)
+    return any(
+        (message.kind in REMINDERS and not each.is_reminded)
+        or each.is_paused(message.due_at.astimezone(sig.clock_of(each.zone)).date())
+        for each in readers
+    )
+
+
+@saves(None)
+def set_reminders(
+    work: Asked, *, enabled: bool, paused_until: date | None = None
+) -> Person:
+    """Turn the caller's reminders on or off, or pause them, in all of their groups."""
+    if paused_until and not work.today <= paused_until <= work.today + _LONGEST_PAUSE:
+        raise InvalidInputError({"day": "Please choose a day within the next year."})
+    person = members.person(work.session, work.caller.person.id)
+    # Pausing never turns on reminders that were off.
+    is_reminded = person.is_reminded if paused_until else enabled
+    changed = replace(person, is_reminded=is_reminded, paused_until=paused_until)
+    return members.save_person(work.session, changed)
 
 
 @reads(None, after_access=True)

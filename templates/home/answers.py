@@ -1,20 +1,21 @@
-"""What the bot says to whoever speaks to it, and which group a shortcut is for."""
+"""Replies to requests in plain words, and the question of which group is meant."""
 
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import Block
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.sigs import Sig
+from bot.domain.text import MENTION, decode_slack
 from templates import forms
 from templates import help as helps
 from templates.home import buttons
 from templates.home.buttons import first_steps
 from templates.messages import Post, button, paragraph
 from templates.text import cut, mrkdwn, plain
-from templates.wishes import Wish
+from templates.wishes import Choice, Recognition, Wish, catalogue
 
 WHICH = "home_which_group"
 IN_GROUP = "home_in_group"
@@ -22,75 +23,42 @@ _NAME = 75
 _MOST = 100
 _MOST_BUTTONS = 20
 _ASKED = 200
+# Slack allows 2,000 characters in a button's value.
+_VALUE = 1900
 NOWHERE = paragraph(
-    "Hello! I help groups with their meetings, actions and practices, and I do not "
-    "know yet which group is yours. Go to its channel and type any command there, for "
-    "example `/practice list`. You do not know the channel? Ask the person who told "
-    "you of the group. There is no group yet? An admin of this workspace makes one "
-    "with `/sig setup`."
+    "Hello! I help groups with their meetings, action items and practices, but I don't "
+    "know which group is yours yet. Go to its channel and type any command there, such "
+    "as `/practice list`. If you don't know the channel, ask the person who invited "
+    "you. If there's no group yet, a workspace admin can create one with `/sig setup`."
 )
-# What people are asked who wrote in their own words, by the command that does it.
-_WISHES: Mapping[str, str] = {
-    "/meeting next": "Show the next meeting",
-    "/meeting list past": "Show the meetings that were",
-    "/meeting list": "Show the meetings to come",
-    "/meeting agenda ": "Propose {} for the agenda",
-    "/meeting agenda": "Show the agenda",
-    "/meeting rsvp": "Say whether you come",
-    "/meeting minutes": "Show the minutes",
-    "/meeting poll list": "Show the polls",
-    "/meeting poll": "Ask the group for a date",
-    "/meeting schedule": "Plan a meeting",
-    "/meeting remind": "Remind the clusters that have not answered the invitation",
-    "/meeting move to": "Move the next meeting to {}",
-    "/meeting move": "Move a meeting",
-    "/meeting cancel": "Call a meeting off",
-    "/meeting calendar": "Have the meetings in your calendar",
-    "/meeting start": "Begin the meeting now",
-    "/meeting end": "End the meeting now",
-    "/action mine": "Show what you have to do",
-    "/action list": "Show what everybody has to do",
-    "/action done": "Say that {} is done",
-    "/action": "Write down {} as something to do",
-    "/practice new": "Share a practice",
-    "/practice list": "Show all practices",
-    "/practice mine": "Show your practices",
-    "/practice search": "Look for {} in the practices",
-    "/practice review": "Show what waits for your review",
-    "/decision list": "Show the decisions",
-    "/decision": "Record {} as a decision",
-    "/sig members": "Show who is in the group",
-    "/sig clusters": "Show the clusters",
-    "/sig themes": "Show what the group works on",
-    "/sig networks": "Show other networks",
-    "/sig funding": "Show funding schemes",
-    "/sig ask ": "Ask all clusters: {}",
-    "/sig status": "Show how the group is doing",
-    "/sig report": "Show the figures of the year",
-    "/sig offer list": "Show what others look for or offer",
-    "/sig offer": "Say what your cluster looks for or offers",
-    "/whitepaper status": "Show how far the paper is",
-    "/sig privacy": "Show what happens with your data",
-    "/sig mail": "Take part by e-mail",
-    "/whitepaper draft booklet": "Make the booklet of practices",
-    "/whitepaper draft position": "Make the position paper",
-    "/whitepaper draft": "Assemble the paper from what is there",
-    "/whitepaper outline": "Show the sections of the paper",
-    "/whitepaper edit": "Write a section of the paper",
-    "/whitepaper export": "Get the paper as a file",
-    "/whitepaper comments": "Show what was said about the paper",
-    "/whitepaper recommendations": "Show the recommendations",
-    "/whitepaper recommend": "Propose a recommendation",
-}
 _WELCOME = (
     "*Welcome to {}!* I look after the group's meetings, action items, practices and "
-    "white paper. Press *Start* to join; there is just one question."
+    "white paper. Click *Start* to join; there's just one question."
 )
-_COMES_IN = "Hello! This is about *{}*. {}"
-_HELLO = (
-    "I look after *{}*. Write me *next meeting*, *my actions*, *practices* or a name "
-    "such as *P-7*, *M-4* or *A-13*; or press a button."
+_EXAMPLES = (
+    "Ask me in your own words, such as “When is the next meeting?” or “What did we "
+    "decide about the licence?”, or give me a number such as *P-7*."
 )
+_ABOUT = (
+    "I'm Convenor, the assistant for *{}*. I schedule meetings and keep their agendas "
+    "and minutes, track decisions and action items, collect your best practices and "
+    "turn them into the group's white paper."
+)
+_COURTESIES = {
+    catalogue.THANKS: "You're welcome!",
+    catalogue.GOODBYE: "I'm here whenever you need me.",
+}
+_NOT_UNDERSTOOD = {
+    catalogue.OFF_TOPIC: (
+        "Sorry, I can't help with that. I only know about the group's meetings, action "
+        "items, practices and white paper."
+    ),
+    catalogue.OTHER_LANGUAGE: (
+        "Sorry, I didn't understand that. Could you write it in English, French, "
+        "German, Spanish, Italian, Dutch or Polish?"
+    ),
+    catalogue.UNCLEAR: "I'm not sure what you mean.",
+}
 _MOST_ASKED = {
     buttons.MEETING: "Next meeting",
     buttons.ACTIONS: "My actions",
@@ -101,82 +69,111 @@ _MOST_ASKED = {
 
 
 def hello(sig: Sig, *, with_commands: bool = False) -> Post:
-    """Say what one can ask for, with buttons for what is asked most."""
-    text = _HELLO.format(mrkdwn(sig.name))
-    found = [buttons.button(name, each, sig.id) for each, name in _MOST_ASKED.items()]
+    """Say what users can ask, with buttons for the commonest requests."""
+    text = f"I look after *{mrkdwn(sig.name)}*. {_EXAMPLES}"
     if not with_commands:
-        every = buttons.button("All commands", buttons.HELP, sig.id)
-        return paragraph(text, *found, every)
-    lines = ["*All commands*, with examples when you add `help`:"]
+        return _with_shortcuts(sig, text)
+    lines = ["*All commands* (add `help` for examples):"]
     for command in helps.COMMANDS:
         words = ", ".join(helps.subcommands(command))
         lines.append(f"• `{command}`: {cut(words, _ASKED)}")
-    return Post.of(text, found, "\n".join(lines))
+    return Post.of(text, _shortcuts(sig), "\n".join(lines))
 
 
-def understood(sig: Sig, wishes: Sequence[Wish]) -> Post:
-    """Ask before something is done that was asked for in somebody's own words."""
-    first, *others = wishes
-    text = "What do you mean?" if others else f"{_asked(first)}?"
+def _shortcuts(sig: Sig) -> list[ButtonElement]:
+    return [buttons.button(name, each, sig.id) for each, name in _MOST_ASKED.items()]
+
+
+def _with_shortcuts(sig: Sig, text: str) -> Post:
+    every = buttons.button("All commands", buttons.HELP, sig.id)
+    return paragraph(text, *_shortcuts(sig), every)
+
+
+def small_talk(sig: Sig, intent: str) -> Post:
+    """Reply to thanks or a goodbye, or say what the bot is for."""
+    if intent in _COURTESIES:
+        return paragraph(_COURTESIES[intent])
+    return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
+
+
+def confirmation(sig: Sig, choice: Choice) -> Post:
+    """Ask before a request in plain words changes anything."""
+    # Mentions are kept, so that Slack shows the person's name.
+    parts = MENTION.split(choice.label)
+    mentions = [*(f"<@{user}>" for user in parts[1::3]), ""]
+    texts = (mrkdwn(decode_slack(part)) for part in parts[::3])
+    question = "".join(map("".join, zip(texts, mentions, strict=True)))
+    if choice.unmatched:
+        question = f"I can't find a meeting for “{choice.unmatched}”. {question}"
+    return paragraph(
+        f"{question}?",
+        _choice_button(sig, "Yes", buttons.WISHES[0], choice),
+        buttons.button("Something else", buttons.MORE, sig.id),
+    )
+
+
+def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> Post:
+    """Offer the nearest choices, followed by the results of searching for the words."""
+    text = _NOT_UNDERSTOOD[recognition.intent]
     ways = [
-        buttons.button(
-            cut(_asked(wish), _NAME) if others else "Yes",
-            action_id,
-            sig.id,
-            about=f"{wish.command} {wish.about}",
-        )
-        for wish, action_id in zip(wishes, buttons.WISHES, strict=False)
+        _choice_button(sig, cut(decode_slack(choice.label), _NAME), action_id, choice)
+        for choice, action_id in zip(recognition.choices, buttons.WISHES, strict=False)
     ]
+    if ways:
+        text += " Is it one of these?" if ways[1:] else " Is it this?"
+    ways = ways or _shortcuts(sig)[:2]
     ways.append(buttons.button("Something else", buttons.MORE, sig.id))
-    return paragraph(mrkdwn(text), *ways)
+    if results is None:
+        return paragraph(text, *ways)
+    return Post.of(text, ways, results.blocks, text=f"{text}\n{results.text}")
 
 
-def _asked(wish: Wish) -> str:
-    command = f"{wish.command} {wish.about}"
-    start = next(each for each in _WISHES if command.startswith(each))
-    about = cut(command.removeprefix(start).strip(), _ASKED)
-    return _WISHES[start].format(f"“{about}”" if about else "it")
+def _choice_button(sig: Sig, text: str, action_id: str, choice: Choice) -> ButtonElement:
+    line = choice.wish.line
+    while len(json.dumps(line)) > _VALUE:
+        line = line[:-1]
+    return buttons.button(text, action_id, sig.id, about=line)
 
 
 def welcome(sig: Sig) -> Post:
-    """Greet somebody who came into the channel of a group: no reminder follows."""
+    """Greet someone who has joined the group's channel; no reminder follows."""
     return paragraph(_WELCOME.format(mrkdwn(sig.name)), buttons.start(sig.id))
 
 
 def come_in(sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None) -> Post:
-    """Ask somebody to come into the group; what they asked for is shown then."""
-    text = _COMES_IN.format(mrkdwn(sig.name), first_steps(asks_cluster=asks_cluster))
-    asked = f"{asks.command} {asks.about}" if asks else ""
-    return paragraph(text, buttons.start(sig.id, asked))
+    """Invite someone to join the group; their request is answered afterwards."""
+    steps = first_steps(asks_cluster=asks_cluster)
+    text = f"Hello! I look after *{mrkdwn(sig.name)}*. {steps}"
+    return paragraph(text, buttons.start(sig.id, asks.line if asks else ""))
 
 
 def which(groups: Sequence[Sig], asked: str) -> Post:
-    """Ask which group somebody means who wrote to the bot."""
+    """Ask which of their groups a message is about."""
     ways = []
     for at, sig in enumerate(groups[:_MOST_BUTTONS]):
         value = json.dumps({"g": sig.id, "a": cut(asked, _ASKED)})
         ways.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{at}", value))
-    return paragraph("You are in several groups. Which one do you mean?", *ways)
+    return paragraph("You're in several groups. Which one do you mean?", *ways)
 
 
 def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
-    """Ask which group a shortcut is for; the shortcut travels along."""
+    """Ask which group a shortcut is for; the modal remembers the shortcut."""
     return asking_group(WHICH, {"s": callback_id}, groups[:_MOST])
 
 
 def asking_group(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:
-    """Return a form that asks for one of somebody's groups, and remembers ``meta``."""
+    """Return a modal that asks for one of the user's groups and stores ``meta``."""
     asks = group_menu(groups)
-    return forms.modal(form, meta, asks, title="Which group?", submit="Go on")
+    return forms.modal(form, meta, asks, title="Which group?", submit="Continue")
 
 
 def group_menu(groups: Sequence[Sig]) -> Block:
-    """Return the menu of somebody's groups."""
+    """Return the menu of the user's groups."""
     names, asks = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
     return forms.menu("group", asks, names, None, placeholder=None, required=True)
 
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:
-    """Read the group that was chosen, and the shortcut it is for."""
+    """Return the selected group's id and the shortcut's callback id."""
     chosen = int(forms.read_typed(view).get("group") or 0)
     return chosen, str(forms.unpacked(view).get("s") or "")

@@ -19,7 +19,7 @@ from templates.wishes.context import Context, complete
 from templates.wishes.reading import Prediction
 from templates.wishes.slots import REFERENCE
 
-__all__ = ["Choice", "Commands", "Recognition", "Wish", "recognise", "wanted"]
+__all__ = ["Choice", "Commands", "Recognition", "Wish", "recognise", "wanted", "with_references"]
 
 # The subcommands of each slash command; an intent without one is never recognised.
 Commands = Mapping[str, Collection[str]]

@@ -37,7 +37,8 @@ class Intent(NamedTuple):
         """Whether it fits a request that refers to these kinds of record."""
         required = set(re.findall(r"\{([A-Z])\}", _OPTIONAL.sub("", self.line)))
         is_used = not kinds or any(f"{{{kind}}}" in self.line for kind in kinds)
-        return required <= kinds and (is_used or self.needs_text)
+        may_quote = self.needs_text and self.effect is not Effect.READS
+        return required <= kinds and (is_used or may_quote)
 
 
 # Small talk, and requests that no command answers.

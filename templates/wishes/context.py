@@ -16,6 +16,8 @@ Slots = dict[str, str]
 _ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance")
 # In these a date does not say which meeting is meant.
 _UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
+# The reason for these runs to the end of the request.
+_WITH_REASON = ("/meeting cancel", "/action cancel", "/action block")
 # With a topic, these lists become a search in this source.
 _SEARCHES = {
     "/decision list": "decisions",
@@ -67,6 +69,9 @@ def complete(intent: Intent, line: str, context: Context | None) -> tuple[Intent
     values = {reference[0]: reference for reference in reversed(references)}
     if re.search("text|section|clusters", intent.line) or intent.name in _SEARCHES:
         values["text"] = reading.tag(line, intent.name, is_required=intent.needs_text)
+    if intent.name in _WITH_REASON and values["text"]:
+        rest = line[line.rindex(values["text"]) :]
+        values["text"] = rest if not slots.REFERENCE.search(rest) else values["text"]
     # A date inside the free text belongs to that text.
     english = slots.in_english(line.replace(values.get("text") or "\0", " _ "))
     values |= _simple_slots(intent, line, values.get("text", ""))
@@ -76,7 +81,7 @@ def complete(intent: Intent, line: str, context: Context | None) -> tuple[Intent
     if "{cluster}" in intent.line:
         values["cluster"] = _cluster(line, context) or values.get("text", "")
     if intent.name == "/decision supersede" and len(references) > 1:
-        order = -1 if slots.keyword("reversed", line) else 1
+        order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         values["D"], values["successor"] = references[:2][::order]
     return INTENTS[_narrowed(intent, values)], values
 
@@ -145,9 +150,7 @@ def _time_slots(
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
         times["since"] = _day(phrases[:1], context)
     elif context and intent.name == "/sig recap":
-        today = context.today
-        named = slots.resolve(phrases[0], today, is_past=True) if phrases else None
-        since = named or (today - duration if duration else None)
+        since = slots.find_day(english, context.today, is_past=True)
         times["since"] = _long(since) if since else ""
     elif context and re.search(r"\blast year", english):
         times["year"] = str(context.today.year - 1)

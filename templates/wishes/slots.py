@@ -160,7 +160,7 @@ earlier: earlier forward sooner fruher vorzieh* vorverleg* plus_tot avance* adel
 earlier : antes anticip* prima eerder vervroeg* wczesniej
 """),
     "reversed": _table("""
-reversed: replaces supersedes overrides place_of ersetzt_d remplace sustituye reemplaza
+reversed: replaces supersedes overrides place_of ersetzt remplace sustituye reemplaza
 reversed : sostituisce vervangt zastepuje
 """),
 }
@@ -294,6 +294,15 @@ def resolve(phrase: str, today: date, *, is_past: bool = False) -> date | None:
         case dates.Past(day=day, instead=next_year):
             return next_year or day
     return None
+
+
+def find_day(text: str, today: date, *, is_past: bool = False) -> date | None:
+    """Return the day that a text names, or that a duration in it leads to."""
+    english = in_english(text)
+    if phrases := find_dates(english):
+        return resolve(phrases[-1][0], today, is_past=is_past)
+    duration = find_duration(english)
+    return today + duration * (-1 if is_past else 1) if duration else None
 
 
 def describes(phrase: str, day: date, today: date) -> bool:
