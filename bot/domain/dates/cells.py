@@ -12,16 +12,26 @@ from anyascii import anyascii
 
 from bot.domain.dates.days import Impossible, day_of
 from bot.domain.dates.forms import values
+from bot.domain.dates.tokens import TokenKind, encode, grammar, kind_set
 from bot.domain.dates.words import taken_apart
 
 _ISO = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)
-_MONTH = re.compile("[ctigp]*M[gp,-]*[yns]")
-_SURE_MONTH = re.compile("^M(-n|s)$")  # Mar-21, as spreadsheets write it; March '21
-# With a weekday in front, or the midnight that spreadsheets write behind.
-_OTHER = re.compile(
-    "[ctigp]*(y|my|ym|([Wwv],?)?(ymn|nm[ys]|kq[ys]|[no][gp,-]*M[gp,-]*[ys]"
-    "|M[gp,-]*[no][gp,-]*[ys])h?)"
+_MONTH = grammar(
+    "[FROM ON WITHIN THE OF]* MONTH [THE OF COMMA DASH]* [YEAR NUMBER SHORT_YEAR]"
 )
+# Mar-21, as spreadsheets write it; March '21
+_SURE_MONTH = grammar("^ MONTH (DASH NUMBER | SHORT_YEAR)$")
+# With a weekday in front, or the midnight that spreadsheets write behind.
+_OTHER = grammar(
+    "[FROM ON WITHIN THE OF]* (YEAR | MONTH_NUMBER YEAR | YEAR MONTH_NUMBER | "
+    "([WEEKDAY SHORT_WEEKDAY WEEKDAY_LETTERS] COMMA?)? (YEAR MONTH_NUMBER "
+    "NUMBER | NUMBER MONTH_NUMBER [YEAR SHORT_YEAR] | SLASH_FIRST "
+    "SLASH_SECOND [YEAR SHORT_YEAR] | [NUMBER ORDINAL] [THE OF COMMA DASH]* "
+    "MONTH [THE OF COMMA DASH]* [YEAR SHORT_YEAR] | MONTH [THE OF COMMA "
+    "DASH]* [NUMBER ORDINAL] [THE OF COMMA DASH]* [YEAR SHORT_YEAR]) TIME?)"
+)
+_NOT_A_DATE = kind_set("OTHER NOT_BEFORE AFTER BEFORE QUALIFIER NEGATION OR")
+_WEEKDAYS = kind_set("WEEKDAY SHORT_WEEKDAY")
 _EXAMPLES = "Write a date like 2021, 2021-03 or 2021-03-15."
 _CENTURY = 2000
 _LAST = 2030  # as spreadsheets count: 29 is 2029, 30 is 1930
@@ -51,18 +61,21 @@ def partial(typed: str) -> str:
     if first_day(typed):
         return typed
     tokens, shown = taken_apart(typed), f"“{typed[:_SHOWN]}”"
-    kinds = "".join(token.kind for token in tokens)
+    kinds = encode(tokens)
     is_month = _MONTH.fullmatch(kinds)
     if not is_month and not _OTHER.fullmatch(kinds):
         raise ValueError(f"I do not know the date {shown}. {_EXAMPLES}")
     said = values(tokens)
-    is_short = "y" not in kinds
-    year = said.get("y", said.get("n", 0) + _CENTURY)
+    is_short = all(token.kind is not TokenKind.YEAR for token in tokens)
+    year = said.get("year", said.get("number", 0) + _CENTURY)
     year -= 100 * (is_short and year >= _LAST)
-    day = None if is_month else said.get("n")
-    pairs = [(day, said.get("M"))]
-    if "k" in said:
-        pairs = [(said["k"], said["q"]), (said["q"], said["k"])]
+    day = None if is_month else said.get("number")
+    pairs = [(day, said.get("month"))]
+    if "slash_first" in said:
+        pairs = [
+            (said["slash_first"], said["slash_second"]),
+            (said["slash_second"], said["slash_first"]),
+        ]
     days = [day_of(year, _or_first(m), _or_first(d)) for d, m in pairs]
     length = 10 if pairs[0][0] is not None else 7 if pairs[0][1] else 4
     found = sorted({f"{each}"[:length] for each in days if isinstance(each, date)})
@@ -198,11 +211,16 @@ def has_more(text: str) -> bool:
     """Whether a text has words that are no part of a date: "tbc", "not before"."""
     text = re.sub(r"[^\W\d]+", _in_english, without_dates(text))
     return any(
-        each.kind in "xNabCJR" and any(map(str.isalpha, text[each.start : each.end]))
+        each.kind in _NOT_A_DATE and any(map(str.isalpha, text[each.start : each.end]))
         for each in taken_apart(text)
     )
 
 
+def weekday_in(text: str) -> int | None:
+    """Return the first weekday that a text names, with Monday as 0."""
+    return next((e.value for e in taken_apart(text) if e.kind in _WEEKDAYS), None)
+
+
 def _is_month(word: str) -> bool:
     tokens = taken_apart(re.sub(r"[^\W\d]+", _in_english, word))
-    return bool(tokens) and tokens[0].kind == "M"
+    return bool(tokens) and tokens[0].kind is TokenKind.MONTH

@@ -20,29 +20,57 @@ from bot.domain.dates.days import (
     Span,
     Understood,
 )
-from bot.domain.dates.words import Token, taken_apart
+from bot.domain.dates.tokens import Token, TokenKind, encode, grammar, kind_set
+from bot.domain.dates.words import taken_apart
 
-_PHRASE = re.compile(
-    r"(?P<lead>(?:L,?)?(?:B[tiL]?|b|T[tL]?|[tiINacfp])?)g*(?P<early>[he][tp]?g*)?"
-    r"(?P<core>.+?)(?P<late>(?:,?[he])*)(?:,?(?P<latest>L))?"
+_PHRASE = grammar("""
+    (?P<lead>
+        (?:AT_LATEST COMMA?)?
+        (?:BY [ON WITHIN AT_LATEST]? | BEFORE | UNTIL [ON AT_LATEST]?
+            | [ON WITHIN IS NOT_BEFORE AFTER FROM CONNECTOR OF])?
+    ) THE*
+    (?P<early>[TIME END_OF_DAY] [ON OF]? THE*)?
+    (?P<core>.+?)
+    (?P<late>(?:COMMA? [TIME END_OF_DAY])*)
+    (?:COMMA? (?P<latest>AT_LATEST))?
+""")
+_PART = grammar("PART [THE OF WITHIN DASH]* (.+)")
+_NTH = grammar(
+    "([ORDINAL_WORD ORDINAL LAST]) [THE OF]* ([WEEKDAY SHORT_WEEKDAY UNIT]) "
+    "[THE OF WITHIN]* (.+)"
 )
-_PART = re.compile("E[gpi-]*(.+)")
-_NTH = re.compile("([Ool])[gp]*([WwU])[gpi]*(.+)")
-_BESIDE = re.compile("([nA]?[gp]*U|O?W)([bactp]?)g*(.+)")
+_BESIDE = grammar(
+    "([NUMBER ONE]? [THE OF]* UNIT | ORDINAL_WORD? WEEKDAY) ([BEFORE AFTER "
+    "FROM ON OF]?) THE* (.+)"
+)
 _FARTHEST = relativedelta(years=20)
 _LONGEST = 14
-_ENDS = frozenset("x.J")
-_BETWEEN = frozenset("gpv,")
+_ENDS = kind_set("OTHER STOP NEGATION")
+_BETWEEN = kind_set("THE OF WEEKDAY_LETTERS COMMA")
 # Beside a date they begin something else; other words of dates change it.
-_APART = frozenset({"", *"BLTtiIfc"})
-_HOLLOW = frozenset("nAO-RgpvfcBbTti,")  # no date has only these
+_APART = {None, *kind_set("BY AT_LATEST UNTIL ON WITHIN IS CONNECTOR FROM")}
+# No date consists only of these.
+_HOLLOW = kind_set(
+    "NUMBER ONE ORDINAL_WORD DASH OR THE OF WEEKDAY_LETTERS CONNECTOR FROM BY "
+    "BEFORE UNTIL ON WITHIN COMMA"
+)
+_STRONG = kind_set("BY BEFORE UNTIL AT_LATEST")
+_POSSESSIVE = kind_set("FROM CONNECTOR OF")
+_OPEN_ENDED = kind_set("AFTER NOT_BEFORE")
+_SEQUENCE = kind_set("AFTER BEFORE")
+_DUE = kind_set("BY BEFORE UNTIL")
+_ALTERNATIVE = kind_set("OR DASH")
+_RANGE = _ALTERNATIVE | kind_set("CONNECTOR UNTIL")
+_ENDS_ITSELF = kind_set("END_OF_UNIT MEETING WEEKEND")
+# The words in front of a date, such as "by".
+Lead = tuple[TokenKind, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Phrase:
     """A date in a line: what is in front of it, what it means, and where it stands."""
 
-    lead: str
+    lead: Lead
     meant: Meant
     start: int
     end: int
@@ -51,7 +79,7 @@ class Phrase:
     @property
     def is_strong(self) -> bool:
         """Whether words such as "by" say that a due date follows."""
-        return bool({*"BbTL"} & {*self.lead})
+        return bool(_STRONG.intersection(self.lead))
 
     @property
     def is_range(self) -> bool:
@@ -61,7 +89,7 @@ class Phrase:
     @property
     def belongs(self) -> bool:
         """Whether the date is part of what is said: "the minutes of 3 March"."""
-        return self.lead in {"c", "f", "p"} and not self.is_range
+        return len(self.lead) == 1 and self.lead[0] in _POSSESSIVE and not self.is_range
 
 
 def phrases(tokens: Sequence[Token], now: Now) -> Iterator[Phrase]:
@@ -85,18 +113,18 @@ def _in_run(run: Sequence[Token], now: Now) -> Iterator[Phrase]:
         at = end
 
 
-def _is_changed(run: Sequence[Token], start: int, end: int, lead: str) -> bool:
+def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
     """Whether a word beside a phrase says something else with it."""
     before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
-    if after not in _APART or before == "C":
+    if after not in _APART or before is TokenKind.QUALIFIER:
         return True
-    return lead in {"", "a", "b"} and before not in _APART
+    return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _APART
 
 
-def _next_kind(tokens: Sequence[Token]) -> str:
+def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
     """Return the kind of the next word; "do this" alone belongs to no date."""
-    words = (each.kind for each in tokens if each[:2] != ("r", 0))
-    return next((kind for kind in words if kind not in _BETWEEN), "")
+    words = (each.kind for each in tokens if each[:2] != (TokenKind.THIS_OR_NEXT, 0))
+    return next((kind for kind in words if kind not in _BETWEEN), None)
 
 
 def whole(tokens: Sequence[Token], now: Now) -> Phrase | None:
@@ -107,35 +135,39 @@ def whole(tokens: Sequence[Token], now: Now) -> Phrase | None:
 
 
 def _one(tokens: Sequence[Token], now: Now) -> Phrase | None:
-    kinds = "".join(token.kind for token in tokens)
-    match = _PHRASE.fullmatch(kinds)
+    match = _PHRASE.fullmatch(encode(tokens))
     if match is None:
         return None
-    lead = f"{match['lead']}{match['latest'] or ''}"
+    lead = _kinds_in(tokens, match, "lead", "latest")
     core = tokens[match.start("core") : match.end("core")]
     meant = _meaning(core, lead, now)
     if meant is None:
         return None
     if isinstance(meant, date) and meant > now.day + _FARTHEST:
         meant = Impossible(why="is more than twenty years away")
-    if {*lead} & {*"aN"}:
+    if _OPEN_ENDED.intersection(lead):
         meant = UNCLEAR  # "after 3 March", "not before 3 March"
     return Phrase(
         lead=lead,
-        meant=_before(meant, core) if "b" in lead else meant,
+        meant=_before(meant, core) if TokenKind.BEFORE in lead else meant,
         start=tokens[0].start,
         end=tokens[-1].end,
-        has_hour="h" in f"{match['early']}{match['late']}",
+        has_hour=TokenKind.TIME in _kinds_in(tokens, match, "early", "late"),
     )
+
+
+def _kinds_in(tokens: Sequence[Token], match: re.Match[str], *groups: str) -> Lead:
+    spans = (slice(*match.span(group)) for group in groups)
+    return tuple(token.kind for span in spans for token in tokens[span])
 
 
 def _either(tokens: Sequence[Token], now: Now) -> Phrase | None:
     """Read "Tuesday or Wednesday", "from 3 March to 5 April"."""
-    between = "R-fT" if tokens and tokens[0].kind == "c" else "R-"
+    between = _RANGE if tokens and tokens[0].kind is TokenKind.FROM else _ALTERNATIVE
     for place, token in enumerate(tokens[1:-1], 1):
         first = _one(tokens[:place], now) if token.kind in between else None
         if first and (second := whole(tokens[place + 1 :], now)):
-            return joined((first, second), is_range=token.kind != "R")
+            return joined((first, second), is_range=token.kind is not TokenKind.OR)
     return None
 
 
@@ -145,58 +177,65 @@ def joined(found: Sequence[Phrase], *, is_range: bool = True) -> Phrase:
     return replace(found[0], meant=meant or UNCLEAR, end=found[-1].end)
 
 
-def _meaning(tokens: Sequence[Token], lead: str, now: Now) -> Meant | None:
+def _meaning(tokens: Sequence[Token], lead: Lead, now: Now) -> Meant | None:
     """Return what words mean: of one form, or a part of something, or beside it."""
-    kinds = "".join(token.kind for token in tokens)
-    if kinds[0] == "X":
+    kinds, first = encode(tokens), tokens[0].kind
+    if first is TokenKind.MEETING:
         return _meeting(tokens, lead, now)
     if match := _PART.fullmatch(kinds) or _NTH.fullmatch(kinds):
-        span = _meaning(tokens[match.start(match.lastindex or 1) :], "E", now)
-        if isinstance(span, Span) and kinds[0] == "E":
+        span = _meaning(
+            tokens[match.start(match.lastindex or 1) :], (TokenKind.PART,), now
+        )
+        if isinstance(span, Span) and first is TokenKind.PART:
             return days.part_of(span, tokens[0].value, now.day)
         if isinstance(span, Span):
             of = tokens[match.start(2)]
-            nth = days.nth_unit if of.kind == "U" else days.nth_weekday
+            nth = days.nth_unit if of.kind is TokenKind.UNIT else days.nth_weekday
             return nth(span, tokens[0].value, of.value)
     if meant := forms.meaning(tokens, lead, now.day):
         return meant
     if match := _BESIDE.fullmatch(kinds):
-        beside = _meaning(tokens[match.start(3) :], "b", now)
-        return _beside(forms.values(tokens[: match.end(1)]), match[2], beside)
+        beside = _meaning(tokens[match.start(3) :], (TokenKind.BEFORE,), now)
+        way = tokens[match.start(2)].kind if match[2] else None
+        return _beside(forms.values(tokens[: match.end(1)]), way, beside)
     return None
 
 
-def _meeting(tokens: Sequence[Token], lead: str, now: Now) -> Meant | None:
+def _meeting(tokens: Sequence[Token], lead: Lead, now: Now) -> Meant | None:
     """Read "before the next meeting", "after the meeting on 3 March"."""
     if len(tokens) > 1:
-        is_dated = tokens[1].kind == "t" and {*"ab"} & {*lead}
+        is_dated = tokens[1].kind is TokenKind.ON and _SEQUENCE.intersection(lead)
         return _meaning(tokens[2:], lead, now) if is_dated else None
-    if now.next_meeting is None or not {*"BbT"} & {*lead}:
+    if now.next_meeting is None or not _DUE.intersection(lead):
         return None
     is_sure = tokens[0].value == 0  # "the meeting" may be another one
     return now.next_meeting if is_sure else Ambiguous(days=(now.next_meeting,))
 
 
-def _beside(v: forms.Values, way: str, of: Meant | None) -> Meant | None:
+def _beside(v: forms.Values, way: TokenKind | None, of: Meant | None) -> Meant | None:
     """Return the day before or after another: "two weeks after 3 March"."""
     if isinstance(of, Ambiguous):
         return days.any_of(_beside(v, way, day) for day in of.days)
     if not isinstance(of, date):
         return None
-    is_same = not way or (way == "p" and "n" not in v)  # "the week of 3 March"
-    step = 0 if is_same else -1 if way == "b" else 1
-    if "W" in v:
+    is_same = not way or (
+        way is TokenKind.OF and "number" not in v
+    )  # "the week of 3 March"
+    step = 0 if is_same else -1 if way is TokenKind.BEFORE else 1
+    if "weekday" in v:
         first = of + days.DAY if step > 0 else of - days.WEEK
-        return days.from_day(first, v["W"]) if step else None
-    if "n" in v or v["U"] == words.DAY:
-        return days.moved(of, step * v.get("n", 1), v["U"]) if step else None
-    return days.week_of(of + days.WEEK * step) if v["U"] == words.WEEK else None
+        return days.from_day(first, v["weekday"]) if step else None
+    if "number" in v or v["unit"] == words.DAY:
+        return days.moved(of, step * v.get("number", 1), v["unit"]) if step else None
+    return days.week_of(of + days.WEEK * step) if v["unit"] == words.WEEK else None
 
 
 def _before(meant: Meant, core: Sequence[Token]) -> Meant:
     """Return the day before what is named; the end of something is its last day."""
-    ends = {("E", words.END), ("e", 0)} & {(each.kind, each.value) for each in core}
-    if ends or any(each.kind in "VXZ" for each in core):
+    ends = {(TokenKind.PART, words.END), (TokenKind.END_OF_DAY, 0)} & {
+        (each.kind, each.value) for each in core
+    }
+    if ends or any(each.kind in _ENDS_ITSELF for each in core):
         return meant
     if isinstance(meant, Ambiguous):
         return replace(meant, days=tuple(each - days.DAY for each in meant.days))
@@ -209,7 +248,9 @@ _AROUND = " \t\n,;:([/\u2013\u2014-"
 _BREAKS = re.compile(r"\s*[:,;\u2013\u2014-]")
 _CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
 # "do not wait until Friday", "a week before the workshop on 3 March"
-_CHANGED = re.compile("J.*[bT]$|[UW][ab][^.]*t$")
+_CHANGED = grammar(
+    "NEGATION .* [BEFORE UNTIL]$ | [UNIT WEEKDAY] [AFTER BEFORE] [^STOP]* ON $"
+)
 _ARTICLE = re.compile(r"(the|la|der|die|das|den) ", re.IGNORECASE)
 # "bis" and "pour" mean "by", except with a verb of lasting or postponing.
 _DEADLINE = re.compile(r"(spätestens )?(bis|pour|voor)\b", re.IGNORECASE)
@@ -239,7 +280,9 @@ class Found:
 
 def read(words: str, now: Now) -> Reading | None:
     """Read words that are a date as a whole; None where they are not."""
-    found = whole([each for each in taken_apart(words) if each.kind != "."], now)
+    found = whole(
+        [each for each in taken_apart(words) if each.kind is not TokenKind.STOP], now
+    )
     return _reading(found, words.strip(), now.day) if found else None
 
 
@@ -260,12 +303,14 @@ def find(text: str, now: Now) -> Found:
     words = text[phrase.start : rest.end() if rest else phrase.end].strip()
     reading, title = _reading(phrase, words, now.day), text
     is_last, is_heading = _is_last(text, phrase), _is_heading(text, phrase)
-    is_until = "T" in phrase.lead
+    is_until = TokenKind.UNTIL in phrase.lead
     if isinstance(reading, Understood) and not (is_last or is_heading or is_until):
         reading = Ambiguous(days=(reading.day,), words=words, has_hour=phrase.has_hour)
     stays = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
     is_deadline = _DEADLINE.match(text, phrase.start) and not _LASTING.search(text)
-    if is_last and not (stays or (is_until and not is_deadline) or "I" in phrase.lead):
+    if is_last and not (
+        stays or (is_until and not is_deadline) or TokenKind.IS in phrase.lead
+    ):
         title = text[: phrase.start].rstrip(_AROUND)
     elif is_heading and not stays:
         title = text[phrase.end :].lstrip(_AROUND)
@@ -281,8 +326,8 @@ def _due(text: str, now: Now) -> Phrase | None:
         return None
     if len(found) > 1:
         return joined(found)
-    kinds = "".join(each.kind for each in tokens if each.end <= found[0].start)
-    is_changed = _CHANGED.search(kinds + found[0].lead)
+    earlier = (each for each in tokens if each.end <= found[0].start)
+    is_changed = _CHANGED.search(encode(earlier, *found[0].lead))
     return replace(found[0], meant=UNCLEAR) if is_changed else found[0]
 
 
