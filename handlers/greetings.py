@@ -30,7 +30,7 @@ from bot.services.actions import showing
 from bot.services.callers import today
 from bot.services.meetings import listing
 from bot.services.members import Origin
-from bot.services.whitepaper import outlining
+from bot.services.whitepaper import commenting, outlining
 from bot.services.work import UseCase
 from handlers import entrance
 from handlers.asking import Ask, Asking
@@ -262,11 +262,20 @@ def _deadlines(ask: Ask, _: str) -> None:
     open_polls = [each for each in _visible(ask, polls.listed) or () if each.is_open]
     outline = _visible(ask, outlining.outline)
     sections = [
-        each.section
-        for each in (outline.sections if outline else ())
-        if each.section.state is not SectionState.LOCKED
+        card.kept.section
+        for card in (outline.cards if outline else ())
+        if card.kept.section.state is not SectionState.AGREED
     ]
-    ask.tell(briefings.deadlines(ask.read(home.read, places={}), open_polls, sections))
+    comments, overview = (
+        _visible(ask, commenting.overview),
+        ask.read(home.read, places={}),
+    )
+    periods = [
+        each
+        for each in (comments.windows if comments else ())
+        if each.is_open(overview.as_of)
+    ]
+    ask.tell(briefings.deadlines(overview, open_polls, sections, periods))
 
 
 def _pending(ask: Ask, text: str) -> None:
@@ -274,7 +283,9 @@ def _pending(ask: Ask, text: str) -> None:
     if text.lower().startswith(("practice", "contribution")):
         everyone = ask.read(whitepaper.covered).contributions
         names = [each.name for each in everyone if not each.practices]
-        post = briefings.without_practice(ask.who.sig, names, has_clusters=bool(everyone))
+        post = briefings.without_practice(
+            ask.who.sig, names, has_clusters=bool(everyone)
+        )
     else:
         surveys = [each for each in ask.read(calls.listed) if each.is_open]
         boards = [

@@ -7,7 +7,12 @@ from slack_sdk.models.views import View
 
 from bot.domain.dates.clocks import day_and_time
 from bot.domain.meetings.prefill import read_schedule
-from bot.domain.meetings.schedules import REASON_LIMIT, Scope, typed_of_meeting, typed_of_rule
+from bot.domain.meetings.schedules import (
+    REASON_LIMIT,
+    Scope,
+    typed_of_meeting,
+    typed_of_rule,
+)
 from bot.domain.meetings.views import Changed, Versions, Which
 from bot.domain.references import Kind, label
 from bot.domain.registers.typed import Values

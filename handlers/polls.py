@@ -52,14 +52,16 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _blank(ask: Ask, first_day: str) -> Draft:
-    """Return a new poll's defaults, with suggestions from ``first_day`` if it is later."""
+    """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
     draft, now = ask.read(polls.blank), today(ask.deps.clock, ask.who.sig)
     day = day_and_time(first_day, today=now, near=now).get("day", "")
     deadline = str(draft.values["deadline_day"])
     if day <= deadline:
         return draft
     # Suggestions start on the day after the deadline.
-    values = {k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))}
+    values = {
+        k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))
+    }
     values["deadline_day"] = str(date.fromisoformat(day) - timedelta(days=1))
     later = ask.read(polls.suggest, values=values, shown=draft.shown)
     return replace(later, values={**later.values, "deadline_day": deadline})

@@ -1,4 +1,4 @@
-"""Shortcuts of the whole workspace, and what those of a message share."""
+"""Global shortcuts, and helpers shared by message shortcuts."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
@@ -20,8 +20,8 @@ from templates.home import answers
 
 T = TypeVar("T")
 GROUP = "group"
-_OWN = "That is a message of mine. Choose one that somebody wrote."
-NOT_IN = "You are not in this group any more."
+_OWN = "That's one of my own messages. Please choose another."
+NOT_IN = "You're no longer in this group."
 
 
 def groups_of(ask: Ask) -> tuple[Sig, ...]:
@@ -30,10 +30,10 @@ def groups_of(ask: Ask) -> tuple[Sig, ...]:
 
 
 def in_group(ask: Ask, sig_id: int) -> Ask:
-    """Return the same request in a group that somebody chose among theirs.
+    """Return the request in the group that the user selected.
 
     Raises:
-        InvalidInputError: they are not in it any more.
+        InvalidInputError: They are no longer in that group.
     """
     chosen = replace(ask.origin, sig_id=sig_id)
     is_theirs = sig_id in {sig.id for sig in groups_of(ask)}
@@ -48,10 +48,10 @@ def read(
     reads: Callable[..., T],
     mentioned: Callable[[Mapping[str, Any]], Iterable[str]],
 ) -> T:
-    """Return what the message says that somebody chose, with names and its address.
+    """Parse the selected message, with the names it mentions and its permalink.
 
     Raises:
-        InvalidInputError: the bot wrote it.
+        InvalidInputError: The bot wrote it.
     """
     message: Mapping[str, Any] = ask.args.body["message"]
     identity = ask.args.context
@@ -65,9 +65,9 @@ def read(
 
 
 def in_waiting_view(ask: Ask, work: Then, *, title: str, said: str) -> None:
-    """Do what takes longer than a trigger lives, while a modal says so and waits.
+    """Run work that outlasts a trigger while a modal shows that it is in progress.
 
-    What goes wrong is said in it, or where that is gone, privately.
+    Errors appear in the modal or, if it has been closed, in a private message.
     """
 
     def say(sentence: str) -> None:
@@ -81,10 +81,7 @@ def in_waiting_view(ask: Ask, work: Then, *, title: str, said: str) -> None:
         ask.attempt(work, say)
 
 
-_NOWHERE = (
-    "You are in no group yet. Go to the channel of a group and type a command there, "
-    "for example /practice list."
-)
+_NOWHERE = "You're not in a group yet. Type /sig in your group's channel to join."
 _ASKS = {
     ACTION_SHORTCUT: {"command": "/action", "text": ""},
     MEETING_SHORTCUT: {"command": "/meeting", "text": "next"},
@@ -92,7 +89,6 @@ _ASKS = {
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     for callback_id in _ASKS:
         on.shortcut(callback_id, then=_chosen)
     on.form(answers.WHICH, take=_take, anybody=True)
@@ -118,6 +114,6 @@ def _take(ask: Ask) -> View | None:
 
 
 def _do(ask: Ask, callback_id: str, sig: Sig) -> None:
-    """Do what the command does; the answer is shown in a modal."""
-    asked = {**_ASKS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
-    ask.again(asked, channel=sig.channel_id)
+    """Run the shortcut's command and show the answer in a modal."""
+    request = {**_ASKS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
+    ask.again(request, channel=sig.channel_id)

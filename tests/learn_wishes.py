@@ -72,7 +72,9 @@ def train_classifier(data, intents, rng):
         for intent, language, before, written, after in data:
             is_swapped = written and intent != "/action …" and rng.random() < 0.5
             slot = rng.choice(topics[language]) if is_swapped else written or ""
-            words = [word for part in (before, slot, after) for word in cached_words(part)]
+            words = [
+                word for part in (before, slot, after) for word in cached_words(part)
+            ]
             values = {
                 name: value
                 for name, value in features(words).items()
@@ -82,7 +84,10 @@ def train_classifier(data, intents, rng):
             target = intents.index(intent)
             if not values or target not in rivals(kinds):
                 continue
-            rows, length = [weights[name] for name in values], math.hypot(*values.values())
+            rows, length = (
+                [weights[name] for name in values],
+                math.hypot(*values.values()),
+            )
             scores = list(map(sum, zip(*rows, strict=True)))
             odds = {index: math.exp(scores[index] / length) for index in rivals(kinds)}
             total = sum(odds.values())
@@ -103,7 +108,9 @@ def train_classifier(data, intents, rng):
 def _rounded(weights):
     for name, row in sorted(weights.items()):
         scaled = (round(weight * reading.PRECISION) for weight in row)
-        if kept := [pair for pair in enumerate(scaled) if abs(pair[1]) >= SMALLEST_WEIGHT]:
+        if kept := [
+            pair for pair in enumerate(scaled) if abs(pair[1]) >= SMALLEST_WEIGHT
+        ]:
             yield name, kept
 
 
@@ -113,7 +120,9 @@ def train_tagger(data, frame_words, rng):
     for _ in range(EPOCHS + 4):
         rng.shuffle(data)
         for intent, _, *texts in data:
-            before, slot, after = ([t[0] for t in TOKEN.finditer(text)] for text in texts)
+            before, slot, after = (
+                [t[0] for t in TOKEN.finditer(text)] for text in texts
+            )
             tokens = [*before, *slot, *after]
             known = {w for w in map(reading.normalise, tokens) if rng.random() > 0.08}
             rows = reading.span_features(tokens, intent, known & frame_words)

@@ -204,7 +204,7 @@ class Person:
     paused_until: date | None = None
 
     def is_paused(self, day: date) -> bool:
-        """Whether they have paused their reminders on this day; the last is included."""
+        """Whether their reminders are paused on a day; the last day is included."""
         return self.paused_until is not None and day <= self.paused_until
 
 

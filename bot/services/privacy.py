@@ -64,7 +64,7 @@ def subject(db: Database, origin: Origin) -> Caller:
 
 
 def is_unwanted(db: Database, message: Message) -> bool:
-    """Return whether a message is a reminder for someone who has opted out or paused."""
+    """Return whether the recipient has turned off or paused this kind of message."""
     if message.kind not in _PAUSABLE:
         return False
     with db.read() as session:
@@ -77,7 +77,7 @@ def is_unwanted(db: Database, message: Message) -> bool:
     )
 
 
-@saves(None)
+@saves(None, after_access=True)
 def set_reminders(
     work: Asked, *, enabled: bool, paused_until: date | None = None
 ) -> Person:

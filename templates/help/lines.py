@@ -136,6 +136,14 @@ SIG = (
         "add a group page to the channel, which I'll keep up to date",
         Permission.CHANGE_GROUP,
     ),
+    Line("/sig recap", "catch up on what you missed; add a day to start from"),
+    Line("/sig deadlines", "see what's due, and when"),
+    Line(
+        "/sig pending",
+        "see who hasn't replied yet; with practices, who hasn't contributed",
+        Permission.READ_STATUS,
+    ),
+    Line("/sig pause until 15 April", "pause your reminders; off resumes them"),
     Line("/sig privacy", "view, correct or delete your data"),
     Line("/sig help", "show this list"),
 )
@@ -243,6 +251,7 @@ MEETING = (
         "remind the clusters that haven't replied",
         Permission.SCHEDULE_MEETINGS,
     ),
+    Line("/meeting join", "get the join link", Permission.READ_MEETINGS),
     Line("/meeting help", "show this list"),
 )
 DECISION = (

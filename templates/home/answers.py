@@ -128,7 +128,9 @@ def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> 
     return Post.of(text, ways, results.blocks, text=f"{text}\n{results.text}")
 
 
-def _choice_button(sig: Sig, text: str, action_id: str, choice: Choice) -> ButtonElement:
+def _choice_button(
+    sig: Sig, text: str, action_id: str, choice: Choice
+) -> ButtonElement:
     line = choice.wish.line
     while len(json.dumps(line)) > _VALUE:
         line = line[:-1]

@@ -1,7 +1,7 @@
 """Short answers that span features: recap, deadlines, missing replies and the pause."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
@@ -15,6 +15,7 @@ from bot.domain.references import Kind, label
 from bot.domain.rsvps import Replies
 from bot.domain.sigs import Person, Sig
 from bot.domain.whitepaper import Section
+from bot.domain.whitepaper.comments import Window
 from templates import calls, meetings, polls
 from templates.documents.words import long_date
 from templates.home import buttons, short
@@ -98,22 +99,28 @@ def recap(
 
 
 def deadlines(
-    home: Home, open_polls: Iterable[Poll], sections: Iterable[Section]
+    home: Home,
+    open_polls: Iterable[Poll],
+    sections: Iterable[Section],
+    periods: Iterable[Window],
 ) -> Post:
     """List what is due, earliest first."""
-    dated = sorted(_deadlines(home, open_polls, sections))[:_MAX_DEADLINES]
+    dated = sorted(_deadlines(home, open_polls, sections, periods))[:_MAX_DEADLINES]
     if not dated:
         text = "There are no deadlines at the moment."
         return paragraph(text, _button(home.sig, "Next meeting", "/meeting next"))
     rows = [
-        (f"{'Overdue since ' * (day < home.today)}{long_date(day)}: {text}", *button)
-        for day, (text, *button) in dated
+        (f"{long_date(day)}{' (overdue)' * (day < home.today)}: {text}", name, command)
+        for day, (text, name, command) in dated
     ]
-    return _listing(home.sig, "*Deadlines*", [(a, b, c) for a, b, c in rows])
+    return _listing(home.sig, "*Deadlines*", rows)
 
 
 def _deadlines(
-    home: Home, open_polls: Iterable[Poll], sections: Iterable[Section]
+    home: Home,
+    open_polls: Iterable[Poll],
+    sections: Iterable[Section],
+    periods: Iterable[Window],
 ) -> Iterator[tuple[date, Row]]:
     def local(moment: datetime) -> date:
         return moment.astimezone(home.sig.clock_of(None)).date()
@@ -132,11 +139,16 @@ def _deadlines(
     for action in home.actions.items:
         if action.due_on:
             ref = label(Kind.ACTION, action.number)
-            yield action.due_on, (_title(ref, action.title), "View", f"/action show {ref}")
-    for part in sections:
-        if part.due_on:
-            text = f"white paper section “{mrkdwn(part.title)}”"
-            yield part.due_on, (text, "View", f"/whitepaper section {part.key}")
+            yield (
+                action.due_on,
+                (_title(ref, action.title), "View", f"/action show {ref}"),
+            )
+    for period in periods:
+        row = "comment on the white paper", "View", "/whitepaper comments"
+        yield local(period.closes_at - timedelta(seconds=1)), row
+    for due_on, part in ((each.due_on, each) for each in sections if each.due_on):
+        text = f"white paper section “{mrkdwn(part.title)}”"
+        yield due_on, (text, "View", f"/whitepaper section {part.key}")
 
 
 def pending(

@@ -19,7 +19,15 @@ from templates.wishes.context import Context, complete
 from templates.wishes.reading import Prediction
 from templates.wishes.slots import REFERENCE
 
-__all__ = ["Choice", "Commands", "Recognition", "Wish", "recognise", "wanted", "with_references"]
+__all__ = [
+    "Choice",
+    "Commands",
+    "Recognition",
+    "Wish",
+    "recognise",
+    "wanted",
+    "with_references",
+]
 
 # The subcommands of each slash command; an intent without one is never recognised.
 Commands = Mapping[str, Collection[str]]
@@ -59,7 +67,7 @@ class Choice(NamedTuple):
 class Recognition(NamedTuple):
     """The intent of a request and its command, if it has one.
 
-    If the intent is ``UNCLEAR`` or ``OTHER_LANGUAGE``, the choices are the nearest ones.
+    If the intent is ``UNCLEAR``, the choices are the nearest ones.
     """
 
     intent: str
@@ -105,7 +113,9 @@ def recognise(
     if is_likely and _is_familiar(line, best):
         choices = [_choice(best, line, context)] if intent else []
         return Recognition(best.intent, choices)
-    nearest = (_choice(each, line, context) for each in predictions[:4] if _is_near(each))
+    nearest = (
+        _choice(each, line, context) for each in predictions[:4] if _is_near(each)
+    )
     distinct = {choice.wish: choice for choice in nearest}
     return Recognition(UNCLEAR, list(distinct.values())[:2])
 
@@ -118,7 +128,9 @@ def with_references(line: str) -> str:
     elif len(line.split()) <= _SHORT_REQUEST:
         dash += "?"
     pattern = _LOOSE_REFERENCE.format(dash)
-    return re.sub(pattern, lambda m: f"{m[1].upper()}-{m[2]}", line, flags=re.IGNORECASE)
+    return re.sub(
+        pattern, lambda m: f"{m[1].upper()}-{m[2]}", line, flags=re.IGNORECASE
+    )
 
 
 def _typed_command(line: str, commands: Commands) -> Wish | None:
@@ -130,7 +142,9 @@ def _typed_command(line: str, commands: Commands) -> Wish | None:
     word, *arguments = rest.lower().split() or [""]
     for command in (f"/{name}", f"/{name.removesuffix('s')}"):
         if word and command in commands and word in {"help", *commands[command]}:
-            if has_slash or (word in _SAFE_WORDS and (word == "search" or not arguments[1:])):
+            if has_slash or (
+                word in _SAFE_WORDS and (word == "search" or not arguments[1:])
+            ):
                 return Wish(command, rest)
             # "Meeting start time?" is a question, not a command.
             if f"{command} {word}" not in INTENTS and not arguments[1:]:

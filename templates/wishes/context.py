@@ -60,7 +60,9 @@ class Context:
     due_dates: Mapping[str, date] = field(default_factory=dict)
 
 
-def complete(intent: Intent, line: str, context: Context | None) -> tuple[Intent, Slots]:
+def complete(
+    intent: Intent, line: str, context: Context | None
+) -> tuple[Intent, Slots]:
     """Return the slots of a request, and the intent that they narrow it down to.
 
     Without a context, dates stay in words and no meeting is looked up.
@@ -119,7 +121,9 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         values["country"] = slots.find_country(line)
     elif intent.name in {"/action …", "/sig ask"}:
         values["text"] = slots.with_english_deadline(text)
-    known = (name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text)))
+    known = (
+        name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text))
+    )
     return values | {
         "section": next(known, text),
         "source": _SEARCHES.get(intent.name, ""),
@@ -201,7 +205,8 @@ def _on(
     return [
         meeting
         for meeting in meetings
-        if context and slots.describes(phrase, meeting.starts_local.date(), context.today)
+        if context
+        and slots.describes(phrase, meeting.starts_local.date(), context.today)
     ]
 
 

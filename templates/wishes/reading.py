@@ -1,6 +1,6 @@
 """The intent classifier and the tagger that finds the free-text slot of a request.
 
-Both are linear models trained on the sentences in the ``.txt`` files beside this module.
+Both are linear models trained on the sentences in the neighbouring ``.txt`` files.
 Each sentence is listed under its intent; square brackets mark the slot, and ``[]`` says
 that there is none. ``make wishes`` trains the models and writes ``learned.gz``.
 """
@@ -155,7 +155,7 @@ def best_span(
 
 
 def tag(sentence: str, intent: str, *, is_required: bool) -> str:
-    """Return the free-text slot of a request as it was written; empty if it has none."""
+    """Return the free-text slot of a request as written; empty if it has none."""
     trained, tokens = model(), list(TOKEN.finditer(sentence))
     rows = span_features([token[0] for token in tokens], intent, trained.frame_words)
     span = best_span(rows, trained.span_weights, is_required=is_required)

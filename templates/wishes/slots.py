@@ -206,7 +206,7 @@ def word_class(word: str) -> str:
 
 
 def in_english(text: str) -> str:
-    """Return folded text with its date words in English, without links or references."""
+    """Return folded text with its date words in English and no links or refs."""
     text = fold(REFERENCE.sub("_", URL.sub("_", text)))
     text = re.sub(r"[a-z]+", lambda word: _translate(word[0]), text)
     for pattern, replacement in _REWRITES:

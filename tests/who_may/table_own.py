@@ -114,6 +114,7 @@ OWN: Table = {
     "privacy.send_link": (Case(RIGHT),),
     "privacy.choices": (Case(RIGHT),),
     "privacy.choose": (Case(RIGHT, given(name="Office", said={})),),
+    "privacy.set_reminders": (Case(RIGHT, given(enabled=True)),),
     "privacy.people": (asks(MANAGE),),
     "privacy.preview": own_or_other(),
     "privacy.erase": own_or_other(),

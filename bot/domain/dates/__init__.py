@@ -1,13 +1,12 @@
-"""Dates as people write them, in English, German and French: the one place for all.
+"""Parses dates as people write them in English, German and French.
 
-A line is taken apart into words with a kind and a value (``words``, ``tokens``). The
-order of the kinds tells what is meant (``forms``), and a date counts only with all the
-words that change it (``phrases``): "the Friday before 3 March" is one date, and "not
-before 3 March" none. What reads two ways is a question, never a guess.
+A line is split into tokens with a kind and a value (``words``, ``tokens``). The
+sequence of kinds gives the meaning (``forms``), and a date counts only together with
+its modifiers (``phrases``): "the Friday before 3 March" is one date, and "not before 3
+March" is none. An ambiguous date leads to a question, never to a guess.
 
-Parsers that read any text were tried and not taken: they read 03/04 as the fourth of
-March and "next Friday" as the day after tomorrow without saying so, and find dates
-where none is meant.
+General-purpose parsers were rejected: they silently read 03/04 as 4 March and "next
+Friday" as the day after tomorrow, and find dates where none is meant.
 """
 
 from bot.domain.dates.cells import first_day, partial

@@ -1,7 +1,7 @@
-"""Dates of facts, as exact as they are known, and dates in a table.
+"""Partial dates, and dates in spreadsheet cells.
 
-A fact is of a year, a month or a day (ISO 8601). In a table a column tells more than a
-cell.
+A partial date is a year, a month or a day (ISO 8601). In a spreadsheet, the other cells
+of a column can resolve an ambiguous date.
 """
 
 import re
@@ -21,7 +21,7 @@ _MONTH = grammar(
 )
 # Mar-21, as spreadsheets write it; March '21
 _SURE_MONTH = grammar("^ MONTH (DASH NUMBER | SHORT_YEAR)$")
-# With a weekday in front, or the midnight that spreadsheets write behind.
+# With an optional weekday in front, or the midnight that spreadsheets append.
 _OTHER = grammar(
     "[FROM ON WITHIN THE OF]* (YEAR | MONTH_NUMBER YEAR | YEAR MONTH_NUMBER | "
     "([WEEKDAY SHORT_WEEKDAY WEEKDAY_LETTERS] COMMA?)? (YEAR MONTH_NUMBER "
@@ -32,14 +32,14 @@ _OTHER = grammar(
 )
 _NOT_A_DATE = kind_set("OTHER NOT_BEFORE AFTER BEFORE QUALIFIER NEGATION OR")
 _WEEKDAYS = kind_set("WEEKDAY SHORT_WEEKDAY")
-_EXAMPLES = "Write a date like 2021, 2021-03 or 2021-03-15."
+_EXAMPLES = "Enter a date such as 2021, 2021-03 or 2021-03-15."
 _CENTURY = 2000
-_LAST = 2030  # as spreadsheets count: 29 is 2029, 30 is 1930
+_LAST = 2030  # the spreadsheet convention: 29 is 2029, 30 is 1930
 _SHOWN = 40
 
 
 def first_day(stored: str) -> date | None:
-    """Return the first day of a stored year, month or day; None where it is none."""
+    """Return the first day of a stored year, month or day; None if it is invalid."""
     if not _ISO.fullmatch(stored):
         return None
     try:
@@ -49,42 +49,42 @@ def first_day(stored: str) -> date | None:
 
 
 def partial(typed: str) -> str:
-    """Return a date as it is stored: 2021, 2021-03 or 2021-03-15.
+    """Parse a partial date into its stored form: 2021, 2021-03 or 2021-03-15.
 
-    It may be typed in any way that reads as one date and no other: March 2021,
-    Mar-21, 03/2021, 15.3.2021, 15 mars 2021.
+    Any unambiguous spelling is accepted: March 2021, Mar-21, 03/2021, 15.3.2021, 15
+    mars 2021.
 
     Raises:
-        ValueError: a sentence for whoever typed it, with what to write instead.
+        ValueError: With a message that tells the user what to enter instead.
     """
     typed = typed.strip(" \t\n.,;")
     if first_day(typed):
         return typed
-    tokens, shown = taken_apart(typed), f"“{typed[:_SHOWN]}”"
+    tokens, quoted = taken_apart(typed), f"“{typed[:_SHOWN]}”"
     kinds = encode(tokens)
     is_month = _MONTH.fullmatch(kinds)
     if not is_month and not _OTHER.fullmatch(kinds):
-        raise ValueError(f"I do not know the date {shown}. {_EXAMPLES}")
-    said = values(tokens)
+        raise ValueError(f"I don't recognise the date {quoted}. {_EXAMPLES}")
+    parts = values(tokens)
     is_short = all(token.kind is not TokenKind.YEAR for token in tokens)
-    year = said.get("year", said.get("number", 0) + _CENTURY)
+    year = parts.get("year", parts.get("number", 0) + _CENTURY)
     year -= 100 * (is_short and year >= _LAST)
-    day = None if is_month else said.get("number")
-    pairs = [(day, said.get("month"))]
-    if "slash_first" in said:
+    day = None if is_month else parts.get("number")
+    pairs = [(day, parts.get("month"))]
+    if "slash_first" in parts:
         pairs = [
-            (said["slash_first"], said["slash_second"]),
-            (said["slash_second"], said["slash_first"]),
+            (parts["slash_first"], parts["slash_second"]),
+            (parts["slash_second"], parts["slash_first"]),
         ]
     days = [day_of(year, _or_first(m), _or_first(d)) for d, m in pairs]
     length = 10 if pairs[0][0] is not None else 7 if pairs[0][1] else 4
-    found = sorted({f"{each}"[:length] for each in days if isinstance(each, date)})
-    if not found and isinstance(days[0], Impossible):
-        raise ValueError(f"{shown} {days[0].why}. {_EXAMPLES}")
-    if len(found) > 1 or (is_short and not _SURE_MONTH.search(kinds)):
-        wrong = "can be read in two ways" if len(found) > 1 else "needs its whole year"
-        raise ValueError(f"{shown} {wrong}. Write {' or '.join(found)}.")
-    return found[0]
+    readings = sorted({f"{each}"[:length] for each in days if isinstance(each, date)})
+    if not readings and isinstance(days[0], Impossible):
+        raise ValueError(f"{quoted} {days[0].why}. {_EXAMPLES}")
+    if len(readings) > 1 or (is_short and not _SURE_MONTH.search(kinds)):
+        problem = "is ambiguous" if len(readings) > 1 else "needs a four-digit year"
+        raise ValueError(f"{quoted} {problem}. Enter {' or '.join(readings)}.")
+    return readings[0]
 
 
 def _or_first(number: int | None) -> int:
@@ -94,12 +94,12 @@ def _or_first(number: int | None) -> int:
 _YEAR_FIRST = re.compile(
     r"\b(\d{4})[./-] ?(\d\d?)[./-] ?(\d\d?)(?!\d)|^(20\d\d)([01]\d)([0-3]\d)$"
 )
-# A date that lost its format in a spreadsheet counts the days from this one.
+# A spreadsheet date that has lost its format is a count of days from this one.
 _SERIAL, _DAY_ZERO = re.compile(r"([345]\d{4})(?:[.,]\d+)?"), date(1899, 12, 30)
 _FIGURES = re.compile(r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./:-]\d)")
 _AND = r" ?(?:[-\u2013\u2014/&+]|and|to|und|bis|et|au|en|t/m|y|al) ?"
 _DAY, _NAME = r"\d\d?(?:st|nd|rd|th|er|\.)?", r"[^\W\d]{3,12}\.?"
-# Two days in one cell; what the first one leaves out, it has from the second.
+# Two days in one cell; the first takes any missing parts from the second.
 _RANGES = (
     (
         rf"(?P<d>\d\d?)(?:[./](?P<m>\d\d?))?\.?{_AND}"
@@ -138,37 +138,37 @@ _MONTHS_IN_A_YEAR, _LAST_SHORT_YEAR = 12, 50
 
 
 def plain(cell: str, column: Iterable[str]) -> tuple[str, bool]:
-    """Return a date so that it reads one way only, and whether that way is a guess.
+    """Return a cell's date in unambiguous form, and whether that took a guess.
 
-    The day comes first, unless another cell of the column shows that it does not.
+    The day comes first, unless another cell in the column shows otherwise.
     """
     if serial := _SERIAL.fullmatch(cell):
         return str(_DAY_ZERO + timedelta(int(serial[1]))), True
-    if found := _YEAR_FIRST.search(cell):
-        return "-".join(each.zfill(2) for each in found.groups() if each), False
-    if not (found := _FIGURES.search(cell)):
+    if match := _YEAR_FIRST.search(cell):
+        return "-".join(each.zfill(2) for each in match.groups() if each), False
+    if not (match := _FIGURES.search(cell)):
         without_time = re.sub(r",? (at |um |à )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
         return re.sub(r"[^\W\d]+", _in_english, without_time), False
     others = [each for text in column if (each := _FIGURES.search(text))]
     day_first, month_first = (
-        any(int(each[at]) > _MONTHS_IN_A_YEAR for each in (found, *others))
+        any(int(each[at]) > _MONTHS_IN_A_YEAR for each in (match, *others))
         for at in (1, 3)
     )
-    day, month, year = int(found[1]), int(found[3]), int(found[4])
+    day, month, year = int(match[1]), int(match[3]), int(match[4])
     if month > _MONTHS_IN_A_YEAR or (month_first and not day_first):
         day, month = month, day
-    if len(found[4]) < len("2000"):
+    if len(match[4]) < len("2000"):
         year += 2000 if year < _LAST_SHORT_YEAR else 1900
-    is_sure = found[2] == "." or day == month or day_first != month_first
+    is_sure = match[2] == "." or day == month or day_first != month_first
     is_sure |= day > _MONTHS_IN_A_YEAR
     return f"{year}-{month:02}-{day:02}", not is_sure
 
 
 def telling(column: Iterable[str]) -> list[str]:
-    """Return one cell that proves that days come first, and one that months do."""
-    found = [each for text in column if (each := _FIGURES.search(text))]
+    """Return a cell that proves day-first order, and one that proves month-first."""
+    matches = [each for text in column if (each := _FIGURES.search(text))]
     proofs = (
-        next((each[0] for each in found if int(each[at]) > _MONTHS_IN_A_YEAR), "")
+        next((each[0] for each in matches if int(each[at]) > _MONTHS_IN_A_YEAR), "")
         for at in (1, 3)
     )
     return [*filter(None, proofs)]
@@ -176,12 +176,12 @@ def telling(column: Iterable[str]) -> list[str]:
 
 def _in_english(word: re.Match[str]) -> str:
     folded = anyascii(word[0]).lower()
-    known = (m for m, ways in _MONTHS.items() if folded.startswith((*ways.split(),)))
-    return next(known, "" if folded in {"de", "r"} else word[0])
+    months = (m for m, ways in _MONTHS.items() if folded.startswith((*ways.split(),)))
+    return next(months, "" if folded in {"de", "r"} else word[0])
 
 
 def without_dates(text: str) -> str:
-    """Return a text without the dates that are written in figures."""
+    """Remove the numeric dates from a text."""
     return _FIGURES.sub("", _YEAR_FIRST.sub("", text)).strip()
 
 
@@ -189,26 +189,28 @@ def first_and_last(cell: str) -> tuple[str, str] | None:
     """Return both days of 14./15.06.2027 or 30 March - 1 April 2027, each in full."""
     if iso := re.fullmatch(r"(\d{4}-\d\d-)(\d\d)/(\d\d)", cell):
         return iso[1] + iso[2], iso[1] + iso[3]
-    whole = [each[0] for each in _WHOLE_DATE.finditer(cell)]
-    if len(whole) > 1:
-        return None if whole[0] == whole[-1] else (whole[0], whole[-1])
+    full_dates = [each[0] for each in _WHOLE_DATE.finditer(cell)]
+    if len(full_dates) > 1:
+        return (
+            None if full_dates[0] == full_dates[-1] else (full_dates[0], full_dates[-1])
+        )
     for pattern in _RANGES:
-        if not (found := re.search(rf"(?<![\d.:/-]){pattern}", cell)):
+        if not (match := re.search(rf"(?<![\d.:/-]){pattern}", cell)):
             continue
-        months = found["m"] or found["M"], found["M"] or found["m"]
-        sign = found.groupdict().get("s") or " "
+        months = match["m"] or match["M"], match["M"] or match["m"]
+        sign = match.groupdict().get("s") or " "
         if sign == " " and not all(map(_is_month, months)):
             continue
         first, last = (
-            sign.join((day, month, found["y"] or "")).strip()
-            for day, month in zip((found["d"], found["D"]), months, strict=True)
+            sign.join((day, month, match["y"] or "")).strip()
+            for day, month in zip((match["d"], match["D"]), months, strict=True)
         )
         return first, last
     return None
 
 
 def has_more(text: str) -> bool:
-    """Whether a text has words that are no part of a date: "tbc", "not before"."""
+    """Whether a text has words that aren't part of a date: "tbc", "not before"."""
     text = re.sub(r"[^\W\d]+", _in_english, without_dates(text))
     return any(
         each.kind in _NOT_A_DATE and any(map(str.isalpha, text[each.start : each.end]))

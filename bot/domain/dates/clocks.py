@@ -1,4 +1,4 @@
-"""Times of day and durations, in the cells of a table and behind a command."""
+"""Times of day and durations, in spreadsheet cells and command arguments."""
 
 import re
 from datetime import date, datetime, time, timedelta, tzinfo
@@ -35,7 +35,7 @@ _NOON, _DAY, _LONGEST = 12, 24 * 60, 200
 
 
 class Times(NamedTuple):
-    """A start, perhaps an end, their zone, and the words that were not understood."""
+    """A start time, an optional end, their time zone and any unparsed words."""
 
     hours: tuple[time, ...] = ()
     zone: tzinfo | None = None
@@ -51,37 +51,39 @@ def read_times(cell: str) -> Times:
     text, zone = _in_first_zone(re.sub(r"(?<=:\d\d)\.\d{3,}", "", cell))
     text = re.sub(r"(?<=\d)t(?=\d)", " ", anyascii(text).lower())
     text = re.sub(r"\b(12 )?(noon|midday)\b", "12:00", text).strip(" (),")
-    if whole := _HOURS.fullmatch(text):
-        return Times(tuple(time(int(each)) for each in whole.groups() if each), zone)
+    if hours_only := _HOURS.fullmatch(text):
+        return Times(
+            tuple(time(int(each)) for each in hours_only.groups() if each), zone
+        )
     text = cells.without_dates(text)
     if re.fullmatch(r"(0\d|1\d)[0-5][05]( ?- ?\d{4})?", text):  # 0930-1100
         text = re.sub(r"(\d\d)(\d\d)", r"\1:\2", text)
     text = _BARE_END.sub(r"\1:00", _BARE_BEGIN.sub(r"\g<0>:00", text))
-    found = [*_CLOCK.finditer(text)][:2]
-    if found[1:] and not _UNTIL.search(text, found[0].end(), found[1].start()):
-        del found[1]  # "10:00 or 14:00" has no end
+    matches = [*_CLOCK.finditer(text)][:2]
+    if matches[1:] and not _UNTIL.search(text, matches[0].end(), matches[1].start()):
+        del matches[1]  # "10:00 or 14:00" has no end
     rest = text
-    for each in found:
+    for each in matches:
         rest = rest.replace(each[0], " ", 1)
     rest = " ".join(re.findall(r"\w+(?::\d+)?|\?", _FILLERS.sub(" ", rest)))
-    return Times(_hours(found), zone, rest)
+    return Times(_hours(matches), zone, rest)
 
 
 def _in_first_zone(cell: str) -> tuple[str, tzinfo | None]:
-    """Return the text without zones; of "14:00 CET / 15:00 EET" only the first time."""
+    """Split off the time zone; of "14:00 CET / 15:00 EET" keep the first time."""
     outside = re.sub(r"\([^()]*\)", lambda each: _unless_time(each[0]), cell)
     text = outside if _CLOCK.search(outside.lower()) else cell
-    found = timezones.mentions(text)
-    if not found:
+    mentions = timezones.mentions(text)
+    if not mentions:
         return text, None
-    other = next((each for each in found if each.zone != found[0].zone), None)
-    if other and _CLOCK.search(text[: found[0].start].lower()):
-        text = text[: found[0].end]
+    other = next((each for each in mentions if each.zone != mentions[0].zone), None)
+    if other and _CLOCK.search(text[: mentions[0].start].lower()):
+        text = text[: mentions[0].end]
     elif other:
         text = text[: other.start]
-    for each in reversed(found):
+    for each in reversed(mentions):
         text = f"{text[: each.start]} {text[each.end :]}"
-    return " ".join(re.sub(r"\([ /]*\)", "", text).split()), found[0].zone
+    return " ".join(re.sub(r"\([ /]*\)", "", text).split()), mentions[0].zone
 
 
 def _unless_time(bracket: str) -> str:
@@ -99,27 +101,27 @@ def _hours(found: list[re.Match[str]]) -> tuple[time, ...]:
         )
         for hour, minute, half in (each.groups() for each in found)
     ]
-    is_said_once = [each[3] for each in found] == [None, "p"]  # 2-4 pm
-    if is_said_once and hours[0].hour + _NOON <= hours[1].hour:
+    shares_suffix = [each[3] for each in found] == [None, "p"]  # 2-4 pm
+    if shares_suffix and hours[0].hour + _NOON <= hours[1].hour:
         hours[0] = hours[0].replace(hour=hours[0].hour + _NOON)
     return tuple(hours)
 
 
 def minutes(cell: str) -> int | None:
-    """Return a duration: 90 min, 1,5 uur, 1h30, 1 hour 30 minutes, 2."""
-    if not (found := _LENGTH.match(cell.lower())):
+    """Parse a duration into minutes: 90 min, 1,5 uur, 1h30, 1 hour 30 minutes, 2."""
+    if not (match := _LENGTH.match(cell.lower())):
         return None
-    number, unit = float(found[1].replace(",", ".")), found[2]
+    number, unit = float(match[1].replace(",", ".")), match[2]
     if re.fullmatch(r"0[.,]\d{3,}", cell):
         return round(number * _DAY)
     if unit.startswith(("m", "'")) or (not unit and number > _NOON):
         return round(number)
     is_hours = not unit or (unit.startswith(_HOUR) and not unit.startswith("tag"))
-    return round(number * 60) + int(found[3] or 0) if is_hours else None
+    return round(number * 60) + int(match[3] or 0) if is_hours else None
 
 
 def in_zone(wall: datetime, written: tzinfo | None, home: str) -> datetime:
-    """Return the wall time in the home zone of a time that was written in another."""
+    """Convert a wall time from the zone it was written in to the home zone."""
     if written is None:
         return wall
     return wall.replace(tzinfo=written).astimezone(ZoneInfo(home)).replace(tzinfo=None)
@@ -128,11 +130,12 @@ def in_zone(wall: datetime, written: tzinfo | None, home: str) -> datetime:
 def day_and_time(
     words: str, *, today: date, near: date, zone: str | None = None
 ) -> dict[str, str]:
-    """Return what "Thursday 10:00" fills into a form: a day of the week ``near``.
+    """Return form values for text such as "Thursday 10:00".
 
-    A time that names its own zone is converted to ``zone``.
+    A weekday alone is the one in the week of ``near``. A time that names its own zone
+    is converted to ``zone``.
     """
-    said = read_times(words)
+    times = read_times(words)
     text, _ = _in_first_zone(words[:_LONGEST])
     text = re.sub(r"(?<=\d)t(?=\d)", " ", text.lower())
     dated = cells.without_dates(text) != text.strip()
@@ -143,14 +146,14 @@ def day_and_time(
     day = next((e for e in week if f"{e:%A}".lower() == rest and e > today), None)
     readings = (read(each, Now(day=today)) for each in (rest, f"on {rest}"))
     day = day or next((e.day for e in readings if isinstance(e, Understood)), None)
-    if not said.hours:
+    if not times.hours:
         return {"day": str(day)} if day else {}
-    wall = datetime.combine(day or near, said.hours[0])
-    wall = in_zone(wall, said.zone, zone) if zone else wall
+    wall = datetime.combine(day or near, times.hours[0])
+    wall = in_zone(wall, times.zone, zone) if zone else wall
     filled = {"time": f"{wall:%H:%M}"}
     if day or wall.date() != near:
         filled["day"] = str(wall.date())
-    if (length := between(said.hours)) is not None:
+    if (length := between(times.hours)) is not None:
         filled["duration"] = str(length)
     return filled
 

@@ -1,4 +1,4 @@
-"""What words can mean, and the days, weeks and months of the calendar that they are."""
+"""The results of parsing a date, and calendar arithmetic."""
 
 from calendar import month_name, monthrange
 from collections.abc import Iterable
@@ -20,7 +20,7 @@ _DAYS = {words.DAY: 1, words.WEEK: 7, words.FORTNIGHT: 14}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Said:
-    """``has_hour``: the words name an hour, which is not kept."""
+    """The parsed words; ``has_hour`` says they include a time, which is lost."""
 
     words: str = ""
     has_hour: bool = False
@@ -28,16 +28,16 @@ class _Said:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Understood(_Said):
-    """One day and no other."""
+    """Exactly one day."""
 
     day: date
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ambiguous(_Said):
-    """Words that may mean any of these days, or perhaps none: whoever wrote them says.
+    """Words that may mean any of these days, or none; the user has to choose.
 
-    The days are in order, and none is over; of a range they are both ends.
+    The days are sorted and none is in the past. For a range they are its two ends.
     """
 
     days: tuple[date, ...]
@@ -46,7 +46,7 @@ class Ambiguous(_Said):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Past(_Said):
-    """A day that is over; ``instead`` is the same one a year later, where it fits."""
+    """A day in the past; ``instead`` is the same date next year, if plausible."""
 
     day: date
     instead: date | None = None
@@ -54,14 +54,14 @@ class Past(_Said):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Impossible(_Said):
-    """Words that give no day; ``why`` ends a sentence that begins with them."""
+    """Words that give no valid day; ``why`` completes a sentence that quotes them."""
 
     why: str
 
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A week, month, quarter or year: from its first day to the last that counts."""
+    """A week, month, quarter or year, from its first day to its last relevant one."""
 
     first: date
     last: date
@@ -70,29 +70,29 @@ class Span:
 Reading = Understood | Ambiguous | Past | Impossible
 Meant = date | Span | Ambiguous | Past | Impossible
 _SAID = "{:%A %-d %B %Y}"
-UNCLEAR = Impossible(why="does not say until which day")
+UNCLEAR = Impossible(why="doesn't give a specific day")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Now:
-    """The writer's own day, and the day of the next meeting where there is one."""
+    """The user's current day, and the day of the next meeting if there is one."""
 
     day: date
     next_meeting: date | None = None
 
 
 def today_in(now: datetime, zone: str) -> date:
-    """Return the day that people in a zone have at this moment."""
+    """Return the current day in a time zone."""
     return now.astimezone(ZoneInfo(zone)).date()
 
 
 def in_words(reading: Reading) -> str:
-    """Say what words can mean, for whoever wrote them."""
+    """Explain to the user how their words were read."""
     match reading:
         case Ambiguous(days=days):
-            means = f"can be {' or '.join(map(_SAID.format, days))}"
+            means = f"could mean {' or '.join(map(_SAID.format, days))}"
         case Past(day=day):
-            means = f"is over: that was {_SAID.format(day)}"
+            means = f"is in the past: {_SAID.format(day)}"
         case Impossible(why=why):
             means = why
         case _:
@@ -101,17 +101,19 @@ def in_words(reading: Reading) -> str:
 
 
 def day_of(year: int, month: int, day: int) -> date | Impossible:
-    """Return a day, if the calendar has it."""
+    """Return the date, or why it doesn't exist."""
     if not (year and 1 <= month < len(month_name)):
-        return Impossible(why=f"is no date: there is no month {month}")
+        return Impossible(why=f"isn't a valid date: there's no month {month}")
     last = monthrange(year, month)[1]
     if not 1 <= day <= last:
-        return Impossible(why=f"is no date: {month_name[month]} {year} has {last} days")
+        return Impossible(
+            why=f"isn't a valid date: {month_name[month]} {year} has {last} days"
+        )
     return date(year, month, day)
 
 
 def coming(today: date, month: int, day: int) -> Meant:
-    """Return a day of the year when it comes next; just over is asked about."""
+    """Return the next occurrence of a day and month; a recent one counts as past."""
     if (month, day) == _LEAP_DAY:
         return _leap_day(today)
     this = day_of(today.year, month, day)
@@ -124,7 +126,7 @@ def coming(today: date, month: int, day: int) -> Meant:
 
 
 def _leap_day(today: date) -> Meant:
-    """Return 29 February; in a year without one it may be a slip for the 28th."""
+    """Return 29 February; in a common year it may be a mistake for the 28th."""
     year = today.year if today <= date(today.year, 3, 1) else today.year + 1
     this = day_of(year, *_LEAP_DAY)
     if isinstance(this, date):
@@ -134,13 +136,13 @@ def _leap_day(today: date) -> Meant:
 
 
 def moved(day: date, count: int, unit: int) -> date:
-    """Return the day so many days, weeks or months later, or earlier below zero."""
+    """Add a number of days, weeks or months, which may be negative."""
     if unit in _MONTHS:
         return day + relativedelta(months=count * _MONTHS[unit])
     if unit in _DAYS:
         return day + DAY * count * _DAYS[unit]
     step = DAY if count > 0 else -DAY
-    for _ in range(abs(count)):  # of working days there are five in a week
+    for _ in range(abs(count)):  # working days
         day += step
         while day.weekday() >= _SATURDAY:
             day += step
@@ -148,7 +150,7 @@ def moved(day: date, count: int, unit: int) -> date:
 
 
 def from_day(day: date, wanted: int) -> date:
-    """Return the first such weekday from a day on, that day included."""
+    """Return the first such weekday on or after a day."""
     return day + DAY * ((wanted - day.weekday()) % 7)
 
 
@@ -159,7 +161,7 @@ def week_of(day: date) -> Span:
 
 
 def months(first: date, length: int) -> Span:
-    """Return so many whole months."""
+    """Return a span of whole months."""
     return Span(first, first + relativedelta(months=length) - DAY)
 
 
@@ -184,7 +186,7 @@ def part_of(span: Span, part: int, today: date) -> Meant:
 
 
 def ended(span: Span, today: date) -> Ambiguous | Past:
-    """Return what is over; of a week at its end its Sunday or the next Friday."""
+    """Return a finished span as past; at a weekend, offer Sunday or next Friday."""
     sunday = span.first + DAY * 6
     if (span.last - span.first).days == _FRIDAY and span.last < today <= sunday:
         return Ambiguous(days=(sunday, span.last + WEEK))
@@ -196,7 +198,11 @@ def nth_weekday(span: Span, nth: int, wanted: int) -> Meant:
     if nth < 0:
         return from_day(span.last - DAY * 6, wanted)
     day = from_day(span.first, wanted) + WEEK * (nth - 1)
-    return day if day <= span.last else Impossible(why="is no date: it has fewer")
+    return (
+        day
+        if day <= span.last
+        else Impossible(why="isn't a valid date: that period has no such day")
+    )
 
 
 def nth_unit(span: Span, nth: int, unit: int) -> Meant | None:
@@ -213,7 +219,7 @@ def nth_unit(span: Span, nth: int, unit: int) -> Meant | None:
 
 
 def any_of(found: Iterable[Meant | None], *, is_range: bool = False) -> Meant | None:
-    """Return the days of which one is meant; with no day, why there is none."""
+    """Combine readings into alternatives; if none has a day, return the first."""
     every = [each for each in found if each]
     days = [day for each in every for day in _days(each)]
     if not days:

@@ -1,9 +1,9 @@
-"""The orders in which words make a date, and what they mean then.
+"""The productions of the date grammar, and what each one means.
 
-A form is a pattern of kinds (``words``): "[no] M" is a number and a month, with "of",
-"the" or a comma between them or not. Its second part are the kinds of words of which
-one must stand in front, where the form alone says too little: "March" is a date behind
-"by", not behind "plan the". E stands for the beginning, middle or end of something.
+A form has a pattern of token kinds (see ``tokens``), in which ``~`` allows "of", "the",
+a comma or a dash. Where the pattern alone says too little, the form also lists the
+kinds of which one must precede it: "March" is a date after "by", but not after "plan
+the".
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -28,7 +28,7 @@ from bot.domain.dates.tokens import Token, TokenKind, encode, grammar, kind_set
 
 Values = Mapping[str, int]
 _THIS, _NEXT = 0, 1
-# Kinds that mean the same once it is clear that they make a date.
+# Kinds that are equivalent once a form has matched.
 _SAME = {
     TokenKind.ORDINAL: TokenKind.NUMBER,
     TokenKind.SHORT_WEEKDAY: TokenKind.WEEKDAY,
@@ -58,7 +58,7 @@ def _written(v: Values, today: date) -> Meant | None:
 
 
 def _on_weekday(meant: Meant, v: Values) -> Meant:
-    """Return a day that was named with its weekday, or ask where that is another."""
+    """Check a day against the weekday named with it; a mismatch is ambiguous."""
     day = meant.day if isinstance(meant, Past) else meant
     if not isinstance(day, date) or v.get("weekday", day.weekday()) == day.weekday():
         return meant
@@ -72,21 +72,22 @@ def _slashed(v: Values, today: date) -> Meant | None:
     ways = [{"number": one, "month": two}, {"number": two, "month": one}]
     if one == two or max(one, two) > _YEAR:
         return _written({**v, **ways[two > _YEAR]}, today)
-    found = [_written({**v, **way}, today) for way in ways]
+    readings = [_written({**v, **way}, today) for way in ways]
     fits = [
         day
-        for day in found
+        for day in readings
         if isinstance(day, date) and day.weekday() == v.get("weekday")
     ]
-    return fits[0] if len(fits) == 1 else days.any_of(found)
+    return fits[0] if len(fits) == 1 else days.any_of(readings)
 
 
 def _range(v: Values, today: date) -> Meant | None:
-    """Read "3-5 March", "in 2-3 weeks": which end is meant is for its writer to say."""
+    """Read "3-5 March" or "in 2-3 weeks"; the user chooses which end is meant."""
     one = {kind: v[kind] for kind in ("month", "year", "unit") if kind in v}
-    says = _later if "unit" in v else _written
+    read_end = _later if "unit" in v else _written
     ends = (
-        says({**one, "number": v[kind]}, today) for kind in ("number", "second_number")
+        read_end({**one, "number": v[kind]}, today)
+        for kind in ("number", "second_number")
     )
     return days.any_of(ends, is_range=True)
 
@@ -96,7 +97,7 @@ def _later(v: Values, today: date) -> Meant:
 
 
 def _of_month(v: Values, today: date) -> Meant | None:
-    """Read "the 15th": of this month or, when that is over, of the next."""
+    """Read "the 15th": in this month or, if that has passed, in the next."""
     if v.get("unit", words.MONTH) != words.MONTH:
         return None
     first = today.replace(day=1)
@@ -112,9 +113,9 @@ def _of_month(v: Values, today: date) -> Meant | None:
 
 
 def _weekday(v: Values, today: date) -> Meant:
-    """Read a weekday; on that very day its name alone may mean either.
+    """Read a weekday; on that same weekday it may mean today or in a week.
 
-    Of "next Friday" some mean the coming one, some that of next week.
+    "Next Friday" may mean the coming one or the one in the following week.
     """
     day, which = days.from_day(today, v["weekday"]), v.get("this_or_next")
     if which == _NEXT:
@@ -155,7 +156,7 @@ def _unit(v: Values, today: date) -> Span | None:
 
 
 def _months(v: Values, today: date) -> Meant | None:
-    """Read a month, quarter, half or whole year: of this year or when it ends next."""
+    """Read a month, quarter or half-year: this year's, or next year's if it is over."""
     length = 1 if "month" in v else 6 if {"half_number", "half"} & {*v} else 3
     nth = v.get(
         "month",
@@ -173,27 +174,29 @@ def _months(v: Values, today: date) -> Meant | None:
     }:
         return None  # "March next week", "the first week"
     if not 1 <= nth <= _YEAR // length:
-        return Impossible(why=f"is no date: there is no month {nth}")
-    found = days.months(date(year or today.year, length * (nth - 1) + 1, 1), length)
-    if year is None and found.last < today:
+        return Impossible(why=f"isn't a valid date: there's no month {nth}")
+    span = days.months(date(year or today.year, length * (nth - 1) + 1, 1), length)
+    if year is None and span.last < today:
         return _months({**v, "year": today.year + 1}, today)
-    return found
+    return span
 
 
 def _numbered_week(v: Values, today: date) -> Meant:
-    """Read a week by its number, as ISO 8601 counts them."""
+    """Read an ISO 8601 week number."""
     year = v.get("year", today.isocalendar().year)
     try:
         first = date.fromisocalendar(year, v["week_number"], 1)
         if "year" not in v and first + DAY * 6 < today:
             first = date.fromisocalendar(year + 1, v["week_number"], 1)
     except ValueError:
-        return Impossible(why=f"is no date: that year has no week {v['week_number']}")
+        return Impossible(
+            why=f"isn't a valid date: that year has no week {v['week_number']}"
+        )
     return days.week_of(first)
 
 
 def _weekend(day: date) -> Span:
-    """Return the weekend of a day's week: before it begins, or while it lasts."""
+    """Return the weekend of a day's week, from Friday to Sunday."""
     friday = days.week_of(day).last
     return Span(friday, friday + DAY * 2)
 
@@ -338,8 +341,8 @@ _GAP = " [THE OF COMMA DASH]* "
 @lru_cache(maxsize=4096)
 def _fitting(encoded: str) -> Sequence[tuple[frozenset[TokenKind], Says]]:
     return [
-        (leads, says)
-        for form, leads, says in _FORMS
+        (leads, interpret)
+        for form, leads, interpret in _FORMS
         if grammar(form.replace("~", _GAP)).fullmatch(encoded)
     ]
 
@@ -348,9 +351,9 @@ def meaning(
     tokens: Sequence[Token], lead: Collection[TokenKind], today: date
 ) -> Meant | None:
     """Return what the tokens mean as one form; None if no form matches."""
-    for leads, says in _fitting(encode(tokens)):
+    for leads, interpret in _fitting(encode(tokens)):
         if not leads or leads.intersection(lead):
-            meant = says(values(tokens), today)
+            meant = interpret(values(tokens), today)
             if meant is not None:
                 return meant
     return None

@@ -1,4 +1,4 @@
-"""Finds a due date in a line: with all words that change it, and what is left."""
+"""Finds a due date in a line of text, with its modifiers, and the remaining title."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -47,7 +47,7 @@ _FARTHEST = relativedelta(years=20)
 _LONGEST = 14
 _ENDS = kind_set("OTHER STOP NEGATION")
 _BETWEEN = kind_set("THE OF WEEKDAY_LETTERS COMMA")
-# Beside a date they begin something else; other words of dates change it.
+# Next to a date these start a new phrase; any other date word modifies it.
 _APART = {None, *kind_set("BY AT_LATEST UNTIL ON WITHIN IS CONNECTOR FROM")}
 # No date consists only of these.
 _HOLLOW = kind_set(
@@ -68,7 +68,7 @@ Lead = tuple[TokenKind, ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Phrase:
-    """A date in a line: what is in front of it, what it means, and where it stands."""
+    """A date in a line: its leading words, its meaning and its position."""
 
     lead: Lead
     meant: Meant
@@ -88,7 +88,7 @@ class Phrase:
 
     @property
     def belongs(self) -> bool:
-        """Whether the date is part of what is said: "the minutes of 3 March"."""
+        """Whether the date only describes something: "the minutes of 3 March"."""
         return len(self.lead) == 1 and self.lead[0] in _POSSESSIVE and not self.is_range
 
 
@@ -100,21 +100,21 @@ def phrases(tokens: Sequence[Token], now: Now) -> Iterator[Phrase]:
 
 
 def _in_run(run: Sequence[Token], now: Now) -> Iterator[Phrase]:
-    """Yield the dates among words that all may belong to one, the longest first."""
+    """Yield the dates in a run of date words, preferring the longest match."""
     at = len(run) * ({each.kind for each in run} <= _HOLLOW)
     while at < len(run):
         ends = range(min(at + _LONGEST, len(run)), at, -1)
         tries = ((end, whole(run[at:end], now)) for end in ends)
-        end, found = next((each for each in tries if each[1]), (at + 1, None))
-        if found:
-            is_changed = not found.belongs and _is_changed(run, at, end, found.lead)
+        end, phrase = next((each for each in tries if each[1]), (at + 1, None))
+        if phrase:
+            is_changed = not phrase.belongs and _is_changed(run, at, end, phrase.lead)
             start = run[at - 1 if at else at].start
-            yield replace(found, meant=UNCLEAR, start=start) if is_changed else found
+            yield replace(phrase, meant=UNCLEAR, start=start) if is_changed else phrase
         at = end
 
 
 def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
-    """Whether a word beside a phrase says something else with it."""
+    """Whether an adjacent word changes the meaning of a phrase."""
     before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
     if after not in _APART or before is TokenKind.QUALIFIER:
         return True
@@ -122,13 +122,13 @@ def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
 
 
 def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
-    """Return the kind of the next word; "do this" alone belongs to no date."""
+    """Return the kind of the next word; the "this" of "do this" is no date word."""
     words = (each.kind for each in tokens if each[:2] != (TokenKind.THIS_OR_NEXT, 0))
     return next((kind for kind in words if kind not in _BETWEEN), None)
 
 
 def whole(tokens: Sequence[Token], now: Now) -> Phrase | None:
-    """Read words that are a date, or several to choose from; else None."""
+    """Parse tokens that form one date or several alternatives; otherwise None."""
     if len(tokens) > _LONGEST:
         return None
     return _one(tokens, now) or _either(tokens, now)
@@ -172,13 +172,13 @@ def _either(tokens: Sequence[Token], now: Now) -> Phrase | None:
 
 
 def joined(found: Sequence[Phrase], *, is_range: bool = True) -> Phrase:
-    """Return several dates as one, of which one is to be chosen."""
+    """Combine several dates into one ambiguous phrase."""
     meant = days.any_of((each.meant for each in found), is_range=is_range)
     return replace(found[0], meant=meant or UNCLEAR, end=found[-1].end)
 
 
 def _meaning(tokens: Sequence[Token], lead: Lead, now: Now) -> Meant | None:
-    """Return what words mean: of one form, or a part of something, or beside it."""
+    """Interpret a plain form, a part of a period, or an offset from another date."""
     kinds, first = encode(tokens), tokens[0].kind
     if first is TokenKind.MEETING:
         return _meeting(tokens, lead, now)
@@ -264,12 +264,11 @@ _RATIO = re.compile(r"\d\d?/\d\d?")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Found:
-    """A line's title and the date in it; ``whole`` is the line with all its words.
+    """A line's title and its date; ``whole`` is the complete line.
 
-    The words of a date leave the title only where nothing is lost with them: they
-    stay where an hour is among them, where they stand amid the others, and behind
-    "until", which belongs to what is to be done. ``is_sure``: words such as "by" say
-    that a due date follows.
+    The date is removed from the title only if nothing is lost. It stays if it includes
+    a time, is in mid-sentence, or follows "until", which is part of the task.
+    ``is_sure`` means that a word such as "by" marks it as a due date.
     """
 
     title: str
@@ -279,18 +278,18 @@ class Found:
 
 
 def read(words: str, now: Now) -> Reading | None:
-    """Read words that are a date as a whole; None where they are not."""
-    found = whole(
+    """Parse text that is nothing but a date; otherwise return None."""
+    phrase = whole(
         [each for each in taken_apart(words) if each.kind is not TokenKind.STOP], now
     )
-    return _reading(found, words.strip(), now.day) if found else None
+    return _reading(phrase, words.strip(), now.day) if phrase else None
 
 
 def find(text: str, now: Now) -> Found:
-    """Find a due date in a line; one that is nothing but a day has no title then.
+    """Find a due date in a line; a line that is only a date has no title.
 
-    Amid a line it may as well be part of what is said, so it is only asked about;
-    but "until" means the same wherever it stands.
+    A date in mid-sentence may be part of the task, so it is reported as ambiguous.
+    "Until" means the same in any position.
     """
     text = text.strip()
     only = read(text, now)
@@ -318,21 +317,21 @@ def find(text: str, now: Now) -> Found:
 
 
 def _due(text: str, now: Now) -> Phrase | None:
-    """Return the due date of a line; of several, all of them to choose from."""
+    """Return the due date of a line; several become alternatives."""
     tokens = taken_apart(text)
-    found = [each for each in phrases(tokens, now) if _is_due(each, text, now.day)]
-    found = [each for each in found if each.is_strong] or found
-    if not found:
+    candidates = [each for each in phrases(tokens, now) if _is_due(each, text, now.day)]
+    candidates = [each for each in candidates if each.is_strong] or candidates
+    if not candidates:
         return None
-    if len(found) > 1:
-        return joined(found)
-    earlier = (each for each in tokens if each.end <= found[0].start)
-    is_changed = _CHANGED.search(encode(earlier, *found[0].lead))
-    return replace(found[0], meant=UNCLEAR) if is_changed else found[0]
+    if len(candidates) > 1:
+        return joined(candidates)
+    earlier = (each for each in tokens if each.end <= candidates[0].start)
+    is_changed = _CHANGED.search(encode(earlier, *candidates[0].lead))
+    return replace(candidates[0], meant=UNCLEAR) if is_changed else candidates[0]
 
 
 def _is_due(phrase: Phrase, text: str, today: date) -> bool:
-    """Whether a date may be a due date, and not only part of what is said."""
+    """Whether a date could be a due date rather than part of the task."""
     if phrase.belongs or phrase.is_strong:
         return not phrase.belongs
     if isinstance(phrase.meant, Impossible) and _RATIO.search(text, phrase.start):
@@ -351,7 +350,7 @@ def _is_last(text: str, phrase: Phrase) -> bool:
 
 
 def _is_heading(text: str, phrase: Phrase) -> bool:
-    """Whether a date begins the line, and something sets it off."""
+    """Whether a date starts the line and is set off from the rest."""
     is_apart = phrase.is_strong or _BREAKS.match(text, phrase.end)
     return bool(is_apart and _SIGNS.fullmatch(text, 0, phrase.start))
 

@@ -36,7 +36,7 @@ _TIME = re.compile(
 
 
 class Mention(NamedTuple):
-    """A time zone, and where a text names it."""
+    """A time zone and its position in a text."""
 
     zone: tzinfo
     start: int

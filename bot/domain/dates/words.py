@@ -1,8 +1,7 @@
-"""The words of dates in three languages, and a line taken apart into them.
+"""The vocabulary of dates in three languages, and the tokeniser.
 
-Each line of the table has a kind, a value, and the words that have both; a "/" leads to
-the next value. A kind is one letter, so that a pattern can tell in which order kinds
-make a date (``forms``). Accents and capitals do not count.
+Each line of the table has a token kind, a value and the words that have both; "/" moves
+on to the next value. Accents and case are ignored.
 """
 
 import re
@@ -11,10 +10,10 @@ from functools import cache
 
 from bot.domain.dates.tokens import Token, TokenKind, encode, grammar, kind_set
 
-# The values of the kinds U and E: what time is counted in, and places in it.
+# The values of UNIT and PART tokens.
 DAY, WEEK, FORTNIGHT, MONTH, QUARTER, YEAR, WORKDAY = range(7)
 START, MIDDLE, END = range(3)
-# Seasons have no day, Easter moves; other feasts have month and day, such as 1225.
+# Seasons have no day and Easter moves; other holidays are month and day, such as 1225.
 SEASON, EASTER = -1, 0
 KINDS = """
 MONTH 1: jan, january, januar, jänner, jaenner, janvier, janv, januari, enero
@@ -167,7 +166,10 @@ _SHAPES = (
         r"|elke|cada"
         r"|(?:(?:bi-?)?weekly|monthly|wochentlich|monatlich|jeweils)(?= (?:on|am) ))\b"
     ),
-    r"(?P<year>\d{4})([-/]|\. ?)(?P<month_number>\d\d?)\2(?P<number>\d\d?)(?!\d)(?:t[\d:]+|\.$)?",
+    (
+        r"(?P<year>\d{4})([-/]|\. ?)(?P<month_number>\d\d?)\2"
+        r"(?P<number>\d\d?)(?!\d)(?:t[\d:]+|\.$)?"
+    ),
     r"(?P<year>\d{4})(?:[-/]|\.(?=\d\d\b))(?P<month_number>\d\d?)(?![\d/-])",
     r"(?P<compact_year>20\d\d)(?P<month_number>\d\d)(?P<number>\d\d)(?!\d)",
     rf"(?P<number>\d\d?)\. ?(?P<month_number>\d\d?)\. ?{_YEAR}(?![\d:])",
@@ -183,7 +185,10 @@ _SHAPES = (
     r"(?:(?<=\ble )|(?<=\bam )|(?<=zum )|(?<=bis ))(?P<ordinal>\d\d?)(?![\d.]\d)\b\.?",
     r"[qt] ?(?P<quarter_number>[1-4])\b",
     r"h(?P<half_number>[12])\b",
-    r"(?:(?:calendar |iso )?week |wk ?|[ck]?w ?|woche |semaine )(?P<week_number>\d\d?)\b",
+    (
+        r"(?:(?:calendar |iso )?week |wk ?|[ck]?w ?|woche |semaine )"
+        r"(?P<week_number>\d\d?)\b"
+    ),
     r"'(?P<short_year>\d\d)\b",
     r"(?P<year>(?:19|2[01])\d\d)\b(?![.,:]\d)",
     r"(?P<number>\d{1,3})\b(?![.,:/]\d| ?%)",
@@ -200,7 +205,7 @@ def _plain(sign: str) -> str:
 
 
 def _folded(text: str) -> str:
-    """Return a text in small letters without accents, each sign in its place."""
+    """Return text in lower case without accents, keeping every character's position."""
     return "".join(map(_plain, text))
 
 
@@ -211,16 +216,16 @@ def _shapes() -> list[re.Pattern[str]]:
 
 @cache
 def _words() -> tuple[dict[str, tuple[TokenKind, int]], re.Pattern[str]]:
-    """Return the kind and the value of each word, and what finds the longest one."""
-    known = {
+    """Return each word's kind and value, and a pattern that finds the longest word."""
+    vocabulary = {
         _folded(word): (TokenKind[name], value)
         for line in filter(None, KINDS.splitlines())
         for name, first, words in [re.split(":? ", line, maxsplit=2)]
-        for value, said in enumerate(words.split(" / "), int(first))
-        for word in said.split(", ")
+        for value, synonyms in enumerate(words.split(" / "), int(first))
+        for word in synonyms.split(", ")
     }
-    ways = "|".join(map(re.escape, sorted(known, key=len, reverse=True)))
-    return known, re.compile(rf"({ways})(?![\w'])")
+    ways = "|".join(map(re.escape, sorted(vocabulary, key=len, reverse=True)))
+    return vocabulary, re.compile(rf"({ways})(?![\w'])")
 
 
 _OTHER = re.compile(r"[^\W_]+(?:['.:/_@-][^\W_]+)*|\S")
@@ -239,21 +244,21 @@ _TIGHT = re.compile(r"(?<=\d) ?[-\u2013] ?(?=\d)|(?<=[\w.])[-\u2013](?=\w)")
 
 
 def taken_apart(text: str) -> list[Token]:
-    """Return the words, numbers and signs of a text."""
-    small, found, at = _folded(text), list[Token](), 0
-    while at < len(small):
-        if small[at] == " ":
+    """Split a text into words, numbers and punctuation."""
+    folded, tokens, at = _folded(text), list[Token](), 0
+    while at < len(folded):
+        if folded[at] == " ":
             at += 1
             continue
-        found += (new := _next(small, at))
+        tokens += (new := _next(folded, at))
         at = new[-1].end
-    return _without_rhythms(found)
+    return _without_rhythms(tokens)
 
 
 def _without_rhythms(tokens: list[Token]) -> list[Token]:
-    """Make "every 3rd Friday of the month" ordinary words: it names no single day."""
-    for rhythm in _RHYTHM.finditer(encode(tokens)):
-        for at in range(*rhythm.span()):
+    """Turn "every 3rd Friday of the month" into ordinary words: it is no single day."""
+    for recurrence in _RHYTHM.finditer(encode(tokens)):
+        for at in range(*recurrence.span()):
             tokens[at] = tokens[at]._replace(kind=TokenKind.OTHER, value=0)
     return tokens
 
@@ -261,7 +266,7 @@ def _without_rhythms(tokens: list[Token]) -> list[Token]:
 def _next(small: str, at: int) -> list[Token]:
     for shape in _shapes():
         if match := shape.match(small, at):
-            said = {kind: word for kind, word in match.groupdict().items() if word}
+            groups = {kind: word for kind, word in match.groupdict().items() if word}
             return [
                 Token(
                     TokenKind(kind),
@@ -269,13 +274,13 @@ def _next(small: str, at: int) -> list[Token]:
                     at,
                     match.end(),
                 )
-                for kind, word in said.items()
+                for kind, word in groups.items()
             ]
     if match := _TIGHT.match(small, at):
         return [Token(TokenKind.DASH, 0, at, match.end())]
-    known, words = _words()
+    vocabulary, words = _words()
     if match := words.match(small, at):
-        kind, value = known[match[1]]
+        kind, value = vocabulary[match[1]]
         has_stop = kind in _ABBREVIATED and _SHORT.match(small, match.end())
         return [Token(kind, value, at, match.end() + bool(has_stop))]
     match = _OTHER.match(small, at)
