@@ -92,7 +92,7 @@ container: $(READY)  ## build the image and try it; needs root and buildah
 strings: $(READY)  ## every text that people read, for proofreading
 	@$(BIN)/python tests/list_strings.py
 
-wishes: $(TOOLS)  ## learn again what people mean, from templates/wishes/*.txt
+wishes: $(TOOLS)  ## train the intent classifier on templates/wishes/*.txt
 	PYTHONPATH=.:tests $(BIN)/python tests/learn_wishes.py
 
 refused: $(TOOLS)  ## what people do while Slack refuses, then a month of it

@@ -7,7 +7,12 @@ from functools import partial
 from typing import ParamSpec, TypeVar
 
 from bot.domain.content import is_content
-from bot.domain.errors import InvalidInputError, NotAllowedError, NotFoundError
+from bot.domain.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+    UnavailableError,
+)
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.views import Which
 from bot.domain.sigs import Sig
@@ -157,12 +162,13 @@ def _answer_in(ask: Ask, sig: Sig, text: str) -> None:
     context = _context(ask, text) if text else None
     recognition = recognise(text, _commands(ask), context)
     if wish := _immediate(recognition):
-        body = ask.args.body
-        place = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
-        if "response_url" in body:  # answer where the button was pressed
-            place = {"response_url": body["response_url"]}
-        request = {"command": wish.command, "text": wish.about, **place}
-        ask.again(request, channel=sig.channel_id)
+        try:
+            _run(ask, wish)
+        except UnavailableError:
+            if ask.args.body.get("trigger_id"):
+                raise
+            # For this user it opens a form, and only a button press can do that.
+            ask.tell(answers.confirmation(sig, recognition.choices[0]))
     elif not recognition.is_sure or recognition.intent == catalogue.OFF_TOPIC:
         results = _search(ask, text, only_exact=recognition.intent != catalogue.UNCLEAR)
         ask.tell(answers.not_understood(sig, recognition, results))
@@ -172,6 +178,15 @@ def _answer_in(ask: Ask, sig: Sig, text: str) -> None:
         ask.tell(short.screen(ask.read(home.read, places={})))
     else:
         ask.tell(answers.small_talk(sig, recognition.intent))
+
+
+def _run(ask: Ask, wish: Wish) -> None:
+    body, sig = ask.args.body, ask.who.sig
+    place = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
+    if "response_url" in body:  # answer where the button was pressed
+        place = {"response_url": body["response_url"]}
+    request = {"command": wish.command, "text": wish.about, **place}
+    ask.again(request, channel=sig.channel_id)
 
 
 def _immediate(recognition: Recognition) -> Wish | None:

@@ -15,12 +15,13 @@ from functools import cache
 from typing import NamedTuple
 
 from templates.wishes import reading
-from templates.wishes.catalogue import INTENTS, OTHER_LANGUAGE
+from templates.wishes.catalogue import GREETING, INTENTS, OTHER_LANGUAGE, THANKS
 from templates.wishes.reading import TOKEN, Model, features, words_of
 
-EPOCHS = 8
-STEP = 2.2
+EPOCHS = 9
+STEP = 2.6
 DROPOUT = 0.2
+COURTESY = 0.03
 SMALLEST_WEIGHT = 5
 SMALLEST_ERROR = 0.005
 
@@ -44,17 +45,39 @@ def examples():
                 yield Example(intent, path.stem, *re.split(r"[][]", line)[:3])
 
 
-def train_classifier(data, intents, rng):
-    """Return each feature's weights, trained with AdaGrad.
+def variations(data, rng):
+    """Yield each intent with the words of a sentence, varied anew in every epoch.
 
-    Slots are swapped between sentences and features are dropped at random, so that an
-    intent is recognised by its wording and not by a topic or a single word.
+    Slots are swapped between sentences and courtesies are added, so that an intent is
+    recognised by its wording and not by a topic or a greeting.
     """
-    cached_words = cache(words_of)
-    topics = defaultdict(list)
-    for example in data:
-        if example.slot and example.intent not in {"/action …", "/sig ask"}:
-            topics[example.language].append(example.slot)
+    cached_words, pools = cache(words_of), defaultdict(list)
+    for intent, language, before, slot, _ in data:
+        if intent in {GREETING, THANKS}:
+            pools[intent, language].append(before)
+        elif slot and intent not in {"/action …", "/sig ask"}:
+            pools["topic", language].append(slot)
+
+    def sometimes(pool, language, probability):
+        return rng.choice(pools[pool, language]) if rng.random() < probability else ""
+
+    for _ in range(EPOCHS):
+        rng.shuffle(data)
+        for intent, language, before, slot, after in data:
+            swap = 0.5 if slot and intent != "/action …" else 0
+            courtesy = COURTESY if intent in INTENTS else 0
+            parts = (
+                sometimes(GREETING, language, courtesy),
+                before,
+                sometimes("topic", language, swap) or slot or "",
+                after,
+                sometimes(THANKS, language, courtesy),
+            )
+            yield intent, [word for part in parts for word in cached_words(part)]
+
+
+def train_classifier(data, intents, rng):
+    """Return each feature's weights, trained with AdaGrad and feature dropout."""
     sizes = Counter(example.intent for example in data)
     importance = {name: min((150 / size) ** 0.5, 2) for name, size in sizes.items()}
 
@@ -67,41 +90,34 @@ def train_classifier(data, intents, rng):
         ]
 
     weights, squares = defaultdict(lambda: [0.0] * len(intents)), Counter()
-    for _ in range(EPOCHS):
-        rng.shuffle(data)
-        for intent, language, before, written, after in data:
-            is_swapped = written and intent != "/action …" and rng.random() < 0.5
-            slot = rng.choice(topics[language]) if is_swapped else written or ""
-            words = [
-                word for part in (before, slot, after) for word in cached_words(part)
-            ]
-            values = {
-                name: value
-                for name, value in features(words).items()
-                if rng.random() > DROPOUT
-            }
-            kinds = frozenset(w[1].upper() for w in words if re.fullmatch("<.>", w))
-            target = intents.index(intent)
-            if not values or target not in rivals(kinds):
-                continue
-            rows, length = (
-                [weights[name] for name in values],
-                math.hypot(*values.values()),
-            )
-            scores = list(map(sum, zip(*rows, strict=True)))
-            odds = {index: math.exp(scores[index] / length) for index in rivals(kinds)}
-            total = sum(odds.values())
-            errors = [
-                (index, error * importance[intent])
-                for index, odd in odds.items()
-                if abs(error := odd / total - (index == target)) > SMALLEST_ERROR
-            ]
-            size = sum(error**2 for _, error in errors) / length**2
-            for (name, value), row in zip(values.items(), rows, strict=True):
-                squares[name] += size
-                step = STEP * value**2 / length / math.sqrt(squares[name] + 0.1)
-                for index, error in errors:
-                    row[index] -= step * error
+    for intent, words in variations(data, rng):
+        values = {
+            name: value
+            for name, value in features(words).items()
+            if rng.random() > DROPOUT
+        }
+        kinds = frozenset(w[1].upper() for w in words if re.fullmatch("<.>", w))
+        target = intents.index(intent)
+        if not values or target not in rivals(kinds):
+            continue
+        rows, length = (
+            [weights[name] for name in values],
+            math.hypot(*values.values()),
+        )
+        scores = list(map(sum, zip(*rows, strict=True)))
+        odds = {index: math.exp(scores[index] / length) for index in rivals(kinds)}
+        total = sum(odds.values())
+        errors = [
+            (index, error * importance[intent])
+            for index, odd in odds.items()
+            if abs(error := odd / total - (index == target)) > SMALLEST_ERROR
+        ]
+        size = sum(error**2 for _, error in errors) / length**2
+        for (name, value), row in zip(values.items(), rows, strict=True):
+            squares[name] += size
+            step = STEP * value**2 / length / math.sqrt(squares[name] + 0.1)
+            for index, error in errors:
+                row[index] -= step * error
     return dict(_rounded(weights))
 
 
@@ -117,7 +133,7 @@ def _rounded(weights):
 def train_tagger(data, frame_words, rng):
     """Return the tagger's weights, averaged over all steps."""
     weights, weighted_changes, step = Counter(), Counter(), 0
-    for _ in range(EPOCHS + 4):
+    for _ in range(EPOCHS):
         rng.shuffle(data)
         for intent, _, *texts in data:
             before, slot, after = (
@@ -148,6 +164,18 @@ def _span_names(rows, span):
             yield from rows[index].inside
 
 
+def stock_phrases(data):
+    """Return the sentences of up to three words that have only one intent."""
+    intents = defaultdict(set)
+    for intent, _, before, slot, after in data:
+        words = words_of(f"{before} {after}")
+        if not slot and len(words) <= 3 and "?" not in words:
+            intents[" ".join(words)].add(intent)
+    return {
+        key: min(names) for key, names in sorted(intents.items()) if len(names) == 1
+    }
+
+
 def train():
     data, rng = list(examples()), random.Random(1)  # noqa: S311 - must be repeatable
     intents = sorted({example.intent for example in data})
@@ -163,6 +191,7 @@ def train():
         intents=intents,
         weights=train_classifier(data, intents, rng),
         span_weights=train_tagger(tagged, frame_words, rng),
+        phrases=stock_phrases(data),
         vocabulary=sorted(vocabulary),
         foreign=sorted(foreign - vocabulary),
         frame_words=sorted(frame_words),

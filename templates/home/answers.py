@@ -26,14 +26,13 @@ _ASKED = 200
 # Slack allows 2,000 characters in a button's value.
 _VALUE = 1900
 NOWHERE = paragraph(
-    "Hello! I help groups with their meetings, action items and practices, but I don't "
-    "know which group is yours yet. Go to its channel and type any command there, such "
-    "as `/practice list`. If you don't know the channel, ask the person who invited "
-    "you. If there's no group yet, a workspace admin can create one with `/sig setup`."
+    "Hello! You're not in a group yet. Type `/sig` in your group's channel to join. If "
+    "you don't know the channel, ask the person who invited you. A workspace admin can "
+    "create a group with `/sig setup`."
 )
 _WELCOME = (
     "*Welcome to {}!* I look after the group's meetings, action items, practices and "
-    "white paper. Click *Start* to join; there's just one question."
+    "white paper. Select *Start* to join; there's just one question."
 )
 _EXAMPLES = (
     "Ask me in your own words, such as “When is the next meeting?” or “What did we "

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import NamedTuple
 
 from bot.domain.text import normalise_line
@@ -33,8 +33,24 @@ __all__ = [
 Commands = Mapping[str, Collection[str]]
 _LONGEST = 300
 # The probability above which an intent is acted on, and above which it is offered.
-_SURE = {Effect.READS: 0.6, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.85}
+_SURE = {Effect.READS: 0.45, Effect.CHANGES: 0.4, Effect.DESTROYS: 0.8}
 _OFFERED = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+_LEAD = 2
+# Only where a request follows it.
+_SALUTATION = re.compile(
+    r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
+    r"|szanown|h[ae]llo|h(?:i|ey|oi|ola)\b|good (?:morning|afternoon)|guten|bonjour|ciao"
+    r"|buen[oa]s|buongiorno|goede|dzień dobry|cześć)[^,.!?]{0,20}[,!]+)"
+    r" (?=\S+ \S+ \S)",
+    re.IGNORECASE,
+)
+# "Don't cancel it" has all the words of a request to cancel.
+_NEGATED = re.compile(
+    r"\b(?:don.?t|not|never|no|non|nie|niet|nicht|ne|n)\W(?:(?:to|want to|pas) )?"
+    r"(?:cancel|call|end|close|drop|delet|remov|withdr|reject|o?publi|ann?ul|supprim"
+    r"|odwo|absag|lösch|veröff)",
+    re.IGNORECASE,
+)
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SHORT_REQUEST = 4
 # Typed without a slash, only these run without confirmation.
@@ -100,24 +116,53 @@ def recognise(
         if command not in commands:
             return Recognition(UNCLEAR)
         commands = {command: commands[command]}
+    return _classify(_SALUTATION.sub("", line), commands, context)
+
+
+def _classify(line: str, commands: Commands, context: Context | None) -> Recognition:
     words = reading.words_of(line)
     if not any(len(word) > 1 for word in words):
         return Recognition(GREETING)
     kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
-    predictions = reading.classify(words, lambda name: _fits(name, kinds, commands))
+    possible = partial(_fits, kinds=kinds, commands=commands)
+    exact = f"/{line.lower()}"
+    exact = exact if exact in INTENTS else reading.phrase_intent(words)
+    if exact and possible(exact):
+        predictions = [Prediction(exact, 1.0)]
+    elif REFERENCE.fullmatch(line.strip(" .?!")):
+        name = next(
+            (n for n in INTENTS if n.endswith(" show") and possible(n)), UNCLEAR
+        )
+        predictions = [Prediction(name, 1.0)]
+    else:
+        predictions = reading.classify(words, possible)
+    if _NEGATED.search(line):
+        predictions = [each for each in predictions if not _destroys(each.intent)]
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
         return Recognition(OTHER_LANGUAGE)
-    intent = INTENTS.get(best.intent)
-    is_likely = best.probability > _SURE[intent.effect if intent else Effect.READS]
-    if is_likely and _is_familiar(line, best):
-        choices = [_choice(best, line, context)] if intent else []
+    if _is_likely(predictions) and _is_familiar(line, best):
+        choices = [_choice(best, line, context)] if best.intent in INTENTS else []
         return Recognition(best.intent, choices)
-    nearest = (
-        _choice(each, line, context) for each in predictions[:4] if _is_near(each)
-    )
+    if not any(word in reading.model().vocabulary for word in words):
+        return Recognition(UNCLEAR)
+    nearest = (_choice(p, line, context) for p in predictions[:4] if _is_near(p))
     distinct = {choice.wish: choice for choice in nearest}
     return Recognition(UNCLEAR, list(distinct.values())[:2])
+
+
+def _destroys(name: str) -> bool:
+    return name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
+
+
+def _is_likely(predictions: Sequence[Prediction]) -> bool:
+    """Whether the best intent is probable enough, and well ahead of the next."""
+    best, *others = predictions
+    intent = INTENTS.get(best.intent)
+    is_ahead = not others or best.probability > _LEAD * others[0].probability
+    return (
+        is_ahead and best.probability > _SURE[intent.effect if intent else Effect.READS]
+    )
 
 
 def with_references(line: str) -> str:
@@ -174,12 +219,18 @@ def _is_foreign(line: str, words: Sequence[str]) -> bool:
 
 
 def _is_familiar(line: str, best: Prediction) -> bool:
-    """Whether at least half of the words outside the free text are known ones."""
+    """Whether at least half of the words are known; free text need not be."""
+    texts = [line]
     if best.intent in INTENTS and "{text}" in INTENTS[best.intent].line:
-        line = line.replace(reading.tag(line, best.intent, is_required=False), "", 1)
-    words = [word for word in reading.words_of(line) if len(word) > 1]
-    known = sum(word in reading.model().vocabulary for word in words)
-    return bool(words) and known * 2 >= len(words)
+        slot = reading.tag(line, best.intent, is_required=False)
+        texts.append(line.replace(slot, "", 1))
+    for text in texts:
+        words = [word for word in reading.words_of(text) if len(word) > 1]
+        if words and 2 * sum(w in reading.model().vocabulary for w in words) >= len(
+            words
+        ):
+            return True
+    return False
 
 
 def _is_near(prediction: Prediction) -> bool:

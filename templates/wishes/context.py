@@ -16,8 +16,20 @@ Slots = dict[str, str]
 _ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance")
 # In these a date does not say which meeting is meant.
 _UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
-# The reason for these runs to the end of the request.
-_WITH_REASON = ("/meeting cancel", "/action cancel", "/action block")
+# The reason or evidence for these runs to the end of the request.
+_WITH_REASON = ("/meeting cancel", "/action cancel", "/action block", "/action done")
+_STATEMENTS = (
+    "/action …",
+    "/decision …",
+    "/meeting note …",
+    "/sig ask",
+    "/practice new",
+)
+_LAST_WORDS = re.compile(
+    r"(?: (?!pl|thanks|to |teil|einrei|delen|indien"
+    r"|da |para |à |bitte|svp|stp|por |per |graag)"
+    r"\w+){1,2}(?=[.,;!?]|$)"
+)
 # With a topic, these lists become a search in this source.
 _SEARCHES = {
     "/decision list": "decisions",
@@ -70,10 +82,7 @@ def complete(
     references = slots.REFERENCE.findall(line)
     values = {reference[0]: reference for reference in reversed(references)}
     if re.search("text|section|clusters", intent.line) or intent.name in _SEARCHES:
-        values["text"] = reading.tag(line, intent.name, is_required=intent.needs_text)
-    if intent.name in _WITH_REASON and values["text"]:
-        rest = line[line.rindex(values["text"]) :]
-        values["text"] = rest if not slots.REFERENCE.search(rest) else values["text"]
+        values["text"] = _free_text(intent, line)
     # A date inside the free text belongs to that text.
     english = slots.in_english(line.replace(values.get("text") or "\0", " _ "))
     values |= _simple_slots(intent, line, values.get("text", ""))
@@ -81,11 +90,27 @@ def complete(
     if "{M}" in intent.line or intent.name == "/meeting rsvp":
         values |= _meeting_slots(intent, english, values, context)
     if "{cluster}" in intent.line:
-        values["cluster"] = _cluster(line, context) or values.get("text", "")
+        values["cluster"] = _cluster(line, context) or (
+            "" if slots.find_country(line) else values.get("text", "")
+        )
     if intent.name == "/decision supersede" and len(references) > 1:
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         values["D"], values["successor"] = references[:2][::order]
     return INTENTS[_narrowed(intent, values)], values
+
+
+def _free_text(intent: Intent, line: str) -> str:
+    """Return the tagged text, completed where the tagger stopped short."""
+    text = reading.tag(line, intent.name, is_required=intent.needs_text)
+    before, _, rest = line.rpartition(text or "\0")
+    if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
+        return ""  # evidence is a clause of its own
+    if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
+        return ""
+    if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
+        return text + rest
+    last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
+    return text + last_words[0] if text and last_words else text
 
 
 def _narrowed(intent: Intent, values: Slots) -> str:
@@ -171,7 +196,10 @@ def _meeting_slots(
     if intent.name == "/meeting move" and matches:
         last = matches[-1]
         is_target = len(matches) > 1 or _TARGET.search(english, 0, last.start())
-        if is_target or "M" in values or not _on(last[0], candidates, context):
+        is_source = english.startswith("'s", last.end()) or _on(
+            last[0], candidates, context
+        )
+        if is_target or "M" in values or not is_source:
             target = matches.pop()[0]
     selected = {"meeting": values.get("M", "the next meeting")}
     if "M" in values:

@@ -38,6 +38,7 @@ class Model(NamedTuple):
     """The trained weights; ``source`` is the hash of the training sentences.
 
     ``weights`` maps a feature to pairs of an intent's index and its weight.
+    ``phrases`` maps the shortest training sentences to their intents.
     ``vocabulary`` holds the words of the supported languages, ``foreign`` those seen
     only in others, and ``frame_words`` those seen outside a slot.
     """
@@ -46,6 +47,7 @@ class Model(NamedTuple):
     intents: Sequence[str]
     weights: Mapping[str, Sequence[Sequence[int]]]
     span_weights: Mapping[str, int]
+    phrases: Mapping[str, str]
     vocabulary: Collection[str]
     foreign: Collection[str]
     frame_words: Collection[str]
@@ -118,6 +120,13 @@ def classify(
     return [Prediction(intent, odds[intent] / total) for intent in ranked]
 
 
+def phrase_intent(words: Sequence[str]) -> str | None:
+    """Return the intent of a stock phrase, which has too few words to classify."""
+    # "A-4 done?" is a question, unlike "A-4 done".
+    phrase = " ".join(words)
+    return model().phrases.get(phrase if "<" in phrase else phrase.removesuffix(" ?"))
+
+
 def span_features(
     tokens: Sequence[str], intent: str, frame_words: Collection[str]
 ) -> list[SpanFeatures]:
@@ -173,7 +182,8 @@ def source_hash() -> str:
 @cache
 def model() -> Model:
     """Load the trained model, once."""
-    source, intents, weights, span_weights, *word_lists = json.loads(
+    source, intents, weights, span_weights, phrases, *word_lists = json.loads(
         gzip.decompress(MODEL_FILE.read_bytes())
     )
-    return Model(source, intents, weights, span_weights, *map(frozenset, word_lists))
+    word_sets = map(frozenset, word_lists)
+    return Model(source, intents, weights, span_weights, phrases, *word_sets)

@@ -128,11 +128,12 @@ substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remp
 substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
 maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
 maybe : misschien moze
-no: no not cant cannot wont unable sorry apolog* miss skip decline out absen* nicht nein
-no : leider absage* fehle pas excuse* siento non assente niet verhinderd afmelden nie
-yes: yes in there attend* com(e|ing) join* accept confirm* up down dabei komme teil ja
-yes : oui viens serai present* si ire voy asistire conmigo saro partecip* vengo conferm*
-yes  : erbij kom aanwezig deel mee bede przyjde wezme potwierdzam
+no: no(?!_problem) not cant cannot wont unable miss skip decline out off absen* nicht
+no : nein absage* fehle pas non assente salto niet verhinderd afmelden afwezig af nie
+yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confirm* ja
+yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
+yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
+no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
 """),
     "overdue": _table("""
 overdue: overdue late behind past_due uberfallig* retard atrasad* vencid* ritardo
@@ -290,7 +291,7 @@ def resolve(phrase: str, today: date, *, is_past: bool = False) -> date | None:
         case dates.Understood(day=day):
             return day
         case dates.Ambiguous(days=days_meant):
-            return days_meant[0]
+            return days_meant[-1 if phrase == "next week" else 0]
         case dates.Past(day=day, instead=next_year):
             return next_year or day
     return None

@@ -1,12 +1,16 @@
-"""What people write to the bot, and the command it stands for."""
+"""Intent recognition: requests in plain words and the commands they become."""
 
 import json
+from datetime import date, datetime
 from pathlib import Path
 
 import pytest
+from factories_meetings import a_meeting
 
 from templates import help as helps
-from templates.wishes import reading, wanted
+from templates.wishes import reading, recognise, wanted
+from templates.wishes.catalogue import INTENTS
+from templates.wishes.context import ClusterName, Context
 
 # Written by a language model, like the sentences that the bot learned from, but not
 # among them.
@@ -14,6 +18,15 @@ REQUESTS = json.loads(
     (Path(__file__).parents[1] / "data" / "requests.json").read_text("utf-8")
 )
 EVERY = {name: {"", "new", *helps.subcommands(name)} for name in helps.COMMANDS}
+LISTS_BY_TOPIC = {
+    "/sig search in:decisions": "/decision list",
+    "/sig search in:recommendations": "/whitepaper recommendations",
+}
+WITH_SLOTS = (
+    *("/meeting move", "/meeting poll", "/meeting cancel", "/meeting agenda "),
+    *("/whitepaper export", "/whitepaper edit", "/practice new", "/practice search "),
+    *("/sig offer", "/action mine", "/action list", "/action done ", "/action "),
+)
 COMMANDS = {
     "/practice": {"", "mine", "list", "show", "search", "review"},
     "/meeting": {"", "next", "list", "show", "agenda", "poll", "schedule"},
@@ -76,13 +89,15 @@ def test_what_is_answered_by_the_greeting(text):
 
 
 def meant(command):
-    """Return a command without the words it is given, which may be cut in many ways."""
-    if command.startswith(("/meeting move", "/whitepaper export")):
-        return " ".join(command.split()[:2])
-    given = ("/meeting agenda ", "/practice search ", "/action done ", "/action ")
-    is_whole = command in {"/action mine", "/action list"}
-    start = next((each for each in given if command.startswith(each)), command)
-    return command if is_whole else start
+    """Return a command without its slots, which the labels of this set leave out.
+
+    A list that is narrowed to a topic counts as that list.
+    """
+    for search, listing in LISTS_BY_TOPIC.items():
+        if command.startswith(search):
+            return listing
+    start = next((each for each in WITH_SLOTS if command.startswith(each)), command)
+    return command if command in {"/meeting poll list", "/sig offer list"} else start
 
 
 @pytest.mark.parametrize("cannot", ["can't", "can’t", "cannot", "can not", "Can not"])
@@ -92,7 +107,7 @@ def test_who_cannot_come_is_understood_however_it_is_spelled(cannot):
     assert wish[:2] == ("/meeting", "rsvp")
 
 
-def test_requests_that_nobody_learned_from():
+def test_requests_that_are_not_in_the_training_data():
     right = offered = wrong = 0
     for request in REQUESTS:
         wishes = wanted(request["said"], EVERY)
@@ -119,7 +134,7 @@ def test_requests_that_nobody_learned_from():
         ("I can't come on Tuesday", "/meeting rsvp"),
         ("move the call to Thursday 10:00", "/meeting move to Thursday 10:00"),
         ("remind the others", "/meeting remind"),
-        ("we have a project on remote monitoring", "/practice new"),
+        ("we have a project on remote monitoring", "/practice new remote monitoring"),
         ("a-13 is done", "/action done A-13"),
         ("put data protection on the agenda", "/meeting agenda data protection"),
         ("remind everybody to send the figures", "/action send the figures"),
@@ -148,5 +163,87 @@ def test_what_changes_nothing_comes_at_once(said, asked):
     assert wanted(said, EVERY)[0] == (*asked, False)
 
 
-def test_what_was_learned_is_of_these_sentences():
-    assert reading.learned().source == reading.source(), "run `make wishes`"
+def test_the_model_was_trained_on_the_current_sentences():
+    assert reading.model().source == reading.source_hash(), "run `make wishes`"
+
+
+def a_meeting_on(number, *day):
+    return a_meeting(datetime(*day, 14), number=number)  # noqa: DTZ001 - wall time
+
+
+CONTEXT = Context(
+    today=date(2026, 12, 26),
+    upcoming=[
+        a_meeting_on(5, 2027, 1, 12),
+        a_meeting_on(6, 2027, 2, 9),
+        a_meeting_on(7, 2027, 3, 9),
+    ],
+    past=[
+        a_meeting_on(4, 2026, 12, 8),
+        a_meeting_on(3, 2026, 11, 10),
+        a_meeting_on(2, 2026, 10, 13),
+    ],
+    cancelled=[a_meeting_on(8, 2027, 4, 13)],
+    clusters=[ClusterName("DanHealth", "DK"), ClusterName("LitBio", "LT")],
+    due_dates={"A-23": date(2027, 1, 10)},
+)
+
+
+def outcome(text):
+    """Return the command that a request becomes, or else the name of its intent."""
+    recognition = recognise(text, EVERY, CONTEXT)
+    if recognition.is_sure and recognition.choices:
+        return recognition.choices[0].wish.line
+    return recognition.intent
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("move M-5 an hour later", "/meeting move M-5 to 12 January 2027 15:00"),
+        ("move Tuesday's call to 10:00", "/meeting move M-5 to 10:00"),
+        ("sposta la riunione al 19 gennaio", "/meeting move M-5 to 19 January 2027"),
+        (
+            "meeting every other Thursday at 10",
+            "/meeting schedule every other Thursday 10:00",
+        ),
+        ("I can't come on 9 February", "/meeting rsvp M-6 no"),
+        ("sorry for the late reply, I will be there", "/meeting rsvp M-5 yes"),
+        ("Anna will come instead of me", "/meeting rsvp M-5 substitute"),
+        ("who is coming?", "/meeting rsvp M-5"),
+        ("show me the minutes from October", "/meeting minutes M-2"),
+        ("no messages for three weeks", "/sig pause until 16 January 2027"),
+        ("I'm away next week, no reminders", "/sig pause until 1 January 2027"),
+        ("what did I miss since November", "/sig recap since 1 November 2026"),
+        ("give A-3 to <@U123ABC>", "/action assign A-3 <@U123ABC>"),
+        ("meeting start time?", "/meeting next M-5"),
+        ("cancela a reunião", "other language"),
+        ("flytta mötet till fredag", "other language"),
+    ],
+)
+def test_slots_are_filled_from_the_request_and_the_context(text, expected):
+    assert outcome(text) == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["don't cancel the meeting", "no not that one", "delete it", "is M-5 cancelled?"],
+)
+def test_nothing_destructive_is_guessed(text):
+    assert not [each for each in wanted(text, EVERY) if "cancel" in each.about]
+
+
+@pytest.mark.parametrize(
+    "text", ["meeting end", "action done A-13", "whitepaper publish"]
+)
+def test_a_change_typed_without_its_slash_is_confirmed(text):
+    assert all(each.asks_first for each in wanted(text, EVERY))
+
+
+def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():
+    commands = {name for name in reading.model().intents if name.startswith("/")}
+
+    assert commands <= set(INTENTS)
+    for intent in INTENTS.values():
+        command, word, *_ = intent.line.replace("[", " ").split()
+        assert word in EVERY[command] or word == "{text}", intent

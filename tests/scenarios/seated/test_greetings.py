@@ -62,8 +62,8 @@ def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
         ("actions", "action"),
         ("A-13", "A-13"),
         ("D-3", "D-3"),
-        ("/meeting list", "Meetings to come"),
-        ("practice import", "That needs a form"),
+        ("/meeting list", "Upcoming meetings"),
+        ("practice import", "Import a completed practice form?"),
         ("help practice", "`/practice`"),
         ("help", "your attention"),
         ("<!channel> & <b>", "your attention"),
@@ -131,8 +131,8 @@ def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
     for user in ("UGUEST", "USTRANGER"):
         person = slack.person(user)
         person.say(CHANNEL, f"{bot} next meeting")
-        slack.wait_until(lambda p=person: seen(p, CHANNEL, "Guests take part when"))
-        assert seen(person, CHANNEL, "Guests take part when")[-1].ephemeral
+        slack.wait_until(lambda p=person: seen(p, CHANNEL, "Guests need an invitation"))
+        assert seen(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
 
 
 def test_an_external_is_told_what_is_theirs(slack, convenor, sig, meeting):
@@ -141,15 +141,15 @@ def test_an_external_is_told_what_is_theirs(slack, convenor, sig, meeting):
 
     write(slack, person, "M-1")
 
-    assert directly(slack, person, "There is no meeting M-1 that you are")
+    assert directly(slack, person, "invited to")
 
 
 def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.say(CHANNEL, f"{bot} hi")
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
 
-    newcomer.press(seen(newcomer, CHANNEL, "Press *Start*")[-1], "Start")
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
 
     slack.wait_until(lambda: newcomer.view is not None)
     assert newcomer.view["callback_id"] == "members_welcome"
@@ -161,8 +161,8 @@ def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
 def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
-    newcomer.press(seen(newcomer, CHANNEL, "Press *Start*")[-1], "Start")
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "none"})
 
@@ -176,8 +176,8 @@ def test_what_somebody_new_would_change_is_not_done_unasked(
 ):
     newcomer = slack.person("UNEW")
     newcomer.command("/meeting", "put data protection on the agenda", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
-    newcomer.press(seen(newcomer, CHANNEL, "Press *Start*")[-1], "Start")
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
@@ -189,9 +189,9 @@ def test_what_somebody_new_would_change_is_not_done_unasked(
 def test_outside_of_a_groups_channel(slack, bot, sig, meeting):
     newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
     write(slack, newcomer, "hello")
-    assert directly(slack, newcomer, "I do not know yet which group is yours")
+    assert directly(slack, newcomer, "You're not in a group yet")
     newcomer.say("CELSE", f"{bot} hello")
-    slack.wait_until(lambda: seen(newcomer, "CELSE", "I do not know yet which"))
+    slack.wait_until(lambda: seen(newcomer, "CELSE", "You're not in a group yet"))
 
     member.say("CELSE", f"{bot} next meeting")
 
@@ -235,17 +235,17 @@ def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
     member.press(member.home, "Next meeting")
     card = directly(slack, member, "Of the second")
 
-    member.press(card, "Yes", value=str(meeting.id))
+    member.press(card, "Attending", value=str(meeting.id))
 
     slack.wait_until(
-        lambda: any("you come" in m.text for m in member.direct_messages())
+        lambda: any("You're attending" in m.text for m in member.direct_messages())
     )
 
 
 def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
     member = slack.person("UMEMBER")
     write(slack, member, "I would like to share a practice of our hospital")
-    question = directly(slack, member, "Share a practice?")
+    question = directly(slack, member, "Share a practice")
 
     member.press(question, "Yes")
 
@@ -256,12 +256,12 @@ def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
 
 def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
     member = slack.person("UMEMBER")
-    write(slack, member, "when")
-    question = directly(slack, member, "What do you mean?")
+    write(slack, member, "minutes and decisions")
+    question = directly(slack, member, "Is it one of these?")
 
-    member.press(question, "Show how far the paper is")
+    member.press(question, "Show the decisions")
 
-    assert directly(slack, member, "There is no edition yet")
+    assert directly(slack, member, "decision")
 
 
 def test_a_question_behind_a_command(slack, sig, meeting):
