@@ -39,8 +39,8 @@ _LEAD = 2
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
-    r"|szanown|h[ae]llo|h(?:i|ey|oi|ola)\b|good (?:morning|afternoon)|guten|bonjour|ciao"
-    r"|buen[oa]s|buongiorno|goede|dzień dobry|cześć)[^,.!?]{0,20}[,!]+)"
+    r"|szanown|h[ae]llo|h(?:i|ey|oi|ola)\b|good (?:morning|afternoon)|guten|bonjour"
+    r"|ciao|buen[oa]s|buongiorno|goede|dzień dobry|cześć)[^,.!?]{0,20}[,!]+)"
     r" (?=\S+ \S+ \S)",
     re.IGNORECASE,
 )
