@@ -51,6 +51,9 @@ _NEGATED = re.compile(
     r"|odwo|absag|lösch|veröff)",
     re.IGNORECASE,
 )
+_REFUSAL = re.compile(
+    r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
+)
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SHORT_REQUEST = 4
 # Typed without a slash, only these run without confirmation.
@@ -136,8 +139,8 @@ def _classify(line: str, commands: Commands, context: Context | None) -> Recogni
         predictions = [Prediction(name, 1.0)]
     else:
         predictions = reading.classify(words, possible)
-    if _NEGATED.search(line):
-        predictions = [each for each in predictions if not _destroys(each.intent)]
+    predictions = [each for each in predictions if not _is_denied(each.intent, line)]
+    predictions.append(Prediction(UNCLEAR, 0))
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
         return Recognition(OTHER_LANGUAGE)
@@ -151,8 +154,12 @@ def _classify(line: str, commands: Commands, context: Context | None) -> Recogni
     return Recognition(UNCLEAR, list(distinct.values())[:2])
 
 
-def _destroys(name: str) -> bool:
-    return name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
+def _is_denied(name: str, line: str) -> bool:
+    """Whether a negation rules out an intent that would be hard to undo."""
+    if name == "/practice accept":
+        return bool(_REFUSAL.search(line))
+    destroys = name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
+    return destroys and bool(_NEGATED.search(line))
 
 
 def _is_likely(predictions: Sequence[Prediction]) -> bool:
@@ -239,7 +246,9 @@ def _is_near(prediction: Prediction) -> bool:
 
 
 def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:
-    intent, slots = complete(INTENTS[prediction.intent], line.rstrip(" .!?"), context)
+    # The last full stop of "6.1." is part of the date.
+    line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
+    intent, slots = complete(INTENTS[prediction.intent], line, context)
     command, _, about = fill(intent.line, slots).partition(" ")
     wish = Wish(command, about, asks_first=intent.effect is not Effect.READS)
     return Choice(wish, fill(intent.label, slots), slots.get("unmatched", ""))

@@ -57,7 +57,7 @@ _TABLES = {
 /meeting rsvp | [{M}] | Reply or see who's attending[ {M}]
 /meeting attendance | [{M}] | Show who attended[ {M}]
 /meeting minutes | [{M}] | Show the minutes[ of {M}]
-/meeting poll list | | Show the polls
+/meeting poll list | /meeting poll {poll} | Show the polls
 /meeting calendar | [{M}] | Add meetings to your calendar
 /meeting guests | | Invite a guest by email
 /action mine | | Show your action items
@@ -128,6 +128,7 @@ _TABLES = {
 /action block | {A}[ {text}] | Mark {A} as blocked[ (“{text}”)]
 /action unblock | {A} | Unblock {A}
 /action reopen | {A} | Reopen {A}
+/action link | {A}[ {other}] | Link {A}[ to {other}]
 /practice new | [{text}] | Share a practice[ about “{text}”]
 /practice edit | {P} | Edit {P}
 /practice picture | {P} | Add an image to {P}
@@ -141,6 +142,7 @@ _TABLES = {
 /sig members invite | | Invite someone to the group
 /sig clusters edit | | Edit your cluster's profile
 /sig clusters add | | Add a cluster
+/sig themes add | | Add a theme
 /sig merge | | Record a merger or a new name
 /sig networks contact | {text} | Log a contact with {text}
 /sig offer | [{side} {text}] | Post {posting}[: “{text}”]
@@ -151,6 +153,10 @@ _TABLES = {
 /whitepaper draft slides | [{P}] | Create slides[ of {P}]
 /whitepaper edit | {section} | Edit the section “{section}”
 /whitepaper comment | {section} | Comment on the section “{section}”
+/whitepaper position | {section} | State your cluster's position on “{section}”
+/whitepaper title | | Change the white paper's title
+/whitepaper credit | | Show how you're credited
+/whitepaper amend | {R} | Amend {R}
 /whitepaper import | | Import an edited draft
 /whitepaper recommend | [{text}] | Propose a recommendation[: “{text}”]
 """,
@@ -161,6 +167,8 @@ _TABLES = {
 /practice withdraw | {P} | Withdraw {P}
 /practice reject | {P} | Reject {P}
 /decision supersede | {D}[ {successor}] | Replace {D}[ with {successor}]
+/practice supersede | {P}[ {successor}] | Replace {P}[ with {successor}]
+/whitepaper withdraw | [{editions}] | Withdraw the published edition[ {editions}]
 /whitepaper publish | | Publish the white paper
 """,
 }

@@ -93,9 +93,11 @@ def complete(
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
         )
-    if intent.name == "/decision supersede" and len(references) > 1:
+    if intent.name.endswith(" supersede") and len(references) > 1:
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
-        values["D"], values["successor"] = references[:2][::order]
+        old, values["successor"] = references[:2][::order]
+        values[old[0]] = old
+    values["other"] = next((each for each in references if each[0] != "A"), "")
     return INTENTS[_narrowed(intent, values)], values
 
 
@@ -108,6 +110,9 @@ def _free_text(intent: Intent, line: str) -> str:
     if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
         return ""
     if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
+        return text + rest
+    is_dated = intent.name in {"/action …", "/sig ask"}
+    if text and is_dated and slots.find_dates(slots.in_english(rest)):
         return text + rest
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
     return text + last_words[0] if text and last_words else text
@@ -154,6 +159,7 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "source": _SEARCHES.get(intent.name, ""),
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "url": next(iter(slots.URL.findall(line)), ""),
+        "poll": next(iter(re.findall(r"(?i)\bpoll #?(\d{1,4})\b", line)), "list"),
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }
@@ -177,7 +183,9 @@ def _time_slots(
             due = context.due_dates.get(values["A"]) if is_extension else None
             times["when"] = _long((due or context.today) + duration)
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
-        times["since"] = _day(phrases[:1], context)
+        first_day = re.search(r"\b(\d\d?) (?:and|or|to|-) \d\d? ([A-Z]\w+)", english)
+        start = [" ".join(first_day.groups())] if first_day else phrases[:1]
+        times["since"] = _day(start, context)
     elif context and intent.name == "/sig recap":
         since = slots.find_day(english, context.today, is_past=True)
         times["since"] = _long(since) if since else ""

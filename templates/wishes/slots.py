@@ -90,6 +90,7 @@ _REWRITES = tuple(
     (re.compile(pattern), replacement)
     for pattern, replacement in (
         (r"\bhalf[ -](?:1 )?hour", "30 minute"),
+        (r"\b1h30\b", "90 minute"),
         (r"\b(?:a )?fortnight", "2 week"),
         (r"\bmonatsende\b", "end month"),
         (rf"\b(?:a(?= (?:day|week|month))|another) ({_UNIT})\b", r"1 \1"),

@@ -1,6 +1,7 @@
 """Intent recognition: requests in plain words and the commands they become."""
 
 import json
+import re
 from datetime import date, datetime
 from pathlib import Path
 
@@ -12,8 +13,8 @@ from templates.wishes import reading, recognise, wanted
 from templates.wishes.catalogue import INTENTS
 from templates.wishes.context import ClusterName, Context
 
-# Written by a language model, like the sentences that the bot learned from, but not
-# among them.
+# Model-written regression sets. All three have guided the training sentences, so they
+# no longer measure how unseen requests fare.
 REQUESTS = json.loads(
     (Path(__file__).parents[1] / "data" / "requests.json").read_text("utf-8")
 )
@@ -107,7 +108,7 @@ def test_who_cannot_come_is_understood_however_it_is_spelled(cannot):
     assert wish[:2] == ("/meeting", "rsvp")
 
 
-def test_requests_that_are_not_in_the_training_data():
+def test_the_first_regression_set():
     right = offered = wrong = 0
     for request in REQUESTS:
         wishes = wanted(request["said"], EVERY)
@@ -216,6 +217,7 @@ def outcome(text):
         ("I'm away next week, no reminders", "/sig pause until 1 January 2027"),
         ("what did I miss since November", "/sig recap since 1 November 2026"),
         ("give A-3 to <@U123ABC>", "/action assign A-3 <@U123ABC>"),
+        ("we cannot accept P-24, no evidence", "/practice reject P-24"),
         ("meeting start time?", "/meeting next M-5"),
         ("cancela a reunião", "other language"),
         ("flytta mötet till fredag", "other language"),
@@ -238,6 +240,20 @@ def test_nothing_destructive_is_guessed(text):
 )
 def test_a_change_typed_without_its_slash_is_confirmed(text):
     assert all(each.asks_first for each in wanted(text, EVERY))
+
+
+@pytest.mark.parametrize(("name", "least_right"), [("a", 149), ("b", 135)])
+def test_the_regression_sets_with_details(name, least_right):
+    path = Path(__file__).parents[1] / "data" / f"requests_{name}.tsv"
+    rows = [line.split("\t") for line in path.read_text("utf-8").splitlines()[1:]]
+
+    misses = [
+        text
+        for _, text, *_, expected in rows
+        if not re.fullmatch(expected, outcome(text))
+    ]
+
+    assert len(rows) - len(misses) >= least_right, misses
 
 
 def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():

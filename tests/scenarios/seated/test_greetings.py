@@ -66,7 +66,7 @@ def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
         ("practice import", "Import a completed practice form?"),
         ("help practice", "`/practice`"),
         ("help", "your attention"),
-        ("<!channel> & <b>", "your attention"),
+        ("<!channel> & <b>", "not sure what you mean"),
         ("?", "your attention"),
     )
 
@@ -256,12 +256,12 @@ def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
 
 def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
     member = slack.person("UMEMBER")
-    write(slack, member, "minutes and decisions")
+    write(slack, member, "when")
     question = directly(slack, member, "Is it one of these?")
 
-    member.press(question, "Show the decisions")
+    member.press(question, "Show the white paper's status")
 
-    assert directly(slack, member, "decision")
+    assert directly(slack, member, "There are no editions yet")
 
 
 def test_a_question_behind_a_command(slack, sig, meeting):

@@ -221,7 +221,7 @@ def test_who_has_not_answered_covers_whatever_is_open(slack, chair, meeting):
         ("what did I miss?", "No meetings, decisions or new", "More", "I look after"),
         ("what is the deadline?", "no deadlines", "Next meeting", "meeting"),
         ("who has not answered yet", "No survey, poll", "Show the surveys", "survey"),
-        ("who has not contributed?", "No practice in", "All contributions", "covers"),
+        ("who has not contributed?", "No practice in", "All contributions", "coverage"),
         ("book me a hotel in Riga", "can't help", "Something else", "I look after"),
         ("millal on järgmine koosolek?", "in English", "Next meeting", "meeting"),
     ],
