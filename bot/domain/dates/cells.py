@@ -31,7 +31,6 @@ _OTHER = grammar(
     "DASH]* [NUMBER ORDINAL] [THE OF COMMA DASH]* [YEAR SHORT_YEAR]) TIME?)"
 )
 _NOT_A_DATE = kind_set("OTHER NOT_BEFORE AFTER BEFORE QUALIFIER NEGATION OR")
-_WEEKDAYS = kind_set("WEEKDAY SHORT_WEEKDAY")
 _EXAMPLES = "Enter a date such as 2021, 2021-03 or 2021-03-15."
 _CENTURY = 2000
 _LAST = 2030  # the spreadsheet convention: 29 is 2029, 30 is 1930
@@ -216,11 +215,6 @@ def has_more(text: str) -> bool:
         each.kind in _NOT_A_DATE and any(map(str.isalpha, text[each.start : each.end]))
         for each in taken_apart(text)
     )
-
-
-def weekday_in(text: str) -> int | None:
-    """Return the first weekday that a text names, with Monday as 0."""
-    return next((e.value for e in taken_apart(text) if e.kind in _WEEKDAYS), None)
 
 
 def _is_month(word: str) -> bool:

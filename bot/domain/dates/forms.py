@@ -363,7 +363,7 @@ def values(tokens: Sequence[Token]) -> Values:
     """Return the tokens' values by kind; a second number is ``second_number``."""
     by_kind: dict[str, int] = {}
     for token in tokens:
-        kind = _SAME.get(token.kind, token.kind)
+        kind = _SAME.get(token.kind, token.kind).name.lower()
         value = token.value + _CENTURY * (token.kind is TokenKind.SHORT_YEAR)
         by_kind.setdefault(f"second_{kind}" if kind in by_kind else kind, value)
     return by_kind

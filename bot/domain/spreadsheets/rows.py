@@ -13,6 +13,7 @@ from bot.domain import country_names, dates
 from bot.domain.actions import ActionStatus
 from bot.domain.dates import cells as dated
 from bot.domain.dates.clocks import read_times
+from bot.domain.dates.words import taken_apart
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.checks import LIMITS
@@ -136,7 +137,7 @@ class Reader:
             days.append(parsed.day)
         if days[0] > days[-1]:  # 30 December - 2 January 2027
             days[0] -= relativedelta(years=1)
-        weekday = dated.weekday_in(cell)
+        weekday = next((e.value for e in taken_apart(cell) if e.kind in "Ww"), None)
         if weekday not in {None, days[0].weekday()}:
             self.doubt(name, f"is a {days[0]:%A}")
         if self.table.kind is Kind.DATES and dated.has_more(read_times(cell).rest):
