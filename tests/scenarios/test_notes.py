@@ -407,7 +407,7 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100
     group.wait(group.slack.person("UOTHER"), "100 new actions")
-    group.wait(chair, "Click Read minutes to see the rest")
+    group.wait(chair, "Select Read minutes to see the rest")
 
 
 @pytest.mark.parametrize(

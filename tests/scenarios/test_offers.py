@@ -188,6 +188,6 @@ def test_the_list_opens_the_form_too(slack, people):
     member.command("/sig", "offer list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "none yet"))
 
-    member.press(seen(member, CHANNEL, "none yet")[0], "New offer or request")
+    member.press(seen(member, CHANNEL, "none yet")[0], "New")
 
     slack.wait_until(lambda: member.view is not None)
