@@ -45,11 +45,12 @@ demo: $(READY)  ## try everything on this machine, without Slack
 # Many tests wait for a message or a process, so more workers than cores pay.
 WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
 
-test: $(TOOLS)  ## every test; AT="2028-02-29T12:00+00:00" makes it that moment
-	$(BIN)/pytest $(WORKERS) $(if $(AT),--at "$(AT)") $(ARGS)
+# FEATURE=meetings runs one folder of tests/; AT="2028-02-29T12:00+00:00" sets the time.
+test: $(TOOLS)  ## every test
+	$(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
 
 moments: $(TOOLS)  ## every test, at the moments that hurt
-	$(BIN)/python tests/every_moment.py $(WORKERS) $(ARGS)
+	$(BIN)/python tests/tools/every_moment.py $(WORKERS) $(ARGS)
 
 coverage: $(TOOLS)  ## every test, with branch coverage; takes half as long again
 	$(BIN)/pytest -n 2 --dist loadfile --cov --cov-report=term $(ARGS)
@@ -65,7 +66,7 @@ format: $(TOOLS)
 	$(BIN)/ruff check --fix .
 
 bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
-	PYTHONPATH=.:tests $(BIN)/python tests/bench.py $(ARGS)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py $(ARGS)
 
 # The commit from which the rolling update is tried.
 BEFORE ?= HEAD
@@ -75,32 +76,32 @@ crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing twice, nothing
 	$(BIN)/pytest tests/crash -v -s --kills 50 --before="$(CURDIR)/.venv/before"
 
 fuzz: $(TOOLS)  ## damaged and grown input for our parsers; ARGS="--only notes --cases 500"
-	PYTHONPATH=.:tests $(BIN)/python tests/fuzz.py $(ARGS)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/fuzz.py $(ARGS)
 
 soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
-	PYTHONPATH=.:tests $(BIN)/python tests/soak.py $(ARGS)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/soak.py $(ARGS)
 
 simulate: $(TOOLS)  ## a year of 1,000 groups; ARGS="--groups 10 --weeks 4" for less
-	PYTHONPATH=.:tests $(BIN)/python tests/simulation.py $(ARGS)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/simulation.py $(ARGS)
 
 schema: $(TOOLS)  ## keep a database of the present schema for the tests
-	PYTHONPATH=.:tests $(BIN)/python tests/keep_schema.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/keep_schema.py
 
 container: $(READY)  ## build the image and try it; needs root and buildah
 	$(BIN)/python .ci/container.py $(ARGS)
 
 strings: $(READY)  ## every text that people read, for proofreading
-	@$(BIN)/python tests/list_strings.py
+	@$(BIN)/python tests/tools/list_strings.py
 
 wishes: $(TOOLS)  ## train the intent classifier on templates/wishes/*.txt
-	PYTHONPATH=.:tests $(BIN)/python tests/learn_wishes.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/learn_wishes.py
 
 refused: $(TOOLS)  ## what people do while Slack refuses, then a month of it
 	$(BIN)/pytest tests/delivery/test_refused_group.py --refused-scenes 300
-	PYTHONPATH=.:tests $(BIN)/python tests/refused.py $(ARGS)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/refused.py $(ARGS)
 
 picture: $(TOOLS)  ## take the picture of the README again
-	PYTHONPATH=.:tests $(BIN)/python tests/picture.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/picture.py
 
 # ARGS=--upgrade takes the newest releases; without it only what pyproject.toml changed.
 COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \

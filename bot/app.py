@@ -13,30 +13,33 @@ from slack_bolt import BoltContext
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-import handlers
-from bot import bolt, deliveries, hosting
-from bot.chores import Chores
-from bot.delivery import LEASE, Courier, Delivery, refusals
+from bot import features
+from bot.delivery import LEASE, BackgroundWorker, OutboxWorker, factory
 from bot.deps import Deps
-from bot.domain.clock import Clock, system_clock
-from bot.domain.errors import ConvenorError, NotSavedError
-from bot.domain.outbox import LATE
-from bot.home_tabs import HomeKeeper
-from bot.hosting import Hosted
+from bot.domain.common.clock import Clock, system_clock
+from bot.domain.common.errors import ConvenorError, NotSavedError
+from bot.domain.common.outbox import LATE
 from bot.jobs.leases import JobLeases
-from bot.meter import Meter
-from bot.services import backups, outbox, practices, pulse, sigs
-from bot.services.calendars import feeds
-from bot.services.upkeep import Upkeep
+from bot.jobs.maintenance import MaintenanceJobs
+from bot.jobs.periodic import PeriodicJobs
+from bot.metrics import Metrics
+from bot.services import practices
+from bot.services.group import setup
+from bot.services.meetings import feeds
+from bot.services.overview import backups, heartbeat
+from bot.services.overview import delivery as delivery_service
 from bot.settings import Settings
-from bot.socket_mode import SocketConnection
-from bot.workspaces import Only, client
-from handlers import jobs, linked
-from handlers.sigs import look_around
-from storage.database import Database, open_database
-from templates.calendars.invitations import feed
-from templates.documents import own_templates
-from templates.linked import Page
+from bot.slack import bolt, errors, jobs, oauth
+from bot.slack.home_tabs import HomeRefresher
+from bot.slack.oauth import OAuthWorkspaces
+from bot.slack.socket_mode import SocketConnection
+from bot.slack.workspaces import SingleWorkspace, client
+from handlers.group.setup import refresh_channels
+from handlers.overview import link_pages
+from storage.common.database import Database, open_database
+from templates.meetings.invitations import feed
+from templates.overview.link_pages import WebPage
+from templates.whitepaper.documents import custom_templates
 
 logger = logging.getLogger(__name__)
 
@@ -58,29 +61,33 @@ class Convenor:
         settings: Settings,
         *,
         deps: Deps,
-        delivery: Delivery,
+        delivery: OutboxWorker,
         slow: ThreadPoolExecutor,
-        courier: Courier,
-        mails: Delivery,
-        upkeep: Upkeep,
-        homes: HomeKeeper,
+        courier: BackgroundWorker,
+        mails: OutboxWorker,
+        upkeep: PeriodicJobs,
+        homes: HomeRefresher,
     ) -> None:
         listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
-        self.slack = bolt.make(settings, deps.workspaces, listeners)
-        hosted = deps.workspaces if isinstance(deps.workspaces, Hosted) else None
-        self.routes = hosting.routes(hosted) if hosted else []
+        self.slack = bolt.create_app(settings, deps.workspaces, listeners)
+        hosted = (
+            deps.workspaces if isinstance(deps.workspaces, OAuthWorkspaces) else None
+        )
+        self.routes = oauth.routes(hosted) if hosted else []
         self._oauth = hosted
-        self._token_worker = Courier(tuple, hosted.works if hosted else tuple)
+        self._token_worker = BackgroundWorker(tuple, hosted.works if hosted else tuple)
         self.deps = deps
         self._settings = settings
         self._delivery = delivery
         self._outbox_worker = courier
         self._mails = mails
-        self._mail_worker = Courier(mails.deliver_due, then=courier.wake)
+        self._mail_worker = BackgroundWorker(mails.deliver_due, then=courier.wake)
         self._periodic_jobs = upkeep
         self._homes = homes
-        self._maintenance_jobs = Chores(deps, settings.backup_folder)
-        self._maintenance_worker = Courier(tuple, self._maintenance_jobs.when_due)
+        self._maintenance_jobs = MaintenanceJobs(deps, settings.backup_folder)
+        self._maintenance_worker = BackgroundWorker(
+            tuple, self._maintenance_jobs.when_due
+        )
         self._pools = (listeners, slow)
         self._scheduler = BackgroundScheduler(timezone="UTC")
         self._socket: SocketConnection | None = None
@@ -90,7 +97,7 @@ class Convenor:
         self._is_shared = False
         self._is_closing = False
         _set_up_with_first_command(self)
-        self._listeners = handlers.register(self.slack, deps)
+        self._listeners = features.register(self.slack, deps)
 
     def start(self) -> None:
         """Start the scheduler and the connection to Slack, without blocking."""
@@ -129,7 +136,7 @@ class Convenor:
         """
         if self._is_set_up and self._is_identified:
             return
-        if isinstance(only := self.deps.workspaces, Only):
+        if isinstance(only := self.deps.workspaces, SingleWorkspace):
             answer = only.client.auth_test()
             only.team_id = str(answer["team_id"])
             only.bot_id, only.bot_user_id = answer.get("bot_id"), answer["user_id"]
@@ -179,7 +186,7 @@ class Convenor:
         try:
             for workspace in self.deps.workspaces.every():
                 if not self._is_closing:
-                    look_around(workspace, self.deps)
+                    refresh_channels(workspace, self.deps)
         except ConvenorError as error:
             logger.warning("The channels could not be checked: %s", error)
 
@@ -193,7 +200,7 @@ class Convenor:
         if self._is_set_up:
             return
         if settings.convenor_channel:
-            sigs.set_up(
+            setup.set_up(
                 self.deps.db,
                 team_id=team_id,
                 channel_id=settings.convenor_channel,
@@ -225,13 +232,13 @@ class Convenor:
     def _try_set_up(self) -> None:
         try:
             self.set_up()
-        except (*refusals.UNANSWERED, ConvenorError) as error:
+        except (*errors.CALL_ERRORS, ConvenorError) as error:
             logger.warning("Slack cannot be reached yet: %s", type(error).__name__)
 
     def beat(self) -> None:
         """Record a heartbeat, by the system clock: the demo's clock jumps."""
         try:
-            pulse.beat(
+            heartbeat.beat(
                 self.deps.db, system_clock(), is_ready=not self._slack_problems()
             )
         except NotSavedError:
@@ -255,9 +262,9 @@ class Convenor:
         self._maintenance_jobs.run()
         self._resume_jobs()
 
-    def page(self, token: str, typed: Mapping[str, str]) -> Page:
+    def page(self, token: str, typed: Mapping[str, str]) -> WebPage:
         """Return the page for a link in an email, handling its form if submitted."""
-        return linked.page(self.deps, token, typed)
+        return link_pages.page(self.deps, token, typed)
 
     def calendar(self, secret: str) -> bytes | None:
         """Return the calendar feed for a secret link; None if there is none.
@@ -285,7 +292,9 @@ class Convenor:
         elif not self._is_identified:
             problems.append("Slack has not responded yet")
         # One workspace's errors must not mark the server as unready for the others.
-        overdue = outbox.overdue_since(self.deps.db, untried=self._oauth is not None)
+        overdue = delivery_service.overdue_since(
+            self.deps.db, untried=self._oauth is not None
+        )
         if overdue and self.deps.clock() - overdue > LATE:
             problems.append("messages have been waiting for more than 10 minutes")
         return problems
@@ -339,17 +348,21 @@ def build(
     """
     if slack_url is not None:
         settings = settings.model_copy(update={"slack_api_url": slack_url})
-    custom = own_templates.load(settings.convenor_templates)
+    custom = custom_templates.load(settings.convenor_templates)
     backups.upgrade(settings.database_url, clock, settings.chosen_backup_folder)
     db = db or open_database(settings.database_url, clock=clock)
     workspaces = _workspaces(settings, db, clock)
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")
-    delivery, mails = deliveries.make(settings, db, clock, workspaces, lease=lease)
-    upkeep = Upkeep(db, clock)
-    homes = HomeKeeper(db=db, clock=clock, workspaces=workspaces)
-    meter = Meter()
-    first, then = meter.in_flight.give_way, homes.courier.wake
-    courier = Courier(delivery.deliver_due, upkeep.when_due, first=first, then=then)
+    delivery, mails = factory.create_workers(
+        settings, db, clock, workspaces, lease=lease
+    )
+    upkeep = PeriodicJobs(db, clock)
+    homes = HomeRefresher(db=db, clock=clock, workspaces=workspaces)
+    meter = Metrics()
+    first, then = meter.in_flight.yield_to_requests, homes.courier.wake
+    courier = BackgroundWorker(
+        delivery.deliver_due, upkeep.when_due, first=first, then=then
+    )
     deps = Deps(
         workspaces=workspaces,
         db=db,
@@ -376,11 +389,13 @@ def build(
     )
 
 
-def _workspaces(settings: Settings, db: Database, clock: Clock) -> Only | Hosted:
+def _workspaces(
+    settings: Settings, db: Database, clock: Clock
+) -> SingleWorkspace | OAuthWorkspaces:
     if token := settings.slack_bot_token:
-        return Only(client(settings, token.get_secret_value()))
-    hosted = Hosted(settings, db, clock)
-    hosted.seal_anew()
+        return SingleWorkspace(client(settings, token.get_secret_value()))
+    hosted = OAuthWorkspaces(settings, db, clock)
+    hosted.reencrypt_tokens()
     return hosted
 
 

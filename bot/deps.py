@@ -4,14 +4,17 @@ from collections.abc import Callable
 from concurrent.futures import Executor
 from dataclasses import dataclass, field
 
-from bot.domain.clock import Clock
+from bot.domain.common.clock import Clock
+from bot.domain.common.privacy import RetentionPeriods
 from bot.domain.practices import DEFAULT_REVIEWS
-from bot.domain.privacy import Keeping
 from bot.jobs.leases import JobLeases
-from bot.meter import Meter
-from bot.workspaces import Workspaces
-from storage.database import Database
-from templates.documents.own_templates import NONE, Custom
+from bot.metrics import Metrics
+from bot.slack.workspaces import Workspaces
+from storage.common.database import Database
+from templates.whitepaper.documents.custom_templates import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,9 +36,9 @@ class Deps:
     reviews: int = DEFAULT_REVIEWS
     public_url: str | None = None
     has_mail: bool = False
-    custom: Custom = NONE
-    keeping: Keeping = field(default_factory=Keeping)
-    meter: Meter = field(default_factory=Meter)
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES
+    keeping: RetentionPeriods = field(default_factory=RetentionPeriods)
+    meter: Metrics = field(default_factory=Metrics)
 
     @property
     def has_links(self) -> bool:

@@ -27,7 +27,7 @@ from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
-from bot.domain.errors import ConvenorError, InvalidInputError, UnavailableError
+from bot.domain.common.errors import ConvenorError, InvalidInputError, UnavailableError
 
 logger = logging.getLogger(__name__)
 P = ParamSpec("P")

@@ -9,12 +9,12 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from pydantic import Field, SecretStr, ValidationError, field_validator, model_validator
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
-from bot.domain.calendars import read_address
-from bot.domain.errors import ConvenorError, InvalidInputError
-from bot.domain.mail_server import MailServer, read_server
+from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.privacy import RetentionCategory, RetentionPeriods
+from bot.domain.email.server import MailServer, read_server
+from bot.domain.group.models import DEFAULT_NAME, DEFAULT_ZONE
+from bot.domain.meetings.calendars import parse_email_address
 from bot.domain.practices import DEFAULT_REVIEWS
-from bot.domain.privacy import Keeping, Period
-from bot.domain.sigs import DEFAULT_NAME, DEFAULT_ZONE
 
 SLACK_API_URL = "https://slack.com/api/"
 DATABASE_URL = "sqlite:///convenor.db"
@@ -23,7 +23,7 @@ _KEY_LENGTH = 32
 _LAST_PORT = 65535
 _HERE = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
-_PERIODS = {each: f"convenor_keep_{each}_days" for each in Period}
+_PERIODS = {each: f"convenor_keep_{each}_days" for each in RetentionCategory}
 _DAYS = range(30, 3651)
 _PREFIXES = {
     "slack_bot_token": "xoxb-",
@@ -57,9 +57,9 @@ class DatabaseSettings(BaseSettings):
     convenor_keep_drafts_days: int = 365
 
     @property
-    def keeping(self) -> Keeping:
+    def keeping(self) -> RetentionPeriods:
         """The retention policy."""
-        return Keeping(
+        return RetentionPeriods(
             days={each: getattr(self, name) for each, name in _PERIODS.items()},
             backups=self.convenor_backup_days,
             is_nightly=self.backup_folder is not None,
@@ -196,7 +196,7 @@ class Settings(DatabaseSettings):
     @classmethod
     def _mail_from(cls, value: str | None) -> str | None:
         try:
-            return None if value is None else read_address(value)
+            return None if value is None else parse_email_address(value)
         except InvalidInputError:
             raise ValueError(
                 "must be an email address such as group@example.eu"

@@ -10,112 +10,135 @@ from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot.domain.actions import drafts
-from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, Draft
-from bot.domain.actions.listing import Filter, read_filter
-from bot.domain.actions.states import Story, Worked
-from bot.domain.permissions import Permission
-from bot.domain.references import Kind, parse
-from bot.scopes import SAVE_ACTION_SHORTCUT
-from bot.services.actions import assigning, digests, recording, showing, working
-from handlers import shortcuts as chosen
-from handlers.asking import Ask, Asking
-from handlers.listeners import Answer
-from handlers.memory import is_on_home
-from handlers.people import slack_names
-from templates import holding as thread
+from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, ActionDraft
+from bot.domain.actions.lists import ActionFilter, read_filter
+from bot.domain.actions.rules import ActionDetails, ActionResult
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, parse
+from bot.services.actions import assignments, creation
+from bot.services.actions import commands as action_commands
+from bot.services.actions import queries as action_queries
+from bot.slack import shortcuts as chosen
+from bot.slack.listeners import SubcommandHandler
+from bot.slack.payloads import is_ephemeral, is_on_home
+from bot.slack.router import Request, Router
+from bot.slack.scopes import SAVE_ACTION_SHORTCUT
+from handlers.group.names import slack_names
 from templates.actions import (
-    answers,
     cards,
+    confirmations,
+    create_modal,
+    edit_modals,
     files,
-    forms,
-    newforms,
+    formatting,
     previews,
-    words,
 )
-from templates.actions import digests as summary
-from templates.messages import Post
+from templates.common.messages import Post
+from templates.meetings import buttons
 
 COMMAND = "/action"
 
 
-class _Step(NamedTuple):
+class _Operation(NamedTuple):
     """An operation on an action item, with the view that confirms it.
 
     Text after the command is passed to the use case as the argument named ``more``. If
     there is none, ``form`` asks for it.
     """
 
-    say: Callable[..., Worked]
-    answer: Callable[[Worked], Post] = answers.changed
+    say: Callable[..., ActionResult]
+    answer: Callable[[ActionResult], Post] = confirmations.changed
     more: str = ""
-    form: Callable[[Story], View] | None = None
+    form: Callable[[ActionDetails], View] | None = None
 
 
-_SNOOZE = _Step(working.snooze, answers.snoozed, "words", forms.snooze)
-_DUE = _Step(working.move, answers.moved, "words", forms.due)
-_BLOCK = _Step(working.block, more="reason", form=forms.block)
-_CANCEL = _Step(working.cancel, more="reason", form=forms.cancel)
-_EVIDENCE = _Step(working.add_evidence, answers.evidenced, form=forms.evidence)
-_ASSIGN = _Step(assigning.assign, answers.assigned, "typed")
+_SNOOZE = _Operation(
+    action_commands.snooze, confirmations.snoozed, "words", edit_modals.snooze
+)
+_DUE = _Operation(
+    action_commands.set_due_date,
+    confirmations.due_date_changed,
+    "words",
+    edit_modals.due,
+)
+_BLOCK = _Operation(action_commands.block, more="reason", form=edit_modals.block)
+_CANCEL = _Operation(action_commands.cancel, more="reason", form=edit_modals.cancel)
+_EVIDENCE = _Operation(
+    action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
+)
+_ASSIGN = _Operation(assignments.assign, confirmations.assigned, "typed")
 # Keyed by action id. The subcommand is the id without its prefix.
-_STEPS: Mapping[str, _Step] = {
-    words.DONE: _Step(working.done, more="evidence"),
-    words.START: _Step(working.start),
-    words.REOPEN: _Step(working.reopen),
-    words.UNBLOCK: _Step(working.unblock),
-    words.TAKE: _Step(assigning.take, answers.taken),
-    words.BLOCK: _BLOCK,
-    words.CANCEL: _CANCEL,
-    words.SNOOZE: _SNOOZE,
-    words.DUE: _DUE,
-    words.ASSIGN: _ASSIGN,
-    words.LINK: _Step(working.link, answers.linked, "to", forms.link),
+_OPERATIONS: Mapping[str, _Operation] = {
+    formatting.DONE: _Operation(action_commands.done, more="evidence"),
+    formatting.START: _Operation(action_commands.start),
+    formatting.REOPEN: _Operation(action_commands.reopen),
+    formatting.UNBLOCK: _Operation(action_commands.unblock),
+    formatting.TAKE: _Operation(assignments.assign_to_self, confirmations.taken),
+    formatting.BLOCK: _BLOCK,
+    formatting.CANCEL: _CANCEL,
+    formatting.SNOOZE: _SNOOZE,
+    formatting.DUE: _DUE,
+    formatting.ASSIGN: _ASSIGN,
+    formatting.LINK: _Operation(
+        action_commands.link, confirmations.linked, "to", edit_modals.link
+    ),
 }
-_UNLINK = _Step(working.unlink, answers.linked, "to", forms.link)
-_FORMS: Mapping[str, tuple[_Step, Callable[[Mapping[str, Any]], dict[str, Any]]]] = {
-    forms.SNOOZE: (_SNOOZE, forms.read_snooze),
-    forms.BLOCK: (_BLOCK, forms.read_text),
-    forms.CANCEL: (_CANCEL, forms.read_text),
-    forms.DUE: (_DUE, forms.read_due),
-    forms.EVIDENCE: (_EVIDENCE, forms.read_text),
-    forms.LINK: (_Step(working.relink, answers.linked), forms.read_links),
-    forms.ASSIGN: (_ASSIGN, forms.read_owner),
+_UNLINK = _Operation(
+    action_commands.unlink, confirmations.linked, "to", edit_modals.link
+)
+_FORMS: Mapping[
+    str, tuple[_Operation, Callable[[Mapping[str, Any]], dict[str, Any]]]
+] = {
+    edit_modals.SNOOZE: (_SNOOZE, edit_modals.read_snooze),
+    edit_modals.BLOCK: (_BLOCK, edit_modals.read_text),
+    edit_modals.CANCEL: (_CANCEL, edit_modals.read_text),
+    edit_modals.DUE: (_DUE, edit_modals.read_due),
+    edit_modals.EVIDENCE: (_EVIDENCE, edit_modals.read_text),
+    edit_modals.LINK: (
+        _Operation(action_commands.relink, confirmations.linked),
+        edit_modals.read_links,
+    ),
+    edit_modals.ASSIGN: (_ASSIGN, edit_modals.read_owner),
 }
 
 
-def register(on: Asking) -> None:
-    on.word(COMMAND, "", then=lambda ask, _: _open(ask))
-    on.action(thread.ACTION, then=_open)
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "", handler=lambda request, _: _open(request))
+    on.action(buttons.ACTION, handler=_open)
     on.action(
         *previews.SAVES,
         *previews.SAVES_FOR,
         previews.CHANGE,
         previews.DISCARD,
-        then=_judge,
+        handler=_handle_preview,
     )
-    on.form(newforms.FORM, take=_record, whole=_whole)
-    on.shortcut(SAVE_ACTION_SHORTCUT, then=_save_message)
+    on.form(create_modal.FORM, on_submit=_record, whole=_expanded_form)
+    on.shortcut(SAVE_ACTION_SHORTCUT, handler=_save_message)
     # The caller cannot be identified until the group has been chosen.
-    on.form(previews.WHICH, take=_go_on, anybody=True)
-    on.word(COMMAND, "mine", then=lambda ask, _: _list(ask, Filter(is_mine=True)))
-    on.word(COMMAND, "list", then=lambda ask, text: _list(ask, read_filter(text)))
-    on.action(cards.BEFORE, cards.AFTER, then=_turn)
-    on.word(COMMAND, "show", then=_show)
-    on.action(words.SHOW, then=lambda ask: _show(*_pressed(ask)))
-    on.word(COMMAND, "export", then=_export)
-    on.word(COMMAND, "reminders", then=_setting)
-    on.action(summary.PAUSE, summary.STOP, summary.RESUME, then=_set)
-    for action_id, step in _STEPS.items():
+    on.form(previews.WHICH, on_submit=_submit_group, anybody=True)
+    on.subcommand(
+        COMMAND,
+        "mine",
+        handler=lambda request, _: _list(request, ActionFilter(is_mine=True)),
+    )
+    on.subcommand(
+        COMMAND, "list", handler=lambda request, text: _list(request, read_filter(text))
+    )
+    on.action(cards.BEFORE, cards.AFTER, handler=_turn_page)
+    on.subcommand(COMMAND, "show", handler=_show)
+    on.action(formatting.SHOW, handler=lambda request: _show(*_pressed(request)))
+    on.subcommand(COMMAND, "export", handler=_export)
+    for action_id, step in _OPERATIONS.items():
         word = action_id.removeprefix("action_")
-        on.word(COMMAND, word, then=partial(_typed, word, step))
-        on.action(action_id, then=partial(_press, step))
-    on.word(COMMAND, "unlink", then=partial(_typed, "unlink", _UNLINK))
-    on.action(words.EVIDENCE, then=partial(_press, _EVIDENCE))
-    on.form(*_FORMS, take=_take)
-    _let_verbs_lead(on)
+        on.subcommand(COMMAND, word, handler=partial(_run_command, word, step))
+        on.action(action_id, handler=partial(_run_button, step))
+    on.subcommand(COMMAND, "unlink", handler=partial(_run_command, "unlink", _UNLINK))
+    on.action(formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
+    on.form(*_FORMS, on_submit=_submit)
+    _allow_leading_verbs(on)
 
 
-def _let_verbs_lead(on: Asking) -> None:
+def _allow_leading_verbs(on: Router) -> None:
     """Allow an action's title to start with a verb that is also a subcommand.
 
     The rest of the line tells them apart: `/action start A-13` or `/action start the
@@ -126,14 +149,14 @@ def _let_verbs_lead(on: Asking) -> None:
     show = command.words["show"]
 
     def typed(args: Args, line: str) -> None:
-        if drafts.is_name(line):
+        if drafts.is_action_reference(line):
             show(args, line)
         else:
-            _propose(on.ask(args))
+            _propose(on.request(args))
 
-    def begun(word: str, then: Answer, args: Args, rest: str) -> None:
-        if drafts.is_sentence(word, rest):
-            _propose(on.ask(args))
+    def begun(word: str, then: SubcommandHandler, args: Args, rest: str) -> None:
+        if drafts.starts_task(word, rest):
+            _propose(on.request(args))
         else:
             then(args, rest)
 
@@ -142,193 +165,192 @@ def _let_verbs_lead(on: Asking) -> None:
         command.words[word] = partial(begun, word, command.words[word])
 
 
-def _form(ask: Ask, draft: Draft, source: str, **on_top: str) -> View:
+def _form(request: Request, draft: ActionDraft, source: str, **on_top: str) -> View:
     """Return the new action item modal, pre-filled from the draft.
 
     ``source`` is the idempotency key: one source creates at most one action.
     """
-    offered = ask.read(recording.to_record, draft=draft)
-    return newforms.form(offered, source=source, group=ask.who.sig.id, **on_top)
+    offered = request.read(creation.form_options, draft=draft)
+    return create_modal.form(
+        offered, source=source, group=request.caller.sig.id, **on_top
+    )
 
 
-def _open(ask: Ask) -> None:
-    ask.open(_form(ask, Draft(), f"form:{uuid.uuid4().hex}"))
+def _open(request: Request) -> None:
+    request.open_modal(_form(request, ActionDraft(), f"form:{uuid.uuid4().hex}"))
 
 
-def _whole(ask: Ask) -> View:
-    submitted = newforms.read(ask.view)
-    return _form(ask, submitted.draft, submitted.source)
+def _expanded_form(request: Request) -> View:
+    submitted = create_modal.read(request.view)
+    return _form(request, submitted.draft, submitted.source)
 
 
-def _record(ask: Ask, kept: newforms.Kept | None = None) -> Post:
-    kept = kept or newforms.read(ask.view)
-    recorded = ask.save(recording.record, draft=kept.draft, source=kept.source)
-    return newforms.thanks(recorded)
+def _record(request: Request, kept: create_modal.PendingAction | None = None) -> Post:
+    kept = kept or create_modal.read(request.view)
+    recorded = request.save(creation.record, draft=kept.draft, source=kept.source)
+    return create_modal.confirmation(recorded)
 
 
-def _propose(ask: Ask) -> None:
+def _propose(request: Request) -> None:
     """Preview a typed action item, or open the modal if it exceeds a limit."""
-    body = ask.args.body
+    body = request.args.body
     # Use the raw text: decoding a mention loses its user id.
     typed = str(body.get("text") or "")
-    names = {} if typed.startswith("<@") else slack_names(ask)
-    parsed = ask.read(recording.understand, typed=typed, names=names)
+    names = {} if typed.startswith("<@") else slack_names(request)
+    parsed = request.read(creation.interpret, typed=typed, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
     helpers = len(parsed.draft.co_owners)
     if 0 < len(parsed.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
-        ask.tell(previews.preview(parsed, source=source, group=ask.who.sig.id))
+        request.reply(
+            previews.preview(parsed, source=source, group=request.caller.sig.id)
+        )
     elif len(parsed.whole) > MAX_DETAIL:
-        ask.tell(newforms.too_long(parsed.whole))
+        request.reply(create_modal.too_long(parsed.whole))
     else:
         draft = replace(parsed.draft, co_owners=parsed.draft.co_owners[:MAX_CO_OWNERS])
         if len(parsed.whole) > MAX_TITLE:
             draft = replace(draft, title=parsed.whole, detail=parsed.whole)
-        problem = newforms.problem_of(parsed.whole, helpers=helpers)
-        ask.open(_form(ask, draft, source, problem=problem))
+        problem = create_modal.problem_of(parsed.whole, helpers=helpers)
+        request.open_modal(_form(request, draft, source, problem=problem))
 
 
-def _judge(ask: Ask) -> None:
+def _handle_preview(request: Request) -> None:
     """Edit, discard or save a previewed action item, depending on the button."""
-    previewed = previews.read(ask.value)
-    ask = ask.of(previewed.group)
-    if ask.pressed == previews.CHANGE:
-        ask.open(
+    previewed = previews.parse_button_value(request.value)
+    request = request.for_group(previewed.group)
+    if request.action_id == previews.CHANGE:
+        request.open_modal(
             _form(
-                ask,
+                request,
                 previewed.draft,
                 previewed.source,
-                problem=previews.question(previewed),
+                problem=previews.due_date_prompt(previewed),
             )
         )
-    elif ask.pressed == previews.DISCARD:
-        ask.require(Permission.RECORD_ACTION)
-        ask.tell(previews.discarded(previewed.draft), instead=True)
+    elif request.action_id == previews.DISCARD:
+        request.require(Permission.RECORD_ACTION)
+        request.reply(previews.discarded(previewed.draft), instead=True)
     else:
-        ask.tell(_record(ask, previewed), instead=True)
+        request.reply(_record(request, previewed), instead=True)
 
 
-def _save_message(ask: Ask) -> None:
+def _save_message(request: Request) -> None:
     """Open the modal for saving a message, asking for the group first if needed."""
-    groups = chosen.groups_of(ask)
+    groups = chosen.groups_of(request)
     if len(groups) == 1:
         # Check before opening the loading modal: a new user's welcome needs the trigger
         # id.
-        ask = ask.of(groups[0].id)
-        ask.require(Permission.RECORD_ACTION)
+        request = request.for_group(groups[0].id)
+        request.require(Permission.RECORD_ACTION)
 
     def work() -> None:
-        message = chosen.read(ask, drafts.said_in, drafts.mentioned)
+        message = chosen.read(request, drafts.parse_message, drafts.mentioned)
         # One message creates one action item, no matter who saves it.
-        ts = ask.args.body["message"]["ts"]
-        source = f"message:{ask.origin.team_id}:{ask.channel}:{ts}"
+        ts = request.args.body["message"]["ts"]
+        source = f"message:{request.origin.team_id}:{request.channel}:{ts}"
         if len(groups) > 1:
-            ask.open(previews.which_group(groups, message, source=source))
+            request.open_modal(previews.which_group(groups, message, source=source))
         else:
-            ask.open(_collected(ask, message, source))
+            request.open_modal(_message_form(request, message, source))
 
-    chosen.in_waiting_view(ask, work, title=previews.SAVE_AS, said=previews.SAVING)
+    chosen.in_waiting_view(request, work, title=previews.SAVE_AS, said=previews.SAVING)
 
 
-def _go_on(ask: Ask) -> dict[str, Any]:
+def _submit_group(request: Request) -> dict[str, Any]:
     """Return the fully expanded modal once the group has been chosen."""
-    pending = previews.read_group(ask.view)
-    view = _collected(
-        chosen.in_group(ask, pending.sig_id), pending.said, pending.source
+    pending = previews.read_group(request.view)
+    view = _message_form(
+        chosen.in_group(request, pending.sig_id), pending.said, pending.source
     )
     return view.to_dict()
 
 
-def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
+def _message_form(request: Request, said: drafts.SourceMessage, source: str) -> View:
     """Return the modal for a message, or its action item if it was saved before."""
-    collected = ask.read(
-        recording.collect, said=said, source=source, names=slack_names(ask)
+    collected = request.read(
+        creation.draft_from_message,
+        said=said,
+        source=source,
+        names=slack_names(request),
     )
     if collected.known is not None:
-        return previews.known(collected.known)
-    problem, remark = previews.problem_of(collected), previews.remark_of(collected)
-    return _form(ask, collected.draft, source, problem=problem, remark=remark)
+        return previews.already_saved_modal(collected.known)
+    problem, remark = (
+        previews.form_warning(collected),
+        previews.due_date_note(collected),
+    )
+    return _form(request, collected.draft, source, problem=problem, remark=remark)
 
 
-def _list(ask: Ask, which: Filter) -> None:
-    ask.tell(cards.listing(ask.read(showing.listed, chosen=which)))
+def _list(request: Request, which: ActionFilter) -> None:
+    request.reply(cards.listing(request.read(action_queries.listed, chosen=which)))
 
 
-def _turn(ask: Ask) -> None:
-    place = cards.read_place(ask.value)
-    listing = ask.of(place.sig_id).read(showing.listed, chosen=place.chosen)
-    ask.tell(cards.listing(listing, offset=place.offset), instead=True)
+def _turn_page(request: Request) -> None:
+    place = cards.read_page(request.value)
+    listing = request.for_group(place.sig_id).read(
+        action_queries.listed, chosen=place.chosen
+    )
+    request.reply(cards.listing(listing, offset=place.offset), instead=True)
 
 
-def _show(ask: Ask, named: str | int) -> None:
+def _show(request: Request, named: str | int) -> None:
     if named == "":
-        ask.tell(cards.which("show"))
+        request.reply(cards.ask_which_action("show"))
     else:
-        ask.tell(cards.story(ask.read(showing.show, named=named)))
+        request.reply(cards.detail_card(request.read(action_queries.show, named=named)))
 
 
-def _export(ask: Ask, filters: str) -> None:
-    listing = ask.read(showing.export, text=filters)
-    make = partial(files.files_of, listing, group=ask.who.sig.name)
-    ask.send_files(make, files.sending(listing))
+def _export(request: Request, filters: str) -> None:
+    listing = request.read(action_queries.export, text=filters)
+    make = partial(files.export_files, listing, group=request.caller.sig.name)
+    request.send_files(make, files.sending(listing))
 
 
-def _setting(ask: Ask, _: str) -> None:
-    ask.tell(summary.setting(ask.read(digests.setting)))
-
-
-def _set(ask: Ask) -> None:
-    """Pause, stop or resume the weekly digest, depending on the button."""
-    ask = ask.of(int(ask.value))
-    if ask.pressed == summary.RESUME:
-        setting = ask.save(digests.resume)
-    else:
-        setting = ask.save(digests.pause, for_good=ask.pressed == summary.STOP)
-    # Reply below the digest, or replace an earlier ephemeral reply.
-    ask.tell(summary.setting(setting), instead=_is_answer(ask))
-
-
-def _typed(word: str, step: _Step, ask: Ask, rest: str) -> None:
+def _run_command(word: str, step: _Operation, request: Request, rest: str) -> None:
     name, _, more = rest.strip().partition(" ")
     if not name:
-        ask.tell(cards.which(word))
+        request.reply(cards.ask_which_action(word))
         return
     if step is _ASSIGN and more:
         # Use the raw text: decoding a mention loses its user id.
-        more = str(ask.args.body.get("text") or "").split(maxsplit=2)[2]
-    _say(step, ask, parse(name, Kind.ACTION), more.strip())
+        more = str(request.args.body.get("text") or "").split(maxsplit=2)[2]
+    _run(step, request, parse(name, RecordKind.ACTION), more.strip())
 
 
-def _press(step: _Step, ask: Ask) -> None:
-    _say(step, *_pressed(ask))
+def _run_button(step: _Operation, request: Request) -> None:
+    _run(step, *_pressed(request))
 
 
-def _say(step: _Step, ask: Ask, number: int, more: str = "") -> None:
+def _run(step: _Operation, request: Request, number: int, more: str = "") -> None:
     """Run the operation, or open its modal if more input is needed."""
     if step is _ASSIGN and not more:
-        ask.open(forms.assign(*ask.read(assigning.assign_form, number=number)))
+        request.open_modal(
+            edit_modals.assign(*request.read(assignments.assign_form, number=number))
+        )
     elif step.form and not more:
-        ask.open(step.form(ask.read(showing.to_change, number=number)))
+        request.open_modal(
+            step.form(request.read(action_queries.editable, number=number))
+        )
     else:
         arguments: dict[str, Any] = {step.more: more} if step.more else {}
         if step is _ASSIGN:
-            arguments["names"] = slack_names(ask)
-        post = step.answer(ask.save(step.say, number=number, **arguments))
+            arguments["names"] = slack_names(request)
+        post = step.answer(request.save(step.say, number=number, **arguments))
         # Replace ephemeral replies only, never a permanent message.
-        ask.tell(post, instead=_is_answer(ask) or is_on_home(ask.args.body))
+        request.reply(
+            post,
+            instead=is_ephemeral(request.args.body) or is_on_home(request.args.body),
+        )
 
 
-def _take(ask: Ask) -> Post:
-    step, read = _FORMS[ask.form]
-    number = forms.read_number(ask.view)
-    return step.answer(ask.save(step.say, number=number, **read(ask.view)))
+def _submit(request: Request) -> Post:
+    step, read = _FORMS[request.callback_id]
+    number = edit_modals.read_number(request.view)
+    return step.answer(request.save(step.say, number=number, **read(request.view)))
 
 
-def _pressed(ask: Ask) -> tuple[Ask, int]:
+def _pressed(request: Request) -> tuple[Request, int]:
     """Return the request scoped to the action's group, and the action's number."""
-    sig_id, number = ask.numbers
-    return ask.of(sig_id), number
-
-
-def _is_answer(ask: Ask) -> bool:
-    """Whether the clicked button is in an ephemeral message."""
-    return bool((ask.args.body.get("container") or {}).get("is_ephemeral"))
+    sig_id, number = request.numbers
+    return request.for_group(sig_id), number

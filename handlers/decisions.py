@@ -4,119 +4,153 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.decisions import Choice
-from bot.domain.references import Kind, is_reference, parse
+from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.meetings.decisions import VoteChoice
 from bot.services import decisions
-from bot.services.actions import showing
-from handlers.asking import Ask, Asking
+from bot.services.actions import queries as action_queries
+from bot.slack.router import Request, Router
 from templates import decisions as cards
-from templates import holding as thread
 from templates.actions.cards import with_actions
-from templates.forms import About
-from templates.messages import Post
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post
+from templates.meetings import buttons
 
 COMMAND = "/decision"
 _VOTES = {action_id: choice for choice, action_id in cards.VOTE.items()}
 _ENDS = {cards.CLOSE: decisions.close, cards.WITHDRAW: decisions.withdraw}
 
 
-def register(on: Asking) -> None:
-    on.word(COMMAND, "", then=_by_text)
-    on.word(COMMAND, "list", then=lambda ask, _: _list(ask))
-    on.word(COMMAND, "show", then=_show)
-    on.word(COMMAND, "supersede", then=_supersede)
-    on.otherwise(COMMAND, then=_by_text)
-    on.action(thread.DECISION, then=_open)
-    on.action(cards.SHOW, then=lambda ask: ask.tell(_card(ask, int(ask.value))))
-    on.action(cards.ENTER, then=_enter)
-    on.action(*_ENDS, then=_end)
-    on.action(cards.REWORD, then=_reword)
-    on.action(cards.SUPERSEDE, then=lambda ask: _open(ask, supersedes=ask.value))
-    on.action(*_VOTES, then=_vote)
-    on.pages(cards.FEATURE, decisions.listed, cards.listing)
-    on.form(cards.NEW_FORM, take=_take_new, whole=lambda ask: _new(ask, ask.about))
-    on.form(cards.VOTES_FORM, take=_take_votes)
-    on.form(cards.WORDING_FORM, take=_take_wording)
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "", handler=_by_text)
+    on.subcommand(COMMAND, "list", handler=lambda request, _: _list(request))
+    on.subcommand(COMMAND, "show", handler=_show)
+    on.subcommand(COMMAND, "supersede", handler=_supersede)
+    on.fallback(COMMAND, handler=_by_text)
+    on.action(buttons.DECISION, handler=_open)
+    on.action(
+        cards.SHOW,
+        handler=lambda request: request.reply(_card(request, int(request.value))),
+    )
+    on.action(cards.ENTER, handler=_open_votes)
+    on.action(*_ENDS, handler=_end)
+    on.action(cards.REWORD, handler=_reword)
+    on.action(
+        cards.SUPERSEDE,
+        handler=lambda request: _open(request, supersedes=request.value),
+    )
+    on.action(*_VOTES, handler=_vote)
+    on.pagination(cards.FEATURE, decisions.listed, cards.listing)
+    on.form(
+        cards.NEW_FORM,
+        on_submit=_submit_new,
+        whole=lambda request: _new(request, request.modal_state),
+    )
+    on.form(cards.VOTES_FORM, on_submit=_submit_votes)
+    on.form(cards.WORDING_FORM, on_submit=_submit_wording)
 
 
-def _by_text(ask: Ask, typed: str) -> None:
-    if is_reference(typed, Kind.DECISION):
-        _show(ask, typed)
+def _by_text(request: Request, typed: str) -> None:
+    if is_reference(typed, RecordKind.DECISION):
+        _show(request, typed)
     else:
-        _open(ask, text=typed)
+        _open(request, text=typed)
 
 
-def _list(ask: Ask) -> None:
-    ask.tell(cards.listing(ask.read(decisions.listed)))
+def _list(request: Request) -> None:
+    request.reply(cards.listing(request.read(decisions.listed)))
 
 
-def _show(ask: Ask, name: str) -> None:
-    ask.tell(_card(ask, parse(name, Kind.DECISION)) if name else cards.WHICH)
+def _show(request: Request, name: str) -> None:
+    request.reply(
+        _card(request, parse(name, RecordKind.DECISION))
+        if name
+        else cards.ASK_WHICH_DECISION
+    )
 
 
-def _card(ask: Ask, number: int) -> Post:
-    view = ask.read(decisions.shown, number=number)
-    around = ask.read(showing.around, kind=Kind.DECISION, number=number)
+def _card(request: Request, number: int) -> Post:
+    view = request.read(decisions.get_decision, number=number)
+    around = request.read(
+        action_queries.related_to, kind=RecordKind.DECISION, number=number
+    )
     return with_actions(cards.card(view), around)
 
 
-def _supersede(ask: Ask, names: str) -> None:
+def _supersede(request: Request, names: str) -> None:
     old, _, new = names.partition(" ")
     if not old:
-        ask.tell(cards.WHICH)
+        request.reply(cards.ASK_WHICH_DECISION)
     elif not new.strip():
-        _open(ask, supersedes=old)
+        _open(request, supersedes=old)
     else:
-        older, newer = parse(old, Kind.DECISION), parse(new, Kind.DECISION)
-        linked = ask.save(decisions.supersede, old=older, new=newer)
-        ask.tell(cards.superseded(linked))
+        older, newer = parse(old, RecordKind.DECISION), parse(new, RecordKind.DECISION)
+        linked = request.save(decisions.supersede, old=older, new=newer)
+        request.reply(cards.superseded(linked))
 
 
-def _open(ask: Ask, *, text: str = "", supersedes: str = "") -> None:
-    ask.open(_new(ask, ask.new(), text=text, supersedes=supersedes))
+def _open(request: Request, *, text: str = "", supersedes: str = "") -> None:
+    request.open_modal(
+        _new(request, request.new_modal_state(), text=text, supersedes=supersedes)
+    )
 
 
-def _new(ask: Ask, about: About, *, text: str = "", supersedes: str = "") -> View:
-    choices = ask.read(decisions.form, supersedes=supersedes)
+def _new(
+    request: Request, about: RecordModalState, *, text: str = "", supersedes: str = ""
+) -> View:
+    choices = request.read(decisions.form, supersedes=supersedes)
     return cards.new_form(about, choices, text=text)
 
 
-def _take_new(ask: Ask) -> Post:
-    nonce, proposal = ask.about.nonce, cards.read_new(ask.typed)
-    return cards.recorded(ask.save(decisions.record, nonce=nonce, proposal=proposal))
+def _submit_new(request: Request) -> Post:
+    nonce, proposal = request.modal_state.nonce, cards.read_new(request.inputs)
+    return cards.recorded(
+        request.save(decisions.record, nonce=nonce, proposal=proposal)
+    )
 
 
-def _vote(ask: Ask) -> None:
-    number, choice = int(ask.value), _VOTES[ask.pressed]
-    ask.tell(cards.voted(ask.save(decisions.vote, number=number, choice=choice)))
+def _vote(request: Request) -> None:
+    number, choice = int(request.value), _VOTES[request.action_id]
+    request.reply(
+        cards.voted(request.save(decisions.vote, number=number, choice=choice))
+    )
 
 
-def _enter(ask: Ask) -> None:
-    number = int(ask.value)
-    view, clusters = ask.read(decisions.to_enter, number=number)
-    ask.open(cards.votes_form(ask.new(number), view, clusters))
+def _open_votes(request: Request) -> None:
+    number = int(request.value)
+    view, clusters = request.read(decisions.votes_form, number=number)
+    request.open_modal(
+        cards.votes_form(request.new_modal_state(number), view, clusters)
+    )
 
 
-def _take_votes(ask: Ask) -> Post:
-    number = ask.about.record_id
-    typed = {each: ask.typed.get(each.value) or () for each in Choice}
-    return cards.card(ask.save(decisions.enter, number=number, typed=typed))
+def _submit_votes(request: Request) -> Post:
+    number = request.modal_state.record_id
+    typed = {each: request.inputs.get(each.value) or () for each in VoteChoice}
+    return cards.card(request.save(decisions.enter_votes, number=number, typed=typed))
 
 
-def _end(ask: Ask) -> None:
-    ended = ask.save(_ENDS[ask.pressed], number=int(ask.value))
-    ask.tell(cards.card(ended), instead=ask.is_private)
+def _end(request: Request) -> None:
+    ended = request.save(_ENDS[request.action_id], number=int(request.value))
+    request.reply(cards.card(ended), instead=request.is_private)
 
 
-def _reword(ask: Ask) -> None:
-    decision = ask.read(decisions.to_reword, number=int(ask.value)).decision
-    ask.open(cards.wording_form(ask.new(decision.number, decision.version), decision))
+def _reword(request: Request) -> None:
+    decision = request.read(decisions.to_reword, number=int(request.value)).decision
+    request.open_modal(
+        cards.wording_form(
+            request.new_modal_state(decision.number, decision.version), decision
+        )
+    )
 
 
-def _take_wording(ask: Ask) -> Post | View:
-    number, version = ask.about.record_id, ask.about.version
-    edited = ask.save(decisions.reword, number=number, version=version, typed=ask.typed)
+def _submit_wording(request: Request) -> Post | View:
+    number, version = request.modal_state.record_id, request.modal_state.version
+    edited = request.save(
+        decisions.reword, number=number, version=version, typed=request.inputs
+    )
     if edited.typed is None:
-        return _card(ask, number)
+        return _card(request, number)
     now, mine = edited.stored.decision, edited.typed.decision
-    return cards.wording_form(replace(ask.about, version=now.version), now, mine)
+    return cards.wording_form(
+        replace(request.modal_state, version=now.version), now, mine
+    )

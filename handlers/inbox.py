@@ -1,30 +1,53 @@
-"""Handlers for the buttons that are specific to the chair's inbox."""
+"""`/practice review` and the buttons of the chair's inbox."""
 
-from bot.services import practices
-from handlers.asking import Ask, Asking
-from handlers.on_practices import pressed
-from templates import inbox as views
+from bot.domain.common.permissions import Permission
+from bot.services import inbox, practices
+from bot.services.practices import reviews
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import find, pressed
+from handlers.practices.reviews import open_review
+from templates import inbox as inbox_views
 from templates.practices import buttons
+from templates.practices import reviews as review_views
 
 
-def register(on: Asking) -> None:
+def register(on: Router) -> None:
     """Register this feature's listeners."""
-    on.action(views.ACCEPT_ALL, views.ACCEPT_AND_DRAFT, then=_accept_all)
-    on.action(buttons.REMIND, then=_remind)
+    on.action(inbox_views.ACCEPT_ALL, inbox_views.ACCEPT_AND_DRAFT, handler=_accept_all)
+    on.subcommand("/practice", "review", handler=_review)
+    on.action(buttons.REMIND, handler=_remind)
 
 
-def _accept_all(ask: Ask) -> None:
-    sig_id, revisions = views.read_revisions(ask.value)
-    ask, drafts = ask.of(sig_id), ask.pressed == views.ACCEPT_AND_DRAFT
-    refused = ask.save(practices.accept_all, revisions=revisions)
-    post = views.accepted(len(revisions), refused, draft_of=None if drafts else sig_id)
-    ask.tell(post, instead=drafts and ask.is_private)
+def _accept_all(request: Request) -> None:
+    sig_id, revisions = inbox_views.read_revisions(request.value)
+    request, drafts = (
+        request.for_group(sig_id),
+        request.action_id == inbox_views.ACCEPT_AND_DRAFT,
+    )
+    refused = request.save(practices.accept_all, revisions=revisions)
+    post = inbox_views.accepted(
+        len(revisions), refused, draft_of=None if drafts else sig_id
+    )
+    request.reply(post, instead=drafts and request.is_private)
     if drafts:
         command = {"command": "/whitepaper", "text": "draft"}
-        ask.again(command, channel=ask.who.sig.channel_id)
+        request.redispatch(command, channel=request.caller.sig.channel_id)
 
 
-def _remind(ask: Ask) -> None:
-    ask, target = pressed(ask)
-    idea = ask.save(practices.remind_author, practice_id=target.practice_id)
-    ask.tell(views.reminded(idea))
+def _remind(request: Request) -> None:
+    request, target = pressed(request)
+    idea = request.save(practices.remind_author, practice_id=target.practice_id)
+    request.reply(inbox_views.reminded(idea))
+
+
+def _review(request: Request, name: str) -> None:
+    if name:
+        open_review(request, find(request, name).id)
+        return
+    requested = [(task.practice, task.review) for task in request.read(reviews.queue)]
+    decides = request.caller.may(request.deps.clock, Permission.ACCEPT_PRACTICE)
+    if requested or not decides:
+        request.reply(review_views.queue(requested))
+    pending = request.read(inbox.read)
+    if decides and (pending or not requested):
+        request.reply(inbox_views.listing(pending))

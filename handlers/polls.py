@@ -5,55 +5,63 @@ from datetime import date, timedelta
 
 from slack_sdk.models.views import View
 
-from bot.domain.dates.clocks import day_and_time
+from bot.domain.common.dates.times import day_and_time
 from bot.domain.polls import Poll
-from bot.domain.polls.drafting import Draft
+from bot.domain.polls.drafts import PollDraft
 from bot.services import polls
-from bot.services.callers import today
-from bot.services.work import UseCase
-from handlers.asking import Ask, Asking
-from templates import pages
+from bot.services.group.callers import today
+from bot.services.group.unit_of_work import UseCase
+from bot.slack.router import Request, Router
 from templates import polls as cards
-from templates.messages import Post
-from templates.polls import form
-from templates.polls.form import Form
+from templates.common import pagination
+from templates.common.messages import Post
+from templates.polls import modals as poll_modals
+from templates.polls.modals import PollModalState
 
 COMMAND = "/meeting"
-_LEADS = {cards.CLOSE: polls.close, cards.CANCEL: polls.cancel}
-_FORMS = {cards.DEADLINE: form.deadline, cards.ZONE: form.zone}
+_CHAIR_ACTIONS = {cards.CLOSE: polls.close, cards.CANCEL: polls.cancel}
+_FORMS = {cards.DEADLINE: poll_modals.deadline, cards.ZONE: poll_modals.zone}
 
 
-def register(on: Asking) -> None:
-    on.word(COMMAND, "poll", then=_typed)
-    on.form(form.NEW, take=_take_new, whole=_whole)
-    on.form(form.BALLOT, take=_take_ballot)
-    on.form(form.NEW_DEADLINE, form.NEW_ZONE, take=_take_change)
-    on.action(form.SUGGEST, form.MORE, then=_redraw)
-    on.action(cards.ANSWER, then=_open_ballot)
-    on.action(cards.SHOW, then=_show)
-    on.action(*_LEADS, then=_lead)
-    on.action(cards.DECIDE, then=_decide)
-    on.action(*_FORMS, then=_open_change)
-    on.action(*pages.turns(cards.FEATURE), then=_turn)
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "poll", handler=_poll_command)
+    on.form(poll_modals.NEW, on_submit=_submit_new, whole=_expanded_form)
+    on.form(poll_modals.BALLOT, on_submit=_submit_ballot)
+    on.form(poll_modals.NEW_DEADLINE, poll_modals.NEW_ZONE, on_submit=_submit_change)
+    on.action(poll_modals.SUGGEST, poll_modals.MORE, handler=_redraw)
+    on.action(cards.ANSWER, handler=_open_ballot)
+    on.action(cards.SHOW, handler=_show)
+    on.action(*_CHAIR_ACTIONS, handler=_close_or_cancel)
+    on.action(cards.DECIDE, handler=_decide)
+    on.action(*_FORMS, handler=_open_change)
+    on.action(*pagination.paging_action_ids(cards.FEATURE), handler=_turn_page)
 
 
-def _typed(ask: Ask, text: str) -> None:
+def _poll_command(request: Request, text: str) -> None:
     match text.lower().split():
         case [] | ["new", *_]:
-            draft, nonce = _blank(ask, text.partition(" ")[2]), ask.new().nonce
-            about = Form(
-                sig_id=ask.who.sig.id, nonce=nonce, generation=draft.generation
+            draft, nonce = (
+                _blank(request, text.partition(" ")[2]),
+                request.new_modal_state().nonce,
             )
-            ask.open(form.short(about, draft))
+            about = PollModalState(
+                sig_id=request.caller.sig.id, nonce=nonce, generation=draft.generation
+            )
+            request.open_modal(poll_modals.collapsed(about, draft))
         case ["list"]:
-            ask.tell(cards.listing(ask.read(polls.listed), sig_id=ask.who.sig.id))
+            request.reply(
+                cards.listing(request.read(polls.listed), sig_id=request.caller.sig.id)
+            )
         case _:
-            ask.tell(cards.card(ask.read(polls.numbered, text=text)))
+            request.reply(cards.card(request.read(polls.numbered, text=text)))
 
 
-def _blank(ask: Ask, first_day: str) -> Draft:
+def _blank(request: Request, first_day: str) -> PollDraft:
     """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
-    draft, now = ask.read(polls.blank), today(ask.deps.clock, ask.who.sig)
+    draft, now = (
+        request.read(polls.form_defaults),
+        today(request.deps.clock, request.caller.sig),
+    )
     day = day_and_time(first_day, today=now, near=now).get("day", "")
     deadline = str(draft.values["deadline_day"])
     if day <= deadline:
@@ -63,83 +71,101 @@ def _blank(ask: Ask, first_day: str) -> Draft:
         k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))
     }
     values["deadline_day"] = str(date.fromisoformat(day) - timedelta(days=1))
-    later = ask.read(polls.suggest, values=values, shown=draft.shown)
+    later = request.read(polls.suggest, values=values, shown=draft.shown)
     return replace(later, values={**later.values, "deadline_day": deadline})
 
 
-def _turn(ask: Ask) -> None:
-    boards, offset = ask.read(polls.listed), int(ask.value)
-    ask.tell(cards.listing(boards, sig_id=ask.who.sig.id, offset=offset), instead=True)
+def _turn_page(request: Request) -> None:
+    boards, offset = request.read(polls.listed), int(request.value)
+    request.reply(
+        cards.listing(boards, sig_id=request.caller.sig.id, offset=offset), instead=True
+    )
 
 
-def _redraw(ask: Ask) -> None:
+def _redraw(request: Request) -> None:
     """Redraw the modal with different fields, keeping what has been entered."""
-    use_case = polls.suggest if ask.pressed == form.SUGGEST else polls.more
-    ask.change(_whole(ask, use_case))
+    use_case = (
+        polls.suggest if request.action_id == poll_modals.SUGGEST else polls.add_slots
+    )
+    request.update_modal(_expanded_form(request, use_case))
 
 
-def _whole(ask: Ask, does: UseCase[..., Draft] = polls.more) -> View:
-    about, values = form.read(ask.view)
-    draft = ask.read(does, values=values, shown=about.shown)
+def _expanded_form(
+    request: Request, does: UseCase[..., PollDraft] = polls.add_slots
+) -> View:
+    about, values = poll_modals.read(request.view)
+    draft = request.read(does, values=values, shown=about.shown)
     draft = replace(draft, generation=draft.generation + about.generation)
     about = replace(about, shown=draft.shown, generation=draft.generation)
-    return form.new(about, draft)
+    return poll_modals.expanded(about, draft)
 
 
-def _take_new(ask: Ask) -> Post:
-    about, values = form.read(ask.view)
-    return cards.opened(ask.save(polls.open_poll, nonce=about.nonce, values=values))
+def _submit_new(request: Request) -> Post:
+    about, values = poll_modals.read(request.view)
+    return cards.opened(request.save(polls.open_poll, nonce=about.nonce, values=values))
 
 
-def _open_ballot(ask: Ask) -> None:
-    poll_id, sig_id, _ = ask.numbers
-    sheet = ask.of(sig_id).read(polls.sheet, poll_id=poll_id)
-    ask.open(form.ballot(_about(sig_id, sheet.poll), sheet))
+def _open_ballot(request: Request) -> None:
+    poll_id, sig_id, _ = request.numbers
+    sheet = request.for_group(sig_id).read(polls.voter_answers, poll_id=poll_id)
+    request.open_modal(poll_modals.ballot(_form_state(sig_id, sheet.poll), sheet))
 
 
-def _take_ballot(ask: Ask) -> Post | View:
-    about, values = form.read(ask.view)
-    answers = form.read_answers(values)
-    sheet = ask.save(
+def _submit_ballot(request: Request) -> Post | View:
+    about, values = poll_modals.read(request.view)
+    answers = poll_modals.read_answers(values)
+    sheet = request.save(
         polls.answer, poll_id=about.poll_id, zone=about.zone, answers=answers
     )
     if sheet.is_saved:
         return cards.answered(sheet.poll)
-    return form.ballot(replace(about, zone=sheet.poll.zone), sheet)
+    return poll_modals.ballot(replace(about, zone=sheet.poll.zone), sheet)
 
 
-def _show(ask: Ask) -> None:
-    poll_id, sig_id, _ = ask.numbers
-    ask.tell(cards.card(ask.of(sig_id).read(polls.shown, poll_id=poll_id)))
+def _show(request: Request) -> None:
+    poll_id, sig_id, _ = request.numbers
+    request.reply(
+        cards.card(request.for_group(sig_id).read(polls.get_poll, poll_id=poll_id))
+    )
 
 
-def _lead(ask: Ask) -> None:
-    poll_id, sig_id, _ = ask.numbers
-    board = ask.of(sig_id).save(_LEADS[ask.pressed], poll_id=poll_id)
-    ask.tell(cards.card(board), instead=ask.is_private)
+def _close_or_cancel(request: Request) -> None:
+    poll_id, sig_id, _ = request.numbers
+    board = request.for_group(sig_id).save(
+        _CHAIR_ACTIONS[request.action_id], poll_id=poll_id
+    )
+    request.reply(cards.card(board), instead=request.is_private)
 
 
-def _decide(ask: Ask) -> None:
-    poll_id, sig_id, slot_id = ask.numbers
-    board = ask.of(sig_id).save(polls.decide, poll_id=poll_id, slot_id=slot_id)
-    ask.tell(cards.card(board), instead=ask.is_private)
+def _decide(request: Request) -> None:
+    poll_id, sig_id, slot_id = request.numbers
+    board = request.for_group(sig_id).save(
+        polls.decide, poll_id=poll_id, slot_id=slot_id
+    )
+    request.reply(cards.card(board), instead=request.is_private)
 
 
-def _open_change(ask: Ask) -> None:
-    poll_id, sig_id, _ = ask.numbers
-    poll = ask.of(sig_id).read(polls.to_change, poll_id=poll_id)
-    ask.open(_FORMS[ask.pressed](_about(sig_id, poll), poll))
+def _open_change(request: Request) -> None:
+    poll_id, sig_id, _ = request.numbers
+    poll = request.for_group(sig_id).read(polls.to_change, poll_id=poll_id)
+    request.open_modal(_FORMS[request.action_id](_form_state(sig_id, poll), poll))
 
 
-def _take_change(ask: Ask) -> Post:
+def _submit_change(request: Request) -> Post:
     """Save a new deadline or time zone, depending on the modal."""
-    about, values = form.read(ask.view)
-    use_case = polls.extend if ask.form == form.NEW_DEADLINE else polls.correct_zone
-    board = ask.save(
+    about, values = poll_modals.read(request.view)
+    use_case = (
+        polls.extend
+        if request.callback_id == poll_modals.NEW_DEADLINE
+        else polls.correct_zone
+    )
+    board = request.save(
         use_case, poll_id=about.poll_id, version=about.version, values=values
     )
     return cards.card(board)
 
 
-def _about(sig_id: int, poll: Poll) -> Form:
-    return Form(sig_id=sig_id, poll_id=poll.id, version=poll.version, zone=poll.zone)
+def _form_state(sig_id: int, poll: Poll) -> PollModalState:
+    return PollModalState(
+        sig_id=sig_id, poll_id=poll.id, version=poll.version, zone=poll.zone
+    )

@@ -2,194 +2,247 @@
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.common.text import decode_slack
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import (
-    Answer,
-    Outcome,
-    Proposed,
-    Ruling,
+    ChairDecision,
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
+    RoundReply,
     Stance,
-    Standing,
 )
-from bot.domain.recommendations.steps import from_sentence
-from bot.domain.references import Kind, is_reference, parse
-from bot.domain.text import decode_slack
+from bot.domain.recommendations.rules import from_sentence
 from bot.services import recommendations
 from bot.services.recommendations import rounds
-from handlers.asking import Ask, Asking
-from handlers.errors import AnyView
-from templates import growing
+from bot.slack.replies import AnyView
+from bot.slack.router import Request, Router
 from templates import recommendations as cards
-from templates.forms import About
-from templates.messages import Post
-from templates.recommendations import forms
+from templates.common import expandable
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post
+from templates.recommendations import modals as recommendation_modals
 
 COMMAND = "/whitepaper"
 # The modal that each button opens.
 _FORMS = {
-    cards.ASK: forms.ROUND,
-    cards.SAY[Stance.OBJECT]: forms.OBJECTION,
-    cards.ADOPT: forms.RULING[RecommendationStatus.ADOPTED],
-    cards.REJECT: forms.RULING[RecommendationStatus.REJECTED],
-    cards.MERGE: forms.RULING[RecommendationStatus.MERGED],
-    cards.SUPERSEDE: forms.RULING[RecommendationStatus.SUPERSEDED],
+    cards.ASK: recommendation_modals.ROUND,
+    cards.STANCE_ACTIONS[Stance.OBJECT]: recommendation_modals.OBJECTION,
+    cards.ADOPT: recommendation_modals.DECISION_MODALS[RecommendationStatus.ADOPTED],
+    cards.REJECT: recommendation_modals.DECISION_MODALS[RecommendationStatus.REJECTED],
+    cards.MERGE: recommendation_modals.DECISION_MODALS[RecommendationStatus.MERGED],
+    cards.SUPERSEDE: recommendation_modals.DECISION_MODALS[
+        RecommendationStatus.SUPERSEDED
+    ],
 }
-_STANCES = {cards.SAY[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)}
+_STANCES = {
+    cards.STANCE_ACTIONS[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)
+}
 
 
-def register(on: Asking) -> None:
+def register(on: Router) -> None:
     """Register the recommendation listeners."""
-    on.word(COMMAND, "recommend", then=_by_text)
-    on.word(COMMAND, "amend", then=_amend)
-    on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
-    on.pages(cards.FEATURE, recommendations.listed, cards.listing)
-    on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
-    on.action(cards.OPEN, then=lambda ask: ask.tell(cards.card(_pressed(ask)[1])))
-    on.action(cards.EDIT, then=_edit)
-    on.action(cards.END, then=_end)
-    on.action(cards.REOPEN, then=_reopen)
-    on.action(*_STANCES, then=_say)
-    on.action(*_FORMS, then=_open_step)
-    on.form(forms.WORDS, take=_take_words, whole=_whole_words)
-    on.form(forms.ROUND, take=_take_round)
-    on.form(forms.OBJECTION, take=_take_objection)
-    on.form(*forms.RULED, take=_take_ruling)
-
-
-def _by_text(ask: Ask, text: str) -> None:
-    if is_reference(text, Kind.RECOMMENDATION):
-        _show(ask, text)
-        return
-    options, _ = ask.read(recommendations.form)
-    start, sig_id = from_sentence(decode_slack(text)), ask.who.sig.id
-    ask.open(forms.words_form(ask.new(), options, None, sig_id=sig_id, start=start))
-
-
-def _list(ask: Ask) -> None:
-    ask.tell(cards.listing(ask.read(recommendations.listed)))
-
-
-def _show(ask: Ask, name: str) -> None:
-    ask.tell(cards.card(ask.read(recommendations.shown, text=name)))
-
-
-def _edit(ask: Ask) -> None:
-    number, sig_id, _ = cards.read_button(ask.value)
-    _open_words(ask.of(sig_id), number)
-
-
-def _amend(ask: Ask, text: str) -> None:
-    _open_words(ask, parse(text, Kind.RECOMMENDATION))
-
-
-def _open_words(ask: Ask, number: int) -> None:
-    options, proposal = ask.read(recommendations.form, number=number)
-    if proposal is not None:
-        about, sig_id = _about(ask, proposal), ask.who.sig.id
-        ask.open(forms.words_form(about, options, proposal, sig_id=sig_id))
-
-
-def _whole_words(ask: Ask) -> View:
-    options, proposal = ask.read(
-        recommendations.form, number=ask.about.record_id or None
+    on.subcommand(COMMAND, "recommend", handler=_recommend)
+    on.subcommand(COMMAND, "amend", handler=_amend)
+    on.subcommand(COMMAND, "recommendations", handler=lambda request, _: _list(request))
+    on.pagination(
+        cards.FEATURE, recommendations.list_recommendations, cards.recommendation_list
     )
-    view = forms.words_form(ask.about, options, proposal, sig_id=ask.who.sig.id)
-    return growing.remembering(view, ask.view)
+    on.action(cards.SHOW, handler=lambda request: _show(request, request.value))
+    on.action(
+        cards.OPEN,
+        handler=lambda request: request.reply(cards.card(_button_target(request)[1])),
+    )
+    on.action(cards.EDIT, handler=_edit)
+    on.action(cards.END, handler=_close_round)
+    on.action(cards.REOPEN, handler=_reopen)
+    on.action(*_STANCES, handler=_record_stance)
+    on.action(*_FORMS, handler=_open_step_modal)
+    on.form(
+        recommendation_modals.EDIT_MODAL,
+        on_submit=_submit_recommendation,
+        whole=_expanded_edit_modal,
+    )
+    on.form(recommendation_modals.ROUND, on_submit=_submit_round)
+    on.form(recommendation_modals.OBJECTION, on_submit=_submit_objection)
+    on.form(*recommendation_modals.STATUS_BY_MODAL, on_submit=_submit_ruling)
 
 
-def _take_words(ask: Ask) -> Post | AnyView:
-    about, typed = ask.about, ask.typed
+def _recommend(request: Request, text: str) -> None:
+    if is_reference(text, RecordKind.RECOMMENDATION):
+        _show(request, text)
+        return
+    options, _ = request.read(recommendations.form_options)
+    start, sig_id = from_sentence(decode_slack(text)), request.caller.sig.id
+    request.open_modal(
+        recommendation_modals.edit_modal(
+            request.new_modal_state(), options, None, sig_id=sig_id, start=start
+        )
+    )
+
+
+def _list(request: Request) -> None:
+    request.reply(
+        cards.recommendation_list(request.read(recommendations.list_recommendations))
+    )
+
+
+def _show(request: Request, name: str) -> None:
+    request.reply(
+        cards.card(request.read(recommendations.get_recommendation, text=name))
+    )
+
+
+def _edit(request: Request) -> None:
+    number, sig_id, _ = cards.read_button(request.value)
+    _open_edit_modal(request.for_group(sig_id), number)
+
+
+def _amend(request: Request, text: str) -> None:
+    _open_edit_modal(request, parse(text, RecordKind.RECOMMENDATION))
+
+
+def _open_edit_modal(request: Request, number: int) -> None:
+    options, proposal = request.read(recommendations.form_options, number=number)
+    if proposal is not None:
+        about, sig_id = _modal_state(request, proposal), request.caller.sig.id
+        request.open_modal(
+            recommendation_modals.edit_modal(about, options, proposal, sig_id=sig_id)
+        )
+
+
+def _expanded_edit_modal(request: Request) -> View:
+    options, proposal = request.read(
+        recommendations.form_options, number=request.modal_state.record_id or None
+    )
+    view = recommendation_modals.edit_modal(
+        request.modal_state, options, proposal, sig_id=request.caller.sig.id
+    )
+    return expandable.carry_over_state(view, request.view)
+
+
+def _submit_recommendation(request: Request) -> Post | AnyView:
+    about, typed = request.modal_state, request.inputs
     if not about.record_id:
-        created = ask.save(recommendations.propose, nonce=about.nonce, typed=typed)
-        return cards.proposed(created)
-    outcome = ask.save(
+        created = request.save(recommendations.propose, nonce=about.nonce, typed=typed)
+        return cards.saved_confirmation(created)
+    outcome = request.save(
         recommendations.edit,
         number=about.record_id,
         version=about.version,
         typed=typed,
-        amends=forms.read_amends(ask.view),
-        seen=forms.read_seen(ask.view),
+        amends=recommendation_modals.read_amends(request.view),
+        seen=recommendation_modals.read_seen(request.view),
     )
     if outcome.is_done:
-        return cards.proposed(outcome.standing)
-    return forms.words_again(ask.view, outcome)
+        return cards.saved_confirmation(outcome.standing)
+    return recommendation_modals.conflict_modal(request.view, outcome)
 
 
-def _open_step(ask: Ask) -> None:
-    proposal = _pressed(ask)[1].proposed
-    ask.open(forms.step_form(_FORMS[ask.pressed], _about(ask, proposal), proposal))
+def _open_step_modal(request: Request) -> None:
+    proposal = _button_target(request)[1].proposed
+    request.open_modal(
+        recommendation_modals.step_modal(
+            _FORMS[request.action_id], _modal_state(request, proposal), proposal
+        )
+    )
 
 
-def _again(ask: Ask, outcome: Outcome) -> View:
+def _refreshed_modal(request: Request, outcome: RecommendationResult) -> View:
     """Return the submitted modal, refreshed with the current recommendation."""
     proposal = outcome.standing.proposed
-    about = _about(ask, proposal)
-    return forms.step_form(ask.form, about, proposal, typed=ask.typed, outdated=outcome)
+    about = _modal_state(request, proposal)
+    return recommendation_modals.step_modal(
+        request.callback_id, about, proposal, typed=request.inputs, outdated=outcome
+    )
 
 
-def _take_round(ask: Ask) -> Post | View:
-    outcome = ask.save(
+def _submit_round(request: Request) -> Post | View:
+    outcome = request.save(
         rounds.open_round,
-        number=ask.about.record_id,
-        version=ask.about.version,
-        typed=ask.typed,
-        seen=forms.read_seen(ask.view),
+        number=request.modal_state.record_id,
+        version=request.modal_state.version,
+        typed=request.inputs,
+        seen=recommendation_modals.read_seen(request.view),
     )
-    return cards.card(outcome.standing) if outcome.is_done else _again(ask, outcome)
+    return (
+        cards.card(outcome.standing)
+        if outcome.is_done
+        else _refreshed_modal(request, outcome)
+    )
 
 
-def _say(ask: Ask) -> None:
-    number, sig_id, seen = cards.read_button(ask.value)
-    answer = Answer(stance=_STANCES[ask.pressed], seen=seen)
-    outcome = ask.of(sig_id).read(rounds.say, number=number, answer=answer)
-    ask.tell(cards.answered(outcome))
+def _record_stance(request: Request) -> None:
+    number, sig_id, seen = cards.read_button(request.value)
+    answer = RoundReply(stance=_STANCES[request.action_id], seen=seen)
+    outcome = request.for_group(sig_id).read(
+        rounds.record_reply, number=number, answer=answer
+    )
+    request.reply(cards.reply_confirmation(outcome))
 
 
-def _take_objection(ask: Ask) -> Post | View:
-    answer = Answer(
+def _submit_objection(request: Request) -> Post | View:
+    answer = RoundReply(
         stance=Stance.OBJECT,
-        reason=ask.text("reason"),
-        is_printed=bool(ask.typed.get(forms.PRINT)),
-        seen=forms.read_seen(ask.view),
+        reason=request.text("reason"),
+        is_printed=bool(request.inputs.get(recommendation_modals.PRINT)),
+        seen=recommendation_modals.read_seen(request.view),
     )
-    outcome = ask.read(rounds.say, number=ask.about.record_id, answer=answer)
-    return cards.answered(outcome) if outcome.is_done else _again(ask, outcome)
-
-
-def _end(ask: Ask) -> None:
-    number, sig_id, _ = cards.read_button(ask.value)
-    ended = ask.of(sig_id).save(rounds.end, number=number)
-    ask.tell(cards.card(ended), instead=ask.is_private)
-
-
-def _take_ruling(ask: Ask) -> Post | View:
-    other = ask.text("other").strip()
-    ruling = Ruling(
-        status=forms.RULED[ask.form],
-        version=ask.about.version,
-        reason=ask.text("reason"),
-        other=parse(other, Kind.RECOMMENDATION) if other else None,
-        seen=forms.read_seen(ask.view),
+    outcome = request.run(
+        rounds.record_reply, number=request.modal_state.record_id, answer=answer
     )
-    outcome = ask.save(rounds.rule, number=ask.about.record_id, ruling=ruling)
-    return cards.card(outcome.standing) if outcome.is_done else _again(ask, outcome)
+    return (
+        cards.reply_confirmation(outcome)
+        if outcome.is_done
+        else _refreshed_modal(request, outcome)
+    )
 
 
-def _reopen(ask: Ask) -> None:
-    group_request, recommendation = _pressed(ask)
+def _close_round(request: Request) -> None:
+    number, sig_id, _ = cards.read_button(request.value)
+    ended = request.for_group(sig_id).save(rounds.close_round, number=number)
+    request.reply(cards.card(ended), instead=request.is_private)
+
+
+def _submit_ruling(request: Request) -> Post | View:
+    other = request.text("other").strip()
+    ruling = ChairDecision(
+        status=recommendation_modals.STATUS_BY_MODAL[request.callback_id],
+        version=request.modal_state.version,
+        reason=request.text("reason"),
+        other=parse(other, RecordKind.RECOMMENDATION) if other else None,
+        seen=recommendation_modals.read_seen(request.view),
+    )
+    outcome = request.save(
+        rounds.decide_as_chair, number=request.modal_state.record_id, ruling=ruling
+    )
+    return (
+        cards.card(outcome.standing)
+        if outcome.is_done
+        else _refreshed_modal(request, outcome)
+    )
+
+
+def _reopen(request: Request) -> None:
+    group_request, recommendation = _button_target(request)
     proposal = recommendation.proposed
-    ruling = Ruling(status=RecommendationStatus.PROPOSED, version=proposal.version)
+    ruling = ChairDecision(
+        status=RecommendationStatus.PROPOSED, version=proposal.version
+    )
     number = proposal.recommendation.number
-    opened = group_request.save(rounds.rule, number=number, ruling=ruling)
-    ask.tell(cards.card(opened.standing), instead=ask.is_private)
+    opened = group_request.save(rounds.decide_as_chair, number=number, ruling=ruling)
+    request.reply(cards.card(opened.standing), instead=request.is_private)
 
 
-def _pressed(ask: Ask) -> tuple[Ask, Standing]:
+def _button_target(request: Request) -> tuple[Request, RecommendationView]:
     """Return the request scoped to a button's group, and its recommendation."""
-    number, sig_id, _ = cards.read_button(ask.value)
-    group_request = ask.of(sig_id)
-    return group_request, group_request.read(recommendations.shown, text=number)
+    number, sig_id, _ = cards.read_button(request.value)
+    group_request = request.for_group(sig_id)
+    return group_request, group_request.read(
+        recommendations.get_recommendation, text=number
+    )
 
 
-def _about(ask: Ask, proposal: Proposed) -> About:
-    return ask.new(proposal.recommendation.number, proposal.version)
+def _modal_state(request: Request, proposal: RecommendationRecord) -> RecordModalState:
+    return request.new_modal_state(proposal.recommendation.number, proposal.version)

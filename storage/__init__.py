@@ -1,1 +1,5 @@
 """Storage layer: tables and their queries. ORM rows never leave this package."""
+
+from bot import compat
+
+compat.install()

@@ -6,29 +6,29 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.clusters import OrganisationStatus, Theme
+from bot.domain.group.clusters import OrganisationStatus, Theme
+from bot.domain.group.themes import successors
 from bot.domain.matching import Introduction, Offer
-from bot.domain.matching.pairs import Holders, holders
-from bot.domain.registers.themes import successors
-from storage import themes as theme_rows
-from storage.directory import CLUSTERS, NAME
-from storage.mapping import record_of, values_of
-from storage.queries import Query, Records, column, only
-from storage.statements import advance, insert_new
-from storage.successions.loading import PARTS
+from bot.domain.matching.pairs import ClusterSuccessors, holders
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Repository, TableQuery, column, first_or_raise
+from storage.common.statements import insert_new, update_versioned
+from storage.group import themes as theme_rows
+from storage.group.directory import CLUSTERS, NAME
+from storage.group.successions import PARTS
 from storage.tables import IntroductionRow, OfferRow, PracticeRow
 
 _NO_OFFER = "This offer or request no longer exists."
 _NO_INTRODUCTION = "This introduction no longer exists."
-_OFFERS = Query(
+_OFFERS = TableQuery(
     Offer,
     OfferRow,
     "-stated_on -id",
     cluster_name=(OfferRow.cluster_id, *NAME),
     practice_number=(OfferRow.practice_id, PracticeRow.number),
 )
-_INTRODUCTIONS = Records(
-    IntroductionRow, Query(Introduction, IntroductionRow).all, _NO_INTRODUCTION
+_INTRODUCTIONS = Repository(
+    IntroductionRow, TableQuery(Introduction, IntroductionRow).all, _NO_INTRODUCTION
 )
 introduction, lock_introduction = _INTRODUCTIONS.get, _INTRODUCTIONS.lock
 
@@ -45,14 +45,14 @@ def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
     )
 
 
-_KEPT = Records(OfferRow, offers, _NO_OFFER)
+_KEPT = Repository(OfferRow, offers, _NO_OFFER)
 offer, lock_offer, first = _KEPT.get, _KEPT.lock, _KEPT.first
 
 
 def add_offer(session: Session, offer: Offer) -> Offer:
     """Insert an offer or request; a repeated nonce returns the existing one."""
     insert_new(session, OfferRow, **_values(session, offer))
-    return only(offers(session, offer.sig_id, nonce=offer.nonce), _NO_OFFER)
+    return first_or_raise(offers(session, offer.sig_id, nonce=offer.nonce), _NO_OFFER)
 
 
 def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
@@ -62,11 +62,11 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
         StaleVersionError: It has changed since ``before`` was read.
     """
     stale = "Someone else has changed this in the meantime. Please open it again."
-    advance(session, OfferRow, before, stale=stale, **_values(session, after))
+    update_versioned(session, OfferRow, before, stale=stale, **_values(session, after))
     return offer(session, before.sig_id, before.id)
 
 
-def cluster_holders(session: Session, sig_id: int) -> Holders:
+def cluster_holders(session: Session, sig_id: int) -> ClusterSuccessors:
     """Return the current successors of each of the group's clusters."""
     found = CLUSTERS.rows(session, sig_id=sig_id)
     statuses = {row.id: OrganisationStatus(row.status) for row in found}
@@ -92,7 +92,7 @@ def save_introduction(session: Session, changed: Introduction) -> Introduction:
     immutable = {"sig_id", "need_id", "offer_id", "proposed_by"}
     values = values_of(changed, IntroductionRow, leave=immutable)
     stale = "This has just been changed by someone else. Please try again."
-    advance(session, IntroductionRow, changed, stale=stale, **values)
+    update_versioned(session, IntroductionRow, changed, stale=stale, **values)
     return replace(changed, version=changed.version + 1)
 
 

@@ -10,10 +10,10 @@ from pathlib import Path
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.clock import system_clock
-from bot.domain.errors import NotSavedError, UnavailableError
-from storage.engines import WRITING, make_engine, printable, read_url
-from storage.search import indexing
+from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import NotSavedError, UnavailableError
+from storage.common.engines import WRITING, make_engine, printable, read_url
+from storage.overview.search import indexing
 from storage.tables import metadata, search
 from storage.tables.practices import WORDS
 

@@ -6,28 +6,30 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.polls import Ballot, Poll, PollAnswer, Slot
-from bot.domain.sigs import PersonState
-from storage.directory import CLUSTERS, KEY
-from storage.mapping import record_of, values_of
-from storage.members import MEMBERS
-from storage.queries import Query, Records, column
-from storage.statements import (
-    advance,
+from bot.domain.group.models import PersonState
+from bot.domain.polls import Poll, PollAnswer, PollVote, Slot
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Repository, TableQuery, column
+from storage.common.statements import (
     delete_rows,
     insert_new,
     insert_record,
     update_rows,
+    update_versioned,
 )
+from storage.group.directory import CLUSTERS, KEY
+from storage.group.members import MEMBERS
 from storage.tables import MeetingRow, PollAnswerRow, PollRow, PollSlotRow
 
-_NONE = "That poll doesn't exist in this group. Use /meeting poll list to see them all."
-_POLLS = Query(
+_NOT_FOUND = (
+    "That poll doesn't exist in this group. Use /meeting poll list to see them all."
+)
+_POLLS = TableQuery(
     Poll, PollRow, "-number", meeting=(PollRow.meeting_id, MeetingRow.number)
 )
-_SLOTS = Query(Slot, PollSlotRow, "position")
-_ANSWERS = Query(
-    Ballot,
+_SLOTS = TableQuery(Slot, PollSlotRow, "position")
+_ANSWERS = TableQuery(
+    PollVote,
     PollAnswerRow,
     poll_id=(PollAnswerRow.slot_id, PollSlotRow.poll_id),
     cluster=(PollAnswerRow.cluster_id, *KEY),
@@ -55,9 +57,9 @@ def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
     return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)
 
 
-_KEPT = Records(PollRow, polls, _NONE)
-get, lock, first = _KEPT.get, _KEPT.lock, _KEPT.first
-numbered = Records(PollRow, polls, _NONE, key="number").get
+_RECORDS = Repository(PollRow, polls, _NOT_FOUND)
+get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
+numbered = Repository(PollRow, polls, _NOT_FOUND, key="number").get
 
 
 def save(session: Session, poll: Poll, **links: int) -> Poll:
@@ -69,19 +71,19 @@ def save(session: Session, poll: Poll, **links: int) -> Poll:
         StaleVersionError: It was changed after it was read.
     """
     values = values_of(poll, PollRow) | links
-    advance(session, PollRow, poll, stale=poll.stale, **values)
+    update_versioned(session, PollRow, poll, stale=poll.stale, **values)
     for slot in poll.slots:
         update_rows(session, PollSlotRow, {"starts_at": slot.starts_at}, id=slot.id)
     return replace(poll, version=poll.version + 1)
 
 
-def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[Ballot, ...]:
+def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[PollVote, ...]:
     """Return a poll's votes, with the cluster that each voter now represents."""
     keys = {row.id: row.key for row in CLUSTERS.rows(session, sig_id=sig_id)}
     places = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
     now = {row.person_id: keys.get(row.cluster_id) for row in places}
     rows = _ANSWERS.rows(session, poll_id=poll_id)
-    return tuple(record_of(Ballot, e, speaks_for=now.get(e.person_id)) for e in rows)
+    return tuple(record_of(PollVote, e, speaks_for=now.get(e.person_id)) for e in rows)
 
 
 def answers_of(
@@ -108,6 +110,6 @@ def answer(
         insert_new(session, PollAnswerRow, slot_id=slot_id, answer=choice, **who)
 
 
-def answerers(session: Session, poll_id: int) -> frozenset[int]:
+def voter_ids(session: Session, poll_id: int) -> frozenset[int]:
     """Return the ids of the people who have answered."""
     return frozenset(row.person_id for row in _ANSWERS.rows(session, poll_id=poll_id))

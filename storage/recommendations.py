@@ -7,18 +7,26 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.errors import InvalidInputError, StaleVersionError
+from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.domain.common.references import RecordKind
 from bot.domain.recommendations import Recommendation
-from bot.domain.recommendations.rounds import Position, Proposed, Round
-from bot.domain.references import Kind
-from storage.directory import KEY
-from storage.mapping import record_of, values_of
+from bot.domain.recommendations.rounds import ClusterStance, RecommendationRecord, Round
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import (
+    Repository,
+    Row,
+    TableQuery,
+    column,
+    first_or_raise,
+    linked,
+)
+from storage.common.statements import add_links, delete_rows, update_rows, upsert
+from storage.group.directory import KEY
+from storage.group.registers import ids_of
+from storage.group.sigs import next_number
+from storage.group.themes import ids_by_slug
 from storage.meetings import decision_ids, practice_ids
-from storage.meetings.parts import write_numbered
-from storage.queries import Query, Records, Row, column, linked, only
-from storage.registers import ids_of
-from storage.sigs import next_number
-from storage.statements import add_links, delete_rows, put, update_rows
+from storage.meetings.child_rows import write_numbered
 from storage.tables import (
     DecisionRow,
     PracticeRow,
@@ -29,9 +37,8 @@ from storage.tables import (
     RecommendationThemeRow,
     ThemeRow,
 )
-from storage.themes import ids_by_slug
 
-_ROWS = Query(
+_ROWS = TableQuery(
     Recommendation,
     RecommendationRow,
     "number",
@@ -84,22 +91,24 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
         add_links(session, RecommendationThemeRow, owner, "theme_id", about)
 
 
-_ROUNDS = Query(
+_ROUNDS = TableQuery(
     Round,
     RecommendationRoundRow,
     "number",
     sig_id=(RecommendationRoundRow.recommendation_id, RecommendationRow.sig_id),
     about=(RecommendationRoundRow.recommendation_id, RecommendationRow.number),
 )
-_POSITIONS = Query(
-    lambda row: (row.number, record_of(Position, row)),
+_POSITIONS = TableQuery(
+    lambda row: (row.number, record_of(ClusterStance, row)),
     RecommendationPositionRow,
     "said_at",
     cluster=(RecommendationPositionRow.cluster_id, *KEY),
 )
 
 
-def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ...]:
+def _proposed(
+    session: Session, sig_id: int, **where: Any
+) -> tuple[RecommendationRecord, ...]:
     """Return recommendations by number, each with its last round."""
     pairs = with_rows(session, sig_id=sig_id, **where)
     ids = [row.id for row, _ in pairs]
@@ -108,7 +117,7 @@ def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ..
     last = {each: history[-1] for each, history in rounds.items()}
     return tuple(
         record_of(
-            Proposed,
+            RecommendationRecord,
             row,
             recommendation=recommendation,
             round=(latest := last.get(row.id)),
@@ -120,14 +129,16 @@ def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ..
     )
 
 
-_NONE = (
+_NOT_FOUND = (
     "There's no recommendation R-{}. See /whitepaper recommendations for the full list."
 )
-_KEPT = Records(RecommendationRow, _proposed, _NONE, key="number")
-listed, first, find, lock = _KEPT.all, _KEPT.first, _KEPT.get, _KEPT.lock
+_RECORDS = Repository(RecommendationRow, _proposed, _NOT_FOUND, key="number")
+listed, first, find, lock = _RECORDS.all, _RECORDS.first, _RECORDS.get, _RECORDS.lock
 
 
-def by_source(session: Session, sig_id: int, source: str) -> Proposed | None:
+def by_source(
+    session: Session, sig_id: int, source: str
+) -> RecommendationRecord | None:
     """Return the recommendation created by the modal with this nonce."""
     return first(session, sig_id, source=f"{sig_id}:{source}")
 
@@ -140,9 +151,9 @@ def add(
     source: str,
     author_id: int,
     cluster_id: int | None,
-) -> Proposed:
+) -> RecommendationRecord:
     """Store a new recommendation with the group's next number."""
-    number = next_number(session, sig_id, Kind.RECOMMENDATION)
+    number = next_number(session, sig_id, RecordKind.RECOMMENDATION)
     save(session, sig_id, [replace(new, number=number)])
     author = {"author_id": author_id, "author_cluster_id": cluster_id}
     values = {"source": f"{sig_id}:{source}", **author}
@@ -150,7 +161,7 @@ def add(
     return find(session, sig_id, number)
 
 
-def store(session: Session, changed: Proposed) -> Proposed:
+def update(session: Session, changed: RecommendationRecord) -> RecommendationRecord:
     """Update a recommendation and its round, with optimistic locking.
 
     Raises:
@@ -161,7 +172,7 @@ def store(session: Session, changed: Proposed) -> Proposed:
         ids = column(
             session, RecommendationRow.id, sig_id=changed.sig_id, number=number
         )
-        other_id = only(ids, f"There's no recommendation R-{number}.")
+        other_id = first_or_raise(ids, f"There's no recommendation R-{number}.")
     values = {"other_id": other_id, "reason": changed.reason}
     same = {"id": changed.id, "version": changed.version}
     if not update_rows(session, RecommendationRow, values, **same):
@@ -173,14 +184,14 @@ def store(session: Session, changed: Proposed) -> Proposed:
     if changed.round is not None:
         key = {"recommendation_id": changed.id, "number": changed.round.number}
         times = values_of(changed.round, RecommendationRoundRow, leave=key)
-        put(session, RecommendationRoundRow, key, times)
+        upsert(session, RecommendationRoundRow, key, times)
     return find(session, changed.sig_id, changed.recommendation.number)
 
 
-def say(
+def save_position(
     session: Session,
-    proposed: Proposed,
-    position: Position,
+    proposed: RecommendationRecord,
+    position: ClusterStance,
     *,
     cluster_id: int,
     person_id: int,
@@ -193,7 +204,7 @@ def say(
         "number": proposed.round.number if proposed.round else 0,
         "cluster_id": cluster_id,
     }
-    put(session, table, key, values)
+    upsert(session, table, key, values)
 
 
 def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
@@ -202,7 +213,7 @@ def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
     return sorted((row.sig_id, row.about) for row in rounds if row.closes_at <= now)
 
 
-def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:
+def open_rounds(session: Session, sig_id: int) -> tuple[RecommendationRecord, ...]:
     """Return the recommendations whose round has not been tallied yet."""
     rounds = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
     return _proposed(session, sig_id, id=[row.recommendation_id for row in rounds])

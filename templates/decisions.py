@@ -4,45 +4,38 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Cluster
-from bot.domain.decisions import (
-    Choice,
-    Choices,
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormValues
+from bot.domain.common.records import declared_fields
+from bot.domain.group.clusters import Cluster
+from bot.domain.meetings import Decision, DecisionStatus, Meeting
+from bot.domain.meetings.decisions import (
     DecisionKind,
-    Proposal,
-    Recorded,
-    Standing,
-    Voted,
-    read_older,
+    DecisionOptions,
+    DecisionProposal,
+    DecisionView,
+    RecordedDecision,
+    VoteChoice,
+    VoteResult,
+    parse_superseded,
 )
-from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import Decision, DecisionStatus
-from bot.domain.records import declared
-from templates import fields, forms, pages
-from templates.attendance import MARK
-from templates.documents.words import long_date
-from templates.forms import About
-from templates.growing import Growing
-from templates.holding import (
-    STATES,
-    about_point,
-    decision_line,
-    kind_word,
-    read_point,
-    votes_line,
-)
-from templates.messages import Content, Post, Sure, button, paragraph
-from templates.text import cut, mrkdwn
+from templates.common import fields, forms, pagination
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import RecordModalState
+from templates.common.messages import Confirm, Content, Post, button, paragraph
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date, plain_words, sentence_case
+from templates.meetings.attendance import MARK
 
 _TEXT = 2400
 _ASIDE = 1200
 _LINE = 300
 _SHOWN = 1500
 
-VOTE = {choice: f"decision_vote_{choice.value}" for choice in Choice}
+VOTE = {choice: f"decision_vote_{choice.value}" for choice in VoteChoice}
 ENTER = "decision_enter"
 CLOSE = "decision_close"
 WITHDRAW = "decision_withdraw"
@@ -53,45 +46,45 @@ FEATURE = "decision"
 NEW_FORM = "decision_form"
 VOTES_FORM = "decision_votes"
 WORDING_FORM = "decision_wording"
-WHICH = paragraph(
+ASK_WHICH_DECISION = paragraph(
     "Which decision? For example, `/decision show D-5`. Use `/decision supersede D-5` "
     "to record a replacement, `/decision supersede D-5 D-8` if D-8 replaces it, or "
     "`/decision list` to see them all."
 )
-_FIELDS = {each.attribute: each for each in declared(Proposal)}
-_EXPLAINED = {
+_FIELDS = {each.attribute: each for each in declared_fields(DecisionProposal)}
+_KIND_LABELS = {
     DecisionKind.VOTE: "Vote: one vote per cluster",
     DecisionKind.WRITTEN: "Written procedure: clusters vote by a deadline",
 }
 _COUNTED = "The votes cast so far will be counted. This can't be undone."
 
 
-def card(standing: Standing, *, is_public: bool = False) -> Post:
+def card(standing: DecisionView, *, is_public: bool = False) -> Post:
     """Show a decision. The public card leaves out the editing buttons."""
     decision = standing.decision
-    dissent = decision.dissent and mrkdwn(cut(decision.dissent, _ASIDE))
+    dissent = decision.dissent and mrkdwn(truncate(decision.dissent, _ASIDE))
     prefix = f"{decision.ref} ({STATES[decision.status]}): "
     return Post.of(
-        f"*{decision.ref}* {mrkdwn(cut(decision.text, _TEXT))}",
+        f"*{decision.ref}* {mrkdwn(truncate(decision.text, _TEXT))}",
         "\n".join(filter(None, _facts(standing))),
         dissent and f"*Dissent:* {dissent}",
         _buttons(standing.recorded, is_public=is_public),
-        text=prefix + mrkdwn(cut(decision.text, _LINE)),
+        text=prefix + mrkdwn(truncate(decision.text, _LINE)),
     )
 
 
-def public(standing: Standing) -> Post:
+def public(standing: DecisionView) -> Post:
     """Render a decision for the channel."""
     return card(standing, is_public=True)
 
 
-def _facts(standing: Standing) -> Iterator[str]:
+def _facts(standing: DecisionView) -> Iterator[str]:
     decision, recorded = standing.decision, standing.recorded
     where = f" in M-{recorded.meeting}" if recorded.meeting else ""
     when = f", {long_date(decision.decided_on)}" if decision.decided_on else ""
-    yield f"{kind_word(decision)}{where}{when}: *{STATES[decision.status]}*."
+    yield f"{method_label(decision)}{where}{when}: *{STATES[decision.status]}*."
     if recorded.is_open:
-        yield from _so_far(standing)
+        yield from _open_vote_lines(standing)
     else:
         yield f"Votes: {votes_line(decision)}." if decision.votes else ""
         yield _quorum(standing)
@@ -101,7 +94,7 @@ def _facts(standing: Standing) -> Iterator[str]:
         yield f":arrow_right: Superseded by D-{recorded.superseded_by}."
 
 
-def _so_far(standing: Standing) -> Iterator[str]:
+def _open_vote_lines(standing: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
     due, count, until = standing.decision.due_at, standing.count, ""
     if due is not None:
@@ -121,7 +114,7 @@ def _so_far(standing: Standing) -> Iterator[str]:
     )
 
 
-def _quorum(standing: Standing) -> str:
+def _quorum(standing: DecisionView) -> str:
     decision, count = standing.decision, standing.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
@@ -135,16 +128,16 @@ def _quorum(standing: Standing) -> str:
     )
 
 
-def _buttons(recorded: Recorded, *, is_public: bool) -> Iterator[ButtonElement]:
+def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonElement]:
     value = recorded.decision.number
     if recorded.is_open:
-        yield from (button(each.word, VOTE[each], value) for each in Choice)
+        yield from (button(each.word, VOTE[each], value) for each in VoteChoice)
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
-        sure = Sure("Close the vote?", _COUNTED, "Close vote", "Keep open")
+        sure = Confirm("Close the vote?", _COUNTED, "Close vote", "Keep open")
         yield button("Close vote", CLOSE, value, sure=sure)
         warning = f"Voting on {recorded.ref} will stop. Its number won't be reused."
-        sure = Sure(
+        sure = Confirm(
             "Withdraw this proposal?", warning, "Withdraw", "Keep open", is_danger=True
         )
         yield button("Withdraw", WITHDRAW, value, sure=sure)
@@ -153,28 +146,30 @@ def _buttons(recorded: Recorded, *, is_public: bool) -> Iterator[ButtonElement]:
         yield button("Supersede", SUPERSEDE, value)
 
 
-def decided(standing: Standing) -> Post:
+def decided(standing: DecisionView) -> Post:
     """Announce the result of a written procedure."""
     post = card(standing, is_public=True)
     text = f"The written procedure on {standing.decision.ref} has closed."
     return Post.of(text, post.blocks, text=f"{text} {post.text}")
 
 
-def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
+def listing(found: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
     """Show one page of decisions, newest first."""
     if not found:
         return paragraph(
             "No decisions have been recorded yet. Use `/decision` to record one."
         )
-    page, rows = pages.Page(found, offset), []
+    page, rows = pagination.ListPage(found, offset), []
     for each in page.entries:
         newer = f" → D-{each.superseded_by}" if each.superseded_by else ""
-        rows.append(pages.row(decision_line(each) + newer, SHOW, each.decision.number))
+        rows.append(
+            pagination.row(decision_line(each) + newer, SHOW, each.decision.number)
+        )
     head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*1 decision*"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
-def voted(found: Voted) -> Post:
+def voted(found: VoteResult) -> Post:
     """Confirm the cluster's vote to the person who cast it."""
     name, ref = mrkdwn(found.cluster), found.recorded.ref
     word = found.choice.word.lower()
@@ -188,7 +183,7 @@ def voted(found: Voted) -> Post:
     )
 
 
-def recorded(found: Recorded) -> Post:
+def recorded(found: RecordedDecision) -> Post:
     """Confirm a new decision and explain what happens next."""
     decision = found.decision
     text = f"Recorded as {decision.ref} ({STATES[decision.status]})."
@@ -206,13 +201,15 @@ def recorded(found: Recorded) -> Post:
     return paragraph(text)
 
 
-def superseded(new: Recorded) -> Post:
+def superseded(new: RecordedDecision) -> Post:
     """Confirm that one decision supersedes another."""
     old = f"D-{new.decision.supersedes}"
     return paragraph(f"{new.ref} now supersedes {old}.")
 
 
-def new_form(about: About, choices: Choices, *, text: str = "") -> View:
+def new_form(
+    about: RecordModalState, choices: DecisionOptions, *, text: str = ""
+) -> View:
     """Return the modal for recording a decision."""
     meeting, old = choices.meeting, choices.old
     where = (
@@ -220,23 +217,23 @@ def new_form(about: About, choices: Choices, *, text: str = "") -> View:
         if meeting
         else "No meeting is in progress."
     )
-    kinds = {each.value: _EXPLAINED.get(each, each.word) for each in choices.kinds}
+    kinds = {each.value: _KIND_LABELS.get(each, each.word) for each in choices.kinds}
     blocks = (
         forms.note(where),
-        fields.ask(_FIELDS["text"], text),
-        fields.ask(_FIELDS["kind"], choices.kinds[0], words=kinds),
-        fields.ask(_FIELDS["ends_on"], None),
-        *(about_point(meeting, None) if meeting else ()),
-        fields.ask(_FIELDS["supersedes"], old.ref if old else None, limit=10),
-        fields.ask(_FIELDS["dissent"], None),
+        fields.input_for(_FIELDS["text"], text),
+        fields.input_for(_FIELDS["kind"], choices.kinds[0], words=kinds),
+        fields.input_for(_FIELDS["ends_on"], None),
+        *(agenda_item_menu(meeting, None) if meeting else ()),
+        fields.input_for(_FIELDS["supersedes"], old.ref if old else None, limit=10),
+        fields.input_for(_FIELDS["dissent"], None),
     )
     view = forms.modal(
         NEW_FORM, about, blocks, title="Record a decision", submit="Record"
     )
-    return Growing(view, Decision)
+    return ExpandableModal(view, Decision)
 
 
-def read_new(typed: Mapping[str, Any]) -> Proposal:
+def read_new(typed: Mapping[str, Any]) -> DecisionProposal:
     """Parse the submitted decision.
 
     Raises:
@@ -245,45 +242,104 @@ def read_new(typed: Mapping[str, Any]) -> Proposal:
     kind, ends_on = str(typed.get("kind")), typed.get("ends_on")
     if kind not in set(DecisionKind):
         raise InvalidInputError({"kind": "Select how the decision is taken."})
-    return Proposal(
+    return DecisionProposal(
         text=str(typed.get("text") or ""),
         kind=DecisionKind(kind),
         ends_on=date.fromisoformat(str(ends_on)) if ends_on else None,
-        agenda_item_id=read_point(typed),
-        supersedes=read_older(str(typed.get("supersedes") or "")),
+        agenda_item_id=read_agenda_item(typed),
+        supersedes=parse_superseded(str(typed.get("supersedes") or "")),
         dissent=str(typed.get("dissent") or ""),
     )
 
 
-def votes_form(about: About, found: Recorded, clusters: Sequence[Cluster]) -> View:
+def votes_form(
+    about: RecordModalState, found: RecordedDecision, clusters: Sequence[Cluster]
+) -> View:
     """Return the modal for entering all votes, pre-filled with those already cast."""
     names = {each.key: each.name for each in clusters}
     ballots = [each for each in found.ballots if each.cluster in names]
-    text = mrkdwn(cut(found.decision.text, _SHOWN))
+    text = mrkdwn(truncate(found.decision.text, _SHOWN))
     blocks: list[Content] = [forms.note(f"*{found.ref}* {text}")]
-    for choice in Choice:
+    for choice in VoteChoice:
         voters = [each.cluster for each in ballots if each.choice is choice]
-        blocks += forms.many(choice.value, choice.word, names, voters)
+        blocks += forms.multi_select(choice.value, choice.word, names, voters)
     closes = "One vote per cluster. Submitting counts the votes and closes the vote."
     blocks.append(forms.note(closes))
     title = f"Votes on {found.ref}"
     return forms.modal(VOTES_FORM, about, blocks, title=title, submit="Count votes")
 
 
-def wording_form(about: About, stored: Decision, typed: Decision | None = None) -> View:
+def wording_form(
+    about: RecordModalState, stored: Decision, typed: Decision | None = None
+) -> View:
     """Return the wording modal. ``typed`` is unsaved input after a conflict."""
     blocks = [
         forms.note(
             "Use this to correct the wording only. To change what was decided, record "
             "a new decision."
         ),
-        fields.ask(_FIELDS["text"], (typed or stored).text),
-        fields.ask(_FIELDS["dissent"], (typed or stored).dissent, hint=None),
+        fields.input_for(_FIELDS["text"], (typed or stored).text),
+        fields.input_for(_FIELDS["dissent"], (typed or stored).dissent, hint=None),
     ]
     if typed is not None:
-        current = mrkdwn(cut(stored.text, _SHOWN))
+        current = mrkdwn(truncate(stored.text, _SHOWN))
         warning = (
             f":warning: Someone else has just edited this. It now reads: {current}"
         )
         blocks.insert(0, forms.note(f"{warning}\nSave again to keep your version."))
     return forms.modal(WORDING_FORM, about, blocks, title=f"Edit {stored.ref}")
+
+
+STATES = {
+    DecisionStatus.PROPOSED: "open",
+    DecisionStatus.ADOPTED: "adopted",
+    DecisionStatus.REJECTED: "not adopted",
+    DecisionStatus.SUPERSEDED: "superseded",
+}
+
+
+_NO_ITEM = "none"
+
+
+def agenda_item_menu(meeting: Meeting, item_id: int | None) -> list[Block]:
+    """Return the agenda item menu, if the meeting has an agenda."""
+    points = {str(e.id): f"{at}. {e.title}" for at, e in enumerate(meeting.agenda, 1)}
+    chosen = str(item_id) if str(item_id) in points else _NO_ITEM
+    words = {_NO_ITEM: "No agenda item"} | points
+    return [forms.menu("item", "Agenda item", words, chosen)] if points else []
+
+
+def read_agenda_item(typed: FormValues) -> int | None:
+    """Return the id of the selected agenda item."""
+    item = str(typed.get("item"))
+    return int(item) if item.isdecimal() else None
+
+
+def method_label(decision: Decision) -> str:
+    """Return the label of the decision method."""
+    return sentence_case(plain_words(DecisionKind.said(decision.kind)))
+
+
+def votes_line(decision: Decision) -> str:
+    """Return the vote totals, or an empty string if there was no vote."""
+    if decision.votes is None:
+        return ""
+    votes = decision.votes
+    return (
+        f"{votes.in_favour} in favour, {votes.against} against, "
+        f"{count(votes.abstain, 'abstention')}"
+    )
+
+
+def decision_line(recorded: RecordedDecision) -> str:
+    """Return a decision on one line."""
+    decision = recorded.decision
+    facts = [
+        method_label(decision).lower(),
+        STATES[decision.status],
+        votes_line(decision),
+    ]
+    if decision.quorum_met is False:
+        facts.append("no quorum")
+    text = mrkdwn(truncate(decision.text, _LINE))
+    return f"*{decision.ref}* {text} _({'; '.join(filter(None, facts))})_"

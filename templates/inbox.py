@@ -4,16 +4,24 @@ from collections.abc import Iterator, Mapping
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
-from bot.domain.countries import COUNTRIES
+from bot.domain.common.countries import COUNTRIES
 from bot.domain.inbox import Inbox
 from bot.domain.practices import Practice, PracticeStatus
-from templates import members, recommendations
-from templates.documents.words import count
-from templates.home import buttons as home_buttons
-from templates.messages import Post, blocks_of, button, paragraph, section, spoken
+from templates import recommendations
+from templates.common import buttons as home_buttons
+from templates.common.messages import (
+    Post,
+    blocks_of,
+    button,
+    fallback_text,
+    paragraph,
+    section,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
+from templates.group import members
 from templates.practices import buttons
-from templates.practices.words import named
-from templates.text import cut, mrkdwn
+from templates.practices.formatting import named
 
 ACCEPT_ALL = "inbox_accept_all"
 ACCEPT_AND_DRAFT = "inbox_accept_and_draft"
@@ -44,7 +52,7 @@ def listing(inbox: Inbox) -> Post:
         return paragraph(f"Nothing needs your decision. {_new_ideas(inbox)}".strip())
     listed = blocks(inbox, most=_FULL)
     lines = (e.text.text for e in listed if isinstance(e, SectionBlock) and e.text)
-    text = spoken(*filter(None, lines))
+    text = fallback_text(*filter(None, lines))
     return Post.of("", listed, _new_ideas(inbox), text=text)
 
 
@@ -61,7 +69,9 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
         f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval* and "
         "not yet in this draft:"
     )
-    lines = [f"• {named(each)}{' (edited)' * each.has_newer_text}" for each in waiting]
+    lines = [
+        f"• {named(each)}{' (edited)' * each.has_pending_revision}" for each in waiting
+    ]
     accept = _accept_all("Accept and update draft", ACCEPT_AND_DRAFT, inbox)
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 
@@ -112,7 +122,7 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
         yield [section(text, members.confirm_button(proposal))]
     for proposed in inbox.recommendations:
-        title = mrkdwn(cut(proposed.recommendation.title, _TITLE))
+        title = mrkdwn(truncate(proposed.recommendation.title, _TITLE))
         text = f"*{proposed.ref}* {title}\nProposed recommendation"
         decide = recommendations.open_button(proposed)
         yield [section(text, button("Decide", str(decide.action_id), decide.value))]
@@ -123,7 +133,7 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
 
 
 def _practice(practice: Practice) -> list[Block]:
-    is_edit = practice.has_newer_text
+    is_edit = practice.has_pending_revision
     facts = ["Edited practice" if is_edit else "New practice"]
     if practice.cluster_name:
         facts.append(f"from {mrkdwn(practice.cluster_name)}")

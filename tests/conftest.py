@@ -10,23 +10,21 @@ from contextlib import ExitStack, contextmanager
 from datetime import datetime
 from pathlib import Path
 
-import exchange_files
-import moments
 import pytest
 import time_machine
 from hypothesis import HealthCheck, settings
-from opened import Engines
 
-from bot.playground.delivery.courier import Courier
+from bot.playground.context import Triggers
+from bot.playground.delivery.dispatcher import PayloadDispatcher
 from bot.playground.server import Playground
-from bot.playground.site import Triggers
 from bot.services import exchange
-from storage.database import Database, open_database
+from storage.common.database import Database, open_database
 from storage.migrate import upgrade
 from storage.tables import metadata, search
 
-import postgres
-from factories import NOW
+from support import exchange_files, moments, postgres
+from support.engines import Engines
+from support.factories import NOW
 
 # Collecting makes millions of objects and hardly any garbage.
 gc.disable()
@@ -83,7 +81,9 @@ def pytest_timeout_set_timer(settings):
     What is left is for saying what there was instead. A wait in vain takes as long, so
     `pytest --timeout 10` is for a test that is to fail.
     """
-    Playground.patience = Courier.timeout = Triggers.lifetime = 0.9 * settings.timeout
+    Playground.patience = PayloadDispatcher.timeout = Triggers.lifetime = (
+        0.9 * settings.timeout
+    )
 
 
 def pytest_xdist_setupnodes(config):

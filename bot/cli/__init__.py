@@ -11,8 +11,12 @@ import typer
 from typer.core import TyperGroup
 from typer.main import get_group
 
-from bot.cli.extras import how_to_add
-from bot.domain.errors import ConvenorError, ImportRejectedError, NotInstalledError
+from bot.cli.extras import install_command
+from bot.domain.common.errors import (
+    ConvenorError,
+    ImportRejectedError,
+    NotInstalledError,
+)
 
 # Location and help line of each command. Only the requested one is imported.
 _COMMANDS = {
@@ -26,33 +30,39 @@ _COMMANDS = {
     "import": ("data:import_command", "Import a group, form, spreadsheet or document."),
     "export": ("data:export_command", "Export the group to a folder."),
     "migrate": ("data:migrate_command", "Upgrade the database to this version."),
-    "backup": ("keeping:backup", "Back up the whole database to a file."),
-    "restore": ("keeping:restore", "Replace the database with a backup."),
-    "erase": ("keeping:erase", "Delete a group and all its data."),
-    "retention": ("keeping:sweep", "Delete data whose retention period has ended."),
+    "backup": ("maintenance:backup", "Back up the whole database to a file."),
+    "restore": ("maintenance:restore", "Replace the database with a backup."),
+    "erase": ("maintenance:erase", "Delete a group and all its data."),
+    "retention": (
+        "maintenance:retention",
+        "Delete data whose retention period has ended.",
+    ),
     "site": ("site:site", "Export approved public content as a website."),
     "report": ("reports:report_command", "Print a year's statistics."),
-    "whitepaper": ("papers:commands", "Draft the white paper and import edits."),
+    "whitepaper": ("whitepaper:commands", "Draft the white paper and import edits."),
     "meeting": ("meetings:commands", "Create minutes from a file of notes."),
     "practice": ("forms:commands", "Collect practices from people outside Slack."),
 }
 _DISK_ERRORS = {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO}
 
 
-class _Readable(TyperGroup):
+class _CommandGroup(TyperGroup):
     """Prints expected errors without a traceback and exits with status 1."""
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
         """Import the requested command."""
         if args[0] in _COMMANDS:
-            self.add_command(_loaded(args[0]))
+            self.add_command(_load_command(args[0]))
         return super().resolve_command(ctx, args)
 
     def invoke(self, ctx: Any) -> Any:
         try:
             return super().invoke(ctx)
         except ConvenorError as error:
-            for line in (f"convenor: {error}", *(f"  {each}" for each in _more(error))):
+            for line in (
+                f"convenor: {error}",
+                *(f"  {each}" for each in _error_details(error)),
+            ):
                 typer.echo(line, err=True)
             raise typer.Exit(1) from None
         except OSError as error:
@@ -63,7 +73,7 @@ class _Readable(TyperGroup):
             raise typer.Exit(1) from None
 
 
-def _loaded(name: str) -> Any:
+def _load_command(name: str) -> Any:
     command = pkgutil.resolve_name(f"{__name__}.{_COMMANDS[name][0]}")
     if not gc.isenabled():
         gc.freeze()
@@ -76,17 +86,17 @@ def _loaded(name: str) -> Any:
     return get_group(holder).commands[name]
 
 
-def _more(error: Exception) -> tuple[str, ...]:
+def _error_details(error: Exception) -> tuple[str, ...]:
     if isinstance(error, ImportRejectedError):
         return tuple(each for each in error.problems if each != str(error))
     if isinstance(error, NotInstalledError):
-        return (how_to_add(error.extra),)
+        return (install_command(error.extra),)
     return ()
 
 
 app = typer.Typer(
     name="convenor",
-    cls=_Readable,
+    cls=_CommandGroup,
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,

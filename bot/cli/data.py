@@ -6,19 +6,21 @@ from typing import Annotated
 
 import typer
 
-from bot.cli import forms, keeping
-from bot.cli.opening import DatabaseUrl, Group, echo, opened, read_up_to
-from bot.domain import encodings
-from bot.domain.clock import system_clock
-from bot.domain.errors import UnavailableError
-from bot.domain.exchange import sheets
-from bot.domain.exchange.reading import MAX_BYTES
-from bot.domain.spreadsheets.columns import Kind
+from bot.cli import forms, maintenance
+from bot.cli.common import DatabaseUrl, GroupOption, current_database, echo, read_up_to
+from bot.domain.common import encodings
+from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import UnavailableError
+from bot.domain.common.json_files import MAX_BYTES
+from bot.domain.exchange import tables as exchange_tables
+from bot.domain.imports.spreadsheets.columns import TableKind
 from bot.sandbox import limited
-from bot.services import backups, exchange, sigs
+from bot.services import exchange
+from bot.services.group import setup
+from bot.services.overview import backups
 from bot.settings import load_database_url, load_without_slack
 from storage import migrate
-from storage.database import open_database
+from storage.common.database import open_database
 
 _HEAD = 10_000
 _SAVE_AS = "Please save it as CSV (UTF-8)."
@@ -48,11 +50,12 @@ def import_command(
         bool, typer.Option("--yes", help="For forms: skip the confirmation.")
     ] = False,
     kind: Annotated[
-        Kind | None, typer.Option("--as", help="For spreadsheets: what the rows are.")
+        TableKind | None,
+        typer.Option("--as", help="For spreadsheets: what the rows are."),
     ] = None,
     encoding: forms.Encoding = None,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Import a file. If there are errors, they are listed and nothing is saved.
 
@@ -60,17 +63,17 @@ def import_command(
     A form is saved as a draft for its sponsor, as with: convenor practice import.
     """
     url = load_database_url(database_url)
-    upload = forms.Brought(file, sponsor or "", yes, sig, encoding, kind)
+    upload = forms.FileImport(file, sponsor or "", yes, sig, encoding, kind)
     if file.suffix == ".zip":
-        keeping.take_in(url, file)
-    elif _is_table(file):
+        maintenance.import_archive(url, file)
+    elif _is_exported_table(file):
         _import_table(url, file, encoding, sig)
-    elif upload.is_returned:
-        with opened(url) as database:
-            upload.take_back(database)
+    elif upload.is_edited_export:
+        with current_database(url) as database:
+            upload.import_edits(database)
     elif upload.is_form:
-        with opened(url) as database:
-            upload.take_in(database)
+        with current_database(url) as database:
+            upload.import_new(database)
     elif sponsor is not None:
         raise UnavailableError(_NO_FORM.format(file=file))
     else:
@@ -82,22 +85,22 @@ def import_command(
 
 def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -> None:
     data = read_up_to(file, MAX_BYTES)
-    with opened(url) as db, limited(len(data)):
+    with current_database(url) as db, limited(len(data)):
         text = (
             encodings.decode(data, _SAVE_AS, page=encoding).text
             if encoding
-            else encodings.text_of(data, _SAVE_AS)
+            else encodings.decode_unambiguous(data, _SAVE_AS)
         )
         echo(exchange.import_table(db, system_clock, file.name, text, sig_id=sig).lines)
 
 
-def _is_table(file: Path) -> bool:
+def _is_exported_table(file: Path) -> bool:
     """Whether it is one of the CSV files of an export."""
     if file.suffix.lower() != ".csv":
         return False
     # The column headings read the same in every encoding that spreadsheets use.
     head = read_up_to(file, _HEAD).decode("utf-8-sig", "replace")
-    return sheets.name_of(file.name, head) is not None
+    return exchange_tables.table_name(file.name, head) is not None
 
 
 def export_command(
@@ -114,18 +117,18 @@ def export_command(
         ),
     ] = False,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Export the group to a folder: JSON and CSV to re-import, Markdown to read.
 
     The files contain members' names and Slack IDs, so keep the folder private.
     """
     message = "The database is empty or out of date. Run: convenor migrate"
-    with opened(database_url, message) as database:
+    with current_database(database_url, message) as database:
         written = exchange.export(database, sig, directory)
         if everything:
             written += (directory / "everything.zip",)
-            chosen = sigs.only(database, sig).id
+            chosen = setup.only(database, sig).id
             backups.write(database, system_clock, written[-1], sig_id=chosen)
     echo(written)
 

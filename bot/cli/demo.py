@@ -14,20 +14,20 @@ from typing import Annotated, Any
 import typer
 
 from bot import app as composition
-from bot import scopes
 from bot.app import Convenor
 from bot.cli import demo_group, first_day, story
 from bot.cli.demo_group import CAST, CHAIR, CHANNEL, ZONE
-from bot.cli.story import Stage, Watch
-from bot.domain.clock import Clock, system_clock
-from bot.domain.errors import ConvenorError
-from bot.domain.zones import resolve, zone_of
+from bot.cli.story import DemoStage, SimulatedClock
+from bot.domain.common.clock import Clock, system_clock
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.zones import resolve, zone_of
 from bot.playground import manifest, page
 from bot.playground.server import Playground
 from bot.settings import load
+from bot.slack import scopes
 from storage import migrate
-from storage.database import open_database
-from templates import help as helps
+from storage.common.database import open_database
+from templates.common import help as helps
 
 # The times at which messages are typically due: digests at nine in both of the members'
 # time zones, reminders of the meetings at ten and two, and a poll's deadline.
@@ -72,12 +72,12 @@ def demo(
     try:
         with _folder(keep, keep_temporary=once) as folder:
             if once:
-                _tell_first_day(folder, port)
+                _play_first_day(folder, port)
             if not empty:
                 _show_sample(folder, port, once=once)
             elif not once:
                 with running_empty(
-                    folder, port=port, watch=Watch(system_clock)
+                    folder, port=port, watch=SimulatedClock(system_clock)
                 ) as stage:
                     typer.echo(_FIRST_STEP)
                     _serve(stage)
@@ -86,11 +86,13 @@ def demo(
         raise ConvenorError(f"The demo cannot start: {reason}.") from None
 
 
-def _tell_first_day(folder: Path, port: int) -> None:
+def _play_first_day(folder: Path, port: int) -> None:
     """Play the first day in a temporary database, keeping only its paper."""
     with (
         tempfile.TemporaryDirectory(prefix="convenor-") as data,
-        running_empty(Path(data), port=port, watch=Watch(system_clock)) as stage,
+        running_empty(
+            Path(data), port=port, watch=SimulatedClock(system_clock)
+        ) as stage,
     ):
         first_day.play(replace(stage, folder=folder))
 
@@ -98,7 +100,7 @@ def _tell_first_day(folder: Path, port: int) -> None:
 def _show_sample(folder: Path, port: int, *, once: bool) -> None:
     typer.echo("\n" * once + "Creating the sample group (fictional) and its paper…")
     sys.stdout.flush()
-    with running(folder, port=port, watch=Watch(system_clock)) as stage:
+    with running(folder, port=port, watch=SimulatedClock(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")
         if once:
             story.play(stage)
@@ -106,7 +108,7 @@ def _show_sample(folder: Path, port: int, *, once: bool) -> None:
             _serve(stage)
 
 
-def _serve(stage: Stage) -> None:
+def _serve(stage: DemoStage) -> None:
     typer.echo(f"Open this page in a browser: {stage.slack.url}/")
     typer.echo("Press Ctrl-C to stop.")
     sys.stdout.flush()
@@ -114,7 +116,9 @@ def _serve(stage: Stage) -> None:
 
 
 @contextlib.contextmanager
-def running(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
+def running(
+    folder: Path, *, port: int = 0, watch: SimulatedClock
+) -> Iterator[DemoStage]:
     """Run the local Slack, with the sample group, and the bot connected to it."""
     with _local_slack(port, watch) as slack:
         _populate(slack)
@@ -130,7 +134,9 @@ def running(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
 
 
 @contextlib.contextmanager
-def running_empty(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
+def running_empty(
+    folder: Path, *, port: int = 0, watch: SimulatedClock
+) -> Iterator[DemoStage]:
     """Run the local Slack with six people, a channel and the bot, but no group."""
     with _local_slack(port, watch) as slack:
         first_day.populate(slack)
@@ -142,18 +148,18 @@ def running_empty(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stag
             yield stage
 
 
-def _local_slack(port: int, watch: Watch) -> Playground:
+def _local_slack(port: int, watch: SimulatedClock) -> Playground:
     slack = Playground(
         port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=watch.now
     )
-    slack.extra_routes += page.routes(slack, manifest=manifest.own())
+    slack.extra_routes += page.routes(slack, manifest=manifest.load_manifest())
     return slack
 
 
 @contextlib.contextmanager
 def _bot(
-    slack: Playground, folder: Path, watch: Watch, group: Mapping[str, Any]
-) -> Iterator[Stage]:
+    slack: Playground, folder: Path, watch: SimulatedClock, group: Mapping[str, Any]
+) -> Iterator[DemoStage]:
     """Run the bot; ``group`` holds the settings that preconfigure a group."""
     settings = load(
         None,
@@ -166,27 +172,27 @@ def _bot(
     )
     convenor = composition.build(settings, clock=watch.now)
     convenor.start()
-    slack.next_day = lambda: _pass_day(watch, convenor)
+    slack.next_day = lambda: _advance_one_day(watch, convenor)
     try:
         slack.wait_for_bot()
-        yield Stage(slack=slack, tick=convenor.tick, watch=watch, folder=folder)
-        _let_finish(slack)
+        yield DemoStage(slack=slack, tick=convenor.tick, watch=watch, folder=folder)
+        _drain_events(slack)
     finally:
         convenor.close()
 
 
-def _pass_day(watch: Watch, convenor: Convenor) -> None:
+def _advance_one_day(watch: SimulatedClock, convenor: Convenor) -> None:
     """Advance the clock to the next morning, running due jobs along the way."""
     now = watch.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
     days = (now.date(), now.date() + timedelta(days=1))
     last = datetime.combine(days[-1], _MORNING)
     for wall in (datetime.combine(day, hour) for day in days for hour in _HOURS):
         if now < wall <= last:
-            watch.put_forward(resolve(wall, ZONE).starts_at)
+            watch.advance_to(resolve(wall, ZONE).starts_at)
             convenor.tick()
 
 
-def _let_finish(slack: Playground) -> None:
+def _drain_events(slack: Playground) -> None:
     """Wait until all pending events have been delivered to the bot."""
     # Further posts by the bot would come back as events while its socket closes.
     slack.installation.events = set()
@@ -227,7 +233,7 @@ def _prepare(
     url, team_id = _database_url(folder), slack.team_id
     migrate.upgrade(url)
     with contextlib.closing(open_database(url)) as database:
-        meets_at = demo_group.settle(database, clock, team_id=team_id)
+        meets_at = demo_group.seed(database, clock, team_id=team_id)
         paper = demo_group.write_paper(database, clock, team_id=team_id, folder=folder)
     return meets_at, paper
 

@@ -14,21 +14,23 @@ from itertools import cycle
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from bot.domain.clock import Clock
-from bot.domain.errors import NotFoundError
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.form_input import FormValues
+from bot.domain.common.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings.views import Scheduled
+from bot.domain.meetings.views import ScheduledMeetings
 from bot.domain.polls import Poll, PollAnswer
-from bot.domain.registers.typed import Values
-from bot.domain.whitepaper.editions import Format
-from bot.domain.zones import resolve
-from bot.services import callers, exchange, polls, rsvps, sigs, whitepaper
-from bot.services.meetings import scheduling
-from bot.services.members import Caller, Origin, joining
-from storage.database import Database
-from templates import documents
-from templates.documents import pictures
-from templates.documents.exporting import export, file_name, to_edit
+from bot.domain.whitepaper.editions import ExportFormat
+from bot.services import exchange, polls, whitepaper
+from bot.services.group import callers, setup
+from bot.services.group.members import Caller, Origin, onboarding
+from bot.services.meetings import rsvps
+from bot.services.scheduling import creation
+from storage.common.database import Database
+from templates.whitepaper import documents
+from templates.whitepaper.documents import figures
+from templates.whitepaper.documents.export import export, file_name, word_file
 
 # The date that the sample file represents.
 AS_OF = date(2021, 11, 15)
@@ -43,13 +45,13 @@ def weeks_until(today: date) -> int:
     return (monday - (AS_OF - timedelta(days=AS_OF.weekday()))) // _WEEK
 
 
-def moved(value: Any, weeks: int) -> Any:
+def shift_dates(value: Any, weeks: int) -> Any:
     """Return a value of the exchange format with its dates shifted by ``weeks``."""
     if isinstance(value, list):
-        return [moved(each, weeks) for each in value]
+        return [shift_dates(each, weeks) for each in value]
     if not isinstance(value, Mapping):
         return value
-    changed = {key: _moved(key, each, weeks) for key, each in value.items()}
+    changed = {key: _shift_value(key, each, weeks) for key, each in value.items()}
     if _INSTANT in changed:
         # The wall time is authoritative; its UTC offset changes with daylight saving.
         wall = datetime.fromisoformat(changed[_WALL])
@@ -58,13 +60,13 @@ def moved(value: Any, weeks: int) -> Any:
     return changed
 
 
-def _moved(key: str, value: Any, weeks: int) -> Any:
+def _shift_value(key: str, value: Any, weeks: int) -> Any:
     if key in _DAYS and isinstance(value, str):
         return (date.fromisoformat(value) + weeks * _WEEK).isoformat()
     if key == _WALL:
         later = datetime.fromisoformat(value) + weeks * _WEEK
         return later.isoformat(timespec="minutes")
-    return moved(value, weeks)
+    return shift_dates(value, weeks)
 
 
 SAMPLE = Path(__file__).with_name("sample_group.json")
@@ -95,7 +97,7 @@ _LATE = "UFRANCE"
 _DAYS_TO_CALL = 2
 
 
-class Role(NamedTuple):
+class DemoUser(NamedTuple):
     """A demo user: their Slack profile and their membership of the sample group.
 
     One who ``is_known`` has already joined and seen the privacy notice.
@@ -128,50 +130,56 @@ class Role(NamedTuple):
 
 
 CAST = (
-    Role(CHAIR, "Chair", ZONE, {"key": "chair"}, is_known=True),
-    Role("USECRETARIAT", "Secretariat", ZONE, {"key": "secretariat"}, is_known=True),
-    Role("UESTONIA", "Cluster manager Estonia", "Europe/Tallinn", {"cluster": "cl-ee"}),
-    Role(
+    DemoUser(CHAIR, "Chair", ZONE, {"key": "chair"}, is_known=True),
+    DemoUser(
+        "USECRETARIAT", "Secretariat", ZONE, {"key": "secretariat"}, is_known=True
+    ),
+    DemoUser(
+        "UESTONIA", "Cluster manager Estonia", "Europe/Tallinn", {"cluster": "cl-ee"}
+    ),
+    DemoUser(
         "UDENMARK",
         "Cluster manager Denmark",
         "Europe/Copenhagen",
         {"cluster": "cl-dk", "role": "reviewer"},
         is_known=True,
     ),
-    Role(
+    DemoUser(
         "UFRANCE",
         "Cluster manager France",
         "Europe/Paris",
         {"cluster": "cl-fr", "role": "reviewer"},
         is_known=True,
     ),
-    Role("UNEWCOMER", "Newcomer", "Europe/Vilnius", {}),
-    Role("UHOSPITAL", "Hospital (guest)", "Europe/Helsinki", {"key": "ext-hospital"}),
+    DemoUser("UNEWCOMER", "Newcomer", "Europe/Vilnius", {}),
+    DemoUser(
+        "UHOSPITAL", "Hospital (guest)", "Europe/Helsinki", {"key": "ext-hospital"}
+    ),
 )
 
 
 _AUTHORS = {each.place["cluster"]: each.key for each in CAST if "cluster" in each.place}
 
 
-def settle(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
+def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
     """Import the sample group into an empty database; leave an existing one alone.
 
     Returns:
         The start of the new group's next meeting.
     """
     with contextlib.suppress(NotFoundError):
-        sigs.only(db)
+        setup.only(db)
         return None
     sample = json.dumps(sample_of(team_id, today=clock().date())).encode()
     exchange.import_file(db, clock, sample)
     for each in CAST:
         if each.is_known:
-            joining.join(
+            onboarding.join(
                 db, clock, each.origin(team_id), nonce=each.user_id, zone=each.zone
             )
     chair = _chair(db, team_id)
-    planned = _plan_calls(db, clock, chair)
-    poll = _ask_for_a_date(db, clock, chair)
+    planned = _schedule_calls(db, clock, chair)
+    poll = _open_poll(db, clock, chair)
     for each in CAST:
         has_answered = each.is_known and each.user_id != _LATE
         who = callers.find(db, each.origin(team_id)) if has_answered else None
@@ -187,11 +195,11 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
     It is the stored edition, so it can be edited and imported again.
     """
     edition, drawn = whitepaper.edition(db, clock, _chair(db, team_id), version="")
-    for form in (Format.MARKDOWN, Format.HTML):
+    for form in (ExportFormat.MARKDOWN, ExportFormat.HTML):
         path = folder / file_name(edition.version, form)
         path.write_bytes(export(edition, form, pictures=drawn).content)
     pictures = {picture.name: picture.content for picture in drawn}
-    for name, content in (pictures | to_edit(edition, drawn)).items():
+    for name, content in (pictures | word_file(edition, drawn)).items():
         (folder / name).write_bytes(content)
     return path
 
@@ -199,13 +207,13 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
 def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
     """Return the sample group, in the week of ``today``, with the demo's people."""
     weeks = weeks_until(today)
-    sample: dict[str, Any] = moved(json.loads(SAMPLE.read_text("utf-8")), weeks)
+    sample: dict[str, Any] = shift_dates(json.loads(SAMPLE.read_text("utf-8")), weeks)
     sample["sig"] = {
         "name": "Digitalisation SIG",
         "slack_team_id": team_id,
         "slack_channel_id": CHANNEL,
     }
-    _seat_cast(sample, team_id)
+    _add_demo_users(sample, team_id)
     sample["offers"] = list(_offers(today))
     for network in sample["networks"]:
         network["name"] = network["name"].partition(" (in the seed")[0]
@@ -238,7 +246,7 @@ def _offers(today: date) -> Iterator[dict[str, Any]]:
         }
 
 
-def _seat_cast(sample: dict[str, Any], team_id: str) -> None:
+def _add_demo_users(sample: dict[str, Any], team_id: str) -> None:
     records = sample["roles"] + sample["external_stakeholders"]
     by_key = {record["id"]: record for record in records}
     sample["members"] = []
@@ -262,9 +270,9 @@ def _chair(db: Database, team_id: str) -> Caller:
     return caller
 
 
-def _plan_calls(db: Database, clock: Clock, chair: Caller) -> Scheduled:
+def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeetings:
     """Schedule a fortnightly call, the first soon enough to be announced."""
-    typed: Values = {
+    typed: FormValues = {
         "title": "Drafting call",
         "day": _working_day(clock, _DAYS_TO_CALL).isoformat(),
         "time": "10:00",
@@ -277,11 +285,11 @@ def _plan_calls(db: Database, clock: Clock, chair: Caller) -> Scheduled:
         "ahead": "1",
         "on_holiday": "skip",
     }
-    return scheduling.schedule(db, clock, chair, nonce="drafting call", typed=typed)
+    return creation.schedule(db, clock, chair, nonce="drafting call", typed=typed)
 
 
-def _ask_for_a_date(db: Database, clock: Clock, chair: Caller) -> Poll:
-    blank = polls.blank(db, clock, chair)
+def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:
+    blank = polls.form_defaults(db, clock, chair)
     titled = {**blank.values, "title": "Workshop: next year's priorities"}
     suggested = polls.suggest(db, clock, chair, values=titled, shown=blank.shown)
     return polls.open_poll(db, clock, chair, nonce="workshop", values=suggested.values)
@@ -298,9 +306,11 @@ def _answer(
 
 
 def _draft(db: Database, clock: Clock, chair: Caller) -> None:
-    snapshot, as_of = whitepaper.material(db, clock, caller=chair)
-    draft = documents.draft(snapshot, as_of=as_of, draw=pictures.draw)
-    whitepaper.keep(
+    snapshot, as_of = whitepaper.load_snapshot(db, clock, caller=chair)
+    draft = documents.build_draft(
+        snapshot, as_of=as_of, draw=figures.render_for_readers
+    )
+    whitepaper.save_edition(
         db, clock, caller=chair, edition=draft.edition, pictures=draft.pictures
     )
 

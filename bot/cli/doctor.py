@@ -14,19 +14,19 @@ import typer
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot import scopes, workspaces
 from bot import settings as configuration
 from bot.cli import extras
-from bot.cli.doctor_server import Finding, check_backups, check_database, check_port
-from bot.delivery import NotSentError, refusals
-from bot.domain.clock import system_clock
-from bot.domain.errors import ConvenorError
-from bot.hosting import Hosted
-from bot.mail import connected
+from bot.cli.doctor_server import CheckResult, check_backups, check_database, check_port
+from bot.delivery import NotSentError
+from bot.delivery.email import connected
+from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import ConvenorError
 from bot.settings import Settings, SettingsError
+from bot.slack import errors, scopes, workspaces
+from bot.slack.oauth import OAuthWorkspaces
 from storage import migrate
-from storage.database import open_database
-from templates.documents import own_templates
+from storage.common.database import open_database
+from templates.whitepaper.documents import custom_templates
 
 # Slack refuses signatures that are older than five minutes.
 _MAX_SKEW_SECONDS = 120
@@ -35,10 +35,10 @@ _INSTALL = (
     "The app has been uninstalled or the workspace is deactivated. Reinstall the app "
     "(OAuth & Permissions) and copy its new token. Messages are held until then."
 )
-_ASK = "Ask a workspace admin for details."
-_BAD_APP_TOKEN = refusals.WRONG_TOKEN | {"missing_scope"}
-_GONE = refusals.UNINSTALLED | refusals.WRONG_TOKEN
-_FAILED = (SlackApiError, *refusals.UNANSWERED)
+_ASK_ADMIN = "Ask a workspace admin for details."
+_BAD_APP_TOKEN = errors.WRONG_TOKEN | {"missing_scope"}
+_GONE = errors.UNINSTALLED | errors.WRONG_TOKEN
+_FAILED = (SlackApiError, *errors.CALL_ERRORS)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 
@@ -47,7 +47,7 @@ def doctor() -> None:
     # The SDK would log the same errors that are explained below.
     logging.getLogger("slack_sdk").setLevel(logging.CRITICAL)
     failed = 0
-    for finding in findings():
+    for finding in run_checks():
         failed += finding.advice is not None
         mark = "✓" if finding.advice is None else "✗"
         typer.echo(f"{mark} {finding.name}")
@@ -61,15 +61,15 @@ def doctor() -> None:
     typer.echo(f"\nAll checks passed. Start the bot with: {program} run")
 
 
-def findings() -> Iterator[Finding]:
+def run_checks() -> Iterator[CheckResult]:
     """Run the checks, skipping those that depend on a failed one."""
     yield _time_zones()
     try:
         settings = configuration.load()
     except SettingsError as error:
-        yield Finding("Settings", str(error))
+        yield CheckResult("Settings", str(error))
         return
-    yield Finding("Settings")
+    yield CheckResult("Settings")
     yield from _templates(settings)
     yield (database := check_database(settings))
     yield check_backups(settings, has_database=database.advice is None)
@@ -82,44 +82,46 @@ def findings() -> Iterator[Finding]:
     elif database.advice is None:
         yield from _hosted(settings)
     for extra, what in extras.missing().items():
-        yield Finding(f"{what} are off (optional; {extras.how_to_add(extra)})")
+        yield CheckResult(f"{what} are off (optional; {extras.install_command(extra)})")
 
 
-def _templates(settings: Settings) -> Iterator[Finding]:
+def _templates(settings: Settings) -> Iterator[CheckResult]:
     """Check the group's custom templates, if any."""
     folder = settings.convenor_templates
     if folder is None:
         return
     try:
-        custom = own_templates.load(folder)
+        custom = custom_templates.load(folder)
     except ConvenorError as error:
-        yield Finding("White paper templates", str(error))
+        yield CheckResult("White paper templates", str(error))
         return
     names = ", ".join(custom.names) or "none in the folder"
-    yield Finding(f"White paper templates ({names})")
+    yield CheckResult(f"White paper templates ({names})")
 
 
-def _mail(settings: Settings) -> Iterator[Finding]:
+def _mail(settings: Settings) -> Iterator[CheckResult]:
     """Sign in to the mail server, if one is configured, without sending anything."""
     if settings.mail_server is None:
         return
     name = f"Mail server {settings.mail_server.host}"
     try:
         with connected(settings.mail_server, seconds=_MAIL_SECONDS):
-            yield Finding(name)
+            yield CheckResult(name)
     except NotSentError as error:
         check = " Check CONVENOR_SMTP_URL: host, port, user and password."
         is_explained = "Microsoft 365" in str(error)
-        yield Finding(name, f"{str(error).rstrip('.')}.{'' if is_explained else check}")
+        yield CheckResult(
+            name, f"{str(error).rstrip('.')}.{'' if is_explained else check}"
+        )
 
 
-def _address(settings: Settings) -> Iterator[Finding]:
+def _address(settings: Settings) -> Iterator[CheckResult]:
     """Check that links in emails reach the bot, if email is configured."""
     url = settings.convenor_url
     if settings.mail_server is None:
         return
     if url is None:
-        yield Finding("Replies by email are off (optional; set CONVENOR_URL)")
+        yield CheckResult("Replies by email are off (optional; set CONVENOR_URL)")
         return
     try:
         urlopen(f"{url}/answer/test", timeout=_MAIL_SECONDS).close()  # noqa: S310 - the setting is checked
@@ -130,27 +132,27 @@ def _address(settings: Settings) -> Iterator[Finding]:
     except OSError:
         status = HTTPStatus.BAD_GATEWAY
     if status >= HTTPStatus.BAD_GATEWAY:
-        yield Finding(
+        yield CheckResult(
             f"Public address {url} isn't responding: check again while the bot is "
             "running"
         )
         return
     advice = f"Your web server must forward {url}/answer/ to HOST and PORT."
-    yield Finding(
+    yield CheckResult(
         f"Public address {url}", None if status == HTTPStatus.GONE else advice
     )
 
 
-def _hosted(settings: Settings) -> Iterator[Finding]:
+def _hosted(settings: Settings) -> Iterator[CheckResult]:
     """Check the token of each workspace that has installed the app."""
     address = f"{settings.convenor_url}/slack/install"
-    yield Finding(f"Workspaces can install the app at {address}")
+    yield CheckResult(f"Workspaces can install the app at {address}")
     if token := settings.slack_app_token:
         yield _app_token(workspaces.client(settings), token.get_secret_value())
     if not migrate.is_current(settings.database_url):
         return
     with closing(open_database(settings.database_url)) as database:
-        hosted = Hosted(settings, database, system_clock)
+        hosted = OAuthWorkspaces(settings, database, system_clock)
         for each in hosted.listed():
             name, advice = f"Workspace {each.team_id} ({each.name})", None
             try:
@@ -168,22 +170,24 @@ def _hosted(settings: Settings) -> Iterator[Finding]:
                     "If this persists while the bot is running, ask a workspace "
                     f"admin to open {address}"
                 )
-                advice = _said(error, _GONE, again)
-            yield Finding(name, advice)
+                advice = _advice_for(error, _GONE, again)
+            yield CheckResult(name, advice)
 
 
-def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
+def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
     asked_at = system_clock().timestamp()
     try:
         answer = client.auth_test()
     except SlackApiError as error:
         advice = "Copy the Bot User OAuth Token (xoxb-) again."
-        yield Finding("Bot token", _said(error, refusals.WRONG_TOKEN, advice))
+        yield CheckResult("Bot token", _advice_for(error, errors.WRONG_TOKEN, advice))
         return
-    except refusals.UNANSWERED as error:
-        yield Finding("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
+    except errors.CALL_ERRORS as error:
+        yield CheckResult("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
         return
-    yield Finding(f"Bot token (workspace {answer.get('team') or answer['team_id']})")
+    yield CheckResult(
+        f"Bot token (workspace {answer.get('team') or answer['team_id']})"
+    )
     headers = {name.lower(): value for name, value in answer.headers.items()}
     yield _clock_skew(headers, asked_at)
     yield from _scopes(headers)
@@ -191,7 +195,7 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
         yield _app_token(client, token.get_secret_value())
     channel = settings.convenor_channel
     if channel is None:
-        yield Finding(
+        yield CheckResult(
             "Channel (not configured: a workspace admin or owner can type /sig setup "
             "in Slack)"
         )
@@ -201,7 +205,7 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
         yield _chair(client, chair)
 
 
-def _chair(client: WebClient, chair: str) -> Finding:
+def _chair(client: WebClient, chair: str) -> CheckResult:
     name = f"Chair {chair}"
     try:
         user = client.users_info(user=chair)["user"]
@@ -210,53 +214,53 @@ def _chair(client: WebClient, chair: str) -> Finding:
             "No user has this ID. In Slack, open the profile, click the three dots "
             "and select Copy member ID."
         )
-        return Finding(name, _said(error, {"user_not_found"}, advice))
+        return CheckResult(name, _advice_for(error, {"user_not_found"}, advice))
     if user.get("deleted"):
-        return Finding(name, "This account is deactivated. Choose another chair.")
+        return CheckResult(name, "This account is deactivated. Choose another chair.")
     if user.get("is_bot") or user.get("is_restricted"):
-        return Finding(
+        return CheckResult(
             name, "This is a bot or a guest. The chair must be a full member."
         )
-    return Finding(name)
+    return CheckResult(name)
 
 
-def _channel(client: WebClient, channel: str) -> Finding:
+def _channel(client: WebClient, channel: str) -> CheckResult:
     name = f"Channel {channel}"
     try:
         info = client.conversations_info(channel=channel)["channel"]
     except _FAILED as error:
         advice = "Check the ID and make sure the bot is in the channel."
-        return Finding(name, _said(error, {"channel_not_found"}, advice))
+        return CheckResult(name, _advice_for(error, {"channel_not_found"}, advice))
     title = info.get("name", channel)
     if info.get("is_archived"):
-        return Finding(name, f"#{title} is archived. Choose another one.")
+        return CheckResult(name, f"#{title} is archived. Choose another one.")
     if not info.get("is_member"):
         advice = f"The bot isn't in #{title} yet. Type /invite @Convenor there."
-        return Finding(name, advice)
-    return Finding(f"{name} (#{title})")
+        return CheckResult(name, advice)
+    return CheckResult(f"{name} (#{title})")
 
 
-def _app_token(client: WebClient, token: str) -> Finding:
+def _app_token(client: WebClient, token: str) -> CheckResult:
     name = "App-level token for Socket Mode"
     try:
         client.apps_connections_open(app_token=token)
     except _FAILED as error:
         advice = "It needs the permission connections:write (Basic Information)."
-        return Finding(name, _said(error, _BAD_APP_TOKEN, advice))
-    return Finding(name)
+        return CheckResult(name, _advice_for(error, _BAD_APP_TOKEN, advice))
+    return CheckResult(name)
 
 
-def _said(error: Exception, codes: Collection[str], advice: str) -> str:
+def _advice_for(error: Exception, codes: Collection[str], advice: str) -> str:
     """Return ``advice`` if Slack's error is one of ``codes``, else general advice."""
     if not isinstance(error, SlackApiError):
         return _reason(error)
-    refusal = refusals.read(error)
+    refusal = errors.classify(error)
     if refusal.code in codes:
         hint = advice
-    elif refusal.code in refusals.UNINSTALLED:
+    elif refusal.code in errors.UNINSTALLED:
         hint = _INSTALL
     else:
-        hint = "Try again in a minute." if refusal.passes else _ASK
+        hint = "Try again in a minute." if refusal.passes else _ASK_ADMIN
     return f"Slack returned {refusal.code}. {hint}"
 
 
@@ -265,36 +269,36 @@ def _reason(error: Exception) -> str:
     return f"Slack isn't responding: {reason}. Is this machine online?"
 
 
-def _scopes(headers: Mapping[str, str]) -> Iterator[Finding]:
+def _scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
     granted = {each.strip() for each in headers.get("x-oauth-scopes", "").split(",")}
     if granted == {""}:
-        yield Finding("Permissions (not reported by this server)")
+        yield CheckResult("Permissions (not reported by this server)")
         return
     for scope, reason in scopes.REQUIRED.items():
         advice = (
             f"Needed for {reason}. Add it under OAuth & Permissions and reinstall the "
             "app."
         )
-        yield Finding(f"Permission {scope}", None if scope in granted else advice)
+        yield CheckResult(f"Permission {scope}", None if scope in granted else advice)
     for scope, reason in scopes.OPTIONAL.items():
         if scope not in granted:
-            yield Finding(f"Permission {scope} is off (optional: {reason})")
+            yield CheckResult(f"Permission {scope} is off (optional: {reason})")
 
 
-def _clock_skew(headers: Mapping[str, str], asked_at: float) -> Finding:
+def _clock_skew(headers: Mapping[str, str], asked_at: float) -> CheckResult:
     if "date" not in headers:
-        return Finding("Clock (not reported by this server)")
+        return CheckResult("Clock (not reported by this server)")
     skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - asked_at)
     if skew > _MAX_SKEW_SECONDS:
         advice = f"The system clock is off by {skew:.0f} seconds. Turn on NTP."
-        return Finding("Clock", advice)
-    return Finding("Clock")
+        return CheckResult("Clock", advice)
+    return CheckResult("Clock")
 
 
-def _time_zones() -> Finding:
+def _time_zones() -> CheckResult:
     try:
         for zone in _ZONES:
             ZoneInfo(zone)
     except ZoneInfoNotFoundError as error:
-        return Finding("Time zone data", f"{error}. Install it: pip install tzdata")
-    return Finding("Time zone data")
+        return CheckResult("Time zone data", f"{error}. Install it: pip install tzdata")
+    return CheckResult("Time zone data")

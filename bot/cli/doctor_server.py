@@ -9,39 +9,39 @@ from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 
-from bot.domain.errors import ConvenorError
-from bot.services import backups
+from bot.domain.common.errors import ConvenorError
+from bot.services.overview import backups
 from bot.settings import Settings
 from storage import migrate
-from storage.database import open_database
-from storage.pulse import BackupStatus
+from storage.common.database import open_database
+from storage.common.heartbeat import BackupStatus
 
 _SECONDS = 3
 _LONGEST_ANSWER = 10_000
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class CheckResult:
     """The result of one check; ``advice`` is set if it failed."""
 
     name: str
     advice: str | None = None
 
 
-def check_database(settings: Settings) -> Finding:
+def check_database(settings: Settings) -> CheckResult:
     try:
         current = migrate.is_current(settings.database_url)
     except ConvenorError as error:
-        return Finding("Database", str(error))
+        return CheckResult("Database", str(error))
     later = "" if current else " (convenor run will upgrade it)"
-    return Finding(f"Database{later}")
+    return CheckResult(f"Database{later}")
 
 
-def check_backups(settings: Settings, *, has_database: bool) -> Finding:
+def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
     """Check that the folder is writable and that the last nightly backup succeeded."""
     folder, status = settings.backup_folder, BackupStatus()
     if folder is None:
-        return Finding("Nightly backups are off (CONVENOR_BACKUPS=off)")
+        return CheckResult("Nightly backups are off (CONVENOR_BACKUPS=off)")
     if has_database and migrate.is_current(settings.database_url):
         with closing(open_database(settings.database_url)) as database:
             status = backups.status(database)
@@ -49,11 +49,11 @@ def check_backups(settings: Settings, *, has_database: bool) -> Finding:
     name = f"Nightly backups in {folder.absolute()} (last: {last})"
     if reason := _why_unwritable(folder.absolute()):
         advice = "Fix this, or set CONVENOR_BACKUPS to another folder."
-        return Finding(name, f"The folder isn't writable: {reason}. {advice}")
+        return CheckResult(name, f"The folder isn't writable: {reason}. {advice}")
     if status.error:
         advice = "The bot will try again every hour and whenever it starts."
-        return Finding(name, f"The last one failed: {status.error} {advice}")
-    return Finding(name)
+        return CheckResult(name, f"The last one failed: {status.error} {advice}")
+    return CheckResult(name)
 
 
 def _why_unwritable(folder: Path) -> str | None:
@@ -66,7 +66,7 @@ def _why_unwritable(folder: Path) -> str | None:
     return None
 
 
-def check_port(settings: Settings) -> Finding:
+def check_port(settings: Settings) -> CheckResult:
     """Check that the port is free, or already used by Convenor."""
     name = f"Port {settings.port}"
     try:
@@ -74,11 +74,13 @@ def check_port(settings: Settings) -> Finding:
     except OSError as error:
         if error.errno != errno.EADDRINUSE:
             advice = f"Can't listen on {settings.host}. Check HOST and PORT in .env."
-            return Finding(name, advice)
+            return CheckResult(name, advice)
         if _is_convenor(settings.host, settings.port):
-            return Finding(f"{name} (Convenor is already running there)")
-        return Finding(name, "Another program is using it. Set another PORT in .env.")
-    return Finding(name)
+            return CheckResult(f"{name} (Convenor is already running there)")
+        return CheckResult(
+            name, "Another program is using it. Set another PORT in .env."
+        )
+    return CheckResult(name)
 
 
 def _is_convenor(host: str, port: int) -> bool:

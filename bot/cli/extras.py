@@ -22,7 +22,7 @@ def missing() -> dict[str, str]:
     }
 
 
-def how_to_add(extra: str) -> str:
+def install_command(extra: str) -> str:
     """Return the command that installs an extra into the running interpreter."""
     python = shlex.quote(sys.executable)
     installer = f"{python} -m pip install"

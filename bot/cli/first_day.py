@@ -12,11 +12,11 @@ from typing import Any, NamedTuple
 import typer
 
 from bot.cli.demo_group import CHANNEL
-from bot.cli.story import Stage, chapter, expect, save_draft
-from bot.domain.public_holidays import next_working_day
-from bot.playground.people import Person
+from bot.cli.story import DemoStage, chapter, expect, save_draft
+from bot.domain.meetings.holidays import next_working_day
+from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
-from bot.scopes import SAVE_SHORTCUT
+from bot.slack.scopes import SAVE_SHORTCUT
 
 
 class Character(NamedTuple):
@@ -93,7 +93,7 @@ def populate(slack: Playground) -> None:
     slack.workspace.add_channel(id=CHANNEL, name="sig-digitalisation", members=members)
 
 
-def play(stage: Stage) -> None:
+def play(stage: DemoStage) -> None:
     """Play the walkthrough and print it.
 
     Raises:
@@ -119,7 +119,7 @@ def play(stage: Stage) -> None:
         typer.echo(f"  {path}")
 
 
-def _set_up(stage: Stage, chair: Person) -> None:
+def _set_up(stage: DemoStage, chair: SimulatedUser) -> None:
     stage.types(chair, "/sig", "setup")
     _submit(stage, chair, "sig_setup", _GROUP)
     checklist = stage.answer(chair, "Get started")
@@ -142,7 +142,7 @@ def _set_up(stage: Stage, chair: Person) -> None:
     stage.says(chair, "presses [Invite] and sees:", invited.text)
 
 
-def _join(stage: Stage, member: Person, character: Character) -> None:
+def _join(stage: DemoStage, member: SimulatedUser, character: Character) -> None:
     member.press(stage.newest(member.direct_messages, "Welcome to"), "Start")
     _submit(stage, member, "members_welcome", {"cluster": "unlisted"})
     cluster = {"name": character.cluster, "country": character.country}
@@ -151,7 +151,9 @@ def _join(stage: Stage, member: Person, character: Character) -> None:
     stage.says(member, "accepts the invitation and adds a cluster:", welcome.text)
 
 
-def _share_five(stage: Stage, bruno: Person, clara: Person, david: Person) -> None:
+def _share_five(
+    stage: DemoStage, bruno: SimulatedUser, clara: SimulatedUser, david: SimulatedUser
+) -> None:
     stage.types(bruno, "/practice")
     _share(stage, bruno, "fills in the form and ticks the box.", _TYPED)
     stage.says(clara, "types /practice, followed by a description:", _COMMAND)
@@ -169,7 +171,7 @@ def _share_five(stage: Stage, bruno: Person, clara: Person, david: Person) -> No
     _share(stage, bruno, "chooses [Save as practice] on a message, and ticks the box.")
 
 
-def _check_and_share(stage: Stage, author: Person, title: str) -> None:
+def _check_and_share(stage: DemoStage, author: SimulatedUser, title: str) -> None:
     reply = stage.newest(author.direct_messages, "looks like a practice", title)
     stage.says(author, "sees:", reply.text)
     author.press(reply, "Check and share")
@@ -177,13 +179,18 @@ def _check_and_share(stage: Stage, author: Person, title: str) -> None:
 
 
 def _share(
-    stage: Stage, author: Person, told: str, typed: Mapping[str, str] | None = None
+    stage: DemoStage,
+    author: SimulatedUser,
+    told: str,
+    typed: Mapping[str, str] | None = None,
 ) -> None:
     _submit(stage, author, "practice_idea", {**(typed or {}), "publish": ["publish"]})
     stage.says(author, told)
 
 
-def _submit(stage: Stage, person: Person, form: str, values: Mapping[str, Any]) -> None:
+def _submit(
+    stage: DemoStage, person: SimulatedUser, form: str, values: Mapping[str, Any]
+) -> None:
     stage.view(person, f"'callback_id': '{form}")
     person.fill(values)
     expect(not person.submit().errors, f"the form {form}")

@@ -8,38 +8,46 @@ from typing import Annotated
 
 import typer
 
-from bot import spreadsheets, workbooks
-from bot.classification import classify
-from bot.cli.opening import DatabaseUrl, Group, Yes, echo, opened, read_up_to
-from bot.domain import returned
-from bot.domain.clock import system_clock
-from bot.domain.content import MAX_BYTES, Classification, ContentKind
-from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
-from bot.domain.practices import outside
+from bot.cli.common import (
+    DatabaseUrl,
+    GroupOption,
+    YesOption,
+    current_database,
+    echo,
+    read_up_to,
+)
+from bot.domain.common import reimport
+from bot.domain.common.clock import system_clock
+from bot.domain.common.content import MAX_BYTES, Classification, ContentKind
+from bot.domain.common.errors import ConvenorError, InvalidInputError, NotFoundError
+from bot.domain.common.reimport import TableReimport
+from bot.domain.common.text import digest
+from bot.domain.group.models import Sig
+from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
+from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
-from bot.domain.practices.outside import Outside, Reading
-from bot.domain.registers.themes import DEFAULT_THEMES
-from bot.domain.returned import Returned
-from bot.domain.sigs import Sig
-from bot.domain.spreadsheets.columns import Kind, Told
-from bot.domain.text import digest
+from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.sandbox import run
-from bot.services import exchange, practices, sigs
+from bot.services import exchange, practices
 from bot.services.actions import common
-from bot.services.members import today
-from bot.services.spreadsheets import for_operator, take
+from bot.services.group import setup
+from bot.services.group.members import today
+from bot.services.imports.spreadsheets import apply_plan, for_operator
 from bot.settings import load_database_url
+from bot.uploads import spreadsheets, workbooks
+from bot.uploads.classification import classify
 from storage import actions as action_rows
 from storage import migrate
 from storage import practices as practice_rows
-from storage.database import Database
-from storage.directory import directory
-from templates import returned as returned_views
-from templates import spreadsheets as table_views
+from storage.common.database import Database
+from storage.group.directory import directory
 from templates.actions import files as action_tables
-from templates.practices import files as practice_files
-from templates.practices import forms_outside
-from templates.practices import imports as views
+from templates.imports import reimport as returned_views
+from templates.imports import spreadsheets as table_views
+from templates.practices import exports as practice_files
+from templates.practices import imports as practice_views
+from templates.practices import offline_form as offline_form_views
 
 commands = typer.Typer(
     help="Collect practices from people outside Slack.", no_args_is_help=True
@@ -65,18 +73,20 @@ def form_command(
         bool, typer.Option("--csv", help="Print CSV instead of text.")
     ] = False,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Print the blank form: `convenor practice form > form.md`."""
     url = load_database_url(database_url)
     themes, chosen = DEFAULT_THEMES, None
     if migrate.is_current(url):  # use the group's themes if there is a group
-        with opened(url) as database:
+        with current_database(url) as database:
             themes, chosen = practices.form_for(database, sig)
     elif sig is not None:
         raise NotFoundError(_NO_GROUP)
     name = chosen.name if chosen else "our group"
-    markdown, table = forms_outside.files(forms_outside.questions(themes), group=name)
+    markdown, table = offline_form_views.files(
+        offline_form_views.questions(themes), group=name
+    )
     sys.stdout.buffer.write((table if as_csv else markdown).content)
     sys.stdout.buffer.flush()
 
@@ -86,10 +96,10 @@ def import_command(
     file: Annotated[Path, typer.Argument(help="A completed form.")],
     *,
     sponsor: Annotated[str, typer.Option(help="The sponsoring cluster.")],
-    yes: Yes = False,
+    yes: YesOption = False,
     encoding: Encoding = None,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Import a form as a draft for a cluster's representative in Slack.
 
@@ -97,12 +107,12 @@ def import_command(
     The file is imported completely or not at all. Importing it twice doesn't create a
     second draft.
     """
-    with opened(database_url) as database:
-        Brought(file, sponsor, yes, sig, encoding).take_in(database)
+    with current_database(database_url) as database:
+        FileImport(file, sponsor, yes, sig, encoding).import_new(database)
 
 
 @dataclass(frozen=True)
-class Brought:
+class FileImport:
     """A file to import, with its command-line options.
 
     New practices become drafts of the ``sponsor`` cluster's representative.
@@ -113,30 +123,34 @@ class Brought:
     yes: bool
     sig_id: int | None
     encoding: str | None
-    kind: Kind | None = None
+    kind: TableKind | None = None
 
     @cached_property
     def written(self) -> tuple[str, bytes]:
         """The file's name and content, converted back if Word or Excel saved it."""
-        return workbooks.as_written(self.file.name, read_up_to(self.file, MAX_BYTES))
+        return workbooks.to_original_format(
+            self.file.name, read_up_to(self.file, MAX_BYTES)
+        )
 
     @property
-    def is_returned(self) -> bool:
+    def is_edited_export(self) -> bool:
         """Whether it is an edited copy of a table that was exported from Slack."""
         data = self.written[1] if self.file.exists() else b""
-        is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_known(data[:_HEAD])
+        is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_export(
+            data[:_HEAD]
+        )
         return is_ours and not workbooks.is_table(data)
 
     @property
     def is_form(self) -> bool:
         """Whether the name suggests a form, table or document, not a group export."""
         try:
-            outside.require_form(self.file.name, 0)
+            offline_form.require_form(self.file.name, 0)
         except InvalidInputError:
             return self.file.name.lower().endswith(_DOCUMENTS)
         return True
 
-    def take_in(self, db: Database) -> None:
+    def import_new(self, db: Database) -> None:
         """Preview a form, table or document, ask for confirmation and import it.
 
         Raises:
@@ -155,10 +169,12 @@ class Brought:
         elif classification.kind is ContentKind.NOTES:
             raise ConvenorError(f"{self.file} looks like meeting notes. {_IN_SLACK}")
         elif classification.kind is ContentKind.PAPER:
-            from bot.cli import papers  # noqa: PLC0415 - large, and seldom needed here
+            from bot.cli import whitepaper  # noqa: PLC0415 - large, and seldom needed here
 
             typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
-            papers.import_paper(db, sigs.only(db, self.sig_id), self.file, yes=self.yes)
+            whitepaper.import_paper(
+                db, setup.only(db, self.sig_id), self.file, yes=self.yes
+            )
         else:
             self._import_practices(db, classification.text)
 
@@ -186,15 +202,15 @@ class Brought:
 
     def _import_practices(self, db: Database, text: str) -> None:
         """Import a completed form, or a document that describes one practice."""
-        (name, data), sig = self.written, sigs.only(db, self.sig_id)
+        (name, data), sig = self.written, setup.only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENTS):
-            practice = Outside(content=run(extract_practice, text))
-            reading = Reading(digest=digest(text), practices=[practice])
+            practice = ParsedPractice(content=run(extract_practice, text))
+            reading = ParsedForm(digest=digest(text), practices=[practice])
         else:
-            asked = forms_outside.questions(practices.form_for(db, sig.id)[0])
-            reading = run(outside.read, name, data, asked, page=self.encoding)
-        typer.echo(views.plain_text(self.file.name, reading))
-        if not reading.is_fine:
+            asked = offline_form_views.questions(practices.form_for(db, sig.id)[0])
+            reading = run(offline_form.read, name, data, asked, page=self.encoding)
+        typer.echo(practice_views.plain_text(self.file.name, reading))
+        if not reading.is_valid:
             typer.echo(_NOTHING, err=True)
             raise typer.Exit(1)
         cluster = practices.sponsor(db, sig, self.sponsor).cluster
@@ -205,21 +221,25 @@ class Brought:
 
     def _import_table(self, db: Database, data: bytes) -> None:
         """Preview each row of a spreadsheet, ask for confirmation and save."""
-        who = for_operator(db, sigs.only(db, self.sig_id), self.sponsor)
-        told = Told(self.kind) if self.kind else None
+        who = for_operator(db, setup.only(db, self.sig_id), self.sponsor)
+        told = ColumnMapping(self.kind) if self.kind else None
         plan = spreadsheets.plan(
             db, system_clock, who, data, told=told, page=self.encoding
         )
         typer.echo(table_views.plain_text(plan))
         if plan.taken and (self.yes or typer.confirm("Save?")):
-            typer.echo(table_views.saved(plan, take(db, system_clock, who, plan=plan)))
+            typer.echo(
+                table_views.saved_message(
+                    plan, apply_plan(db, system_clock, who, plan=plan)
+                )
+            )
         else:
             typer.echo(_NOTHING)
 
-    def take_back(self, db: Database) -> None:
+    def import_edits(self, db: Database) -> None:
         """Preview the changes in an edited table, ask for confirmation and save."""
-        sig = sigs.only(db, self.sig_id)
-        edits = _read_returned(db, sig, self.written[1])
+        sig = setup.only(db, self.sig_id)
+        edits = _read_edited_table(db, sig, self.written[1])
         typer.echo(returned_views.plain_text(self.file.name, edits))
         if edits.problems:
             raise typer.Exit(1)
@@ -227,16 +247,18 @@ class Brought:
             return
         for new in edits.changes:
             if "content" in new.values and new.record is None:
-                draft = [Outside(content=new.values["content"])]
-                self._save_drafts(db, sig, Reading(digest=new.digest, practices=draft))
+                draft = [ParsedPractice(content=new.values["content"])]
+                self._save_drafts(
+                    db, sig, ParsedForm(digest=new.digest, practices=draft)
+                )
         if updates := [e for e in edits.changes if e.record or "title" in e.values]:
             echo(
                 exchange.import_changes(db, system_clock, updates, sig_id=sig.id).lines
             )
 
-    def _save_drafts(self, db: Database, sig: Sig, reading: Reading) -> None:
+    def _save_drafts(self, db: Database, sig: Sig, reading: ParsedForm) -> None:
         """Create the drafts and print the result for each."""
-        for result in practices.take_in_for(
+        for result in practices.import_form_for(
             db, system_clock, sig=sig, cluster=self.sponsor, reading=reading
         ):
             outcome = (
@@ -248,15 +270,15 @@ class Brought:
 
 
 def _is_of_practices(data: bytes) -> bool:
-    return returned.is_table(data, practice_files.COLUMNS)
+    return reimport.is_table(data, practice_files.COLUMNS)
 
 
-def _read_returned(db: Database, sig: Sig, data: bytes) -> Returned:
+def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
     with db.read() as session:
         if not _is_of_practices(data):
             who, day = directory(session, sig.id), today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, who=who)
-            action_views = common.shown(session, sig.id, items, who=who)
+            action_views = common.views_of(session, sig.id, items, who=who)
             return run(action_tables.read, data, action_views, who.names, today=day)
         listed = practice_rows.numbered(session, sig.id)
     return run(practice_files.read, data, listed, practices.form_for(db, sig.id)[0])

@@ -86,7 +86,7 @@ def app_link() -> str:
 
     https://docs.slack.dev/app-manifests/configuring-apps-with-app-manifests
     """
-    compact = json.dumps(manifest.own(), separators=(",", ":"))
+    compact = json.dumps(manifest.load_manifest(), separators=(",", ":"))
     return (
         f"https://api.slack.com/apps?new_app=1&manifest_json={quote(compact, safe='')}"
     )

@@ -6,19 +6,24 @@ from datetime import date
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.meetings import Meeting, MinutesStatus
-from bot.domain.minutes_drafts import Imported, Item, ItemKind, Preview
-from bot.domain.notes.models import MAX_ITEMS
-from templates.documents.words import count, long_date
+from bot.domain.minutes.drafts import (
+    ImportedNotes,
+    NotesItem,
+    NotesItemKind,
+    NotesPreview,
+)
+from bot.domain.minutes.notes.models import MAX_ITEMS
+from templates.common.words import count, long_date
 
 _HEADINGS = {
-    ItemKind.DECISION: "Decisions",
-    ItemKind.ACTION: "Actions",
-    ItemKind.DONE: "Reported as done",
-    ItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
+    NotesItemKind.DECISION: "Decisions",
+    NotesItemKind.ACTION: "Actions",
+    NotesItemKind.DONE: "Reported as done",
+    NotesItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
 }
 
 
-def as_json(preview: Preview, meeting: Meeting | None = None) -> str:
+def as_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     """Return the meeting, who was present, the decisions and the actions."""
     draft, meeting = preview.draft, meeting or preview.meeting
     value = {
@@ -26,7 +31,7 @@ def as_json(preview: Preview, meeting: Meeting | None = None) -> str:
         "present": [*_present(preview), *draft.strangers],
         "decisions": [
             {"text": each.text, "selected": each.selected}
-            for each in _of(preview, ItemKind.DECISION)
+            for each in _items_of_kind(preview, NotesItemKind.DECISION)
         ],
         "actions": [
             {
@@ -35,13 +40,13 @@ def as_json(preview: Preview, meeting: Meeting | None = None) -> str:
                 "due": due.isoformat() if (due := _due(preview, each)) else None,
                 "selected": each.selected,
             }
-            for each in _of(preview, ItemKind.ACTION)
+            for each in _items_of_kind(preview, NotesItemKind.ACTION)
         ],
     }
     return json.dumps(value, ensure_ascii=False, indent=2)
 
 
-def as_lines(preview: Preview) -> Iterator[str]:
+def as_lines(preview: NotesPreview) -> Iterator[str]:
     """Yield the preview as text; [x] marks what will be saved."""
     draft, meeting = preview.draft, preview.meeting
     name = f"{meeting.ref} {meeting.title}" if meeting else "A new meeting"
@@ -52,12 +57,12 @@ def as_lines(preview: Preview) -> Iterator[str]:
     if draft.strangers:
         yield f"Not recognised: {', '.join(draft.strangers)}"
     for kind, heading in _HEADINGS.items():
-        if items := _of(preview, kind):
+        if items := _items_of_kind(preview, kind):
             yield f"\n{heading}"
             yield from (_line(preview, each) for each in items)
 
 
-def remarks(preview: Preview, *, with_earlier: bool) -> Iterator[str]:
+def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
     """Yield warnings to show before saving; ``with_earlier`` adds completed actions."""
     draft, meeting = preview.draft, preview.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
@@ -81,11 +86,11 @@ def remarks(preview: Preview, *, with_earlier: bool) -> Iterator[str]:
         yield "No decisions or actions were found."
     if draft.is_truncated:
         yield f"Only the first {MAX_ITEMS} decisions and actions were read."
-    for each in _of(preview, ItemKind.DONE) if with_earlier else ():
+    for each in _items_of_kind(preview, NotesItemKind.DONE) if with_earlier else ():
         yield f"Reported as done: {_references(each)}"
 
 
-def saved(result: Imported) -> str:
+def saved_summary(result: ImportedNotes) -> str:
     """Return a summary of what was saved."""
     meeting = result.record.meeting
     if result.is_attendance_only:
@@ -101,36 +106,36 @@ def saved(result: Imported) -> str:
     return f"Minutes saved for {meeting.ref}: {changes} The bot will post them."
 
 
-def _of(preview: Preview, kind: ItemKind) -> list[Item]:
+def _items_of_kind(preview: NotesPreview, kind: NotesItemKind) -> list[NotesItem]:
     return [each for each in preview.draft.items if each.kind is kind]
 
 
-def _names(preview: Preview, keys: Iterable[str]) -> list[str]:
+def _names(preview: NotesPreview, keys: Iterable[str]) -> list[str]:
     return ["all" if e == ALL_CLUSTERS else preview.names.get(e, e) for e in keys]
 
 
-def _present(preview: Preview) -> list[str]:
+def _present(preview: NotesPreview) -> list[str]:
     attendance = preview.draft.attendance
     return _names(preview, (*attendance.present, *attendance.external_present))
 
 
-def _owner(preview: Preview, item: Item) -> str:
+def _owner(preview: NotesPreview, item: NotesItem) -> str:
     return ", ".join(filter(None, [*_names(preview, item.owners), item.written]))
 
 
-def _due(preview: Preview, item: Item) -> date | None:
+def _due(preview: NotesPreview, item: NotesItem) -> date | None:
     """Return the date in the notes; a new action without one gets the next meeting."""
     return item.due or (None if item.numbers else preview.next_meeting)
 
 
-def _references(item: Item) -> str:
-    letter = "D" if item.kind is ItemKind.DECISION else "A"
+def _references(item: NotesItem) -> str:
+    letter = "D" if item.kind is NotesItemKind.DECISION else "A"
     return ", ".join(f"{letter}-{number}" for number in item.numbers)
 
 
-def _line(preview: Preview, item: Item) -> str:
+def _line(preview: NotesPreview, item: NotesItem) -> str:
     details = [_references(item)]
-    if item.kind is ItemKind.ACTION:
+    if item.kind is NotesItemKind.ACTION:
         owner, due = _owner(preview, item), _due(preview, item)
         if item.written and preview.sig_id:
             owner += " - several matches" if item.candidates else " - not in the group"

@@ -8,21 +8,30 @@ from typing import Annotated
 
 import typer
 
-from bot import documents, slack_messages, workspaces
+from bot import documents
 from bot.cli import meeting_preview
-from bot.cli.opening import DatabaseUrl, Group, Yes, echo, group_in, read_up_to
-from bot.domain.clock import system_clock
-from bot.domain.content import MAX_BYTES, require_size
-from bot.domain.errors import ConvenorError, NotFoundError
-from bot.domain.minutes_drafts import Preview
-from bot.domain.references import Kind, parse
-from bot.services import owners
-from bot.services.callers import Caller
-from bot.services.notes import drafts, offline, saving
-from bot.services.owners import SlackNames
-from bot.services.spreadsheets import for_operator
+from bot.cli.common import (
+    DatabaseUrl,
+    GroupOption,
+    YesOption,
+    echo,
+    open_group,
+    read_up_to,
+)
+from bot.domain.common.clock import system_clock
+from bot.domain.common.content import MAX_BYTES, require_size
+from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.minutes.drafts import NotesPreview
+from bot.services.group import owners
+from bot.services.group.callers import Caller
+from bot.services.group.owners import SlackNames
+from bot.services.imports.spreadsheets import for_operator
+from bot.services.minutes.notes import commands as note_commands
+from bot.services.minutes.notes import drafts, offline
 from bot.settings import SettingsError, load
-from storage.database import Database
+from bot.slack import lookups, workspaces
+from storage.common.database import Database
 from templates.minutes import document
 
 commands = typer.Typer(
@@ -47,23 +56,23 @@ def import_notes(
     as_json: Annotated[
         bool, typer.Option("--json", help="Print JSON. Saves only with --yes.")
     ] = False,
-    yes: Yes = False,
+    yes: YesOption = False,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Save attendance, decisions and actions from notes, and post the minutes.
 
     Reads .docx, .pdf, .md, .txt, .eml, .vtt and .csv. Only the ticked items are saved,
     on behalf of the chair. Importing the same notes twice creates no duplicates.
     """
-    number = parse(meeting, Kind.MEETING) if meeting else None
+    number = parse(meeting, RecordKind.MEETING) if meeting else None
     data = read_up_to(file, MAX_BYTES)
     require_size(len(data))
     text = documents.read_text(file.name, data)
     is_preview = dry_run or (as_json and not yes)
     with ExitStack() as stack:
         try:
-            db, group = stack.enter_context(group_in(database_url, sig))
+            db, group = stack.enter_context(open_group(database_url, sig))
             chair = for_operator(db, group, None)
         except NotFoundError as error:
             if not is_preview or number or sig:
@@ -94,11 +103,11 @@ def _slack_names(db: Database, chair: Caller) -> SlackNames:
     client = workspaces.client(settings, settings.slack_bot_token.get_secret_value())
     ids = owners.accounts(db, system_clock, chair)
     with ThreadPoolExecutor(_AT_ONCE) as pool:
-        names = pool.map(partial(slack_messages.names_of, client), ids)
+        names = pool.map(partial(lookups.names_of, client), ids)
         return {user: each[0] for user, each in zip(ids, names, strict=True) if each}
 
 
-def _show(preview: Preview, *, as_json: bool) -> None:
+def _show(preview: NotesPreview, *, as_json: bool) -> None:
     echo(
         [meeting_preview.as_json(preview)]
         if as_json
@@ -108,7 +117,7 @@ def _show(preview: Preview, *, as_json: bool) -> None:
         typer.echo(remark, err=True)
 
 
-def _require_meeting(preview: Preview, *, is_chosen: bool) -> None:
+def _require_meeting(preview: NotesPreview, *, is_chosen: bool) -> None:
     """Refuse notes that would end up in the wrong minutes, even with --yes."""
     draft = preview.draft
     if not is_chosen and draft.stated_meeting not in {None, draft.meeting}:
@@ -125,7 +134,7 @@ def _require_meeting(preview: Preview, *, is_chosen: bool) -> None:
 
 
 def _save(
-    db: Database, chair: Caller, preview: Preview, *, yes: bool, as_json: bool
+    db: Database, chair: Caller, preview: NotesPreview, *, yes: bool, as_json: bool
 ) -> None:
     if not as_json:
         _show(preview, as_json=False)
@@ -133,9 +142,9 @@ def _save(
         typer.echo("Nothing was saved.")
         return
     drafts.keep(db, system_clock, chair, draft=preview.draft)
-    saved = saving.save(
+    saved = note_commands.save(
         db, system_clock, chair, token=preview.draft.token, compose=document.compose
     )
     if as_json:  # a new meeting has no number until it is saved
         typer.echo(meeting_preview.as_json(preview, saved.record.meeting))
-    typer.echo(meeting_preview.saved(saved), err=as_json)
+    typer.echo(meeting_preview.saved_summary(saved), err=as_json)

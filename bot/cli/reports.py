@@ -5,10 +5,10 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.opening import DatabaseUrl, Group, echo, group_in, write_all
-from bot.domain.clock import system_clock
-from bot.services import reports
-from templates import reports as views
+from bot.cli.common import DatabaseUrl, GroupOption, echo, open_group, write_all
+from bot.domain.common.clock import system_clock
+from bot.services.overview import reports
+from templates.overview import reports as report_views
 
 
 def report_command(
@@ -16,15 +16,15 @@ def report_command(
     year: Annotated[int | None, typer.Option(help="Default: the current year.")] = None,
     output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Print a year's statistics and save them as a spreadsheet and a chart."""
     typed = "" if year is None else str(year)
-    with group_in(database_url, sig) as (database, chosen):
+    with open_group(database_url, sig) as (database, chosen):
         report = reports.read_for(database, system_clock, sig=chosen, year=typed)
-    typer.echo(views.plain_text(report), nl=False)
+    typer.echo(report_views.plain_text(report), nl=False)
     if not report.is_empty:
-        files = views.files(report)
+        files = report_views.files(report)
         echo(write_all(output, {each.name: each.content for each in files.made}))
         if files.trouble:
             typer.echo(files.trouble)

@@ -6,11 +6,11 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.opening import DatabaseUrl, Group, group_in, write_all
-from bot.cli.papers import drafted
-from bot.domain.errors import ConvenorError
+from bot.cli.common import DatabaseUrl, GroupOption, open_group, write_all
+from bot.cli.whitepaper import build_draft
+from bot.domain.common.errors import ConvenorError
 from bot.services import whitepaper
-from templates import site as pages
+from templates.whitepaper import site as pages
 
 # Lists the files written, so that the next run can remove what is no longer public.
 _WRITTEN = ".convenor-site"
@@ -20,21 +20,21 @@ def site(
     folder: Annotated[Path, typer.Argument(help="The output folder.")],
     *,
     database_url: DatabaseUrl = None,
-    sig: Group = None,
+    sig: GroupOption = None,
 ) -> None:
     """Export approved public content as a static website."""
-    with group_in(database_url, sig) as (database, chosen):
-        draft, pictures = drafted(database, chosen)
-        published = whitepaper.published(database, chosen.id)
+    with open_group(database_url, sig) as (database, chosen):
+        draft, pictures = build_draft(database, chosen)
+        published = whitepaper.latest_published(database, chosen.id)
     files = pages.files(draft, pictures, published)
-    _make_room(folder, files)
+    _remove_obsolete(folder, files)
     write_all(folder, {_WRITTEN: "\n".join(files).encode(), **files})
     typer.echo(f"Practices: {draft.counts.practices}. Open {folder / 'index.html'}")
     if published is None:
         typer.echo("The white paper will be included once it has been published.")
 
 
-def _make_room(folder: Path, names: Collection[str]) -> None:
+def _remove_obsolete(folder: Path, names: Collection[str]) -> None:
     """Delete obsolete files of the previous run; refuse to overwrite any others."""
     index = folder / _WRITTEN
     ours = set(index.read_text().split("\n")) if index.exists() else set()

@@ -11,17 +11,17 @@ from typing import Any
 import typer
 
 from bot.cli.demo_group import CHANNEL
-from bot.domain.clock import Clock
-from bot.domain.errors import ConvenorError
-from bot.playground.page.reader import Reader, zone_named
-from bot.playground.page.text import mrkdwn, words
-from bot.playground.people import Person
-from bot.playground.records import Message
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import ConvenorError
+from bot.playground.models import SlackMessage
+from bot.playground.page.context import RenderContext, zone_named
+from bot.playground.page.text import mrkdwn, text_content
+from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
-from bot.scopes import SAVE_ACTION_SHORTCUT
-from templates.actions.words import DONE
-from templates.rsvps import YES
-from templates.whitepaper.imports import TAKE
+from bot.slack.scopes import SAVE_ACTION_SHORTCUT
+from templates.actions.formatting import DONE
+from templates.meetings.rsvps import YES
+from templates.whitepaper.imports import APPLY
 
 # Longer messages are truncated to keep the walkthrough short.
 _LINES = 6
@@ -44,7 +44,7 @@ _SENTENCE = "Members with good contacts in a network introduce the group to it."
 _SECTION = "networks"
 
 
-class Watch:
+class SimulatedClock:
     """A clock that can be advanced, so that the walkthrough need not wait."""
 
     def __init__(self, clock: Clock) -> None:
@@ -55,13 +55,13 @@ class Watch:
         """Return the current simulated time."""
         return self._clock() + self._ahead
 
-    def put_forward(self, moment: datetime) -> None:
+    def advance_to(self, moment: datetime) -> None:
         """Advance to this moment, unless it has already passed."""
         self._ahead += max(moment - self.now(), timedelta())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Stage:
+class DemoStage:
     """The running demo; ``tick`` runs the jobs that are due by the ``watch``.
 
     ``paper`` is the sample group's paper. ``meets_at`` is the group's next meeting, and
@@ -70,53 +70,59 @@ class Stage:
 
     slack: Playground
     tick: Callable[[], None]
-    watch: Watch
+    watch: SimulatedClock
     folder: Path
     paper: Path = Path()
     meets_at: datetime | None = None
 
-    def person(self, user_id: str) -> Person:
+    def person(self, user_id: str) -> SimulatedUser:
         """Return a demo user."""
         return self.slack.person(user_id)
 
-    def message(self, person: Person, *parts: str) -> Message:
+    def message(self, person: SimulatedUser, *parts: str) -> SlackMessage:
         """Wait for a channel message that contains all these parts."""
         return self.newest(lambda: person.messages(CHANNEL), *parts)
 
-    def answer(self, person: Person, *parts: str) -> Message:
+    def answer(self, person: SimulatedUser, *parts: str) -> SlackMessage:
         """Wait for an ephemeral message that contains all these parts."""
         shown = partial(person.messages, CHANNEL)
         return self.newest(lambda: [each for each in shown() if each.ephemeral], *parts)
 
-    def newest(self, among: Callable[[], Sequence[Message]], *parts: str) -> Message:
+    def newest(
+        self, among: Callable[[], Sequence[SlackMessage]], *parts: str
+    ) -> SlackMessage:
         """Wait for a message that contains all these parts."""
 
-        def fits(message: Message) -> bool:
+        def fits(message: SlackMessage) -> bool:
             return all(each in f"{message.text}{message.blocks}" for each in parts)
 
-        matches: list[Message] = self.slack.wait_until(lambda: [*filter(fits, among())])
+        matches: list[SlackMessage] = self.slack.wait_until(
+            lambda: [*filter(fits, among())]
+        )
         return matches[-1]
 
-    def view(self, person: Person, part: str) -> None:
+    def view(self, person: SimulatedUser, part: str) -> None:
         """Wait for a modal that contains this text."""
         self.slack.wait_until(lambda: part in str(person.view))
 
-    def types(self, person: Person, command: str, text: str = "") -> None:
+    def types(self, person: SimulatedUser, command: str, text: str = "") -> None:
         """Type a command in the channel."""
         self.says(person, f"types {command} {text}".rstrip() + ".")
         person.command(command, text, channel=CHANNEL)
 
-    def says(self, person: Person, what: str, text: str = "") -> None:
+    def says(self, person: SimulatedUser, what: str, text: str = "") -> None:
         """Print what a person does, and the text that they see."""
         typer.echo(f"\n{person.user.real_name} {what}")
         space = self.slack.workspace
-        reader = Reader(
+        reader = RenderContext(
             names={user.id: user.real_name for user in space.users.values()},
             channels={place.id: place.name for place in space.channels.values()},
             zone=zone_named(person.user.tz),
             now=space.now(),
         )
-        lines = [words(mrkdwn(line, reader)).rstrip() for line in text.splitlines()]
+        lines = [
+            text_content(mrkdwn(line, reader)).rstrip() for line in text.splitlines()
+        ]
         for line in lines[:_LINES]:
             shown = line if len(line) <= _WIDTH else f"{line[:_WIDTH].rstrip()} …"
             typer.echo(f"  | {shown}")
@@ -124,7 +130,7 @@ class Stage:
             typer.echo(f"  | … and {len(lines) - _LINES} more lines")
 
 
-def play(stage: Stage) -> None:
+def play(stage: DemoStage) -> None:
     """Play the walkthrough and print it; the paper stays in the stage's folder.
 
     Raises:
@@ -152,7 +158,7 @@ def play(stage: Stage) -> None:
         typer.echo(f"  {path}")
 
 
-def _share(stage: Stage, author: Person) -> None:
+def _share(stage: DemoStage, author: SimulatedUser) -> None:
     stage.types(author, "/practice")
     stage.view(author, "'block_id': 'what'")
     stage.says(
@@ -170,7 +176,7 @@ def _share(stage: Stage, author: Person) -> None:
     stage.says(author, "presses [Allow publication] and sees:", sent.text)
 
 
-def _accept(stage: Stage, author: Person, chair: Person) -> None:
+def _accept(stage: DemoStage, author: SimulatedUser, chair: SimulatedUser) -> None:
     announced = stage.message(chair, _TITLE, "has been submitted")
     ref = re.findall(r"P-\d+", announced.text)[0]
     stage.types(chair, "/practice", f"accept {ref}")
@@ -178,7 +184,7 @@ def _accept(stage: Stage, author: Person, chair: Person) -> None:
     stage.says(author, "gets a direct message:", notification.text)
 
 
-def _propose(stage: Stage, secretariat: Person) -> None:
+def _propose(stage: DemoStage, secretariat: SimulatedUser) -> None:
     stage.types(secretariat, "/meeting", f"agenda {_POINT}")
     stage.view(secretariat, _POINT)
     secretariat.fill({"minutes": "10"})
@@ -193,7 +199,7 @@ def _propose(stage: Stage, secretariat: Person) -> None:
     stage.says(secretariat, narration, "\n".join(lines))
 
 
-def _attend(stage: Stage, member: Person) -> None:
+def _attend(stage: DemoStage, member: SimulatedUser) -> None:
     """Reply to the invitation, then receive the reminder."""
     stage.types(member, "/meeting", "next")
     shown = stage.answer(member, YES, "Add to my calendar")
@@ -202,14 +208,14 @@ def _attend(stage: Stage, member: Person) -> None:
     answered = stage.answer(member, "You're attending")
     stage.says(member, "presses [Attending] and sees privately:", answered.text)
     if stage.meets_at is not None:
-        stage.watch.put_forward(stage.meets_at - timedelta(days=1))
+        stage.watch.advance_to(stage.meets_at - timedelta(days=1))
         stage.tick()
         typer.echo("\nIt is now the day before the meeting.")
         reminder = stage.message(member, "*Reminder:*")
         stage.says(member, "and everyone else in the channel see:", reminder.text)
 
 
-def _act(stage: Stage, chair: Person, owner: Person) -> None:
+def _act(stage: DemoStage, chair: SimulatedUser, owner: SimulatedUser) -> None:
     """Turn a request in the channel into an action item, and complete it."""
     due = (stage.watch.now() + _DAYS).date()
     text = f"@{owner.user.name} {_WANTED} by {due:%-d %B}"
@@ -231,7 +237,7 @@ def _act(stage: Stage, chair: Person, owner: Person) -> None:
     stage.says(owner, "sends the figures, presses [Done] and sees:", done.text)
 
 
-def _edit(stage: Stage, secretariat: Person, paper: Path) -> None:
+def _edit(stage: DemoStage, secretariat: SimulatedUser, paper: Path) -> None:
     """Add a sentence to an editable section of the paper, and import the file."""
     edited = paper.with_suffix(".md")
     mark = f"\n<!-- sig:end {_SECTION} -->"
@@ -244,14 +250,16 @@ def _edit(stage: Stage, secretariat: Person, paper: Path) -> None:
     added = secretariat.new_file(edited.name, edited.read_bytes())
     secretariat.fill({"file": [added]})
     expect(not secretariat.submit().errors, "the edited draft")
-    preview = stage.answer(secretariat, TAKE)
+    preview = stage.answer(secretariat, APPLY)
     stage.says(secretariat, "uploads the file and sees:", preview.text)
-    secretariat.press(preview, TAKE)
+    secretariat.press(preview, APPLY)
     imported = stage.answer(secretariat, "*Imported:*")
     stage.says(secretariat, "presses [Import] and sees:", imported.text)
 
 
-def save_draft(stage: Stage, chair: Person, folder: str, *passages: str) -> list[Path]:
+def save_draft(
+    stage: DemoStage, chair: SimulatedUser, folder: str, *passages: str
+) -> list[Path]:
     """Wait for a draft that contains these passages; save and return its files."""
     posted = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
     stage.says(chair, "sees in the channel:", posted.text)
@@ -266,7 +274,7 @@ def save_draft(stage: Stage, chair: Person, folder: str, *passages: str) -> list
     return paths
 
 
-def _draft(chair: Person) -> Message | None:
+def _draft(chair: SimulatedUser) -> SlackMessage | None:
     """Return the bot's latest message with a Markdown draft attached."""
     for message in reversed(chair.messages(CHANNEL)):
         is_paper = any(file.name.endswith(".md") for file in message.files)

@@ -8,27 +8,27 @@ from datetime import UTC, datetime, timedelta
 
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery import refusals
-from bot.delivery.posting import (
+from bot.domain.common.clock import Clock
+from bot.domain.common.outbox import LATE, MessageKind, MessageState, OutboxMessage
+from bot.features import FALLBACKS, RENDERERS, UPDATES
+from bot.services.overview import delivery as outbox_cases
+from bot.services.overview import message_limits, privacy
+from bot.slack import errors
+from bot.slack.errors import RetryPolicy, SlackFailure
+from bot.slack.posting import (
     Carrier,
-    DoubtfulError,
+    DeliveryUnknownError,
+    Destination,
     NotSentError,
-    Place,
     Poster,
-    RefusedError,
+    UndeliverableError,
 )
-from bot.delivery.refusals import Meaning, Refusal
-from bot.domain.clock import Clock
-from bot.domain.outbox import LATE, Message, MessageKind, MessageState
-from bot.rendering import INSTEAD, RENDER, UPDATES
-from bot.services import budget, privacy
-from bot.services import outbox as outbox_cases
-from bot.workspaces import Workspaces
-from storage import outbox as rows
-from storage.database import Database
-from templates import notices
-from templates.actions.digests import with_enclosed
-from templates.messages import Post
+from bot.slack.workspaces import Workspaces
+from storage.common import outbox as outbox_rows
+from storage.common.database import Database
+from templates.common import notices
+from templates.common.messages import Post
+from templates.overview.digests import with_deferred
 
 logger = logging.getLogger(__name__)
 
@@ -45,7 +45,7 @@ _LONGEST_PAUSE = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Delivery:
+class OutboxWorker:
     """Sends due messages; several processes may run one at the same time.
 
     ``blocked`` holds each rate-limited recipient's retry time. ``carriers`` deliver to
@@ -70,14 +70,14 @@ class Delivery:
             handled += 1
         return handled
 
-    def _claim(self) -> Message | None:
+    def _claim(self) -> OutboxMessage | None:
         now = self.clock()
         for recipient, until in list(self.blocked.items()):
             if until <= now:
                 del self.blocked[recipient]
         with self.db.begin() as session:
             without = list(self.blocked)
-            return rows.claim(
+            return outbox_rows.claim(
                 session,
                 now,
                 self.lease,
@@ -86,7 +86,7 @@ class Delivery:
                 by_mail=self.by_mail,
             )
 
-    def _handle(self, message: Message) -> None:
+    def _handle(self, message: OutboxMessage) -> None:
         scheme, _, address = message.recipient.partition(":")
         workspace = self.workspaces.of_message(message)
         if workspace is None:
@@ -100,7 +100,7 @@ class Delivery:
         else:
             self._send(message, Poster(workspace.client))
 
-    def _send(self, message: Message, poster: Poster) -> None:
+    def _send(self, message: OutboxMessage, poster: Poster) -> None:
         """Post a message, unless it is already in Slack or no longer relevant."""
         now = self.clock()
         destination = self._destination(message)
@@ -113,34 +113,36 @@ class Delivery:
                 self._confirm(message, *posted, now=self._posted_at(posted[1], message))
             elif destination is None or post is None:
                 self._cancel(message)
-            elif _is_over(message, now):
+            elif _has_expired(message, now):
                 self._finish(message, MessageState.MISSED, _TOO_LATE)
-            elif budget.hold_back(self.db, message, worker=self.worker, now=now):
+            elif message_limits.hold_back(
+                self.db, message, worker=self.worker, now=now
+            ):
                 logger.info("Message %s is held back by the weekly limit.", message.id)
             elif self._has_time(since=now):
                 post = notices.marked_late(post, late=now - message.due_at > LATE)
                 self._confirm(message, *poster.post(message, post, destination))
         except SlackApiError as error:
-            self._handle_error(message, refusals.read(error))
-        except DoubtfulError:
+            self._handle_error(message, errors.classify(error))
+        except DeliveryUnknownError:
             self._fail(message, "I cannot find out whether it was posted")
-        except refusals.UNANSWERED as error:
+        except errors.CALL_ERRORS as error:
             self._retry_uncertain(message, type(error).__name__)
 
-    def _render(self, message: Message) -> Post | None:
+    def _render(self, message: OutboxMessage) -> Post | None:
         """Render a message; a weekly digest includes the deferred ones."""
-        post = RENDER[message.kind](self.db, message)
+        post = RENDERERS[message.kind](self.db, message)
         if post is None or message.kind not in _SUMMARIES:
             return post
-        deferred = budget.enclosed_in(self.db, message) or ()
-        return with_enclosed(post, (RENDER[e.kind](self.db, e) for e in deferred))
+        deferred = message_limits.included_in_digest(self.db, message) or ()
+        return with_deferred(post, (RENDERERS[e.kind](self.db, e) for e in deferred))
 
-    def _update(self, message: Message, poster: Poster) -> None:
+    def _update(self, message: OutboxMessage, poster: Poster) -> None:
         """Re-render an earlier message in place, once it has been posted."""
         now = self.clock()
         earlier = UPDATES[message.kind](self.db, message)
         post = self._render(message)
-        if _is_over(message, now):
+        if _has_expired(message, now):
             self._finish(message, MessageState.MISSED, _TOO_LATE)
         elif earlier is None or post is None or earlier.state in _NEVER_POSTED:
             self._finish(message, MessageState.CANCELLED, "nothing to change")
@@ -148,32 +150,34 @@ class Delivery:
             # It is being sent, perhaps with outdated content: retry later.
             with self.db.begin() as session:
                 later = now + self.lease
-                rows.release(session, message, worker=self.worker, retry_at=later)
+                outbox_rows.release(
+                    session, message, worker=self.worker, retry_at=later
+                )
         else:
             self._change(message, earlier, post, poster)
 
     def _change(
-        self, message: Message, earlier: Message, post: Post, poster: Poster
+        self, message: OutboxMessage, earlier: OutboxMessage, post: Post, poster: Poster
     ) -> None:
         try:
             channel, ts = poster.change(earlier, post)
         except SlackApiError as error:
-            refusal = refusals.read(error)
+            refusal = errors.classify(error)
             if refusal.code == "message_not_found":
                 self._finish(message, MessageState.CANCELLED, refusal.code)
             else:
                 self._handle_error(message, refusal)
-        except refusals.UNANSWERED as error:
+        except errors.CALL_ERRORS as error:
             self._retry_uncertain(message, type(error).__name__)
         else:
             self._confirm(message, channel, ts)
 
-    def _send_by_carrier(self, message: Message, scheme: str) -> None:
+    def _send_by_carrier(self, message: OutboxMessage, scheme: str) -> None:
         """Pass a message to the carrier for its address scheme."""
         carrier = self.carriers.get(scheme)
         if carrier is None:
             self._fail(message, f"I cannot send to {scheme} addresses")
-        elif _is_over(message, self.clock()) and not message.is_uncertain:
+        elif _has_expired(message, self.clock()) and not message.is_uncertain:
             self._finish(message, MessageState.MISSED, _TOO_LATE)
         else:
             try:
@@ -181,11 +185,11 @@ class Delivery:
             except NotSentError as error:
                 logger.warning("Message %s is postponed: %s", message.id, error)
                 self._retry_at(message, self.clock() + error.wait)
-            except RefusedError as error:
+            except UndeliverableError as error:
                 self._fail(message, str(error))
             except SlackApiError as error:
-                self._handle_error(message, refusals.read(error))
-            except refusals.UNANSWERED as error:
+                self._handle_error(message, errors.classify(error))
+            except errors.CALL_ERRORS as error:
                 self._retry_uncertain(message, type(error).__name__)
             else:
                 if sent is None:
@@ -193,25 +197,25 @@ class Delivery:
                 else:
                     self._confirm(message, message.recipient, sent)
 
-    def _destination(self, message: Message) -> Place | None:
+    def _destination(self, message: OutboxMessage) -> Destination | None:
         """Return the destination; None for a reply whose parent was never posted."""
         if message.thread_key is None:
-            return Place(recipient=message.recipient, thread_ts=message.thread_ts)
+            return Destination(recipient=message.recipient, thread_ts=message.thread_ts)
         thread = outbox_cases.thread_of(self.db, message)
-        return Place(recipient=thread[0], thread_ts=thread[1]) if thread else None
+        return Destination(recipient=thread[0], thread_ts=thread[1]) if thread else None
 
     def _has_time(self, *, since: datetime) -> bool:
         """Whether enough of the lease is left; if not, the next claim looks it up."""
         return self.clock() - since <= self.lease - self.lease / _MARGIN
 
-    def _handle_error(self, message: Message, refusal: Refusal) -> None:
+    def _handle_error(self, message: OutboxMessage, refusal: SlackFailure) -> None:
         """Hold, retry or fail a message, depending on Slack's error."""
         now = self.clock()
         if refusal.lost is not None and outbox_cases.channel_lost(
             self.db, self.clock, message, refusal.lost
         ):
             self._retry_at(message, None, is_try=False)
-        elif refusal.meaning is Meaning.OFF:
+        elif refusal.meaning is RetryPolicy.OFF:
             logger.warning(
                 "Message %s is on hold: Slack returned %s. Run: convenor doctor",
                 message.id,
@@ -228,7 +232,7 @@ class Delivery:
             retry_at = now + max(delay, self._backoff(message))
             self._retry_at(message, retry_at, is_doubtful=refusal.is_doubtful)
 
-    def _reason(self, message: Message, refusal: Refusal) -> str:
+    def _reason(self, message: OutboxMessage, refusal: SlackFailure) -> str:
         """Return Slack's error code, made more specific for direct messages."""
         place = message.recipient
         is_person = place[0] in "UW" and "," not in place
@@ -238,18 +242,18 @@ class Delivery:
         is_gone = workspace and Poster(workspace.client).is_deactivated(place)
         return "user_disabled" if is_gone else "user_not_found"
 
-    def _backoff(self, message: Message) -> timedelta:
+    def _backoff(self, message: OutboxMessage) -> timedelta:
         """Return the exponential backoff for a message's next attempt."""
         doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
         return min(self.lease * doubled, _LONGEST_PAUSE)
 
-    def _retry_uncertain(self, message: Message, why: str) -> None:
+    def _retry_uncertain(self, message: OutboxMessage, why: str) -> None:
         """Retry after one lease, with a lookup first: Slack may have the message."""
         logger.warning("Delivery of message %s is uncertain: %s", message.id, why)
         retry_at = self.clock() + self.lease
         self._retry_at(message, retry_at, is_doubtful=True, is_try=False)
 
-    def _posted_at(self, ts: str, message: Message) -> datetime:
+    def _posted_at(self, ts: str, message: OutboxMessage) -> datetime:
         """Return when a message found in the history was posted.
 
         Slack's clock may differ from ours, so clamp it between the first attempt and
@@ -259,10 +263,10 @@ class Delivery:
         return max(message.first_tried_at or posted_at, min(posted_at, self.clock()))
 
     def _confirm(
-        self, message: Message, channel: str, ts: str, now: datetime | None = None
+        self, message: OutboxMessage, channel: str, ts: str, now: datetime | None = None
     ) -> None:
         with self.db.begin() as session:
-            rows.confirm(
+            outbox_rows.confirm(
                 session,
                 message,
                 worker=self.worker,
@@ -273,7 +277,7 @@ class Delivery:
 
     def _retry_at(
         self,
-        message: Message,
+        message: OutboxMessage,
         until: datetime | None,
         *,
         is_doubtful: bool = False,
@@ -282,7 +286,7 @@ class Delivery:
         """Schedule a retry; an uncertain message is looked up before it is reposted."""
         with self.db.begin() as session:
             if not (is_doubtful or message.is_uncertain):
-                rows.release(
+                outbox_rows.release(
                     session,
                     message,
                     worker=self.worker,
@@ -290,28 +294,28 @@ class Delivery:
                     is_try=is_try,
                 )
             elif until is not None:
-                rows.hold(
+                outbox_rows.hold(
                     session, message, worker=self.worker, until=until, is_try=is_try
                 )
 
-    def _finish(self, message: Message, state: MessageState, reason: str) -> None:
+    def _finish(self, message: OutboxMessage, state: MessageState, reason: str) -> None:
         with self.db.begin() as session:
-            rows.finish(
+            outbox_rows.finish(
                 session, message, state=state, worker=self.worker, reason=reason
             )
 
-    def _cancel(self, message: Message) -> None:
+    def _cancel(self, message: OutboxMessage) -> None:
         reason = "its reason is gone"
-        give_up = INSTEAD.get(message.kind)
+        give_up = FALLBACKS.get(message.kind)
         if give_up is None:
             self._finish(message, MessageState.CANCELLED, reason)
         else:
             now = self.clock()
             give_up(self.db, message, worker=self.worker, reason=reason, now=now)
 
-    def _fail(self, message: Message, reason: str) -> None:
+    def _fail(self, message: OutboxMessage, reason: str) -> None:
         logger.warning("Message %s cannot be delivered: %s", message.id, reason)
-        give_up = INSTEAD.get(message.kind, outbox_cases.fail)
+        give_up = FALLBACKS.get(message.kind, outbox_cases.fail)
         give_up(self.db, message, worker=self.worker, reason=reason, now=self.clock())
 
 
@@ -320,5 +324,5 @@ def worker_name() -> str:
     return uuid.uuid4().hex[:16]
 
 
-def _is_over(message: Message, now: datetime) -> bool:
+def _has_expired(message: OutboxMessage, now: datetime) -> bool:
     return message.not_after is not None and message.not_after < now

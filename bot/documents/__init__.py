@@ -7,10 +7,10 @@ Nothing is escaped, so it is input for our own rules and must not be rendered as
 
 import re
 
-from bot.documents import mail, office, pdf
-from bot.documents.blocks import refused
-from bot.domain.encodings import text_of
-from bot.domain.text import clean_with_tabs
+from bot.documents import eml, office, pdf
+from bot.documents.blocks import unreadable_file
+from bot.domain.common.encodings import decode_unambiguous
+from bot.domain.common.text import clean_with_tabs
 from bot.sandbox import isolated
 
 _SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
@@ -34,7 +34,7 @@ def read_text(name: str, data: bytes) -> str:
     """
     text = clean_with_tabs(_read(name, data)).strip("\n").rstrip()
     if not text:
-        raise refused("There is no text in this file.")
+        raise unreadable_file("There is no text in this file.")
     return text
 
 
@@ -42,17 +42,17 @@ def _read(name: str, data: bytes) -> str:
     if data.startswith(b"PK\x03\x04"):
         return office.read(data, _SAVE_AS)
     if data.startswith(_OLE):
-        raise refused(_why_not_ole(data))
+        raise unreadable_file(_why_not_ole(data))
     if _PDF.match(data[:1024].lstrip()) or (
         name.lower().endswith(".pdf") and _PDF.search(data[:1024])
     ):
         return pdf.read(data)
     if data.startswith(b"{\\rtf"):
-        raise refused(f"I can't read rich text (.rtf) files. {_SAVE_AS}")
-    if mail.is_message(data):
-        return mail.read(data)
-    text = text_of(data, _SAVE_AS)
-    return mail.read_html(text) if _HTML.match(text) else text
+        raise unreadable_file(f"I can't read rich text (.rtf) files. {_SAVE_AS}")
+    if eml.is_message(data):
+        return eml.read(data)
+    text = decode_unambiguous(data, _SAVE_AS)
+    return eml.read_html(text) if _HTML.match(text) else text
 
 
 def _why_not_ole(data: bytes) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from bot.domain.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError
 
 _DEEPEST = 6
 _LONGEST_HEADING = 200
@@ -15,7 +15,7 @@ _OPENING = 12  # the title is the largest text among this many opening paragraph
 
 
 @dataclass(frozen=True, slots=True)
-class Block:
+class TextBlock:
     """A paragraph, heading (``level`` from 1), list item (``depth`` from 1) or row.
 
     ``size`` and ``is_bold`` describe its font, where the format has one.
@@ -29,13 +29,13 @@ class Block:
     is_bold: bool = False
 
 
-def row(cells: Iterable[str]) -> Block:
+def row(cells: Iterable[str]) -> TextBlock:
     """Return a table row. A bar inside a cell becomes a slash."""
     texts = [" ".join(cell.replace("|", "/").split()) for cell in cells]
-    return Block(f"| {' | '.join(texts)} |" if any(texts) else "", is_row=True)
+    return TextBlock(f"| {' | '.join(texts)} |" if any(texts) else "", is_row=True)
 
 
-def as_cell(blocks: Iterable[Block]) -> str:
+def as_cell(blocks: Iterable[TextBlock]) -> str:
     """Join the paragraphs of a cell on one line, with semicolons where needed."""
     texts = [text for block in blocks if (text := block.text.strip())]
     parted = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
@@ -49,7 +49,7 @@ def link_note(label: str, address: str) -> str:
     return f" ({address})" if is_web and label.strip() and bare not in label else ""
 
 
-def with_visual_headings(blocks: Sequence[Block]) -> list[Block]:
+def with_visual_headings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
     """Mark large or bold lines as headings: many people never use heading styles."""
     fonts = Counter[tuple[float, bool]]()
     for block in blocks:
@@ -59,7 +59,7 @@ def with_visual_headings(blocks: Sequence[Block]) -> list[Block]:
     opening = [block.size for block in blocks if block.text.strip()][:_OPENING]
     largest = max(opening, default=0)
 
-    def level(block: Block) -> int:
+    def level(block: TextBlock) -> int:
         text = block.text.strip()
         if block.level or block.depth or block.is_row or len(text) > _LONGEST_HEADING:
             return block.level
@@ -71,22 +71,22 @@ def with_visual_headings(blocks: Sequence[Block]) -> list[Block]:
     return [replace(block, level=level(block)) for block in blocks]
 
 
-def as_text(blocks: Iterable[Block]) -> str:
+def as_text(blocks: Iterable[TextBlock]) -> str:
     """Return the blocks as text, with blank lines except inside lists and tables."""
     kept = [block for block in blocks if block.text.strip()]
-    parts = [_written(block) for block in kept[:1]]
+    parts = [_as_markdown(block) for block in kept[:1]]
     for before, block in pairwise(kept):
         is_tight = (before.depth and block.depth) or (before.is_row and block.is_row)
-        parts += ["\n" if is_tight else "\n\n", _written(block)]
+        parts += ["\n" if is_tight else "\n\n", _as_markdown(block)]
     return "".join(parts)
 
 
-def refused(sentence: str) -> InvalidInputError:
+def unreadable_file(sentence: str) -> InvalidInputError:
     """Return the error for a file that cannot be read."""
     return InvalidInputError({"file": sentence})
 
 
-def _written(block: Block) -> str:
+def _as_markdown(block: TextBlock) -> str:
     line = " ".join(block.text.split())
     if block.level:
         return f"{'#' * min(block.level, _DEEPEST)} {line}"

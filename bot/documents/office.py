@@ -15,12 +15,12 @@ from xml.etree.ElementTree import Element
 from zipfile import BadZipFile, ZipFile
 
 from bot.documents.blocks import (
-    Block,
+    TextBlock,
     as_cell,
     as_text,
     link_note,
-    refused,
     row,
+    unreadable_file,
     with_visual_headings,
 )
 
@@ -56,17 +56,23 @@ def read(data: bytes, advice: str) -> str:
                 return as_text(_slides(file, main))
             is_open_document = "content.xml" in file.namelist()
     except _DAMAGED:
-        raise refused(f"This file is damaged, so I can't open it. {advice}") from None
+        raise unreadable_file(
+            f"This file is damaged, so I can't open it. {advice}"
+        ) from None
     if main.startswith("xl/"):
-        raise refused(f"This is an Excel workbook, not a text document. {advice}")
+        raise unreadable_file(
+            f"This is an Excel workbook, not a text document. {advice}"
+        )
     kind = "OpenDocument (.odt, .odp)" if is_open_document else "zip"
-    raise refused(f"I can't read {kind} files. {advice}")
+    raise unreadable_file(f"I can't read {kind} files. {advice}")
 
 
 def _part(file: ZipFile, path: str) -> Element:
     """Return an XML part without namespaces (Strict Office files have other ones)."""
     if file.getinfo(path).file_size > _LARGEST_PART:
-        raise refused("This document is too long. Please send only the part you need.")
+        raise unreadable_file(
+            "This document is too long. Please send only the part you need."
+        )
     root: Element = import_module("defusedxml.ElementTree").fromstring(file.read(path))
     for element in root.iter():
         element.tag = element.tag.rpartition("}")[2]
@@ -140,10 +146,10 @@ class _Word:
             *styles.findall("docDefaults/rPrDefault")[:1],
         ]
 
-    def read(self) -> list[Block]:
+    def read(self) -> list[TextBlock]:
         return with_visual_headings([*self._blocks(self._body)])
 
-    def _blocks(self, parent: Element) -> Iterator[Block]:
+    def _blocks(self, parent: Element) -> Iterator[TextBlock]:
         for each in _outermost(parent, "p", "tbl"):
             if each.tag == "tbl":
                 yield from self._table(each)
@@ -152,7 +158,7 @@ class _Word:
             for box in _outermost(each, "txbxContent"):
                 yield from self._blocks(box)
 
-    def _table(self, table: Element) -> Iterator[Block]:
+    def _table(self, table: Element) -> Iterator[TextBlock]:
         for line in _outermost(table, "tr"):
             cells = [[*self._blocks(cell)] for cell in _outermost(line, "tc")]
             if len(cells) == 1:  # a frame around text, or a heading across the table
@@ -168,11 +174,11 @@ class _Word:
             name = _setting("basedOn", chain[-1])
         return chain
 
-    def _paragraph(self, paragraph: Element) -> Block:
+    def _paragraph(self, paragraph: Element) -> TextBlock:
         styles = self._style(_setting("pPr/pStyle", paragraph))
         name = (_setting("name", *styles[:1]) or "").lower()
         if name.startswith("toc "):
-            return Block("")
+            return TextBlock("")
         text, sizes, is_bold = [], [], True
         for run, words in self._runs(paragraph):
             own = self._style(_setting("rPr/rStyle", run))
@@ -184,7 +190,7 @@ class _Word:
                 size = _setting("rPr/sz", *sources) or ""
                 sizes.append(int(size) if size.isdecimal() else 20)
                 is_bold = is_bold and _is_on("rPr/b", *sources)
-        block = Block("".join(text), size=min(sizes, default=0), is_bold=is_bold)
+        block = TextBlock("".join(text), size=min(sizes, default=0), is_bold=is_bold)
         outline = int(_setting("pPr/outlineLvl", paragraph, *styles) or _BODY_TEXT)
         if heading := _HEADING.fullmatch(name):
             return replace(block, level=int(heading[1]))
@@ -206,7 +212,7 @@ class _Word:
                 yield runs[-1], note
 
 
-def _slides(file: ZipFile, main: str) -> Iterator[Block]:
+def _slides(file: ZipFile, main: str) -> Iterator[TextBlock]:
     """Yield the visible slides in order, each title first, without speaker notes."""
     targets = _relationships(file, main)
     paths = (targets[e.attrib["r:id"]][1] for e in _part(file, main).findall("*/sldId"))
@@ -227,7 +233,7 @@ def _slides(file: ZipFile, main: str) -> Iterator[Block]:
         level = 2 if blocks else level
 
 
-def _shape(shape: Element) -> Iterator[Block]:
+def _shape(shape: Element) -> Iterator[TextBlock]:
     if shape.tag == "tbl":
         for line in shape.findall("tr"):
             cells = line.findall("tc")
@@ -239,7 +245,7 @@ def _shape(shape: Element) -> Iterator[Block]:
         return
     paragraphs = shape.findall("txBody/p")
     if kind in {"title", "ctrTitle"}:
-        yield Block(" ".join(map(_characters, paragraphs)), level=1)
+        yield TextBlock(" ".join(map(_characters, paragraphs)), level=1)
         return
     for each in paragraphs:
         settings = next(each.iter("pPr"), Element("pPr"))
@@ -248,7 +254,7 @@ def _shape(shape: Element) -> Iterator[Block]:
             kind == "body" and "buNone" not in marks and len(paragraphs) > 1
         )
         sizes = (float(run.get("sz", 1800)) for run in each.iter("rPr"))
-        yield Block(
+        yield TextBlock(
             _characters(each),
             depth=max(int(settings.get("lvl", 0)), 0) + 1 if is_item else 0,
             size=min(sizes, default=1800),

@@ -11,7 +11,13 @@ from itertools import groupby, pairwise
 from statistics import median
 from typing import Any
 
-from bot.documents.blocks import Block, as_text, refused, row, with_visual_headings
+from bot.documents.blocks import (
+    TextBlock,
+    as_text,
+    row,
+    unreadable_file,
+    with_visual_headings,
+)
 from bot.documents.grids import Grid, on_page
 
 _PASTE = "Please send the original document or paste the text."
@@ -52,10 +58,12 @@ def read(data: bytes) -> str:
     text = text.replace("\t", " ")
     letters = sum(map(str.isalpha, text))
     if letters < _LETTERS_PER_PAGE * max(1, sum(map(bool, pages))):
-        raise refused(f"This PDF is a scan or image with no text in it. {_PASTE}")
+        raise unreadable_file(
+            f"This PDF is a scan or image with no text in it. {_PASTE}"
+        )
     if letters < sum(not each.isprintable() or each == "\ufffd" for each in text) * 4:
-        raise refused(f"I can't extract the text from this PDF. {_PASTE}")
-    lines = [line for page in _without_furniture(pages) for line in page]
+        raise unreadable_file(f"I can't extract the text from this PDF. {_PASTE}")
+    lines = [line for page in _without_headers_and_footers(pages) for line in page]
     return as_text(with_visual_headings([*_blocks(lines)]))
 
 
@@ -70,8 +78,10 @@ def _pages(data: bytes) -> list[list[_Line]]:
     except MemoryError:
         raise
     except Exception:  # noqa: BLE001 - pypdf documents that broken files raise anything
-        raise refused(f"This PDF is damaged, so I can't open it. {_PASTE}") from None
-    raise refused(
+        raise unreadable_file(
+            f"This PDF is damaged, so I can't open it. {_PASTE}"
+        ) from None
+    raise unreadable_file(
         "This PDF is password-protected. Please send a copy without a password."
     )
 
@@ -151,7 +161,9 @@ def _with_tabs(pieces: Sequence[_Line]) -> str:
     return "\t".join(" ".join(cell.split()) for cell in cells)
 
 
-def _without_furniture(pages: Sequence[Sequence[_Line]]) -> Iterator[list[_Line]]:
+def _without_headers_and_footers(
+    pages: Sequence[Sequence[_Line]],
+) -> Iterator[list[_Line]]:
     """Drop page numbers, and lines that recur at the top or bottom of most pages."""
 
     def key(line: _Line) -> tuple[str, float]:
@@ -187,7 +199,7 @@ def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
     return False
 
 
-def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
+def _blocks(lines: Sequence[_Line]) -> Iterator[TextBlock]:
     # Measure the normal line spacing from lines that wrap mid-sentence.
     wrapped = [(a, b) for a, b in pairwise(lines) if a.size and b.text[0].islower()]
     steps = [(a.y - b.y) / a.size for a, b in wrapped if a.y > b.y]
@@ -204,13 +216,15 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
         first, text = group[0], _joined(group)
         if not first.is_row and (bullet := _BULLET.match(text)):
             indents = [*(x for x in indents if x < first.x - first.size / 2), first.x]
-            yield Block(text[bullet.end() :], depth=len(indents), size=first.size)
+            yield TextBlock(text[bullet.end() :], depth=len(indents), size=first.size)
         elif first.is_row or ("\t" in text and not _NUMBERED.match(text)):
             yield row(text.split("\t"))
         else:
             indents = []
             text = text.replace("\t", " ")
-            yield Block(text, size=first.size, is_bold=all(e.is_bold for e in group))
+            yield TextBlock(
+                text, size=first.size, is_bold=all(e.is_bold for e in group)
+            )
 
 
 def _continues(

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.domain.members import Proposal
+from bot.domain.group.members import ClusterProposal
 from bot.domain.practices import Practice
-from bot.domain.recommendations.rounds import Proposed
+from bot.domain.recommendations.rounds import RecommendationRecord
 
 # By then the author has been asked for permission to publish, or is about to be.
 STALLED_AFTER = timedelta(days=7)
@@ -25,8 +25,8 @@ class Inbox:
     edits: tuple[Practice, ...] = ()
     ideas: tuple[Practice, ...] = ()
     new_ideas: int = 0
-    recommendations: tuple[Proposed, ...] = ()
-    clusters: tuple[Proposal, ...] = ()
+    recommendations: tuple[RecommendationRecord, ...] = ()
+    clusters: tuple[ClusterProposal, ...] = ()
 
     @property
     def acceptable(self) -> tuple[Practice, ...]:

@@ -9,31 +9,31 @@ from typing import Any
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery import posting, refusals
-from bot.domain.jobs import JobRecord
+from bot.domain.common.jobs import JobRecord
 from bot.jobs.leases import JobLeases
-from bot.slack_files import Parcel, Place
-from templates.files import File, Upload
-from templates.messages import Post
+from bot.slack import errors, posting
+from bot.slack.files import FileUpload, MessageLocation
+from templates.common.files import OutgoingFile, UploadOutcome
+from templates.common.messages import Post
 
 logger = logging.getLogger(__name__)
 # Slack's clock decides what is found in a channel, and ours may be ahead.
 _CLOCK_SKEW = timedelta(minutes=10)
 
 
-def press(action_id: str, value: str = "") -> dict[str, Any]:
+def button_request(action_id: str, value: str = "") -> dict[str, Any]:
     """Return a button press, as the request that resumes a job."""
     return {"actions": [{"action_id": action_id, "value": value}]}
 
 
-def command(name: str, text: str = "") -> dict[str, Any]:
+def command_request(name: str, text: str = "") -> dict[str, Any]:
     """Return a slash command, as the request that resumes a job."""
     return {"command": name, "text": text}
 
 
 def is_temporary(error: Exception) -> bool:
     """Whether a failed call to Slack may succeed later."""
-    return not isinstance(error, SlackApiError) or refusals.read(error).passes
+    return not isinstance(error, SlackApiError) or errors.classify(error).passes
 
 
 @dataclass(slots=True)
@@ -43,7 +43,7 @@ class Job:
     record: JobRecord
     leases: JobLeases
     client: WebClient
-    progress: "JobParcel | None" = None
+    progress: "JobFileUpload | None" = None
     needs_retry: bool = False
 
     @property
@@ -56,23 +56,23 @@ class Job:
         """Whether an earlier attempt may have done part of the work."""
         return self.record.attempts > 1
 
-    def parcel(self, to: str) -> Parcel:
+    def file_upload(self, to: str) -> FileUpload:
         """Return the job's progress message for a person or channel."""
-        self.progress = JobParcel(self.client, to, job=self)
+        self.progress = JobFileUpload(self.client, to, job=self)
         return self.progress
 
     def report(self, post: Post) -> bool:
         """Replace the progress message; False if none was posted."""
-        parcel = self.progress or JobParcel(self.client, "", job=self)
+        parcel = self.progress or JobFileUpload(self.client, "", job=self)
         parcel.place = parcel.place or self.earlier_message
         parcel.show(post)
         return parcel.place is not None
 
     @property
-    def earlier_message(self) -> Place | None:
+    def earlier_message(self) -> MessageLocation | None:
         """The progress message that an earlier attempt recorded."""
         channel, ts = self.record.channel_id, self.record.ts
-        return Place(channel, ts) if channel and ts else None
+        return MessageLocation(channel, ts) if channel and ts else None
 
     def note(self, **progress: Any) -> bool:
         """Save progress; False if another process has taken the job over."""
@@ -80,7 +80,7 @@ class Job:
 
 
 @dataclass(slots=True)
-class JobParcel(Parcel):
+class JobFileUpload(FileUpload):
     """Posts and uploads once across attempts, and is silent after a takeover."""
 
     job: Job = field(kw_only=True)
@@ -98,7 +98,7 @@ class JobParcel(Parcel):
                 metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
                 **post.arguments(),
             )
-            self.place = Place(str(answer["channel"]), str(answer["ts"]))
+            self.place = MessageLocation(str(answer["channel"]), str(answer["ts"]))
             self._note()
 
     def show(self, post: Post) -> None:
@@ -108,21 +108,21 @@ class JobParcel(Parcel):
         channel, ts = self.place
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
-        except refusals.UNANSWERED as error:
+        except errors.CALL_ERRORS as error:
             logger.warning(
-                "The progress message was not updated: %s", refusals.word(error)
+                "The progress message was not updated: %s", errors.error_code(error)
             )
             self.job.needs_retry = is_temporary(error)
         else:
             self.job.needs_retry = False
 
-    def upload(self, files: Iterable[File], **options: Any) -> Upload:
+    def upload(self, files: Iterable[OutgoingFile], **options: Any) -> UploadOutcome:
         """Upload the files, unless an earlier attempt has."""
         arrived = self._arrived() if self.job.record.is_uploading else ()
         files = [each for each in files if each.title not in arrived]
         if not self._note(is_uploading=True):
-            return Upload.UNCERTAIN
-        return Parcel.upload(self, files, **options)
+            return UploadOutcome.UNCERTAIN
+        return FileUpload.upload(self, files, **options)
 
     def move_to(self, file_name: str) -> None:
         """Continue in the message with the files, unless an earlier attempt has."""
@@ -133,7 +133,7 @@ class JobParcel(Parcel):
             head = next(self._history(channel, "0", thread=ts), {})
             if head.get("files"):
                 return
-        Parcel.move_to(self, file_name)
+        FileUpload.move_to(self, file_name)
         self._note()
 
     def _note(self, **progress: Any) -> bool:
@@ -141,7 +141,7 @@ class JobParcel(Parcel):
         channel, ts = self.place or (None, None)
         return self.job.note(channel_id=channel, ts=ts, **progress)
 
-    def _find_message(self) -> Place | None:
+    def _find_message(self) -> MessageLocation | None:
         """Look for a message that was posted just before the process died."""
         if not self.job.is_resumed:
             return None
@@ -155,7 +155,7 @@ class JobParcel(Parcel):
         for message in self._history(channel, since):
             payload = (message.get("metadata") or {}).get("event_payload") or {}
             if payload.get("key") == self.job.record.key:
-                return Place(channel, str(message["ts"]))
+                return MessageLocation(channel, str(message["ts"]))
         return None
 
     def _arrived(self) -> Collection[str]:
@@ -178,4 +178,6 @@ class JobParcel(Parcel):
             yield from posting.history(self.client, channel, thread, since)
         except SlackApiError as error:
             # Without the permission to look, twice is better than never.
-            logger.info("A job cannot check what it posted: %s", refusals.word(error))
+            logger.info(
+                "A job cannot check what it posted: %s", errors.error_code(error)
+            )

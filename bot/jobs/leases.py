@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
-from bot.domain.clock import Clock
-from bot.domain.errors import NotSavedError
-from bot.domain.jobs import JobRecord
-from storage import jobs
-from storage.database import Database
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotSavedError
+from bot.domain.common.jobs import JobRecord
+from storage.common import jobs
+from storage.common.database import Database
 
 logger = logging.getLogger(__name__)
 

@@ -5,41 +5,41 @@ https://docs.slack.dev/reference/events
 
 from typing import Any
 
-from bot.playground.delivery.courier import Delivery
-from bot.playground.records import Channel, Json, User
-from bot.playground.site import Site
+from bot.playground.context import SimulatorContext
+from bot.playground.delivery.dispatcher import DeliveryAttempt
+from bot.playground.models import Channel, Json, User
 
 
-class Admin:
+class WorkspaceAdmin:
     """A simulated admin who changes channels, users and the installation."""
 
-    def __init__(self, site: Site) -> None:
+    def __init__(self, site: SimulatorContext) -> None:
         self._site = site
         self._space = site.workspace
 
-    def archive(self, channel: str) -> Delivery | None:
+    def archive(self, channel: str) -> DeliveryAttempt | None:
         return self._archive(channel, "archive", archived=True)
 
-    def unarchive(self, channel: str) -> Delivery | None:
+    def unarchive(self, channel: str) -> DeliveryAttempt | None:
         return self._archive(channel, "unarchive", archived=False)
 
-    def rename(self, channel: str, name: str) -> Delivery | None:
+    def rename(self, channel: str, name: str) -> DeliveryAttempt | None:
         conversation = self._space.channels[channel]
         with self._space.change():
             conversation.name = name
         about = {"id": channel, "name": name, "created": conversation.created}
         return self._site.emit(
-            {"type": f"{_word(conversation)}_rename", "channel": about}
+            {"type": f"{_event_prefix(conversation)}_rename", "channel": about}
         )
 
-    def delete(self, channel: str) -> Delivery | None:
+    def delete(self, channel: str) -> DeliveryAttempt | None:
         """Delete a channel and everything in it."""
         with self._space.change():
             conversation = self._space.channels.pop(channel)
-        event = {"type": f"{_word(conversation)}_deleted", "channel": channel}
+        event = {"type": f"{_event_prefix(conversation)}_deleted", "channel": channel}
         return self._site.emit(event)
 
-    def change_id(self, old: str, new: str) -> Delivery | None:
+    def change_id(self, old: str, new: str) -> DeliveryAttempt | None:
         """Change a channel's id, as Slack does when sharing starts or ends."""
         with self._space.change():
             conversation = self._space.channels.pop(old)
@@ -48,28 +48,28 @@ class Admin:
         event = {"type": "channel_id_changed", "old_channel_id": old}
         return self._site.emit(event | {"new_channel_id": new})
 
-    def share(self, channel: str, *, with_team: str) -> Delivery | None:
+    def share(self, channel: str, *, with_team: str) -> DeliveryAttempt | None:
         """Share a channel with another workspace."""
         event = {"type": "channel_shared", "connected_team_id": with_team}
         return self._share(channel, event, shared=True)
 
-    def unshare(self, channel: str, *, with_team: str) -> Delivery | None:
+    def unshare(self, channel: str, *, with_team: str) -> DeliveryAttempt | None:
         """Stop sharing a channel."""
         event = {"type": "channel_unshared", "previously_connected_team_id": with_team}
         return self._share(channel, {**event, "is_ext_shared": False}, shared=False)
 
-    def invite_bot(self, channel: str) -> Delivery | None:
+    def invite_bot(self, channel: str) -> DeliveryAttempt | None:
         """Add the bot to a channel."""
         conversation = self._space.channels[channel]
         return self._site.move(self._space.bot.id, conversation, is_joining=True)
 
-    def remove_bot(self, channel: str) -> Delivery | None:
+    def remove_bot(self, channel: str) -> DeliveryAttempt | None:
         """Remove the bot from a channel."""
         conversation = self._space.channels[channel]
         with self._space.change():
             conversation.members.remove(self._space.bot.id)
         return self._site.emit(
-            {"type": f"{_word(conversation)}_left", "channel": channel}
+            {"type": f"{_event_prefix(conversation)}_left", "channel": channel}
         )
 
     def add_user(self, **fields: Any) -> User:
@@ -78,7 +78,7 @@ class Admin:
         self._tell_about("team_join", user)
         return user
 
-    def change_user(self, user_id: str, **fields: Any) -> Delivery | None:
+    def change_user(self, user_id: str, **fields: Any) -> DeliveryAttempt | None:
         """Change a user's profile or rights; `deleted=True` deactivates them."""
         user = self._space.users[user_id]
         with self._space.change():
@@ -96,23 +96,27 @@ class Admin:
         self._site.emit({"type": "tokens_revoked", "tokens": tokens})
         self._site.emit({"type": "app_uninstalled"})
 
-    def _archive(self, channel: str, what: str, *, archived: bool) -> Delivery | None:
+    def _archive(
+        self, channel: str, what: str, *, archived: bool
+    ) -> DeliveryAttempt | None:
         conversation = self._space.channels[channel]
         with self._space.change():
             conversation.archived = archived
         return self._site.emit(
-            {"type": f"{_word(conversation)}_{what}", "channel": channel}
+            {"type": f"{_event_prefix(conversation)}_{what}", "channel": channel}
         )
 
-    def _share(self, channel: str, event: Json, *, shared: bool) -> Delivery | None:
+    def _share(
+        self, channel: str, event: Json, *, shared: bool
+    ) -> DeliveryAttempt | None:
         with self._space.change():
             self._space.channels[channel].is_ext_shared = shared
         return self._site.emit(event | {"channel": channel})
 
-    def _tell_about(self, kind: str, user: User) -> Delivery | None:
+    def _tell_about(self, kind: str, user: User) -> DeliveryAttempt | None:
         profile = user.to_json(home_team=self._space.team_id)
         return self._site.emit({"type": kind, "user": profile})
 
 
-def _word(channel: Channel) -> str:
+def _event_prefix(channel: Channel) -> str:
     return "group" if channel.private else "channel"

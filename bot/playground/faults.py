@@ -9,7 +9,7 @@ from typing import Any
 from bot.playground.methods import METHODS
 
 # Returns the error codes that a method can produce.
-Errors = Callable[[str], Sequence[str]]
+ErrorLookup = Callable[[str], Sequence[str]]
 
 
 @dataclass(slots=True)
@@ -26,9 +26,13 @@ def errors_of(method: str) -> Sequence[str]:
     return METHODS[method].errors if method in METHODS else ()
 
 
-_HALF_DONE = {"internal_error", "fatal_error"}
+_PARTIAL_FAILURES = {"internal_error", "fatal_error"}
 _HALF = 0.5
-_NONE: tuple[float, random.Random, Errors] = (0.0, random.Random(0), errors_of)  # noqa: S311
+_NO_REFUSALS: tuple[float, random.Random, ErrorLookup] = (
+    0.0,
+    random.Random(0),  # noqa: S311
+    errors_of,
+)
 
 
 class Faults:
@@ -44,7 +48,7 @@ class Faults:
         self._waiting: dict[str, list[_Fault]] = {}  # by kind
         self._latency: dict[str | None, float] = {}
         self._losses: dict[str | None, tuple[float, random.Random]] = {}
-        self._refusals = _NONE
+        self._refusals = _NO_REFUSALS
 
     def latency(self, seconds: float, *, method: str | None = None) -> None:
         """Delay each call before it is handled."""
@@ -86,7 +90,7 @@ class Faults:
         self._add("refuse", _Fault(times, error, method, channel, after))
 
     def refuse_some(
-        self, share: float, *, seed: int = 0, errors: Errors = errors_of
+        self, share: float, *, seed: int = 0, errors: ErrorLookup = errors_of
     ) -> None:
         """Reject a random share of calls with their methods' documented errors.
 
@@ -97,11 +101,13 @@ class Faults:
             # Seeded for reproducibility; not used for security.
             self._refusals = share, random.Random(seed), errors  # noqa: S311
 
-    def has_done_it(self, error: str) -> bool:
+    def takes_effect_anyway(self, error: str) -> bool:
         """Return whether a randomly rejected call should take effect anyway."""
         with self._lock:
             share, chance, _ = self._refusals
-            return bool(share) and error in _HALF_DONE and chance.random() < _HALF
+            return (
+                bool(share) and error in _PARTIAL_FAILURES and chance.random() < _HALF
+            )
 
     def refusal_of(self, method: str, *, channel: str | None = None) -> str | None:
         """Return the error to inject into this call, if any."""
@@ -141,7 +147,7 @@ class Faults:
             self._waiting.clear()
             self._latency.clear()
             self._losses.clear()
-            self._refusals = _NONE
+            self._refusals = _NO_REFUSALS
         self.mend()
 
     def latency_of(self, method: str) -> float:
@@ -170,7 +176,9 @@ class Faults:
         if self.take("lose_answer", method, channel=channel):
             return True
         with self._lock:
-            share, chance = self._losses.get(method, self._losses.get(None, _NONE[:2]))
+            share, chance = self._losses.get(
+                method, self._losses.get(None, _NO_REFUSALS[:2])
+            )
             return chance.random() < share
 
     def _add(self, kind: str, fault: _Fault) -> None:

@@ -7,14 +7,14 @@ import json
 from functools import cache
 from pathlib import Path
 
-from bot.playground.records import Json
+from bot.playground.models import Json
 
 _NAME = "manifest.json"
 _PACKAGE = Path(__file__).parents[1]
 
 
 @cache
-def own() -> Json:
+def load_manifest() -> Json:
     """Return the manifest from the installed package or the source checkout."""
     packed = _PACKAGE / _NAME
     path = packed if packed.exists() else _PACKAGE.parent / _NAME
@@ -24,4 +24,4 @@ def own() -> Json:
 
 def scopes() -> set[str]:
     """Return the bot scopes in the manifest; optional scopes are always granted."""
-    return set(own()["oauth_config"]["scopes"]["bot"])
+    return set(load_manifest()["oauth_config"]["scopes"]["bot"])

@@ -116,7 +116,7 @@ views.update: view
     duplicate_external_id hash_conflict not_found view_too_large
 """
 # Errors that any method can return.
-_EVERYWHERE = """
+_COMMON_ERRORS = """
     access_denied accesslimited account_inactive deprecated_endpoint
     ekm_access_denied enterprise_is_restricted fatal_error internal_error
     invalid_arg_name invalid_arguments invalid_array_arg invalid_charset
@@ -129,7 +129,7 @@ _EVERYWHERE = """
 _ENTRY = re.compile(r"^(\S+?)(?: \((.+)\))?(?:: (.+))?\n((?:    .+\n)+)", re.MULTILINE)
 
 
-class Method(NamedTuple):
+class MethodSpec(NamedTuple):
     """A method's documented contract; ``scope`` is empty if none is needed."""
 
     scope: str
@@ -137,11 +137,11 @@ class Method(NamedTuple):
     errors: tuple[str, ...]
 
 
-METHODS: Mapping[str, Method] = {
-    name: Method(
+METHODS: Mapping[str, MethodSpec] = {
+    name: MethodSpec(
         scope=scope or "",
         needs=tuple((needs or "").split()),
-        errors=tuple(sorted({*_EVERYWHERE.split(), *errors.split()})),
+        errors=tuple(sorted({*_COMMON_ERRORS.split(), *errors.split()})),
     )
     for name, scope, needs, errors in (
         entry.groups() for entry in _ENTRY.finditer(_TABLE)

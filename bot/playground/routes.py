@@ -13,18 +13,18 @@ from starlette.routing import BaseRoute, Route, WebSocketRoute
 
 from bot.playground import api
 from bot.playground.api.chat import use_response_url
+from bot.playground.context import SimulatorContext
 from bot.playground.faults import Faults
 from bot.playground.methods import METHODS, Args, SlackError, is_known
-from bot.playground.records import Json
-from bot.playground.site import Site
-from bot.playground.wire import Wire
+from bot.playground.models import Json
+from bot.playground.transport import LoopbackServer
 
 _FORM = "multipart/form-data"
 _SIGN_IN = "<!DOCTYPE html><html><title>Sign in</title><p>Sign in to see this file."
 
 
 @dataclass(frozen=True, slots=True)
-class Call:
+class ApiCall:
     """A recorded Web API call and its result."""
 
     method: str
@@ -42,10 +42,10 @@ class Call:
 class Endpoints:
     """The HTTP endpoints and their dependencies."""
 
-    site: Site
+    site: SimulatorContext
     faults: Faults
-    wire: Wire
-    calls: list[Call]
+    wire: LoopbackServer
+    calls: list[ApiCall]
 
     def routes(self) -> list[BaseRoute]:
         """Return all the routes that the bot can call."""
@@ -72,7 +72,7 @@ class Endpoints:
             self._note(name, args, f"http_{status}")
             return PlainTextResponse("upstream error", status)
         if refusal := self.faults.refusal_of(name, channel=channel):
-            if self.faults.has_done_it(refusal):
+            if self.faults.takes_effect_anyway(refusal):
                 self._run(name, token, args)
             return self._refuse(name, args, refusal)
         body = self._run(name, token, args)
@@ -109,7 +109,7 @@ class Endpoints:
         self, name: str, args: Args, error: str | None, *, answered: bool = True
     ) -> None:
         with self.site.workspace.change():
-            self.calls.append(Call(name, dict(args), error, answered))
+            self.calls.append(ApiCall(name, dict(args), error, answered))
 
     async def upload(self, request: Request) -> Response:
         """Receive a file's content and, like Slack, reply with its length."""

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 
 import fastjsonschema
 
-from bot.playground.records import Json
+from bot.playground.models import Json
 
 
-class Slot(NamedTuple):
+class ValueSlot(NamedTuple):
     """An element type's state key, initial-value key and empty value."""
 
     key: str
@@ -20,9 +20,9 @@ class Slot(NamedTuple):
     empty: Any
 
 
-_TEXT = Slot("value", "initial_value", None)
-_ONE = Slot("selected_option", "initial_option", None)
-_MANY = Slot("selected_options", "initial_options", [])
+_TEXT = ValueSlot("value", "initial_value", None)
+_ONE = ValueSlot("selected_option", "initial_option", None)
+_MANY = ValueSlot("selected_options", "initial_options", [])
 _THINGS = ("user", "channel", "conversation")
 TYPED = ("plain_text_input", "email_text_input", "url_text_input", "number_input")
 # The elements that hold a value; buttons and overflow menus do not.
@@ -30,17 +30,20 @@ SLOTS = {
     **dict.fromkeys(TYPED, _TEXT),
     **dict.fromkeys(("static_select", "external_select", "radio_buttons"), _ONE),
     **dict.fromkeys(("multi_static_select", "multi_external_select"), _MANY),
-    **{f"{t}s_select": Slot(f"selected_{t}", f"initial_{t}", None) for t in _THINGS},
     **{
-        f"multi_{t}s_select": Slot(f"selected_{t}s", f"initial_{t}s", [])
+        f"{t}s_select": ValueSlot(f"selected_{t}", f"initial_{t}", None)
+        for t in _THINGS
+    },
+    **{
+        f"multi_{t}s_select": ValueSlot(f"selected_{t}s", f"initial_{t}s", [])
         for t in _THINGS
     },
     "checkboxes": _MANY,
-    "rich_text_input": Slot("rich_text_value", "initial_value", None),
-    "datepicker": Slot("selected_date", "initial_date", None),
-    "timepicker": Slot("selected_time", "initial_time", None),
-    "datetimepicker": Slot("selected_date_time", "initial_date_time", None),
-    "file_input": Slot("files", "initial_files", []),
+    "rich_text_input": ValueSlot("rich_text_value", "initial_value", None),
+    "datepicker": ValueSlot("selected_date", "initial_date", None),
+    "timepicker": ValueSlot("selected_time", "initial_time", None),
+    "datetimepicker": ValueSlot("selected_date_time", "initial_date_time", None),
+    "file_input": ValueSlot("files", "initial_files", []),
 }
 _WITHOUT_VALUE = {
     "button",
@@ -70,7 +73,7 @@ def choices(element: Json) -> list[Json]:
     return list(element.get("options") or []) + grouped
 
 
-def completed(blocks: list[Json], new_id: Callable[[], str]) -> list[Json]:
+def with_ids_and_defaults(blocks: list[Json], new_id: Callable[[], str]) -> list[Json]:
     """Return blocks as Slack stores them, with ids and default flags.
 
     Slack gives every block and interactive element an id, and adds `emoji` to plain
@@ -154,7 +157,7 @@ _PHRASES = {
 _OTHERWISE = "failed to match all allowed schemas"
 
 
-def _halved(rule: Json) -> Json:
+def _bisected(rule: Json) -> Json:
     """Rewrite a rule with one case per `type` as a binary search.
 
     Otherwise the validator raises and catches an exception for every case that does not
@@ -167,8 +170,8 @@ def _halved(rule: Json) -> Json:
     types = [case["if"]["properties"]["type"]["const"] for case in cases[:half]]
     choice = {
         "if": {"properties": {"type": {"enum": types}}, "required": ["type"]},
-        "then": _halved({"allOf": cases[:half]}),
-        "else": _halved({"allOf": cases[half:]}),
+        "then": _bisected({"allOf": cases[:half]}),
+        "else": _bisected({"allOf": cases[half:]}),
     }
     return rule | {"allOf": [choice]}
 
@@ -177,7 +180,7 @@ def _halved(rule: Json) -> Json:
 def validator() -> Callable[[Any], Any]:
     """Compile the schema lazily and once per process, as it takes 0.3 s."""
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
-    schema = json.loads(text, object_hook=_halved)
+    schema = json.loads(text, object_hook=_bisected)
     named: dict[str, Any] = {
         key: {"$ref": f"#/definitions/{name}"} for key, name in _DOCUMENT.items()
     }
@@ -203,7 +206,7 @@ def problem(name: str, value: Any) -> str | None:
     try:
         validator()({name: value})
     except fastjsonschema.JsonSchemaValueException as error:
-        return _in_slacks_words(error)
+        return _slack_error_message(error)
     return None
 
 
@@ -212,7 +215,7 @@ def at(pointer: str, message: str) -> str:
     return f"{message} [json-pointer:/{pointer}]"
 
 
-def _in_slacks_words(error: fastjsonschema.JsonSchemaValueException) -> str:
+def _slack_error_message(error: fastjsonschema.JsonSchemaValueException) -> str:
     pointer = "/".join(str(step) for step in error.path[1:])
     limit = error.rule_definition
     if error.rule == "enum" and pointer.endswith("/type"):

@@ -11,18 +11,22 @@ from starlette.responses import Response
 from starlette.routing import BaseRoute
 
 from bot.playground import schema
-from bot.playground.admin import Admin
-from bot.playground.delivery.courier import Carrier, Courier, Delivery
-from bot.playground.delivery.sockets import Sockets
-from bot.playground.delivery.webhooks import Webhooks
+from bot.playground.admin import WorkspaceAdmin
+from bot.playground.context import AppInstallation, SimulatorContext
+from bot.playground.delivery.dispatcher import (
+    DeliveryAttempt,
+    PayloadDispatcher,
+    PayloadTransport,
+)
+from bot.playground.delivery.sockets import SocketModeTransport
+from bot.playground.delivery.webhooks import HttpTransport
 from bot.playground.faults import Faults
-from bot.playground.people import Person
-from bot.playground.records import Json, User
-from bot.playground.routes import Call, Endpoints
+from bot.playground.models import Json, User
+from bot.playground.people import SimulatedUser
+from bot.playground.routes import ApiCall, Endpoints
 from bot.playground.schema import texts
-from bot.playground.site import Installation, Site
-from bot.playground.wire import Wire
-from bot.playground.workspace import Clock, Workspace
+from bot.playground.transport import LoopbackServer
+from bot.playground.workspace import Clock, SimulatedWorkspace
 
 
 def _now() -> datetime:
@@ -59,7 +63,7 @@ class Playground:
         clock: Clock = _now,
         extra_routes: Iterable[BaseRoute] = (),
     ) -> None:
-        app = Installation()
+        app = AppInstallation()
         if scopes is not None:
             app.scopes = set(scopes)
         app.commands = None if commands is None else set(commands)
@@ -69,34 +73,36 @@ class Playground:
         self.installation = app
         self.bot_token, self.app_token = app.bot_token, app.app_token
         self.signing_secret = app.signing_secret
-        self.calls: list[Call] = []
+        self.calls: list[ApiCall] = []
         self.extra_routes = list(extra_routes)
-        self._wire = Wire(host=host, port=port)
+        self._wire = LoopbackServer(host=host, port=port)
         bot = User(id=bot_user_id, name="convenor", team_id=team_id, is_bot=True)
         bot.real_name = "Convenor"
-        self.workspace = space = Workspace(
+        self.workspace = space = SimulatedWorkspace(
             clock=clock, team_id=team_id, bot=bot, app_id=app.app_id
         )
         self.faults = Faults()
-        self.sockets = Sockets(self._wire, space, self.faults)
+        self.sockets = SocketModeTransport(self._wire, space, self.faults)
         self.faults.mend = self.sockets.mend
-        self._webhooks = events_url and Webhooks(events_url, self._wire, app, space.now)
-        carrier: Carrier = self._webhooks or self.sockets
-        self.courier = Courier(carrier, self._wire, self.faults, space.touch)
+        self._webhooks = events_url and HttpTransport(
+            events_url, self._wire, app, space.now
+        )
+        carrier: PayloadTransport = self._webhooks or self.sockets
+        self.courier = PayloadDispatcher(carrier, self._wire, self.faults, space.touch)
         if deliver_timeout is not None:
             self.courier.timeout = deliver_timeout
-        self.site = Site(
+        self.site = SimulatorContext(
             workspace=space,
             installation=app,
             courier=self.courier,
             sockets=self.sockets,
         )
-        self.admin = Admin(self.site)
+        self.admin = WorkspaceAdmin(self.site)
         # Every delivery attempt, in order.
         self.deliveries = self.courier.deliveries
         # Errors in the bot's responses that Slack would ignore silently.
         self.complaints = self.site.complaints
-        self._people: dict[str, Person] = {}
+        self._people: dict[str, SimulatedUser] = {}
 
     # Lifecycle
 
@@ -150,27 +156,27 @@ class Playground:
 
     # Users and events
 
-    def person(self, user_id: str) -> Person:
+    def person(self, user_id: str) -> SimulatedUser:
         """Return the simulated user for an id; always the same object."""
         with self.workspace.look():
             if user_id not in self.workspace.users:
                 raise LookupError(f"no user has the id {user_id}")
             if user_id not in self._people:
-                self._people[user_id] = Person(user_id, self.site)
+                self._people[user_id] = SimulatedUser(user_id, self.site)
             return self._people[user_id]
 
-    def event(self, type: str, **fields: Any) -> Delivery:  # noqa: A002 - Slack's field name
+    def event(self, type: str, **fields: Any) -> DeliveryAttempt:  # noqa: A002 - Slack's field name
         """Deliver an event in the background, whether or not it is subscribed to."""
         return self.site.notify({"type": type, **fields})
 
-    def redeliver_last(self) -> Delivery:
+    def redeliver_last(self) -> DeliveryAttempt:
         """Redeliver the last payload with the same ids."""
         return self.courier.redeliver(self.courier.deliveries[-1])
 
     # Inspection
 
     @property
-    def late_acks(self) -> list[Delivery]:
+    def late_acks(self) -> list[DeliveryAttempt]:
         """The deliveries that were acknowledged after the timeout."""
         return [each for each in self.deliveries if each.late]
 

@@ -8,19 +8,19 @@ from contextlib import AbstractContextManager, contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.playground.records import (
+from bot.playground.models import (
     ENTERPRISE,
     Channel,
-    File,
+    DisplayedItem,
     Json,
-    Message,
-    Publication,
+    SlackFile,
+    SlackMessage,
+    SlackView,
     User,
-    View,
 )
-from bot.playground.schema import completed, state_of
+from bot.playground.schema import state_of, with_ids_and_defaults
 
-_LOOK_AGAIN = 0.02  # seconds
+_POLL_INTERVAL = 0.02  # seconds
 _TEXTS_OF_VIEWS = ("private_metadata", "callback_id", "external_id")
 Clock = Callable[[], datetime]
 
@@ -30,7 +30,7 @@ def direct_id(user: str) -> str:
     return f"D{user[1:]}"
 
 
-class Workspace:
+class SimulatedWorkspace:
     """The users, channels, messages, views and files of one workspace.
 
     All public methods are thread-safe. Every change wakes callers of `wait_until` and
@@ -46,14 +46,14 @@ class Workspace:
         self.base_url = ""
         self.users: dict[str, User] = {bot.id: bot}
         self.channels: dict[str, Channel] = {}
-        self.files: dict[str, File] = {}
+        self.files: dict[str, SlackFile] = {}
         self.canvases: dict[str, Json] = {}
         self.is_free = False  # the free plan allows one canvas per channel
         self.enterprise_id: str | None = None  # the organisation on Enterprise Grid
-        self.modals: dict[str, list[View]] = {}  # the modal stack of each user
-        self.homes: dict[str, View] = {}
-        self.ephemerals: dict[str, list[Message]] = {}
-        self.published: list[Publication] = []
+        self.modals: dict[str, list[SlackView]] = {}  # the modal stack of each user
+        self.homes: dict[str, SlackView] = {}
+        self.ephemerals: dict[str, list[SlackMessage]] = {}
+        self.published: list[DisplayedItem] = []
         self.version = 0
         self._clock = clock
         self._changed = threading.Condition(threading.RLock())
@@ -100,7 +100,7 @@ class Workspace:
                 return value
             # Poll as well: the predicate may depend on outside state, such as the bot's
             # database.
-            self.wait_for_change(before, min(remaining, _LOOK_AGAIN))
+            self.wait_for_change(before, min(remaining, _POLL_INTERVAL))
 
     # Time and ids
 
@@ -180,16 +180,18 @@ class Workspace:
 
     # Messages
 
-    def post(self, channel: Channel, **fields: Any) -> Message:
+    def post(self, channel: Channel, **fields: Any) -> SlackMessage:
         """Store a message, from the bot unless `user` is given.
 
         With `ephemeral_to`, only that user sees it.
         """
         if "user" not in fields:
             fields |= {"user": self.bot.id, "bot_id": self.bot_id}
-        fields["blocks"] = completed(fields.get("blocks") or [], self.new_block_id)
+        fields["blocks"] = with_ids_and_defaults(
+            fields.get("blocks") or [], self.new_block_id
+        )
         with self.change():
-            message = Message(ts=self.new_ts(), channel=channel.id, **fields)
+            message = SlackMessage(ts=self.new_ts(), channel=channel.id, **fields)
             if message.ephemeral_to is None:
                 channel.messages[message.ts] = message
             else:
@@ -197,17 +199,19 @@ class Workspace:
             self._publish(message, "ephemeral" if message.ephemeral else "message")
         return message
 
-    def edit(self, message: Message, **fields: Any) -> None:
+    def edit(self, message: SlackMessage, **fields: Any) -> None:
         """Change a message in place."""
         if "blocks" in fields:
-            fields["blocks"] = completed(fields["blocks"], self.new_block_id)
+            fields["blocks"] = with_ids_and_defaults(
+                fields["blocks"], self.new_block_id
+            )
         with self.change():
             for name, value in fields.items():
                 setattr(message, name, value)
             message.edited = self.new_ts()
             self._publish(message, "update")
 
-    def remove(self, message: Message) -> None:
+    def remove(self, message: SlackMessage) -> None:
         """Delete a channel message or an ephemeral message."""
         with self.change():
             if message.ephemeral_to is not None:
@@ -217,7 +221,7 @@ class Workspace:
 
     def find_message(
         self, channel: str, ts: str, *, reader: str = ""
-    ) -> Message | None:
+    ) -> SlackMessage | None:
         """Return a message of a channel, or an ephemeral one of `reader`."""
         with self._changed:
             conversation = self.channels.get(channel)
@@ -226,7 +230,7 @@ class Workspace:
             ephemerals = self.ephemerals.get(reader, [])
             return next((m for m in ephemerals if m.ts == ts), None)
 
-    def visible_to(self, user: str, channel: str) -> list[Message]:
+    def visible_to(self, user: str, channel: str) -> list[SlackMessage]:
         """Return the messages that a user sees in a channel, oldest first."""
         with self._changed:
             conversation = self.channels.get(channel)
@@ -240,25 +244,29 @@ class Workspace:
             )
             return [message.snapshot() for message in seen]
 
-    def new_file(self, name: str, user: str) -> File:
+    def new_file(self, name: str, user: str) -> SlackFile:
         """Return a new empty file that is not yet stored in the workspace."""
-        return File(id=self.new_id("F"), name=name, user=user, base_url=self.base_url)
+        return SlackFile(
+            id=self.new_id("F"), name=name, user=user, base_url=self.base_url
+        )
 
     # Views
 
-    def new_view(self, user: str, body: Json, *, under: View | None = None) -> View:
+    def new_view(
+        self, user: str, body: Json, *, under: SlackView | None = None
+    ) -> SlackView:
         """Create a view from a validated body, optionally on top of another."""
         view_id = self.new_id("V")
         root = under.root_view_id if under else view_id
-        view = View(id=view_id, user=user, body={}, root_view_id=root)
+        view = SlackView(id=view_id, user=user, body={}, root_view_id=root)
         view.previous_view_id = under.id if under else None
         self.show(view, body)
         return view
 
-    def show(self, view: View, body: Json) -> None:
+    def show(self, view: SlackView, body: Json) -> None:
         """Replace a view's body; inputs keep their values if both ids are unchanged."""
         with self.change():
-            blocks = completed(body["blocks"], self.new_block_id)
+            blocks = with_ids_and_defaults(body["blocks"], self.new_block_id)
             modal = body["type"] == "modal"
             defaults: Json = dict.fromkeys(_TEXTS_OF_VIEWS, "")
             if modal:
@@ -269,20 +277,24 @@ class Workspace:
             view.errors = {}
             view.version += 1
             kind = "modal" if modal else "home"
-            self.published.append(Publication(kind=kind, to=view.user, body=view.body))
+            self.published.append(
+                DisplayedItem(kind=kind, to=view.user, body=view.body)
+            )
 
-    def stack(self, user: str) -> list[View]:
+    def stack(self, user: str) -> list[SlackView]:
         """Return a user's modal stack, with the visible modal last."""
         with self._changed:
             return self.modals.setdefault(user, [])
 
-    def close(self, view: View) -> None:
+    def close(self, view: SlackView) -> None:
         """Remove a modal from its stack."""
         with self.change():
             if view in (stack := self.stack(view.user)):
                 stack.remove(view)
 
-    def find_view(self, *, view_id: str = "", external_id: str = "") -> View | None:
+    def find_view(
+        self, *, view_id: str = "", external_id: str = ""
+    ) -> SlackView | None:
         """Return an open modal or a Home tab by either of its ids."""
         with self._changed:
             for view in itertools.chain(*self.modals.values(), self.homes.values()):
@@ -292,7 +304,7 @@ class Workspace:
                     return view
             return None
 
-    def view_json(self, view: View) -> Json:
+    def view_json(self, view: SlackView) -> Json:
         """Serialise a view for API responses and interaction payloads."""
         with self._changed:
             return view.to_json(team=self.team_id, app=self.app_id, bot=self.bot_id)
@@ -303,8 +315,8 @@ class Workspace:
         """Generate an id for a block or element that has none."""
         return f"x{next(self._numbers):04x}"
 
-    def _publish(self, message: Message, kind: str) -> None:
+    def _publish(self, message: SlackMessage, kind: str) -> None:
         if message.user == self.bot.id:
             to = message.ephemeral_to or message.channel
             body = message.to_json(full_metadata=True)
-            self.published.append(Publication(kind=kind, to=to, body=body))
+            self.published.append(DisplayedItem(kind=kind, to=to, body=body))

@@ -3,62 +3,78 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from bot.domain import decisions as rules
-from bot.domain.clusters import Cluster
-from bot.domain.decisions import (
-    BALLOTED,
-    Choice,
-    Choices,
-    DecisionKind,
-    Proposal,
-    Recorded,
-    Standing,
-    Voted,
-)
-from bot.domain.errors import (
+from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
 )
-from bot.domain.meetings import Decision, DecisionStatus, Meeting, MinutesStatus
-from bot.domain.minutes import require_point
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission
-from bot.domain.references import Kind, parse
-from bot.domain.registers import Edited
-from bot.domain.registers.typed import Values
-from bot.services import holding
-from bot.services.meetings import count_of, seats_of, voting_cluster_of
-from bot.services.work import Asked, Work, earlier, reads, saves, settles, tells
-from storage import decisions as rows
+from bot.domain.common.form_input import FormValues
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import (
+    Decision,
+    DecisionStatus,
+    Meeting,
+    MinutesStatus,
+    require_agenda_item,
+)
+from bot.domain.meetings import decisions as rules
+from bot.domain.meetings.decisions import (
+    BALLOTED,
+    DecisionKind,
+    DecisionOptions,
+    DecisionProposal,
+    DecisionView,
+    RecordedDecision,
+    VoteChoice,
+    VoteResult,
+)
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+    query,
+    writing_message_loader,
+)
+from bot.services.meetings import quorum_count, seats_of, threads, voting_cluster_of
 from storage import meetings as meeting_rows
-from storage import outbox
-from storage.successions.loading import lineage
+from storage.common import outbox
+from storage.group.successions import lineage
+from storage.meetings import decisions as decision_rows
 
 
-@reads(Permission.READ_DECISIONS)
-def listed(work: Asked) -> tuple[Recorded, ...]:
+@query(Permission.READ_DECISIONS)
+def listed(work: UserUnitOfWork) -> tuple[RecordedDecision, ...]:
     """Return the decisions of the group, the newest first."""
-    return rows.all_decisions(work.session, work.sig.id)[::-1]
+    return decision_rows.all_decisions(work.session, work.sig.id)[::-1]
 
 
-@reads(Permission.READ_DECISIONS)
-def shown(work: Asked, *, number: int) -> Standing:
+@query(Permission.READ_DECISIONS)
+def get_decision(work: UserUnitOfWork, *, number: int) -> DecisionView:
     """Return one decision with its tally."""
-    return standing(work, rows.find(work.session, work.sig.id, number))
+    return decision_view(work, decision_rows.find(work.session, work.sig.id, number))
 
 
-@tells
-def for_message(work: Work, message: Message) -> Standing:
+@message_loader
+def for_message(work: UnitOfWork, message: OutboxMessage) -> DecisionView:
     """Return the decision that a message shows."""
-    return standing(work, rows.by_id(work.session, work.sig.id, message.object_id))
+    return decision_view(
+        work, decision_rows.by_id(work.session, work.sig.id, message.object_id)
+    )
 
 
 # Finds the channel post that a refresh message updates.
-recorded_message = earlier(lambda message: key_of(message.object_id, "recorded"))
+recorded_message = earlier_message_loader(
+    lambda message: key_of(message.object_id, "recorded")
+)
 
 
-def standing(work: Work, recorded: Recorded) -> Standing:
+def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
     """Return a decision with its tally and quorum count.
 
     The quorum counts the clusters that voted, plus those present if it is in a meeting.
@@ -66,15 +82,15 @@ def standing(work: Work, recorded: Recorded) -> Standing:
     line, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
     counted = rules.tally(recorded.ballots, line.voice)
     present = meeting.attendance.present if meeting else ()
-    return Standing(
+    return DecisionView(
         recorded=recorded,
         counted=counted,
         names={key: line.name(key) for key in counted.voices},
-        count=count_of(work, (*present, *counted.voices)),
+        count=quorum_count(work, (*present, *counted.voices)),
     )
 
 
-def meeting_of(work: Work, recorded: Recorded) -> Meeting | None:
+def meeting_of(work: UnitOfWork, recorded: RecordedDecision) -> Meeting | None:
     """Return the meeting in which a decision was taken, if any."""
     number = recorded.meeting
     return meeting_rows.find(work.session, work.sig.id, number) if number else None
@@ -85,24 +101,28 @@ def key_of(decision_id: int, what: str) -> str:
     return f"decision:{decision_id}:{what}"
 
 
-def tell(work: Work, found: Recorded, kind: MessageKind, what: str) -> None:
+def post(
+    work: UnitOfWork, found: RecordedDecision, kind: MessageKind, what: str
+) -> None:
     """Post about a decision in its meeting's thread, or else in the channel."""
     about = found.decision.id
-    thread = holding.thread_of(work, found.meeting_id) if found.meeting_id else None
-    work.say(kind, about, key=key_of(about, what), thread_key=thread)
+    thread = threads.thread_of(work, found.meeting_id) if found.meeting_id else None
+    work.post_news(kind, about, key=key_of(about, what), thread_key=thread)
 
 
-def refresh(work: Work, found: Recorded, verb: str = "") -> Recorded:
+def refresh(
+    work: UnitOfWork, found: RecordedDecision, verb: str = ""
+) -> RecordedDecision:
     """Refresh a decision's channel post, and log ``verb`` if given."""
-    tell(work, found, MessageKind.DECISION_REFRESH, f"v{found.decision.version}")
+    post(work, found, MessageKind.DECISION_REFRESH, f"v{found.decision.version}")
     if verb:
-        work.log(verb, "decision", found.decision.id)
+        work.audit(verb, "decision", found.decision.id)
     return found
 
 
-def store(work: Work, changed: Decision, verb: str = "") -> Recorded:
+def store(work: UnitOfWork, changed: Decision, verb: str = "") -> RecordedDecision:
     """Save a changed decision and refresh its channel post."""
-    return refresh(work, rows.save(work.session, work.sig.id, changed), verb)
+    return refresh(work, decision_rows.save(work.session, work.sig.id, changed), verb)
 
 
 _NO_MEETING = (
@@ -115,22 +135,26 @@ _NO_QUORUM = (
 )
 
 
-@reads(Permission.RECORD_DECISION)
-def form(work: Asked, *, supersedes: str = "") -> Choices:
+@query(Permission.RECORD_DECISION)
+def form(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptions:
     """Return the options for the new decision modal."""
-    meeting, old = holding.open_meeting(work), None
+    meeting, old = threads.open_meeting(work), None
     if supersedes.strip():
-        old = rows.find(work.session, work.sig.id, parse(supersedes, Kind.DECISION))
+        old = decision_rows.find(
+            work.session, work.sig.id, parse(supersedes, RecordKind.DECISION)
+        )
         rules.require_in_force(old.decision)
     left_out = set() if work.may(Permission.RULE) else {DecisionKind.RULING}
     if meeting is None:
         left_out |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
     kinds = tuple(each for each in DecisionKind if each not in left_out)
-    return Choices(kinds=kinds, meeting=meeting, old=old)
+    return DecisionOptions(kinds=kinds, meeting=meeting, old=old)
 
 
-@saves(Permission.RECORD_DECISION)
-def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
+@command(Permission.RECORD_DECISION)
+def record(
+    work: UserUnitOfWork, *, nonce: str, proposal: DecisionProposal
+) -> RecordedDecision:
     """Record a decision. Idempotent on ``nonce``.
 
     A consensus or a chair's decision takes effect immediately. A vote or written
@@ -139,7 +163,7 @@ def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
     if proposal.kind is DecisionKind.RULING:
         work.require(Permission.RULE)
     session, sig = work.session, work.sig
-    existing = rows.first(session, sig.id, source=nonce)
+    existing = decision_rows.first(session, sig.id, source=nonce)
     if existing is not None:
         if existing.decision.author_id != work.caller.person.id:
             raise NotAllowedError("This form belongs to someone else.")
@@ -147,52 +171,57 @@ def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
     proposal = rules.checked(proposal, now=work.now, zone=sig.zone)
     meeting, old = _meeting_for(work, proposal), None
     if proposal.supersedes is not None:
-        old = rows.lock(session, sig.id, proposal.supersedes)
+        old = decision_rows.lock(session, sig.id, proposal.supersedes)
         rules.require_in_force(old.decision)
-    decision = _decided(work, proposal, meeting)
+    decision = _new_decision(work, proposal, meeting)
     meeting_id = meeting.id if meeting else None
-    stored = rows.add(session, sig.id, decision, meeting_id=meeting_id, source=nonce)
+    stored = decision_rows.add(
+        session, sig.id, decision, meeting_id=meeting_id, source=nonce
+    )
     if old is not None and stored.decision.status is DecisionStatus.ADOPTED:
         store(work, rules.supersede(old.decision), "superseded")
-    tell(work, stored, MessageKind.DECISION_RECORDED, "recorded")
+    post(work, stored, MessageKind.DECISION_RECORDED, "recorded")
     about, due = stored.decision.id, stored.decision.due_at
     if due is not None:  # this message closes the procedure, so it never expires
         key = key_of(about, "due")
-        work.announce(MessageKind.DECISION_DECIDED, about, key=key, due=due)
-    work.log("recorded", "decision", about)
+        work.notify_channel(MessageKind.DECISION_DECIDED, about, key=key, due=due)
+    work.audit("recorded", "decision", about)
     return stored
 
 
-@reads(Permission.RECORD_DECISION)
-def to_reword(work: Asked, *, number: int) -> Recorded:
+@query(Permission.RECORD_DECISION)
+def to_reword(work: UserUnitOfWork, *, number: int) -> RecordedDecision:
     """Return a decision whose wording can still be corrected."""
-    return _rewordable(work, rows.find(work.session, work.sig.id, number))
+    return _rewordable(work, decision_rows.find(work.session, work.sig.id, number))
 
 
-@saves(Permission.RECORD_DECISION)
+@command(Permission.RECORD_DECISION)
 def reword(
-    work: Asked, *, number: int, version: int, typed: Values
-) -> Edited[Recorded]:
+    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+) -> EditResult[RecordedDecision]:
     """Save corrected wording, unless someone else has edited it meanwhile."""
-    recorded = _rewordable(work, rows.lock(work.session, work.sig.id, number))
+    recorded = _rewordable(work, decision_rows.lock(work.session, work.sig.id, number))
     after = rules.reword(recorded.decision, typed)
     if after == recorded.decision:
-        return Edited(stored=recorded)
+        return EditResult(stored=recorded)
     if recorded.decision.version != version:
-        return Edited(stored=recorded, typed=replace(recorded, decision=after))
-    return Edited(stored=store(work, after, "reworded"))
+        return EditResult(stored=recorded, typed=replace(recorded, decision=after))
+    return EditResult(stored=store(work, after, "reworded"))
 
 
-@saves(Permission.RULE)
-def supersede(work: Asked, *, old: int, new: int) -> Recorded:
+@command(Permission.RULE)
+def supersede(work: UserUnitOfWork, *, old: int, new: int) -> RecordedDecision:
     """Make one adopted decision supersede another. Idempotent."""
     session, sig_id = work.session, work.sig.id
-    before, after = rows.lock(session, sig_id, old), rows.lock(session, sig_id, new)
+    before, after = (
+        decision_rows.lock(session, sig_id, old),
+        decision_rows.lock(session, sig_id, new),
+    )
     if after.decision.supersedes == old and before.superseded_by == new:
         return after
-    decisions = [each.decision for each in rows.all_decisions(session, sig_id)]
+    decisions = [each.decision for each in decision_rows.all_decisions(session, sig_id)]
     replaced = {each.number: each.supersedes for each in decisions if each.supersedes}
-    rules.require_no_circle(old, new, replaced)
+    rules.require_no_cycle(old, new, replaced)
     rules.require_in_force(before.decision)
     rules.require_in_force(after.decision)
     if other := after.decision.supersedes:
@@ -201,18 +230,20 @@ def supersede(work: Asked, *, old: int, new: int) -> Recorded:
     return store(work, replace(after.decision, supersedes=old))
 
 
-def _meeting_for(work: Asked, proposal: Proposal) -> Meeting | None:
+def _meeting_for(work: UserUnitOfWork, proposal: DecisionProposal) -> Meeting | None:
     """Return the meeting a decision belongs to; a written procedure has none."""
     if proposal.kind is DecisionKind.WRITTEN:
         return None
-    meeting = holding.open_meeting(work)
+    meeting = threads.open_meeting(work)
     if meeting is None and proposal.kind is not DecisionKind.RULING:
         raise InvalidInputError({"kind": _NO_MEETING})
-    require_point(meeting, proposal.agenda_item_id)
+    require_agenda_item(meeting, proposal.agenda_item_id)
     return meeting
 
 
-def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decision:
+def _new_decision(
+    work: UserUnitOfWork, proposal: DecisionProposal, meeting: Meeting | None
+) -> Decision:
     new = Decision(
         number=0,
         text=proposal.text,
@@ -230,13 +261,13 @@ def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decisi
     if proposal.kind is DecisionKind.RULING or not present:
         # The quorum is not checked if attendance has not been recorded.
         return rules.adopt(new, on=work.today, quorum=None)
-    count = count_of(work, present)
+    count = quorum_count(work, present)
     if not count.is_met:
         raise InvalidInputError({"kind": _NO_QUORUM.format(rules.quorum_words(count))})
     return rules.adopt(new, on=work.today, quorum=True)
 
 
-def _rewordable(work: Asked, found: Recorded) -> Recorded:
+def _rewordable(work: UserUnitOfWork, found: RecordedDecision) -> RecordedDecision:
     if found.is_open and found.ballots:
         raise InvalidTransitionError(
             f"Clusters have already voted on the current wording of {found.ref}. "
@@ -253,10 +284,12 @@ def _rewordable(work: Asked, found: Recorded) -> Recorded:
     return found
 
 
-@saves(Permission.VOTE)
-def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
+@command(Permission.VOTE)
+def vote(work: UserUnitOfWork, *, number: int, choice: VoteChoice) -> VoteResult:
     """Cast the vote of the caller's cluster, replacing any earlier vote by it."""
-    recorded = _open(work, rows.lock(work.session, work.sig.id, number))
+    recorded = _require_open(
+        work, decision_rows.lock(work.session, work.sig.id, number)
+    )
     cluster = voting_cluster_of(work)
     line = lineage(work.session, work.sig.id)
     mine = [
@@ -264,49 +297,55 @@ def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
     ]
     before = max(mine, key=lambda each: each.cast_at).choice if mine else None
     if _cast(work, recorded, cluster.id, choice):
-        rows.touch(work.session, recorded.decision.id)
-        recorded = refresh(work, rows.find(work.session, work.sig.id, number), "voted")
-    return Voted(recorded=recorded, choice=choice, cluster=cluster.name, before=before)
+        decision_rows.touch(work.session, recorded.decision.id)
+        recorded = refresh(
+            work, decision_rows.find(work.session, work.sig.id, number), "voted"
+        )
+    return VoteResult(
+        recorded=recorded, choice=choice, cluster=cluster.name, before=before
+    )
 
 
-@reads(Permission.RECORD_DECISION)
-def to_enter(work: Asked, *, number: int) -> tuple[Recorded, tuple[Cluster, ...]]:
+@query(Permission.RECORD_DECISION)
+def votes_form(
+    work: UserUnitOfWork, *, number: int
+) -> tuple[RecordedDecision, tuple[Cluster, ...]]:
     """Return a decision whose votes the caller may enter, and the voting clusters."""
-    recorded = _enterable(work, rows.find(work.session, work.sig.id, number))
+    recorded = _enterable(work, decision_rows.find(work.session, work.sig.id, number))
     voting = seats_of(work).voting
     return recorded, tuple(e for e in work.active_clusters() if e.key in voting)
 
 
-@saves(Permission.RECORD_DECISION)
-def enter(
-    work: Asked, *, number: int, typed: Mapping[Choice, Collection[str]]
-) -> Standing:
+@command(Permission.RECORD_DECISION)
+def enter_votes(
+    work: UserUnitOfWork, *, number: int, typed: Mapping[VoteChoice, Collection[str]]
+) -> DecisionView:
     """Save the votes of the clusters, given by key, and close the vote.
 
     Votes cast earlier are kept for clusters that the form leaves out.
     """
-    recorded = _enterable(work, rows.lock(work.session, work.sig.id, number))
+    recorded = _enterable(work, decision_rows.lock(work.session, work.sig.id, number))
     votes = rules.read_choices(typed)
     cluster_ids = {e.key: e.id for e in work.active_clusters()}
     if not votes.keys() <= cluster_ids.keys():
         unknown = (
             "One of these clusters is no longer in the group. Please select them again."
         )
-        raise InvalidInputError({Choice.FOR.value: unknown})
+        raise InvalidInputError({VoteChoice.FOR.value: unknown})
     for key, choice in votes.items():
         _cast(work, recorded, cluster_ids[key], choice)
-    now = standing(work, rows.find(work.session, work.sig.id, number))
+    now = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
     if not now.count.is_met:
         message = f"There's no quorum: {rules.quorum_words(now.count)}"
-        raise InvalidInputError({Choice.FOR.value: message})
-    return _settled(work, now)
+        raise InvalidInputError({VoteChoice.FOR.value: message})
+    return _close_vote(work, now)
 
 
-@saves(Permission.RULE)
-def close(work: Asked, *, number: int) -> Standing:
+@command(Permission.RULE)
+def close(work: UserUnitOfWork, *, number: int) -> DecisionView:
     """Close a vote, or a written procedure before its deadline. Idempotent."""
-    recorded = rows.lock(work.session, work.sig.id, number)
-    now = standing(work, recorded)
+    recorded = decision_rows.lock(work.session, work.sig.id, number)
+    now = decision_view(work, recorded)
     if not recorded.is_open:
         return now
     if not now.count.is_met and not recorded.is_over(work.now):
@@ -314,49 +353,57 @@ def close(work: Asked, *, number: int) -> Standing:
             f"There's no quorum on {recorded.ref}: {rules.quorum_words(now.count)} "
             "Leave the vote open until more have voted, or withdraw the proposal."
         )
-    closed = _settled(work, now)
+    closed = _close_vote(work, now)
     if recorded.decision.kind == DecisionKind.WRITTEN:
         key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was closed")
-        tell(work, recorded, MessageKind.DECISION_DECIDED, "decided")
+        post(work, recorded, MessageKind.DECISION_DECIDED, "decided")
     return closed
 
 
-@saves(Permission.RULE)
-def withdraw(work: Asked, *, number: int) -> Standing:
+@command(Permission.RULE)
+def withdraw(work: UserUnitOfWork, *, number: int) -> DecisionView:
     """Withdraw an open proposal, which keeps its number. Idempotent."""
-    recorded = rows.lock(work.session, work.sig.id, number)
+    recorded = decision_rows.lock(work.session, work.sig.id, number)
     if recorded.decision.status is not DecisionStatus.REJECTED:
         recorded = store(
             work, rules.withdraw(recorded.decision, on=work.today), "withdrew"
         )
         key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was withdrawn")
-    return standing(work, recorded)
+    return decision_view(work, recorded)
 
 
-@settles
-def decided_for_message(work: Work, message: Message) -> Standing | None:
+@writing_message_loader
+def decided_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> DecisionView | None:
     """Close a written procedure that has reached its deadline, and return it.
 
     The result message is due at the deadline, so loading it is what closes the
     procedure. Closing is idempotent.
     """
-    number = rows.by_id(work.session, work.sig.id, message.object_id).decision.number
-    recorded = rows.lock(work.session, work.sig.id, number)
+    number = decision_rows.by_id(
+        work.session, work.sig.id, message.object_id
+    ).decision.number
+    recorded = decision_rows.lock(work.session, work.sig.id, number)
     if not recorded.is_open:
-        return standing(work, recorded)
+        return decision_view(work, recorded)
     return (
-        _settled(work, standing(work, recorded)) if recorded.is_over(work.now) else None
+        _close_vote(work, decision_view(work, recorded))
+        if recorded.is_over(work.now)
+        else None
     )
 
 
-def _settled(work: Work, now: Standing) -> Standing:
+def _close_vote(work: UnitOfWork, now: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = now.count.is_met
-    decision = rules.settle(now.decision, now.counted, on=work.today, quorum=is_met)
+    decision = rules.apply_vote(now.decision, now.counted, on=work.today, quorum=is_met)
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
-        old = rows.lock(work.session, work.sig.id, decision.supersedes).decision
+        old = decision_rows.lock(
+            work.session, work.sig.id, decision.supersedes
+        ).decision
         if old.status is DecisionStatus.ADOPTED:
             store(work, rules.supersede(old))
         else:  # another decision superseded it first, so both stay in force
@@ -364,12 +411,14 @@ def _settled(work: Work, now: Standing) -> Standing:
     return replace(now, recorded=store(work, decision, "closed"))
 
 
-def _cast(work: Asked, found: Recorded, cluster_id: int, choice: Choice) -> bool:
+def _cast(
+    work: UserUnitOfWork, found: RecordedDecision, cluster_id: int, choice: VoteChoice
+) -> bool:
     who = {"cluster_id": cluster_id, "person_id": work.caller.person.id}
-    return rows.cast(work.session, found.decision.id, choice=choice, **who)
+    return decision_rows.cast(work.session, found.decision.id, choice=choice, **who)
 
 
-def _open(work: Work, found: Recorded) -> Recorded:
+def _require_open(work: UnitOfWork, found: RecordedDecision) -> RecordedDecision:
     if not found.is_open or found.is_over(work.now):
         raise InvalidTransitionError(
             f"Voting on {found.ref} has closed. To see the result, use /decision show "
@@ -378,8 +427,8 @@ def _open(work: Work, found: Recorded) -> Recorded:
     return found
 
 
-def _enterable(work: Work, found: Recorded) -> Recorded:
-    if _open(work, found).decision.kind != DecisionKind.VOTE:
+def _enterable(work: UnitOfWork, found: RecordedDecision) -> RecordedDecision:
+    if _require_open(work, found).decision.kind != DecisionKind.VOTE:
         raise InvalidTransitionError(
             f"{found.ref} is a written procedure, so each cluster votes for itself "
             "using the buttons in the channel."

@@ -8,59 +8,70 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from pathlib import Path
 
-from bot.domain.actions.states import changed
-from bot.domain.clock import Clock
-from bot.domain.errors import (
+from bot.domain.actions.rules import changed
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import (
     ConvenorError,
     ImportRejectedError,
     InvalidInputError,
     NotFoundError,
 )
-from bot.domain.exchange import sheets
-from bot.domain.exchange.completing import Difference, compare, complete, doubts
-from bot.domain.exchange.documents import REFERS_TO, Document, Entry, keys_of, write
+from bot.domain.common.json_files import MAX_BYTES, decode
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, label
+from bot.domain.common.reimport import RecordChange
+from bot.domain.common.schema import REFERS_TO, Json, serialise
+from bot.domain.exchange import tables as exchange_tables
+from bot.domain.exchange.activities import ActionRecord
+from bot.domain.exchange.documents import (
+    ExchangeDocument,
+    ExchangeEntry,
+    keys_of,
+    write,
+)
 from bot.domain.exchange.group import SigRecord
+from bot.domain.exchange.merge import (
+    ImportDiff,
+    compare,
+    import_warnings,
+    merge_document,
+)
+from bot.domain.exchange.parsing import read
 from bot.domain.exchange.practices import PracticeRecord
-from bot.domain.exchange.reading import MAX_BYTES, decode, read
-from bot.domain.exchange.shapes import Json, written
-from bot.domain.exchange.work import ActionRecord
-from bot.domain.permissions import Permission
-from bot.domain.references import Kind, label
-from bot.domain.returned import Change
-from bot.domain.sigs import Sig
+from bot.domain.group.models import Sig
 from bot.sandbox import isolated
-from bot.services.members import Caller, replan, require_permission, today
-from bot.services.practices.reading import may_read
-from bot.services.work import Work
-from storage import exchange as rows
-from storage import sigs as sig_rows
-from storage.database import Database, alone
-from storage.mapping import record_of
+from bot.services.group.members import Caller, replan, require_permission, today
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.practices.queries import may_read
+from storage import exchange as exchange_rows
+from storage.common.database import Database, lock_globally
+from storage.common.mapping import record_of
+from storage.group import sigs as sig_rows
 
 JSON_NAME = "convenor.json"
 MARKDOWN_NAME = "convenor.md"
 # Singular and plural labels for lists whose names are not suitable for display.
-_WORDS = {
+_LIST_LABELS = {
     "successions": ("merger or split", "mergers and splits"),
     "offers": ("offer or request", "offers and requests"),
     "calls": ("survey", "surveys"),
 }
 # Labels for the parts that occur only once.
-_SINGLE = {
+_SINGLETON_LABELS = {
     "white_paper": "the white paper",
     "meeting_series": "the meeting series",
     "sig": "the group's settings",
     "file": "the file's metadata",
 }
-_FEW = 5
+_MAX_PROBLEMS_SHOWN = 5
 # The keys of a JSON practice export made from Slack.
 _PRACTICES = ("schema_version", "practices", REFERS_TO)
 # The latest date anywhere on Earth is in UTC+14.
-_FAR_EAST = timedelta(hours=14)
+_MAX_UTC_OFFSET = timedelta(hours=14)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ImportReport(Difference):
+class ImportReport(ImportDiff):
     """What an import changed, and any warnings."""
 
     sig: Sig
@@ -114,9 +125,12 @@ def import_table(
         NotFoundError: The group is ambiguous.
         NotSavedError: The database rejected the changes; nothing was saved.
     """
-    name = sheets.name_of(file_name, text) or ""
+    name = exchange_tables.table_name(file_name, text) or ""
     return _import(
-        db, clock, lambda group: sheets.read_sheet(name, text, write(group)), sig_id
+        db,
+        clock,
+        lambda group: exchange_tables.read_sheet(name, text, write(group)),
+        sig_id,
     )
 
 
@@ -132,31 +146,33 @@ def practices_in(
     """
     require_permission(clock, caller, Permission.READ_PRACTICES)
     with db.read() as session:
-        group = rows.load(session, caller.sig.id)
+        group = exchange_rows.load(session, caller.sig.id)
     stored = group.known("practices")
-    document, problems = _read_practices(data, group, (clock() + _FAR_EAST).date())
-    records = complete(document, group).all(PracticeRecord)
+    document, problems = _read_practices(
+        data, group, (clock() + _MAX_UTC_OFFSET).date()
+    )
+    records = merge_document(document, group).all(PracticeRecord)
     for each in records:
         if each.number in stored and not may_read(
             clock, caller, stored[each.number].value
         ):
             raise NotFoundError(f"I can't find practice {each.ref}.")
     if problems:
-        raise ImportRejectedError(" ".join(problems[:_FEW]), problems)
+        raise ImportRejectedError(" ".join(problems[:_MAX_PROBLEMS_SHOWN]), problems)
     return tuple(records)
 
 
 @isolated
 def _read_practices(
-    data: bytes, group: Document, day: date
-) -> tuple[Document, tuple[str, ...]]:
+    data: bytes, group: ExchangeDocument, day: date
+) -> tuple[ExchangeDocument, tuple[str, ...]]:
     raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
     document, problems, _ = read(raw, group, today=day)
     return document, problems
 
 
 def import_changes(
-    db: Database, clock: Clock, changes: Sequence[Change], *, sig_id: int
+    db: Database, clock: Clock, changes: Sequence[RecordChange], *, sig_id: int
 ) -> ImportReport:
     """Save the changes from an edited table that was exported from Slack.
 
@@ -168,53 +184,63 @@ def import_changes(
         InvalidTransitionError: An action item cannot move to that status.
         NotSavedError: The database rejected the changes.
     """
-    return _import(db, clock, lambda group: _changed(group, changes, clock), sig_id)
+    return _import(
+        db, clock, lambda group: _changes_as_json(group, changes, clock), sig_id
+    )
 
 
-def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
+def _changes_as_json(
+    group: ExchangeDocument, changes: Sequence[RecordChange], clock: Clock
+) -> Json:
     keys, (sig,) = keys_of(group), group.all(SigRecord)
     data: Json = {}
     for change in changes:
         if "content" in change.values:
             stored = group.known("practices")[change.record.number].value
             new = replace(stored, **change.values)
-            data.setdefault("practices", []).append(written(new, keys))
+            data.setdefault("practices", []).append(serialise(new, keys))
             continue
         if change.record:
             item = group.known("action_items")[change.record.number].value
         else:
-            number = max(keys[Kind.ACTION], default=0) + 1
-            keys[Kind.ACTION][number] = label(Kind.ACTION, number)
+            number = max(keys[RecordKind.ACTION], default=0) + 1
+            keys[RecordKind.ACTION][number] = label(RecordKind.ACTION, number)
             item = ActionRecord(number=number, title="")
         item = changed(item, change.values, today=today(clock, sig))
-        data.setdefault("action_items", []).append(written(item, keys))
+        data.setdefault("action_items", []).append(serialise(item, keys))
     return data
 
 
 def _import(
     db: Database,
     clock: Clock,
-    build_data: Callable[[Document], Json],
+    build_data: Callable[[ExchangeDocument], Json],
     sig_id: int | None,
 ) -> ImportReport:
     with db.begin() as session:
-        alone(session)  # two concurrent first imports would create two groups
+        lock_globally(session)  # two concurrent first imports would create two groups
         sig = sig_rows.chosen(session, sig_id)
         is_new = sig is None
-        group = Document() if sig is None else rows.load(session, sig.id)
-        day = (clock() + _FAR_EAST).date()
+        group = (
+            ExchangeDocument() if sig is None else exchange_rows.load(session, sig.id)
+        )
+        day = (clock() + _MAX_UTC_OFFSET).date()
         document, problems, misspelt = read(build_data(group), group, today=day)
         if problems:
             raise _rejected(problems)
         if sig is None:
             sig = sig_rows.add(session, next(iter(document.all(Sig)), Sig()))
-            group = Document(lists={"sig": (Entry(value=record_of(SigRecord, sig)),)})
-        difference = compare(complete(document, group), group)
+            group = ExchangeDocument(
+                lists={"sig": (ExchangeEntry(value=record_of(SigRecord, sig)),)}
+            )
+        difference = compare(merge_document(document, group), group)
         if not difference.is_empty:
-            _store(Work(session=session, sig=sig, now=clock()), difference.to_store)
+            _store(
+                UnitOfWork(session=session, sig=sig, now=clock()), difference.to_store
+            )
         sig = sig_rows.get(session, sig.id)
-        replan(Work(session=session, sig=sig, now=clock()))
-    warnings = (*misspelt, *doubts(document, group))
+        replan(UnitOfWork(session=session, sig=sig, now=clock()))
+    warnings = (*misspelt, *import_warnings(document, group))
     return record_of(
         ImportReport, difference, sig=sig, is_new_group=is_new, doubts=warnings
     )
@@ -236,10 +262,10 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
             raise NotFoundError(
                 "There's nothing to export, because no group has been set up yet."
             )
-        value = write(rows.load(session, sig.id))
+        value = write(exchange_rows.load(session, sig.id))
     text = json.dumps(value, ensure_ascii=False, indent=2, allow_nan=False)
-    files = {JSON_NAME: f"{text}\n", MARKDOWN_NAME: sheets.markdown(value)}
-    files |= sheets.csv_files(value)
+    files = {JSON_NAME: f"{text}\n", MARKDOWN_NAME: exchange_tables.markdown(value)}
+    files |= exchange_tables.csv_files(value)
     target = Path(directory)
     try:
         _write_all(files, target)
@@ -250,10 +276,10 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
 
 
 def _counted(name: str, ids: Sequence[str], *, is_listed: bool = False) -> str:
-    if name in _SINGLE:
-        return _SINGLE[name]
+    if name in _SINGLETON_LABELS:
+        return _SINGLETON_LABELS[name]
     words = name.replace("_", " ")
-    one, many = _WORDS.get(name, (words.removesuffix("s"), words))
+    one, many = _LIST_LABELS.get(name, (words.removesuffix("s"), words))
     line = f"{len(ids)} {one if len(ids) == 1 else many}"
     return f"{line} ({', '.join(ids)})" if is_listed else line
 
@@ -269,7 +295,7 @@ def _bytes_of(path: Path) -> bytes:
         raise NotFoundError(f"I can't read {path}: {reason}.") from error
 
 
-def _store(work: Work, document: Document) -> None:
+def _store(work: UnitOfWork, document: ExchangeDocument) -> None:
     session, sig = work.session, work.sig
     others = (e for e in document.all(SigRecord) if e.objectives != sig.objectives)
     imported = next(others, None)
@@ -280,12 +306,12 @@ def _store(work: Work, document: Document) -> None:
     }:
         sig_rows.keep_objectives(session, sig)
     try:
-        rows.save(session, sig.id, document=document)
+        exchange_rows.save(session, sig.id, document=document)
     except InvalidInputError as error:
         raise _rejected(tuple(error.fields.values())) from error
     if imported:
         sig_rows.keep_objectives(session, imported, today(work.clock, imported))
-    work.log("imported", "sig", sig.id)
+    work.audit("imported", "sig", sig.id)
 
 
 def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:

@@ -2,19 +2,20 @@
 
 from dataclasses import replace
 
+from bot.domain.common.permissions import Permission
 from bot.domain.inbox import STALLED_AFTER, Inbox
-from bot.domain.permissions import Permission
 from bot.domain.practices import IN_REVIEW, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
-from bot.services.practices.reading import may_accept
-from bot.services.work import Asked, Work, reads
-from storage import proposals, recommendations
-from storage.practices.loading import load
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
+from bot.services.practices.queries import may_accept
+from storage import recommendations
+from storage.group import cluster_proposals
+from storage.practices.queries import load
 
 _WAITING = (*sorted(IN_REVIEW), PracticeStatus.IDEA)
 
 
-def pending(work: Work) -> Inbox:
+def pending(work: UnitOfWork) -> Inbox:
     """Return everything that needs a decision from the group's leaders."""
     session, sig_id = work.session, work.sig.id
     practices = load(session, sig_id=sig_id, status=_WAITING)
@@ -25,16 +26,16 @@ def pending(work: Work) -> Inbox:
     proposed = RecommendationStatus.PROPOSED
     return Inbox(
         sig_id=sig_id,
-        submitted=tuple(each for each in in_review if not each.has_newer_text),
-        edits=tuple(each for each in in_review if each.has_newer_text),
+        submitted=tuple(each for each in in_review if not each.has_pending_revision),
+        edits=tuple(each for each in in_review if each.has_pending_revision),
         ideas=stalled,
         new_ideas=len(ideas) - len(stalled),
         recommendations=recommendations.listed(session, sig_id, status=proposed),
-        clusters=proposals.undecided(session, sig_id),
+        clusters=cluster_proposals.undecided(session, sig_id),
     )
 
 
-def for_caller(work: Asked) -> Inbox:
+def for_caller(work: UserUnitOfWork) -> Inbox:
     """Return the part that the caller may decide; for most members it is empty."""
     if not work.may(Permission.ACCEPT_PRACTICE):
         return Inbox(sig_id=work.sig.id)
@@ -49,7 +50,7 @@ def for_caller(work: Asked) -> Inbox:
     )
 
 
-@reads(None)
-def read(work: Asked) -> Inbox:
+@query(None)
+def read(work: UserUnitOfWork) -> Inbox:
     """Return the caller's inbox."""
     return for_caller(work)

@@ -1,17 +1,19 @@
 """`/practice`: sharing, editing, listing, reading and deciding on practices."""
 
-from handlers.asking import Asking
-from handlers.practices import (
-    collecting,
-    deciding,
-    questions,
-    reading,
-    sharing,
-    writing,
-)
+from bot.slack.router import Router
+from handlers.practices import decisions, follow_ups, long_form, short_form
+from handlers.practices import imports as practice_imports
+from handlers.practices import queries as practice_queries
 
 
-def register(on: Asking) -> None:
+def register(on: Router) -> None:
     """Register this feature's listeners."""
-    for each in (sharing, questions, writing, collecting, reading, deciding):
+    for each in (
+        short_form,
+        follow_ups,
+        long_form,
+        practice_imports,
+        practice_queries,
+        decisions,
+    ):
         each.register(on)

@@ -1,10 +1,11 @@
 """`/whitepaper`: write, draft and publish the group's white paper."""
 
-from handlers.asking import Asking
-from handlers.whitepaper import drafting, importing, writing
+from bot.slack.router import Router
+from handlers.whitepaper import editions, sections
+from handlers.whitepaper import imports as whitepaper_imports
 
 
-def register(on: Asking) -> None:
+def register(on: Router) -> None:
     """Register the white paper listeners."""
-    for part in (drafting, importing, writing):
+    for part in (editions, whitepaper_imports, sections):
         part.register(on)

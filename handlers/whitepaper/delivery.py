@@ -2,20 +2,25 @@
 
 from collections.abc import Mapping
 
-from bot.slack_files import Parcel
-from templates.documents.exporting import bundled
-from templates.files import File, Upload
+from bot.slack.files import FileUpload
+from templates.common.files import OutgoingFile, UploadOutcome
+from templates.whitepaper.documents.export import split_for_thread
 
 
-def deliver(parcel: Parcel, files: Mapping[str, bytes], *, comment: str) -> Upload:
+def upload_publication(
+    parcel: FileUpload, files: Mapping[str, bytes], *, comment: str
+) -> UploadOutcome:
     """Upload the files, and move the progress message to the one that holds them."""
-    main, others = bundled(files)
-    upload = parcel.upload(_named(main), comment=comment)
-    if upload is not Upload.DONE:
+    main, others = split_for_thread(files)
+    upload = parcel.upload(_as_files(main), comment=comment)
+    if upload is not UploadOutcome.DONE:
         return upload
     parcel.move_to(next(iter(main)))
-    return parcel.upload(_named(others), in_thread=True)
+    return parcel.upload(_as_files(others), in_thread=True)
 
 
-def _named(files: Mapping[str, bytes]) -> list[File]:
-    return [File(name=name, title=name, content=each) for name, each in files.items()]
+def _as_files(files: Mapping[str, bytes]) -> list[OutgoingFile]:
+    return [
+        OutgoingFile(name=name, title=name, content=each)
+        for name, each in files.items()
+    ]

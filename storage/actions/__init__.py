@@ -7,23 +7,29 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from bot.domain.actions import FINISHED, ActionItem, ActionStatus
-from bot.domain.errors import InvalidInputError
-from bot.domain.references import Kind
-from storage.conditions import Not
-from storage.directory import Directory, directory
-from storage.mapping import record_of, values_of
-from storage.meetings import decision_ids, meeting_ids, practice_ids
-from storage.queries import Query, Records, column, columns, pairs, through
-from storage.sigs import next_number
-from storage.statements import (
-    advance,
+from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.references import RecordKind
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import (
+    Repository,
+    TableQuery,
+    column,
+    columns,
+    pairs,
+    through,
+)
+from storage.common.statements import (
     delete_rows,
     insert_new,
     insert_row,
     lock_rows,
     revise_rows,
+    update_versioned,
 )
+from storage.group.directory import Directory, directory
+from storage.group.sigs import next_number
+from storage.meetings import decision_ids, meeting_ids, practice_ids
 from storage.tables import (
     ActionCarryRow,
     ActionCoOwnerRow,
@@ -37,7 +43,7 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_ACTIONS = Query(
+_ACTIONS = TableQuery(
     ActionItem,
     ActionItemRow,
     "number",
@@ -46,16 +52,16 @@ _ACTIONS = Query(
     practice=(ActionItemRow.practice_id, PracticeRow.number),
     section=(ActionItemRow.section_id, SectionRow.key),
 )
-_HELPERS = Query(
+_CO_OWNERS = TableQuery(
     lambda row: (row.person_id, row.cluster_id),
     ActionCoOwnerRow,
     "position",
     sig_id=(ActionCoOwnerRow.action_id, ActionItemRow.sig_id),
 )
-_CARRIED = Query(
+_CARRIED = TableQuery(
     tuple, ActionCarryRow, sig_id=(ActionCarryRow.action_id, ActionItemRow.sig_id)
 )
-_READ_OUT = Query(
+_READ_OUT = TableQuery(
     lambda row: (row.action_id, row.starts_at),
     ActionCarryRow,
     "starts_at",
@@ -76,7 +82,7 @@ def all_actions(
     theirs: dict[str, Any] = (
         {"action_id": [e.id for e in rows]} if where else {"sig_id": sig_id}
     )
-    helpers = _HELPERS.by(session, "action_id", **theirs)
+    helpers = _CO_OWNERS.by(session, "action_id", **theirs)
     carried = _CARRIED.by(session, "action_id", read_out=False, **theirs)
     return tuple(
         record_of(
@@ -91,9 +97,9 @@ def all_actions(
     )
 
 
-_NONE = "There's no action A-{}. Use /action list all to see them all."
-_KEPT = Records(ActionItemRow, all_actions, _NONE, key="number")
-find, first = _KEPT.get, _KEPT.first
+_NOT_FOUND = "There's no action A-{}. Use /action list all to see them all."
+_RECORDS = Repository(ActionItemRow, all_actions, _NOT_FOUND, key="number")
+find, first = _RECORDS.get, _RECORDS.first
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
@@ -111,24 +117,11 @@ def _source_in(sig_id: int, source: str) -> str:
     return f"{sig_id}:{source}"
 
 
-def open_of(session: Session, sig_id: int, *, person_id: int) -> tuple[int, ...]:
-    """Return the numbers of a person's open actions, even if they have left."""
-    where = {"sig_id": sig_id, "owner_person_id": person_id, "status": Not(FINISHED)}
-    return tuple(column(session, ActionItemRow.number, **where))
-
-
 def has_finished(session: Session, sig_id: int, person_id: int) -> bool:
     """Whether a person owns or has completed any done action."""
     who = ActionItemRow.owner_person_id, ActionItemRow.done_by_id
     done = columns(session, *who, sig_id=sig_id, status=ActionStatus.DONE)
     return any(person_id in each for each in done)
-
-
-def unowned(session: Session, sig_id: int) -> frozenset[int]:
-    """Return the numbers of the open actions without an owner."""
-    nobody = {"owner_person_id": None, "owner_cluster_id": None}
-    where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}
-    return frozenset(column(session, ActionItemRow.number, **where))
 
 
 def section_ids(session: Session, sig_id: int) -> dict[str, int]:
@@ -156,7 +149,10 @@ def add(
     Raises:
         InvalidInputError: Its owner or a linked record is unknown.
     """
-    number, who = next_number(session, sig_id, Kind.ACTION), directory(session, sig_id)
+    number, who = (
+        next_number(session, sig_id, RecordKind.ACTION),
+        directory(session, sig_id),
+    )
     values = _values(replace(action, number=number), who, _ids(session, sig_id))
     values["source"] = _source_in(sig_id, source) if source else None
     action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
@@ -177,7 +173,7 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
         f"Someone else has just changed {action.ref}, so your change wasn't saved. "
         f"Check it with /action show {action.ref} and try again."
     )
-    advance(session, ActionItemRow, action, stale=stale, **values)
+    update_versioned(session, ActionItemRow, action, stale=stale, **values)
     _write_co_owners(session, action.id, action, who)
     return all_actions(session, sig_id, who=who, id=action.id)[0]
 
@@ -261,7 +257,7 @@ def uncarry(session: Session, meeting_id: int, **where: Any) -> None:
     delete_rows(session, ActionCarryRow, meeting_id=meeting_id, **where)
 
 
-def carry_rows(session: Session, meeting_id: int) -> frozenset[int]:
+def carried_ids(session: Session, meeting_id: int) -> frozenset[int]:
     """Return the ids of the actions that a meeting left open."""
     where = {"meeting_id": meeting_id, "read_out": False}
     return frozenset(column(session, ActionCarryRow.action_id, **where))
@@ -278,12 +274,20 @@ def recorded_since(session: Session, sig_id: int, moment: datetime) -> frozenset
     return frozenset(session.exec(query))
 
 
-def read_out_in(session: Session, meeting_id: int) -> frozenset[int]:
+def reported_in(session: Session, meeting_id: int) -> frozenset[int]:
     """Return the ids of the actions reported as done in a meeting."""
     where = {"meeting_id": meeting_id, "read_out": True}
     return frozenset(column(session, ActionCarryRow.action_id, **where))
 
 
-def reading_out(session: Session, sig_id: int) -> dict[int, datetime]:
+def last_reported(session: Session, sig_id: int) -> dict[int, datetime]:
     """Map action ids to when they were last reported as done."""
     return dict(_READ_OUT.all(session, sig_id=sig_id, read_out=True))
+
+
+def section_titles(session: Session, sig_id: int) -> dict[str, str]:
+    """Return the titles of the white paper's sections, which actions link to by key."""
+    papers = column(session, WhitePaperRow.id, sig_id=sig_id)
+    return pairs(
+        session, SectionRow.key, SectionRow.title, paper_id=papers, removed_at=None
+    )

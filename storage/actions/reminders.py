@@ -6,23 +6,23 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.actions.reminders import ACTIVE, Task
-from bot.domain.outbox import Message, MessageKind, MessageState
-from storage import outbox
-from storage.conditions import After, Not
-from storage.mapping import record_of
-from storage.planning import Plan, compared, still_waiting
-from storage.queries import Query, pairs
-from storage.statements import delete_rows, put
+from bot.domain.actions.reminders import ACTIVE, ReminderTask
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from storage.common import outbox
+from storage.common.conditions import After, Not
+from storage.common.mapping import record_of
+from storage.common.outbox_plans import OutboxPlan, diff, pending_rows
+from storage.common.queries import TableQuery, pairs
+from storage.common.statements import delete_rows, upsert
 from storage.tables import ActionItemRow, DigestPauseRow, OutboxRow
 
 _SENT = (MessageState.SENT, MessageState.CLAIMED)
-_TASKS = Query(Task, ActionItemRow, "number")
+_TASKS = TableQuery(ReminderTask, ActionItemRow, "number")
 
 
 def tasks(
     session: Session, sig_id: int, *, numbers: Collection[int] | None = None
-) -> tuple[Task, ...]:
+) -> tuple[ReminderTask, ...]:
     """Return the actions with these numbers, or all active ones."""
     if numbers is None:
         return _TASKS.all(session, sig_id=sig_id, status=ACTIVE)
@@ -31,39 +31,41 @@ def tasks(
 
 def due_between(
     session: Session, sig_id: int, first: date, last: date
-) -> tuple[Task, ...]:
+) -> tuple[ReminderTask, ...]:
     """Return the active actions due between two dates, inclusive."""
     rows = _TASKS.rows(session, sig_id=sig_id, status=ACTIVE, due_on=Not(None))
-    return tuple(record_of(Task, row) for row in rows if first <= row.due_on <= last)
+    return tuple(
+        record_of(ReminderTask, row) for row in rows if first <= row.due_on <= last
+    )
 
 
 def plan(
     session: Session,
     sig_id: int,
-    wanted: Iterable[Message],
+    wanted: Iterable[OutboxMessage],
     *,
     kind: MessageKind,
     about: Collection[int] | None,
     now: datetime,
-) -> Plan:
+) -> OutboxPlan:
     """Diff the wanted messages against those planned ``about`` these rows, or any.
 
     Claimed and sent rows are left alone, and expired ones are left for the worker to
     mark as missed. A missed row is revived if it has a new delivery window.
     """
-    planned = still_waiting(session, sig_id, [kind], about)
+    planned = pending_rows(session, sig_id, [kind], about)
     going = (row for row in planned if row.not_after is None or row.not_after >= now)
-    return compared(session, wanted, going, change=_changes, now=now)
+    return diff(session, wanted, going, change=_changes, now=now)
 
 
-def told(
+def sent(
     session: Session,
     sig_id: int,
     kind: MessageKind,
     *,
     about: Collection[int],
     since: datetime,
-) -> tuple[Message, ...]:
+) -> tuple[OutboxMessage, ...]:
     """Return the messages about these rows that have been or are being sent."""
     where = {"sig_id": sig_id, "kind": kind, "object_id": about}
     return outbox.MESSAGES.all(session, state=_SENT, due_at=After(since), **where)
@@ -77,7 +79,7 @@ def pauses(session: Session, sig_id: int) -> Mapping[int, date | None]:
 def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) -> None:
     """Pause a person's digest until a date, or turn it off."""
     key = {"sig_id": sig_id, "person_id": person_id}
-    put(session, DigestPauseRow, key, {"until": until})
+    upsert(session, DigestPauseRow, key, {"until": until})
 
 
 def resume(session: Session, sig_id: int, person_id: int) -> None:
@@ -85,7 +87,7 @@ def resume(session: Session, sig_id: int, person_id: int) -> None:
     delete_rows(session, DigestPauseRow, sig_id=sig_id, person_id=person_id)
 
 
-def _changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
+def _changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str, Any]:
     """Return the updates that a wanted row needs, if any.
 
     A row cancelled before it was due is revived; one that had nothing to say when due

@@ -6,26 +6,24 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.clusters import Cluster, Theme
-from bot.domain.errors import NotSavedError
-from bot.domain.exchange.documents import PAPER, SERIES, SIG, Document, Entry, identity
+from bot.domain.common.errors import NotSavedError
+from bot.domain.common.references import RecordKind
+from bot.domain.exchange.activities import ActionRecord
+from bot.domain.exchange.documents import (
+    PAPER,
+    SERIES,
+    SIG,
+    ExchangeDocument,
+    ExchangeEntry,
+    identity,
+)
 from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
 from bot.domain.exchange.paper import PaperRecord
 from bot.domain.exchange.registers import NetworkRecord, OfferRecord
-from bot.domain.exchange.work import ActionRecord
-from bot.domain.references import Kind
-from storage import (
-    actions,
-    clusters,
-    matching,
-    networks,
-    schemes,
-    sigs,
-    successions,
-    themes,
-)
+from bot.domain.group.clusters import Cluster, Theme
+from storage import actions, funding, matching, mergers
 from storage import meetings as meeting_rows
-from storage.exchange import group, paper, work
+from storage.exchange import activities, group, paper
 from storage.exchange.meetings import (
     load_actions,
     load_meetings,
@@ -33,16 +31,17 @@ from storage.exchange.meetings import (
     save_parts,
     save_series,
 )
-from storage.exchange.rows import TABLES, Rows
+from storage.exchange.rows import TABLES, GroupRows
+from storage.group import clusters, networks, sigs, themes
 from storage.tables import OfferRow, SigRow
 
-_MEANWHILE = (
+_CONCURRENT_CHANGE = (
     "Nothing was saved, because someone changed the group at the same time. Please "
     "import the file again."
 )
 
 
-def load(session: Session, sig_id: int) -> Document:
+def load(session: Session, sig_id: int) -> ExchangeDocument:
     """Load everything that an export of the group contains.
 
     Drafts are omitted: they are private and have no number yet.
@@ -50,7 +49,7 @@ def load(session: Session, sig_id: int) -> Document:
     Raises:
         NotFoundError: The group does not exist.
     """
-    rows = Rows(session, sig_id)
+    rows = GroupRows(session, sig_id)
     sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
     listed: dict[str, Sequence[Any]] = {
         "sources": clusters.sources(session, sig_id),
@@ -60,39 +59,43 @@ def load(session: Session, sig_id: int) -> Document:
             for each in networks.networks(session, sig_id)
         ],
         "clusters": clusters.clusters(session, sig_id),
-        "successions": successions.all_successions(session, sig_id),
-        "practices": work.load_practices(rows),
+        "successions": mergers.all_successions(session, sig_id),
+        "practices": activities.load_practices(rows),
         **load_meetings(rows),
         SERIES: load_series(rows),
         "action_items": load_actions(rows),
-        "recommendations": work.load_recommendations(rows),
+        "recommendations": activities.load_recommendations(rows),
         "offers": [rows.record(OfferRecord, each) for each in offers],
-        "funding_schemes": schemes.ROWS.all(session, sig_id),
-        "calls": work.load_calls(rows),
+        "funding_schemes": funding.ROWS.all(session, sig_id),
+        "calls": activities.load_surveys(rows),
         PAPER: paper.load(rows),
     }
     lists = {name: _entries(rows, name, each) for name, each in listed.items()}
     # The group's unrecognised keys are stored with the file's top-level ones.
     extra = dict(session.get_one(SigRow, sig_id).extra or {})
-    lists[SIG] = (Entry(value=sig, extra=extra.pop(SIG, {})),)
-    return Document(lists=lists | group.load_people(rows), extra=extra)
+    lists[SIG] = (ExchangeEntry(value=sig, extra=extra.pop(SIG, {})),)
+    return ExchangeDocument(lists=lists | group.load_people(rows), extra=extra)
 
 
-def _entries(rows: Rows, name: str, records: Sequence[Any]) -> tuple[Entry[Any], ...]:
+def _entries(
+    rows: GroupRows, name: str, records: Sequence[Any]
+) -> tuple[ExchangeEntry[Any], ...]:
     """Pair records with their stored unrecognised keys."""
     table, by = TABLES.get(name, (None, ""))
     extras = rows.column(table, "extra", by=by) if table and records else {}
-    return tuple(Entry(value=e, extra=extras.get(_key(rows, e)) or {}) for e in records)
+    return tuple(
+        ExchangeEntry(value=e, extra=extras.get(_key(rows, e)) or {}) for e in records
+    )
 
 
-def _key(rows: Rows, record: Any) -> Any:
+def _key(rows: GroupRows, record: Any) -> Any:
     """Return the value that identifies a record's row in ``TABLES``."""
     if isinstance(record, Cluster):
         return rows.ids("cluster")[record.key]
     return rows.sig_id if isinstance(record, PaperRecord) else identity(record)
 
 
-def save(session: Session, sig_id: int, *, document: Document) -> None:
+def save(session: Session, sig_id: int, *, document: ExchangeDocument) -> None:
     """Store a document's records, leaving all other records unchanged.
 
     Raises:
@@ -102,46 +105,46 @@ def save(session: Session, sig_id: int, *, document: Document) -> None:
     try:
         _save(session, sig_id, document)
     except sa.exc.IntegrityError as error:
-        raise NotSavedError(_MEANWHILE) from error
+        raise NotSavedError(_CONCURRENT_CHANGE) from error
 
 
-def _save(session: Session, sig_id: int, document: Document) -> None:
-    """Save in dependency order; a new ``Rows`` picks up newly stored keys."""
-    rows = Rows(session, sig_id)
+def _save(session: Session, sig_id: int, document: ExchangeDocument) -> None:
+    """Save in dependency order; a new ``GroupRows`` picks up newly stored keys."""
+    rows = GroupRows(session, sig_id)
     rows.save("sources", document)
     rows.save("themes", document, "merged_into")
     themes.save_successors(session, sig_id, document.all(Theme))
     rows.save("networks", document, "liaison")
     rows.save("funding_schemes", document)
     group.save_clusters(rows, document)
-    group.save_people(Rows(session, sig_id), document)
-    rows = Rows(session, sig_id)
+    group.save_people(GroupRows(session, sig_id), document)
+    rows = GroupRows(session, sig_id)
     rows.save("networks", document)  # now with their liaisons
     group.save_sig(rows, document)
-    work.save_practices(rows, document)
+    activities.save_practices(rows, document)
     outside = document.all(DecisionRecord)
     meeting_rows.save(session, sig_id, document.all(MeetingRecord), outside=outside)
-    work.save_recommendations(rows, document)
+    activities.save_recommendations(rows, document)
     stated = {each.nonce for each in document.all(OfferRecord)}
     for row in rows.all(OfferRow) if stated else ():
         row.version += (
             row.nonce in stated
         )  # so that a concurrent edit gets a version conflict
     rows.save("offers", document)
-    work.save_calls(rows, document)
+    activities.save_surveys(rows, document)
     for each in document.all(PaperRecord):
         paper.save(rows, each)
     # Actions come last: they can refer to any of the above, including sections.
     actions.save(session, sig_id, document.all(ActionRecord))
     save_series(rows, document)
-    save_parts(Rows(session, sig_id), document)
+    save_parts(GroupRows(session, sig_id), document)
     _save_extras(rows, document)
-    for kind in Kind:
+    for kind in RecordKind:
         if numbers := document.keys(kind):
             sigs.raise_counter(session, sig_id, kind=kind, number=max(numbers))
 
 
-def _save_extras(rows: Rows, document: Document) -> None:
+def _save_extras(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the file's unrecognised keys."""
     for name, (table, by) in TABLES.items():
         entries = [each for each in document.lists.get(name, ()) if each.extra]

@@ -4,21 +4,22 @@ from typing import Any
 
 from sqlmodel import col, select
 
-from bot.domain.clusters import Cluster
-from bot.domain.errors import InvalidInputError
-from bot.domain.exchange.documents import LISTS, PEOPLE, Document, Entry
-from bot.domain.exchange.group import Member, Purpose, SigRecord
-from bot.domain.permissions import Role
-from bot.domain.records import PERSON
-from bot.domain.sigs import Membership, Person, PersonState
-from bot.domain.successions import Succession
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Role
+from bot.domain.common.records import PERSON
+from bot.domain.exchange.documents import LISTS, PEOPLE, ExchangeDocument, ExchangeEntry
+from bot.domain.exchange.group import MemberRecord, ObjectivesRevision, SigRecord
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.models import Membership, Person, PersonState
+from bot.domain.group.successions import Succession
 from bot.domain.whitepaper.credit import CreditRole
-from storage import clusters, members, sigs, successions
-from storage.conditions import Not
-from storage.directory import person_key
-from storage.exchange.rows import Rows
-from storage.mapping import record_of
-from storage.statements import update_rows
+from storage import mergers
+from storage.common.conditions import Not
+from storage.common.mapping import record_of
+from storage.common.statements import update_rows
+from storage.exchange.rows import GroupRows
+from storage.group import clusters, members, sigs
+from storage.group.directory import person_key
 from storage.tables import (
     ContributorCreditRow,
     MembershipRow,
@@ -30,13 +31,15 @@ from storage.tables import (
 )
 
 
-def load_sig(rows: Rows) -> SigRecord:
+def load_sig(rows: GroupRows) -> SigRecord:
     """Load the group with the history of its objectives."""
-    history = rows.parts(Purpose, SigObjectivesRow.sig_id, "revision")[rows.sig_id]
+    history = rows.parts(ObjectivesRevision, SigObjectivesRow.sig_id, "revision")[
+        rows.sig_id
+    ]
     return rows.record(SigRecord, sigs.get(rows.session, rows.sig_id), history=history)
 
 
-def save_sig(rows: Rows, document: Document) -> None:
+def save_sig(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store settings and objectives history, but not the workspace or channel."""
     for sig in document.all(SigRecord):
         row = rows.session.get_one(SigRow, rows.sig_id)
@@ -46,7 +49,7 @@ def save_sig(rows: Rows, document: Document) -> None:
             rows.row(SigObjectivesRow, each, "revision")
 
 
-def save_clusters(rows: Rows, document: Document) -> None:
+def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store clusters and their merger history, without reassigning any records.
 
     For an existing merger, only the date and note are updated.
@@ -61,7 +64,7 @@ def save_clusters(rows: Rows, document: Document) -> None:
     stored = rows.by(SuccessionRow, "nonce")
     for each in document.all(Succession):
         if (row := stored.get(each.nonce)) is None:
-            successions.add(rows.session, rows.sig_id, each)
+            mergers.add(rows.session, rows.sig_id, each)
         elif row.undone_at is None:
             row.effective_on, row.note = each.effective_on, each.note
             row.version += 1
@@ -73,7 +76,7 @@ def save_clusters(rows: Rows, document: Document) -> None:
             raise InvalidInputError({"successions": message})
 
 
-def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
+def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord], ...]]:
     """Load the group's people, keyed by the list that they belong to."""
     query = (
         select(MembershipRow, PersonRow, OrganisationRow, ContributorCreditRow)
@@ -92,7 +95,7 @@ def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
         .order_by(col(MembershipRow.position), col(PersonRow.id))
         .execution_options(populate_existing=True)
     )
-    by_list: dict[str, tuple[Entry[Member], ...]] = {}
+    by_list: dict[str, tuple[ExchangeEntry[MemberRecord], ...]] = {}
     listed: Any = rows.session.exec(
         query
     )  # the last two are outer joins and may be None
@@ -109,12 +112,12 @@ def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
             and tuple(each for each in CreditRole if each in credit.roles),
             credit_by=rows.who.people.get(credit.changed_by or 0) if credit else None,
         )
-        entry = Entry(value=member, extra=membership.extra or {})
+        entry = ExchangeEntry(value=member, extra=membership.extra or {})
         by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)
     return by_list
 
 
-def save_people(rows: Rows, document: Document) -> None:
+def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store people, reusing the existing person for a known Slack account.
 
     Raises:
@@ -130,9 +133,9 @@ def save_people(rows: Rows, document: Document) -> None:
         person_id = (
             _save_person(rows, member, existing_id)
             if existing_id
-            else _add(rows, member)
+            else _add_person(rows, member)
         )
-        membership = _save_place(rows, person_id, member)
+        membership = _save_membership(rows, person_id, member)
         membership.key, membership.title, membership.listed_as = (
             member.key,
             member.title,
@@ -144,7 +147,7 @@ def save_people(rows: Rows, document: Document) -> None:
         membership.organisation_id = _save_organisation(rows, membership, member)
         memberships.append((membership, member))
     # Inviters and corrected contributor roles, now that everyone is stored.
-    rows = Rows(rows.session, rows.sig_id)
+    rows = GroupRows(rows.session, rows.sig_id)
     corrected = rows.by(ContributorCreditRow, "person_id")
     for membership, member in memberships:
         membership.invited_by = rows.id_of(
@@ -160,8 +163,10 @@ def save_people(rows: Rows, document: Document) -> None:
             rows.session.add(row)
 
 
-def _save_place(rows: Rows, person_id: int, member: Member) -> MembershipRow:
-    existing = members.place(rows.session, rows.sig_id, person_id)
+def _save_membership(
+    rows: GroupRows, person_id: int, member: MemberRecord
+) -> MembershipRow:
+    existing = members.any_membership(rows.session, rows.sig_id, person_id)
     membership = record_of(
         Membership,
         member,
@@ -179,7 +184,7 @@ def _save_place(rows: Rows, person_id: int, member: Member) -> MembershipRow:
     return rows.session.get_one(MembershipRow, key, populate_existing=True)
 
 
-def _save_person(rows: Rows, member: Member, person_id: int) -> int:
+def _save_person(rows: GroupRows, member: MemberRecord, person_id: int) -> int:
     session = rows.session
     row = session.get_one(PersonRow, person_id)
     if member.user_id and member.team_id and row.user_id != member.user_id:
@@ -193,7 +198,7 @@ def _save_person(rows: Rows, member: Member, person_id: int) -> int:
     return person_id
 
 
-def _add(rows: Rows, member: Member) -> int:
+def _add_person(rows: GroupRows, member: MemberRecord) -> int:
     session, existing = rows.session, None
     if member.user_id and member.team_id:
         existing = members.find_person(session, member.team_id, member.user_id)
@@ -216,7 +221,7 @@ def _add(rows: Rows, member: Member) -> int:
 
 
 def _save_organisation(
-    rows: Rows, membership: MembershipRow, member: Member
+    rows: GroupRows, membership: MembershipRow, member: MemberRecord
 ) -> int | None:
     """Store a guest's organisation."""
     details = (member.kind, member.country, member.organisation)

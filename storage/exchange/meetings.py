@@ -7,24 +7,24 @@ existing row are written.
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from bot.domain.exchange.agendas import FromPoint, PointRecord
-from bot.domain.exchange.documents import Document
+from bot.domain.common.references import RecordKind
+from bot.domain.common.text import digest
+from bot.domain.exchange.activities import ActionRecord, CarryRecord, SeriesRecord
+from bot.domain.exchange.agendas import AgendaItemRecord, AgendaItemRef
+from bot.domain.exchange.documents import ExchangeDocument
 from bot.domain.exchange.meetings import (
-    AnswerRecord,
     ApprovalRecord,
     BallotRecord,
     DecisionRecord,
     MeetingRecord,
+    MinutesFeedbackRecord,
+    MinutesVersionRecord,
     NoteRecord,
-    VersionRecord,
 )
-from bot.domain.exchange.rules import in_order, named
-from bot.domain.exchange.work import ActionRecord, CarryRecord, SeriesRecord
+from bot.domain.exchange.rules import index_by, sorted_by
 from bot.domain.meetings import AgendaItem, Decision
-from bot.domain.references import Kind
-from bot.domain.text import digest
 from storage import actions, meetings
-from storage.exchange.rows import Rows
+from storage.exchange.rows import GroupRows
 from storage.tables import (
     ActionCarryRow,
     ActionItemRow,
@@ -40,7 +40,7 @@ from storage.tables import (
 )
 
 # What a minutes version covers: exchange field, key in the row, and foreign key.
-_TAKEN = {
+_COVERED = {
     "notes": ("note", MeetingNoteRow.meeting_id),
     "decisions": ("decision", DecisionRow.meeting_id),
     "actions": ("action", ActionItemRow.meeting_id),
@@ -48,41 +48,41 @@ _TAKEN = {
 _Taken = Mapping[str, Mapping[int, list[Any]]]
 
 
-def _taken_in(rows: Rows) -> _Taken:
+def _coverable_rows(rows: GroupRows) -> _Taken:
     """Return each meeting's rows that minutes can cover, ordered by id.
 
     A file stores how many are covered; the database stores the highest id.
     """
-    return {name: rows.owned(link) for name, (_, link) in _TAKEN.items()}
+    return {name: rows.by_parent(link) for name, (_, link) in _COVERED.items()}
 
 
-def load_meetings(rows: Rows) -> dict[str, list[Any]]:
+def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
     """Return the meetings with their child records, and decisions outside meetings."""
-    notes = rows.owned(MeetingNoteRow.meeting_id, "position")
-    texts = rows.owned(MinutesRow.meeting_id, "revision")
-    answers = rows.parts(AnswerRecord, MinutesAnswerRow.meeting_id)
+    notes = rows.by_parent(MeetingNoteRow.meeting_id, "position")
+    texts = rows.by_parent(MinutesRow.meeting_id, "revision")
+    answers = rows.parts(MinutesFeedbackRecord, MinutesAnswerRow.meeting_id)
     approvals = rows.parts(ApprovalRecord, MinutesApprovalRow.meeting_id)
     ballots = rows.parts(BallotRecord, BallotRow.decision_id)
-    taken = _taken_in(rows) if texts else {}
+    taken = _coverable_rows(rows) if texts else {}
 
-    def point(item: AgendaItem) -> PointRecord:
+    def point(item: AgendaItem) -> AgendaItemRecord:
         before = rows.names("point").get(item.carried_from_id or 0)
-        start = FromPoint(meeting=before[0], point=before[1]) if before else None
-        return rows.record(PointRecord, item, carried_from=start)
+        start = AgendaItemRef(meeting=before[0], point=before[1]) if before else None
+        return rows.record(AgendaItemRecord, item, carried_from=start)
 
-    def version(row: MinutesRow) -> VersionRecord:
+    def version(row: MinutesRow) -> MinutesVersionRecord:
         counts = {}
-        for name, (column, _) in _TAKEN.items():
+        for name, (column, _) in _COVERED.items():
             last = row.takes_in.get(column, 0)
             counts[name] = sum(each.id <= last for each in taken[name][row.meeting_id])
-        return rows.record(VersionRecord, row, **counts)
+        return rows.record(MinutesVersionRecord, row, **counts)
 
     def note(row: MeetingNoteRow, meeting: int) -> NoteRecord:
         place = rows.place(row.agenda_item_id, meeting)
         return rows.record(NoteRecord, row, point=place)
 
     def decision(one: Decision, meeting: int | None = None) -> DecisionRecord:
-        cast = in_order(ballots[one.id], "cluster")
+        cast = sorted_by(ballots[one.id], "cluster")
         place = rows.place(one.agenda_item_id, meeting)
         return rows.record(DecisionRecord, one, point=place, ballots=cast)
 
@@ -103,7 +103,7 @@ def load_meetings(rows: Rows) -> dict[str, list[Any]]:
     return {"meetings": held, "decisions": list(map(decision, outside))}
 
 
-def load_actions(rows: Rows) -> list[ActionRecord]:
+def load_actions(rows: GroupRows) -> list[ActionRecord]:
     """Return a group's action items with their carry-overs, by number."""
     carries = rows.parts(CarryRecord, ActionCarryRow.action_id)
     people = rows.who.people
@@ -114,13 +114,13 @@ def load_actions(rows: Rows) -> list[ActionRecord]:
             point=rows.place(each.agenda_item, each.meeting),
             recorder=people.get(each.recorded_by or 0),
             doer=people.get(each.done_by or 0),
-            carries=in_order(carries[each.id], "meeting"),
+            carries=sorted_by(carries[each.id], "meeting"),
         )
         for each in actions.all_actions(rows.session, rows.sig_id, who=rows.who)
     ]
 
 
-def load_series(rows: Rows) -> list[SeriesRecord]:
+def load_series(rows: GroupRows) -> list[SeriesRecord]:
     """Return the meeting series, oldest first."""
     names = rows.names("series")
     # Files have no ids or versions, and their records are compared with these.
@@ -137,7 +137,7 @@ def load_series(rows: Rows) -> list[SeriesRecord]:
     ]
 
 
-def save_series(rows: Rows, document: Document) -> None:
+def save_series(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the meeting series, unless the group already has some."""
     ids: dict[str | None, int] = {}
     for each in () if rows.names("series") else document.all(SeriesRecord):
@@ -149,18 +149,20 @@ def save_series(rows: Rows, document: Document) -> None:
         ids[each.key] = row.id
 
 
-def save_parts(rows: Rows, document: Document) -> None:
+def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the child rows of meetings, decisions and actions already saved."""
     listed = document.all(MeetingRecord)
-    places = _places(rows, listed)
+    places = _agenda_item_ids(rows, listed)
     held, points = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
     for meeting in listed:
         number, row = meeting.number, held[meeting.number]
-        rows.add_to(row, meeting)
+        rows.fill_missing(row, meeting)
         for place, item in enumerate(meeting.agenda, start=1):
             start = item.carried_from
             before = start and places.get((start.meeting, start.point))
-            rows.add_to(points[places[number, place]], item, carried_from_id=before)
+            rows.fill_missing(
+                points[places[number, place]], item, carried_from_id=before
+            )
         for note in meeting.notes:
             at = {
                 "meeting_id": row.id,
@@ -170,22 +172,24 @@ def save_parts(rows: Rows, document: Document) -> None:
     by_number = rows.by(DecisionRow, "number")
     for number, decision in document.decisions().items():
         row = by_number[number]
-        point = rows.names(Kind.MEETING).get(row.meeting_id), decision.point
-        rows.add_to(row, decision, agenda_item_id=places.get(point))
+        point = rows.names(RecordKind.MEETING).get(row.meeting_id), decision.point
+        rows.fill_missing(row, decision, agenda_item_id=places.get(point))
         for ballot in decision.ballots:
             rows.row(BallotRow, ballot, decision_id=row.id)
     by_number = rows.by(ActionItemRow, "number")
     for action in document.all(ActionRecord):
         row, point = by_number[action.number], (action.meeting, action.point)
-        rows.add_to(row, action, agenda_item_id=places.get(point))
+        rows.fill_missing(row, action, agenda_item_id=places.get(point))
         for carry in action.carries:
             rows.row(ActionCarryRow, carry, action_id=row.id)
-    taken = _taken_in(rows) if any(each.minutes for each in listed) else {}
+    taken = _coverable_rows(rows) if any(each.minutes for each in listed) else {}
     for meeting in listed:
         _save_minutes(rows, held[meeting.number].id, meeting, taken)
 
 
-def _places(rows: Rows, listed: Iterable[MeetingRecord]) -> dict[Any, int]:
+def _agenda_item_ids(
+    rows: GroupRows, listed: Iterable[MeetingRecord]
+) -> dict[Any, int]:
     """Return agenda item ids by meeting number and position in the file."""
     item_ids = dict(rows.ids("point"))
     for each in listed:
@@ -199,17 +203,17 @@ def _places(rows: Rows, listed: Iterable[MeetingRecord]) -> dict[Any, int]:
 
 
 def _save_minutes(
-    rows: Rows, owner: int, meeting: MeetingRecord, taken: _Taken
+    rows: GroupRows, owner: int, meeting: MeetingRecord, taken: _Taken
 ) -> None:
     """Store a meeting's minutes versions, feedback and approval."""
     for text in meeting.minutes:
         takes_in = {}
-        for name, (column, _) in _TAKEN.items():
+        for name, (column, _) in _COVERED.items():
             covered = taken[name][owner][: getattr(text, name)]
             takes_in[column] = covered[-1].id if covered else 0
         more = {"meeting_id": owner, "sha256": digest(text.body), "takes_in": takes_in}
         rows.row(MinutesRow, text, "meeting_id", "revision", **more)
-    for known_as, each in named(meeting.answers, "name").items():
+    for known_as, each in index_by(meeting.answers, "name").items():
         more = {"meeting_id": owner, "source": f"file:{owner}:{digest(str(known_as))}"}
         rows.row(MinutesAnswerRow, each, "meeting_id", "revision", "text", **more)
     if meeting.approval:

@@ -3,21 +3,21 @@
 from collections.abc import Iterable, Mapping
 from hashlib import sha256
 
+from bot.domain.common.records import PERSON
 from bot.domain.exchange.paper import (
     CommentRecord,
     ConflictRecord,
     ImportRecord,
     PaperRecord,
     SectionRecord,
-    Text,
+    SectionRevisionRecord,
     WindowRecord,
 )
-from bot.domain.records import PERSON
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentKind, CommentState, position_nonce
 from bot.domain.whitepaper.conflicts import ImportState
 from storage import whitepaper
-from storage.exchange.rows import Rows
+from storage.exchange.rows import GroupRows
 from storage.tables import (
     CommentWindowRow,
     PaperImportRow,
@@ -29,13 +29,13 @@ from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import editions
 
 
-def load(rows: Rows) -> list[PaperRecord]:
+def load(rows: GroupRows) -> list[PaperRecord]:
     """Load the group's paper for export, if it has one."""
     session, sig_id = rows.session, rows.sig_id
     paper = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
     if paper is None:
         return []
-    texts = rows.owned(SectionRevisionRow.section_id, "revision")
+    texts = rows.by_parent(SectionRevisionRow.section_id, "revision")
     conflicts = rows.parts(ConflictRecord, SectionConflictRow.import_id)
     record = rows.record(
         PaperRecord,
@@ -54,7 +54,7 @@ def load(rows: Rows) -> list[PaperRecord]:
 
 
 def _section(
-    rows: Rows, section: Section, texts: Iterable[SectionRevisionRow]
+    rows: GroupRows, section: Section, texts: Iterable[SectionRevisionRow]
 ) -> SectionRecord:
     """Return a section with its revisions; the newest has only author and reason.
 
@@ -63,13 +63,15 @@ def _section(
     revisions = []
     for row in texts:
         if row.revision < section.revision:
-            revisions.append(rows.record(Text, row))
+            revisions.append(rows.record(SectionRevisionRecord, row))
         elif rows.who.people.get(row.author_id or 0) or row.reason:
-            revisions.append(rows.record(Text, row, body=None))
+            revisions.append(rows.record(SectionRevisionRecord, row, body=None))
     return rows.record(SectionRecord, section, texts=tuple(revisions))
 
 
-def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, ...]:
+def _comments(
+    rows: GroupRows, sections: Mapping[int, str]
+) -> tuple[CommentRecord, ...]:
     listed = rows.all(SectionCommentRow)
     names = {row.id: row.nonce for row in listed if row.kind is CommentKind.COMMENT}
     return tuple(
@@ -84,7 +86,7 @@ def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, .
     )
 
 
-def save(rows: Rows, paper: PaperRecord) -> None:
+def save(rows: GroupRows, paper: PaperRecord) -> None:
     """Store the paper and its parts, leaving existing parts unchanged."""
     session, sig_id = rows.session, rows.sig_id
     whitepaper.update_paper(session, sig_id, paper)
@@ -102,7 +104,7 @@ def save(rows: Rows, paper: PaperRecord) -> None:
         _save_import(rows, draft)
 
 
-def _save_text(rows: Rows, section_id: int, text: Text) -> None:
+def _save_text(rows: GroupRows, section_id: int, text: SectionRevisionRecord) -> None:
     """Store a revision; an existing one can only gain an author and reason."""
     body = text.body or ""
     more = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
@@ -112,7 +114,7 @@ def _save_text(rows: Rows, section_id: int, text: Text) -> None:
         rows.update(row, text, leave={"body"})
 
 
-def _save_comments(rows: Rows, comments: Iterable[CommentRecord]) -> None:
+def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
     """Store comments; an existing one can only gain an answer."""
     windows = {e.nonce: e for e in comment_rows.windows(rows.session, rows.sig_id)}
     used_nonces = set(rows.column(SectionCommentRow, "nonce").values())
@@ -138,7 +140,7 @@ def _save_comments(rows: Rows, comments: Iterable[CommentRecord]) -> None:
         row.consolidates = [by_key[key].id for key in each.consolidates]
 
 
-def _save_import(rows: Rows, draft: ImportRecord) -> None:
+def _save_import(rows: GroupRows, draft: ImportRecord) -> None:
     """Store an edited draft's conflicts; exports never contain the draft itself."""
     more: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
     row = rows.row(PaperImportRow, draft, "sha256", "state", **more)

@@ -8,11 +8,11 @@ from typing import Any, TypeVar
 
 from sqlmodel import Session, select
 
-from bot.domain.exchange.documents import NUMBERED, PAPER, Document, identity
-from bot.domain.records import PERSON, Refers
-from bot.domain.references import Kind
-from storage.directory import directory
-from storage.mapping import places, record_of, values_of
+from bot.domain.common.records import PERSON, ReferenceField
+from bot.domain.common.references import RecordKind
+from bot.domain.exchange.documents import NUMBERED, PAPER, ExchangeDocument, identity
+from storage.common.mapping import column_bindings, record_of, values_of
+from storage.group.directory import directory
 from storage.tables import (
     ActionItemRow,
     AgendaItemRow,
@@ -53,17 +53,17 @@ TABLES: Mapping[str, tuple[Any, str]] = {
     PAPER: (WhitePaperRow, "sig_id"),
 }
 # The table and identifying column of each reference type.
-_NAMED: Mapping[str, tuple[Any, str]] = {
+_REFERENCE_TABLES: Mapping[str, tuple[Any, str]] = {
     "theme": TABLES["themes"],
     "network": TABLES["networks"],
     "section": (SectionRow, "key"),
     "window": (CommentWindowRow, "nonce"),
-    Kind.DECISION: TABLES["decisions"],
+    RecordKind.DECISION: TABLES["decisions"],
     **{kind: TABLES[name] for kind, name in NUMBERED.items()},
 }
 
 
-class Rows:
+class GroupRows:
     """Access to a group's rows and their identifiers in exchange files."""
 
     def __init__(self, session: Session, sig_id: int) -> None:
@@ -93,13 +93,13 @@ class Rows:
             rows = enumerate(self.all(MeetingSeriesRow), start=1)
             return {row.id: f"S-{position}" for position, row in rows}
         if to == "point":  # identified by meeting number and position
-            agendas = self.owned(AgendaItemRow.meeting_id, "position")
+            agendas = self.by_parent(AgendaItemRow.meeting_id, "position")
             return {
-                row.id: (self.names(Kind.MEETING)[owner], position)
+                row.id: (self.names(RecordKind.MEETING)[owner], position)
                 for owner, rows in agendas.items()
                 for position, row in enumerate(rows, start=1)
             }
-        return self.column(*_NAMED[to])
+        return self.column(*_REFERENCE_TABLES[to])
 
     def place(self, point_id: int | None, meeting: int | None) -> int | None:
         """Return an agenda item's position if it belongs to this meeting."""
@@ -129,7 +129,7 @@ class Rows:
         """Return the group's rows, keyed by a unique column."""
         return {getattr(row, name): row for row in self.all(table)}
 
-    def owned(self, link: Any, *order: str) -> defaultdict[int, list[Any]]:
+    def by_parent(self, link: Any, *order: str) -> defaultdict[int, list[Any]]:
         """Return a table's rows, grouped by a foreign key column."""
         return _grouped(self.all(link.class_, *order), link.key)
 
@@ -139,7 +139,7 @@ class Rows:
         ``others`` supplies or overrides fields.
         """
         for row in rows:
-            for each in places(kind, type(row)):
+            for each in column_bindings(kind, type(row)):
                 if each.is_link and each.field not in others:
                     names = self.names(each.kind.to)
                     others[each.field] = names.get(getattr(row, each.column))
@@ -150,7 +150,7 @@ class Rows:
     ) -> defaultdict[int, tuple[R, ...]]:
         """Return a table's rows as records, grouped by parent id."""
         by_parent: defaultdict[int, tuple[R, ...]] = defaultdict(tuple)
-        for owner, rows in self.owned(link, *order).items():
+        for owner, rows in self.by_parent(link, *order).items():
             by_parent[owner] = tuple(self.record(kind, row) for row in rows)
         return by_parent
 
@@ -161,7 +161,7 @@ class Rows:
 
         ``row`` is the existing row, if any.
         """
-        mappings = places(type(record), table)
+        mappings = column_bindings(type(record), table)
         own = {each.field for each in mappings if each.kind is None}
         return values_of(record, table, leave={*leave, *own}) | {
             each.column: self.id_of(
@@ -171,7 +171,9 @@ class Rows:
             if each.is_link and each.field not in leave
         }
 
-    def id_of(self, kind: Refers, name: Any, before: int | None = None) -> int | None:
+    def id_of(
+        self, kind: ReferenceField, name: Any, before: int | None = None
+    ) -> int | None:
         """Resolve a reference to a database id; an empty name means None.
 
         Exports omit people who have left, so an empty name keeps the current id,
@@ -203,14 +205,14 @@ class Rows:
         """Update a row from a record, keeping references to people who have left."""
         row.sqlmodel_update(self.values(record, type(row), leave=leave, row=row))
 
-    def add_to(self, row: Any, record: Any, **more: Any) -> None:
+    def fill_missing(self, row: Any, record: Any, **more: Any) -> None:
         """Fill a row's empty columns from a record's exchange-only fields."""
         leave = [each.name for each in fields(type(record).__mro__[1])]
         for name, value in (self.values(record, type(row), leave=leave) | more).items():
             if value is not None and getattr(row, name) is None:
                 setattr(row, name, value)
 
-    def save(self, name: str, document: Document, *leave: str) -> list[Any]:
+    def save(self, name: str, document: ExchangeDocument, *leave: str) -> list[Any]:
         """Insert or update the records of a list, and return their rows."""
         table, by = TABLES[name]
         records = [each.value for each in document.lists.get(name, ())]

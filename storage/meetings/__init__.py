@@ -8,21 +8,21 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.common.errors import NotFoundError, StaleVersionError
+from bot.domain.common.references import RecordKind
 from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting, Votes
-from bot.domain.references import Kind
-from storage.conditions import After
-from storage.directory import Directory, directory
-from storage.mapping import record_of, values_of
-from storage.meetings.parts import (
+from storage.common.conditions import After
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Row, TableQuery, column, pairs
+from storage.common.statements import insert_record, revise_rows
+from storage.group.directory import Directory, directory
+from storage.group.sigs import next_number
+from storage.meetings.child_rows import (
     write_agenda,
     write_attendance,
     write_decisions,
     write_numbered,
 )
-from storage.queries import Query, Row, column, pairs
-from storage.sigs import next_number
-from storage.statements import insert_record, revise_rows
 from storage.tables import (
     AgendaItemRow,
     AttendanceRow,
@@ -32,15 +32,15 @@ from storage.tables import (
     PracticeRow,
 )
 
-MEETINGS = Query(Meeting, MeetingRow, "number")
-_ITEMS = Query(
+MEETINGS = TableQuery(Meeting, MeetingRow, "number")
+_ITEMS = TableQuery(
     lambda row: row,
     AgendaItemRow,
     "position",
     practice=(AgendaItemRow.practice_id, PracticeRow.number),
     network=(AgendaItemRow.network_id, NetworkRow.slug),
 )
-_ATTENDANCE = Query(lambda row: row, AttendanceRow, "position")
+_ATTENDANCE = TableQuery(lambda row: row, AttendanceRow, "position")
 
 
 def all_meetings(
@@ -188,7 +188,7 @@ def add(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
 
     The UID is random because it must be globally unique (RFC 5545, 3.8.4.7).
     """
-    number = next_number(session, sig_id, Kind.MEETING)
+    number = next_number(session, sig_id, RecordKind.MEETING)
     new = replace(meeting, number=number, uid=meeting.uid or str(uuid.uuid4()))
     meeting_id = insert_record(session, MeetingRow, new, sig_id=sig_id)
     return replace(new, id=meeting_id, version=1)
@@ -212,7 +212,7 @@ def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
     )
 
 
-DECISIONS = Query(
+DECISIONS = TableQuery(
     to_decision,
     DecisionRow,
     "position",

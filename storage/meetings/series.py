@@ -6,23 +6,23 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from bot.domain.meetings import COMING, MeetingStatus
+from bot.domain.common.outbox import MessageKind
+from bot.domain.meetings import UPCOMING, MeetingStatus
 from bot.domain.meetings.recurrence import Series
-from bot.domain.meetings.reminders import ASKED_FOR, LADDER, Occasion
-from bot.domain.outbox import MessageKind
-from storage import clusters
-from storage.conditions import After, Before
-from storage.mapping import record_of, values_of
-from storage.queries import Query, Records, column, columns, pairs
-from storage.statements import advance, insert_record, update_rows
+from bot.domain.meetings.reminders import ASKED_FOR, DEFAULT_LEAD_TIMES, ReminderMeeting
+from storage.common.conditions import After, Before
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Repository, TableQuery, column, columns, pairs
+from storage.common.statements import insert_record, update_rows, update_versioned
+from storage.group import clusters
 from storage.tables import MeetingRow, MeetingSeriesRow
 
 _STALE = (
     "Someone else has just changed this series. Check it with /meeting list and try "
     "again."
 )
-_NONE = "That meeting series doesn't exist in this group."
-_SERIES = Query(Series, MeetingSeriesRow)
+_NOT_FOUND = "That meeting series doesn't exist in this group."
+_SERIES = TableQuery(Series, MeetingSeriesRow)
 
 
 def add(session: Session, sig_id: int, series: Series, *, source: str) -> Series:
@@ -38,8 +38,8 @@ def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
     return tuple(record_of(Series, row, regions=regions) for row in rows)
 
 
-_KEPT = Records(MeetingSeriesRow, of_group, _NONE)
-find, lock = _KEPT.first, _KEPT.lock
+_RECORDS = Repository(MeetingSeriesRow, of_group, _NOT_FOUND)
+find, lock = _RECORDS.first, _RECORDS.lock
 
 
 def change(session: Session, series: Series) -> None:
@@ -49,7 +49,7 @@ def change(session: Session, series: Series) -> None:
         StaleVersionError: It was changed after it was read.
     """
     values = values_of(series, MeetingSeriesRow)
-    advance(session, MeetingSeriesRow, series, stale=_STALE, **values)
+    update_versioned(session, MeetingSeriesRow, series, stale=_STALE, **values)
 
 
 def days(session: Session, sig_id: int, series_id: int) -> Mapping[date, MeetingStatus]:
@@ -71,18 +71,18 @@ def rename_zone(session: Session, sig_id: int, *, old: str, new: str) -> None:
         update_rows(session, table, {"zone": new}, sig_id=sig_id, zone=old)
 
 
-def coming(
+def upcoming(
     session: Session, sig_id: int, now: datetime
 ) -> tuple[tuple[int, datetime, str, datetime], ...]:
     """Return the number, local start, zone and UTC start of upcoming meetings."""
     when = MeetingRow.starts_local, MeetingRow.zone, MeetingRow.starts_at
-    where = {"sig_id": sig_id, "status": sorted(COMING), "starts_at": After(now)}
+    where = {"sig_id": sig_id, "status": sorted(UPCOMING), "starts_at": After(now)}
     return tuple(columns(session, MeetingRow.number, *when, **where))
 
 
 def unfinished(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of meetings that have started and are not closed, in order."""
-    status = sorted({*COMING, MeetingStatus.IN_PROGRESS})
+    status = sorted({*UPCOMING, MeetingStatus.IN_PROGRESS})
     where = {"sig_id": sig_id, "status": status, "starts_at": Before(now)}
     rows = columns(session, MeetingRow.starts_at, MeetingRow.number, **where)
     return tuple(number for _, number in sorted(map(tuple, rows)))
@@ -95,8 +95,8 @@ KINDS = (
 )
 # Longer than any meeting lasts.
 _LONG = timedelta(days=2)
-_MEETINGS = Query(
-    Occasion,
+_MEETINGS = TableQuery(
+    ReminderMeeting,
     MeetingRow,
     ladder=(MeetingRow.series_id, MeetingSeriesRow.reminder_minutes),
 )
@@ -109,7 +109,7 @@ def occasions(
     numbers: Collection[int] | None,
     now: datetime,
     lock: bool,
-) -> tuple[Occasion, ...]:
+) -> tuple[ReminderMeeting, ...]:
     """Return the meetings to plan reminders for: those numbered, or all recent ones.
 
     With ``lock``, a meeting that another transaction is changing is skipped. That
@@ -124,10 +124,10 @@ def occasions(
         which = {"id": session.exec(free.with_for_update(skip_locked=True)).all()}
     return tuple(
         record_of(
-            Occasion,
+            ReminderMeeting,
             row,
             ends_at=row.starts_at + timedelta(minutes=row.duration_minutes),
-            ladder=LADDER if row.ladder is None else tuple(row.ladder),
+            ladder=DEFAULT_LEAD_TIMES if row.ladder is None else tuple(row.ladder),
         )
         for row in _MEETINGS.rows(session, sig_id=sig_id, **which)
     )

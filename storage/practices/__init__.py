@@ -7,27 +7,28 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.errors import StaleVersionError
-from bot.domain.practices.practice import Practice, PracticeStatus, PublicationConsent
-from bot.domain.practices.values import FIELDS, PracticeContent
-from bot.domain.records import Choice
-from bot.domain.references import Kind, label
-from storage import sigs
-from storage.conditions import Not
-from storage.mapping import read, record_of, values_of
-from storage.networks import network_ids
-from storage.practices.loading import load
-from storage.queries import Query, column, only
-from storage.statements import (
+from bot.domain.common.errors import StaleVersionError
+from bot.domain.common.records import EnumField
+from bot.domain.common.references import RecordKind, label
+from bot.domain.practices.content import FIELDS, PracticeContent
+from bot.domain.practices.models import Practice, PracticeStatus, PublicationConsent
+from storage.common.conditions import Not
+from storage.common.mapping import read, record_of, values_of
+from storage.common.queries import TableQuery, column, first_or_raise
+from storage.common.statements import (
     add_links,
     delete_rows,
     insert,
     insert_record,
     lock_rows,
-    put,
     revise_rows,
     update_rows,
+    upsert,
 )
+from storage.group import sigs
+from storage.group.networks import network_ids
+from storage.group.themes import theme_ids
+from storage.practices.queries import load
 from storage.tables import (
     ConsentRow,
     PracticeEditRow,
@@ -36,7 +37,6 @@ from storage.tables import (
     PracticeRow,
     PracticeThemeRow,
 )
-from storage.themes import theme_ids
 
 WORKFLOW = (
     *("status", "submitted_at", "accepted_at", "label", "is_ruling", "reason"),
@@ -46,7 +46,7 @@ _STALE = (
     "Someone else has changed {name} in the meantime. Please open it again to see the "
     "latest version."
 )
-_CONSENTS = Query(lambda row: row, ConsentRow, "-id")
+_CONSENTS = TableQuery(lambda row: row, ConsentRow, "-id")
 
 
 def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
@@ -59,11 +59,11 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     values = {name: getattr(practice, name) for name in own} | _workflow(practice)
     if practice.status is not PracticeStatus.DRAFT:
         values["submission_nonce"] = nonce
-    statement = _once_a_nonce(insert(session, PracticeRow))
+    statement = _ignore_repeated_nonce(insert(session, PracticeRow))
     new = session.connection().execute(statement, values | {"nonce": nonce}).scalar()
     if new is None:
         existing = load(session, sig_id=practice.sig_id, form=nonce)
-        return only(existing, "There is no such draft.")
+        return first_or_raise(existing, "There is no such draft.")
     return _add_text(session, replace(practice, id=new))
 
 
@@ -106,7 +106,7 @@ def submit(session: Session, practice: Practice, nonce: str) -> Practice:
         if first is None or first.status is PracticeStatus.DRAFT:
             raise
     if number is not None and number != first.number:
-        sigs.give_back(session, sig_id, kind=Kind.PRACTICE, number=number)
+        sigs.release_number(session, sig_id, kind=RecordKind.PRACTICE, number=number)
     return first
 
 
@@ -145,7 +145,9 @@ def get(session: Session, sig_id: int, number: int) -> Practice:
         NotFoundError: the group has none.
     """
     matches = load(session, sig_id=sig_id, number=number)
-    return only(matches, f"There is no practice {label(Kind.PRACTICE, number)}.")
+    return first_or_raise(
+        matches, f"There is no practice {label(RecordKind.PRACTICE, number)}."
+    )
 
 
 def by_id(session: Session, practice_id: int, *, printable: bool = False) -> Practice:
@@ -155,7 +157,7 @@ def by_id(session: Session, practice_id: int, *, printable: bool = False) -> Pra
         NotFoundError: There is none with this id.
     """
     matches = load(session, printable=printable, id=practice_id)
-    return only(matches, "This practice no longer exists.")
+    return first_or_raise(matches, "This practice no longer exists.")
 
 
 def lock(session: Session, practice_id: int) -> Practice:
@@ -181,11 +183,6 @@ def drafts_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, 
     return load(
         session, sig_id=sig_id, author_id=person_id, status=PracticeStatus.DRAFT
     )
-
-
-def assign_cluster(session: Session, new: int | None, **where: Any) -> None:
-    """Credit practices to another cluster, or to none."""
-    update_rows(session, PracticeRow, {"cluster_id": new}, **where)
 
 
 def numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:
@@ -255,7 +252,7 @@ def _with_links(session: Session, practice: Practice, text_id: int) -> Practice:
 
 
 @cache
-def _once_a_nonce(new: Any) -> Any:
+def _ignore_repeated_nonce(new: Any) -> Any:
     once = new.on_conflict_do_nothing(index_elements=["sig_id", "nonce"])
     return once.returning(PracticeRow.id)
 
@@ -277,7 +274,7 @@ def _advance(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Edit:
+class WorkingCopy:
     """A person's working copy of a practice.
 
     ``version`` and ``revision`` are those of the practice when they started, or when
@@ -291,22 +288,24 @@ class Edit:
     content: PracticeContent
 
 
-def edit_of(session: Session, practice_id: int, person_id: int) -> Edit | None:
+def working_copy(
+    session: Session, practice_id: int, person_id: int
+) -> WorkingCopy | None:
     """Return a person's working copy, if any."""
     row = session.get(PracticeEditRow, (practice_id, person_id), populate_existing=True)
     if row is None:
         return None
-    return record_of(Edit, row, content=_content(row.content))
+    return record_of(WorkingCopy, row, content=_content(row.content))
 
 
-def keep_edit(session: Session, edit: Edit) -> None:
+def save_working_copy(session: Session, edit: WorkingCopy) -> None:
     """Insert or replace a person's working copy."""
     key = {"practice_id": edit.practice_id, "person_id": edit.person_id}
     versions = {"version": edit.version, "revision": edit.revision}
-    put(session, PracticeEditRow, key, versions | {"content": asdict(edit.content)})
+    upsert(session, PracticeEditRow, key, versions | {"content": asdict(edit.content)})
 
 
-def drop_edit(session: Session, practice_id: int, person_id: int) -> None:
+def delete_working_copy(session: Session, practice_id: int, person_id: int) -> None:
     """Delete a person's working copy."""
     delete_rows(session, PracticeEditRow, practice_id=practice_id, person_id=person_id)
 
@@ -334,6 +333,6 @@ def _content(stored: dict[str, Any]) -> PracticeContent:
     values = {}
     for name, each in FIELDS.items():
         if (value := stored.get(name)) is not None:
-            is_choice = isinstance(each.kind, Choice)
+            is_choice = isinstance(each.kind, EnumField)
             values[name] = each.kind.of(value) if is_choice else read(value, each.kind)
     return PracticeContent(**values)

@@ -1,6 +1,14 @@
-"""All tables; importing this package declares them in ``metadata``."""
+"""All tables; importing this package declares them in ``metadata``.
 
-from storage.tables.calls import CallAnswerRow, CallPracticeRow, CallRow
+The schema is shared: a query may join any table. So the states that rows are filtered
+by are offered here too, and the query need not import the feature that owns the table.
+"""
+
+from bot.domain.actions import FINISHED
+from bot.domain.group.models import SigState
+from bot.domain.matching import OfferState
+from bot.domain.meetings import AgendaState, MeetingStatus
+from bot.domain.practices import PracticeStatus
 from storage.tables.columns import Table
 from storage.tables.delivery import (
     DigestPauseRow,
@@ -55,7 +63,18 @@ from storage.tables.organisations import (
     SuccessionRow,
     ThemeRow,
 )
-from storage.tables.paper import (
+from storage.tables.practices import (
+    ConsentRow,
+    PracticeEditRow,
+    PracticeNetworkRow,
+    PracticeRevisionRow,
+    PracticeRow,
+    PracticeSearchRow,
+    PracticeThemeRow,
+    ReviewRow,
+)
+from storage.tables.surveys import CallAnswerRow, CallPracticeRow, CallRow
+from storage.tables.whitepaper import (
     CommentWindowRow,
     ContributorCreditRow,
     EditionPictureRow,
@@ -68,16 +87,6 @@ from storage.tables.paper import (
     SectionRevisionRow,
     SectionRow,
     WhitePaperRow,
-)
-from storage.tables.practices import (
-    ConsentRow,
-    PracticeEditRow,
-    PracticeNetworkRow,
-    PracticeRevisionRow,
-    PracticeRow,
-    PracticeSearchRow,
-    PracticeThemeRow,
-    ReviewRow,
 )
 from storage.tables.work import (
     ActionCarryRow,

@@ -11,18 +11,18 @@ from sqlalchemy.engine.default import DefaultExecutionContext
 from sqlalchemy.orm import registry
 from sqlmodel import Field, SQLModel
 
-from bot.domain.records import (
-    Address,
-    Choice,
-    Code,
-    Count,
+from bot.domain.common.records import (
     Country,
     Day,
-    Line,
-    Words,
-    declared,
+    EnumField,
+    IntegerField,
+    LongText,
+    PatternText,
+    ShortText,
+    UrlField,
+    declared_fields,
 )
-from storage.tables.personal import Kept, Made, Said
+from storage.tables.personal import RetentionPolicy, SystemText, UserText
 
 # Named constraints can be altered by a migration on both databases.
 _NAMES = {
@@ -34,9 +34,9 @@ _NAMES = {
 }
 Json = dict[str, Any]
 _HOLDS: dict[type, Any] = {
-    **dict.fromkeys((Line, Words, Address), Said[str]),
-    **dict.fromkeys((Code, Country), Made[str]),
-    Count: int,
+    **dict.fromkeys((ShortText, LongText, UrlField), UserText[str]),
+    **dict.fromkeys((PatternText, Country), SystemText[str]),
+    IntegerField: int,
     Day: date,
 }
 
@@ -57,7 +57,7 @@ class Table(
     ``CallAnswerRow`` is the table ``call_answer`` unless it sets ``__tablename__``.
     """
 
-    __kept__: ClassVar[Kept]
+    __kept__: ClassVar[RetentionPolicy]
     model_config = {"defer_build": True}  # rows are never validated
 
     created_at: datetime = Field(default=None, sa_column_kwargs={"default": _now})
@@ -134,10 +134,10 @@ def columns_of(record: type[Any]) -> Any:
     Text counts as user-written unless the table overrides the column.
     """
     fields: dict[str, Any] = {}
-    for each in declared(record):
+    for each in declared_fields(record):
         name, is_nullable = each.attribute, each.default is None
         default = ... if each.is_needed else each.default
-        if isinstance(each.kind, Choice):
+        if isinstance(each.kind, EnumField):
             stored = choice(each.kind.of, name, default=default, nullable=is_nullable)
             fields[name] = Any, stored
         elif holds := _HOLDS.get(type(each.kind)):

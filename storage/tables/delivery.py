@@ -5,8 +5,8 @@ from datetime import date, datetime
 import sqlalchemy as sa
 from sqlmodel import Field
 
-from bot.domain.outbox import MessageState
-from bot.domain.privacy import Period, Use
+from bot.domain.common.outbox import MessageState
+from bot.domain.common.privacy import DataPurpose, RetentionCategory
 from storage.tables.columns import (
     Json,
     Table,
@@ -16,7 +16,7 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Kept, Made, Said, Secret
+from storage.tables.personal import RetentionPolicy, Secret, SystemText, UserText
 
 _UNSENT = sa.text("state IN ('pending', 'claimed')")
 
@@ -31,10 +31,10 @@ class OutboxRow(Table, WithId, table=True):
     is the time that Slack asked us to wait for.
     """
 
-    __kept__ = Kept(
-        Use.RUNNING,
+    __kept__ = RetentionPolicy(
+        DataPurpose.RUNNING,
         "notes of messages sent",
-        Period.LOG,
+        RetentionCategory.LOG,
         "due_at < :before AND updated_at < :before AND state NOT IN "
         "('pending', 'claimed') AND substr(recipient, 1, 1) NOT IN ('C', 'G')",
     )
@@ -50,34 +50,34 @@ class OutboxRow(Table, WithId, table=True):
         sa.Index(None, "object_id", "kind"),
     )
 
-    key: Made[str] = Field(unique=True)
-    kind: Made[str]
+    key: SystemText[str] = Field(unique=True)
+    kind: SystemText[str]
     sig_id: int | None = parent("sig.id", default=None)
     object_id: int
-    recipient: Made[str]
+    recipient: SystemText[str]
     due_at: datetime
     not_after: datetime | None = None
-    thread_ts: Made[str | None] = None
-    thread_key: Made[str | None] = None
+    thread_ts: SystemText[str | None] = None
+    thread_key: SystemText[str | None] = None
     retry_at: datetime | None = None
     state: MessageState = choice(MessageState, "state")
     attempts: int = 0
     uncertain: bool = False
     first_tried_at: datetime | None = None
-    claimed_by: Made[str | None] = None
+    claimed_by: SystemText[str | None] = None
     lease_until: datetime | None = None
     sent_at: datetime | None = None
-    channel_id: Made[str | None] = None
-    ts: Made[str | None] = None
-    reason: Made[str | None] = None
+    channel_id: SystemText[str | None] = None
+    ts: SystemText[str | None] = None
+    reason: SystemText[str | None] = None
 
 
 class InboundRow(Table, table=True):
     """The idempotency key of something that Slack may deliver more than once."""
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
-    key: Made[str] = Field(primary_key=True)
+    key: SystemText[str] = Field(primary_key=True)
     received_at: datetime = Field(index=True)
 
 
@@ -89,22 +89,22 @@ class HomeTabRow(Table, table=True):
     stale. ``shown_hash`` is Slack's hash of the view and ``fingerprint`` ours.
     """
 
-    __kept__ = Kept(Use.RUNNING, "own settings")
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
     person_id: int = parent("person.id", primary_key=True)
     sig_id: int | None = mention("sig.id")
-    places: Made[Json] = json_field(default={})
+    places: SystemText[Json] = json_field(default={})
     opened_at: datetime = Field(index=True)
     read_at: datetime | None = None
     seen_event: int = 0
-    shown_hash: Made[str | None] = None
-    fingerprint: Made[str | None] = None
+    shown_hash: SystemText[str | None] = None
+    fingerprint: SystemText[str | None] = None
 
 
 class DigestPauseRow(Table, table=True):
     """A pause of someone's weekly digest: until a day, or indefinitely if NULL."""
 
-    __kept__ = Kept(Use.RUNNING, "own settings")
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
@@ -118,13 +118,13 @@ class UnsentFormRow(Table, table=True):
     input which Slack delivers late can be ignored.
     """
 
-    __kept__ = Kept(Use.PAPER, "unsent texts")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "unsent texts")
 
     person_id: int = parent("person.id", primary_key=True)
     sig_id: int = parent("sig.id", primary_key=True)
-    form: Made[str] = Field(primary_key=True)
-    view: Made[str]
-    typed: Said[Json] = json_field(default={})
+    form: SystemText[str] = Field(primary_key=True)
+    view: SystemText[str]
+    typed: UserText[Json] = json_field(default={})
 
 
 class MailboxRow(Table, table=True):
@@ -134,7 +134,7 @@ class MailboxRow(Table, table=True):
     ``agreed_at`` they only get the opt-in request and, as a guest, their invitations.
     """
 
-    __kept__ = Kept(Use.RUNNING, "own settings")
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True)
@@ -145,12 +145,12 @@ class MailboxRow(Table, table=True):
 class GroupPageRow(Table, table=True):
     """The group's canvas; ``fingerprint`` identifies its current content."""
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
     sig_id: int = parent("sig.id", primary_key=True)
-    channel_id: Made[str]
-    canvas_id: Made[str]
-    fingerprint: Made[str]
+    channel_id: SystemText[str]
+    canvas_id: SystemText[str]
+    fingerprint: SystemText[str]
 
 
 class InstallationRow(Table, table=True):
@@ -159,12 +159,12 @@ class InstallationRow(Table, table=True):
     The process that moves ``due_at`` forward is the one to check and refresh them.
     """
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
-    team_id: Made[str] = Field(primary_key=True)
-    name: Said[str]
-    bot_id: Made[str]
-    bot_user_id: Made[str]
+    team_id: SystemText[str] = Field(primary_key=True)
+    name: UserText[str]
+    bot_id: SystemText[str]
+    bot_user_id: SystemText[str]
     sealed: Secret[str] = Field(repr=False)
     due_at: datetime = Field(index=True)
     removed_at: datetime | None = None
@@ -177,24 +177,24 @@ class PulseRow(Table, WithId, table=True):
     later one failed.
     """
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
     ready_at: datetime
     backup_at: datetime | None = None
-    backup_error: Made[str | None] = None
+    backup_error: SystemText[str | None] = None
 
 
 class JobRow(Table, table=True):
     """An unfinished long-running job; see ``JobRecord``."""
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
-    key: Made[str] = Field(primary_key=True)
-    team_id: Made[str | None] = None
+    key: SystemText[str] = Field(primary_key=True)
+    team_id: SystemText[str | None] = None
     request: Secret[Json] = json_field(default={})
     attempts: int = 1
-    claimed_by: Made[str | None] = None
+    claimed_by: SystemText[str | None] = None
     lease_until: datetime
-    channel_id: Made[str | None] = None
-    ts: Made[str | None] = None
+    channel_id: SystemText[str | None] = None
+    ts: SystemText[str | None] = None
     is_uploading: bool = False

@@ -5,9 +5,9 @@ from datetime import date, datetime, time
 import sqlalchemy as sa
 from sqlmodel import Field
 
-from bot.domain.permissions import Role
-from bot.domain.privacy import Use
-from bot.domain.sigs import (
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import DataPurpose
+from bot.domain.group.models import (
     QUIET_FROM,
     QUIET_UNTIL,
     PersonState,
@@ -25,7 +25,13 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Author, Kept, Made, Proof, Said
+from storage.tables.personal import (
+    Author,
+    Pseudonymised,
+    RetentionPolicy,
+    SystemText,
+    UserText,
+)
 
 
 class SigRow(Table, WithId, Versioned, table=True):
@@ -35,37 +41,37 @@ class SigRow(Table, WithId, Versioned, table=True):
     may have moved since.
     """
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("team_id", "channel_id"),)
 
-    name: Said[str]
-    objectives: Said[str]
-    licence: Made[str]
-    zone: Made[str]
-    language: Made[str]
+    name: UserText[str]
+    objectives: UserText[str]
+    licence: SystemText[str]
+    zone: SystemText[str]
+    language: SystemText[str]
     min_clusters: int
     max_clusters: int
-    team_id: Made[str | None] = None
-    channel_id: Made[str | None] = None
-    configured_channel_id: Made[str | None] = None
-    chairs_channel_id: Made[str | None] = None
+    team_id: SystemText[str | None] = None
+    channel_id: SystemText[str | None] = None
+    configured_channel_id: SystemText[str | None] = None
+    chairs_channel_id: SystemText[str | None] = None
     state: SigState = choice(SigState, "state", default=SigState.ACTIVE)
     is_shared: bool = False
-    holiday_countries: Made[list[str]] = json_field(default=())
+    holiday_countries: SystemText[list[str]] = json_field(default=())
     quiet_from: time = QUIET_FROM
     quiet_until: time = QUIET_UNTIL
     quorum_percent: int = 50
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class SigObjectivesRow(Table, OfGroup, table=True):
     """One version of a group's objectives; the latest is also in ``sig``."""
 
-    __kept__ = Kept(Use.GROUP, "work for the group")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "revision"),)
 
     revision: int
-    text: Said[str]
+    text: UserText[str]
     set_on: date
     author_id: Author = mention("person.id")
     decision_id: int | None = mention("decision.id")
@@ -74,24 +80,24 @@ class SigObjectivesRow(Table, OfGroup, table=True):
 class SigCounterRow(Table, table=True):
     """The highest number allocated, per group and kind of record."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
     sig_id: int = parent("sig.id", primary_key=True)
-    kind: Made[str] = Field(primary_key=True)
+    kind: SystemText[str] = Field(primary_key=True)
     last: int = 0
 
 
 class SourceRow(Table, OfGroup, table=True):
     """A source that records can cite."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
-    key: Made[str]
-    status: Made[str]
-    where: Said[str]
+    key: SystemText[str]
+    status: SystemText[str]
+    where: UserText[str]
     position: int
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class AuditEventRow(Table, OfGroup, table=True):
@@ -100,29 +106,29 @@ class AuditEventRow(Table, OfGroup, table=True):
     ``actor_id`` has no foreign key because the event outlives the person's row.
     """
 
-    __kept__ = Kept(Use.RUNNING, "log of changes")
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, "log of changes")
     __table_args__ = (sa.Index(None, "sig_id", "at"),)
 
     at: datetime
-    actor_id: Proof = None
-    verb: Made[str]
-    object_kind: Made[str]
+    actor_id: Pseudonymised = None
+    verb: SystemText[str]
+    object_kind: SystemText[str]
     object_id: int
 
 
 class PersonRow(Table, WithId, Versioned, table=True):
     """A person: a Slack account, or for imported data only a role."""
 
-    __kept__ = Kept(Use.GROUP, "Slack id, name and time zone")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "Slack id, name and time zone")
     __table_args__ = (sa.UniqueConstraint("team_id", "user_id"),)
 
-    key: Made[str | None] = None
-    team_id: Made[str | None] = None
-    user_id: Made[str | None] = None
-    display_name: Said[str] = ""
-    zone: Made[str | None] = None
+    key: SystemText[str | None] = None
+    team_id: SystemText[str | None] = None
+    user_id: SystemText[str | None] = None
+    display_name: UserText[str] = ""
+    zone: SystemText[str | None] = None
     state: PersonState = choice(PersonState, "state")
-    notice_version: Made[str | None] = None
+    notice_version: SystemText[str | None] = None
     notice_seen_at: datetime | None = None
     is_reminded: bool = True
     paused_until: date | None = None
@@ -137,7 +143,7 @@ class MembershipRow(Table, Versioned, table=True):
     person in this group's files.
     """
 
-    __kept__ = Kept(Use.GROUP, "role, cluster and address")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "role, cluster and address")
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
     sig_id: int = parent("sig.id", primary_key=True)
@@ -146,17 +152,17 @@ class MembershipRow(Table, Versioned, table=True):
     cluster_id: int | None = mention("cluster.id")
     sponsor_cluster_id: int | None = mention("cluster.id")
     organisation_id: int | None = mention("organisation.id")
-    purpose: Said[str] = ""
+    purpose: UserText[str] = ""
     expires_on: date | None = None
-    email: Said[str] = ""
+    email: UserText[str] = ""
     may_submit: bool = True
-    meetings: Made[list[int] | None] = json_field()
+    meetings: SystemText[list[int] | None] = json_field()
     invited_by: int | None = mention("person.id")
-    key: Made[str | None] = None
-    title: Said[str | None] = None
-    listed_as: Made[str] = "members"
+    key: SystemText[str | None] = None
+    title: UserText[str | None] = None
+    listed_as: SystemText[str] = "members"
     position: int = 0
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class FormerMemberRow(Table, table=True):
@@ -165,13 +171,13 @@ class FormerMemberRow(Table, table=True):
     Someone who left by choice (``ended_by`` is the person) may rejoin.
     """
 
-    __kept__ = Kept(Use.GROUP, "role, cluster and address")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "role, cluster and address")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     ended_at: datetime
     ended_by: int | None = mention("person.id")
-    place: Said[Json] = json_field(default={})
+    place: UserText[Json] = json_field(default={})
 
 
 class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
@@ -180,13 +186,13 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
     A person has at most one proposal per group.
     """
 
-    __kept__ = Kept(Use.GROUP, "proposed clusters")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "proposed clusters")
     __table_args__ = (sa.UniqueConstraint("sig_id", "person_id"),)
 
     person_id: int = parent("person.id")
-    name: Said[str]
-    country: Made[str]
-    website: Said[str | None] = None
+    name: UserText[str]
+    country: SystemText[str]
+    website: UserText[str | None] = None
     state: ProposalState = choice(ProposalState, "state")
     cluster_id: int | None = mention("cluster.id")
     decided_by: int | None = mention("person.id")
@@ -195,9 +201,9 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
 class ErasureRow(Table, WithId, table=True):
     """An erasure that has yet to be applied to Slack and the database's files."""
 
-    __kept__ = Kept(Use.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
-    team_id: Made[str | None] = None
-    account: Made[str] = ""
-    names: Said[list[str]] = json_field(default=())
-    places: Made[Json] = json_field(default={})
+    team_id: SystemText[str | None] = None
+    account: SystemText[str] = ""
+    names: UserText[list[str]] = json_field(default=())
+    places: SystemText[Json] = json_field(default={})

@@ -6,6 +6,7 @@ import sqlalchemy as sa
 from pydantic import NaiveDatetime
 from sqlmodel import Field
 
+from bot.domain.common.privacy import DataPurpose, RetentionCategory
 from bot.domain.meetings import (
     AgendaState,
     DecisionStatus,
@@ -15,7 +16,6 @@ from bot.domain.meetings import (
 )
 from bot.domain.meetings.recurrence import Cadence, OnHoliday
 from bot.domain.polls import PollAnswer, PollState
-from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
     OfGroup,
@@ -27,7 +27,13 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Author, Kept, Made, Said, Secret
+from storage.tables.personal import (
+    Author,
+    RetentionPolicy,
+    Secret,
+    SystemText,
+    UserText,
+)
 
 
 class MeetingRow(Table, OfGroup, Versioned, table=True):
@@ -38,7 +44,7 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     ``thread_channel_id`` and ``thread_ts`` identify its thread for notes.
     """
 
-    __kept__ = Kept(Use.MEETINGS)
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -46,44 +52,44 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     )
 
     number: int
-    key: Made[str | None] = None
-    title: Said[str]
+    key: SystemText[str | None] = None
+    title: UserText[str]
     starts_local: NaiveDatetime
-    zone: Made[str]
+    zone: SystemText[str]
     starts_at: datetime = Field(index=True)
     duration_minutes: int
-    mode: Made[str]
+    mode: SystemText[str]
     status: MeetingStatus = choice(MeetingStatus, "status")
     minutes_status: MinutesStatus = choice(MinutesStatus, "minutes_status")
-    note: Said[str | None] = None
+    note: UserText[str | None] = None
     moved_from: date | None = None
     series_id: int | None = mention("meeting_series.id")
     occurs_on: date | None = None
-    uid: Made[str | None] = None
+    uid: SystemText[str | None] = None
     sequence: int = 0
-    join_url: Said[str] = ""
-    place: Said[str] = ""
-    cancelled_reason: Said[str] = ""
+    join_url: UserText[str] = ""
+    place: UserText[str] = ""
+    cancelled_reason: UserText[str] = ""
     began_at: datetime | None = None
     ended_at: datetime | None = None
-    guests: Said[list[str]] = json_field(default=())
-    thread_channel_id: Made[str | None] = None
-    thread_ts: Made[str | None] = None
+    guests: UserText[list[str]] = json_field(default=())
+    thread_channel_id: SystemText[str | None] = None
+    thread_ts: SystemText[str | None] = None
     minutes_waived: bool = Field(
         default=False, sa_column_kwargs={"server_default": sa.text("false")}
     )
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class AgendaItemRow(Table, WithId, Versioned, table=True):
     """An agenda item; ``carried_from_id`` is the unfinished item that it continues."""
 
-    __kept__ = Kept(Use.MEETINGS, "agenda points")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "agenda points")
 
     meeting_id: int = parent("meeting.id", index=True)
     position: int
-    kind: Made[str]
-    title: Said[str]
+    kind: SystemText[str]
+    title: UserText[str]
     minutes: int
     presenter_person_id: int | None = mention("person.id")
     presenter_cluster_id: int | None = mention("cluster.id")
@@ -97,7 +103,7 @@ class AgendaItemRow(Table, WithId, Versioned, table=True):
 class AttendanceRow(Table, WithId, table=True):
     """Whether a cluster or a guest attended, sent apologies or was absent."""
 
-    __kept__ = Kept(Use.MEETINGS, "attendance as a guest")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "attendance as a guest")
     __table_args__ = (
         sa.UniqueConstraint("meeting_id", "cluster_id"),
         sa.UniqueConstraint("meeting_id", "person_id"),
@@ -107,7 +113,7 @@ class AttendanceRow(Table, WithId, table=True):
     meeting_id: int = parent("meeting.id")
     cluster_id: int | None = parent("cluster.id", default=None)
     person_id: int | None = parent("person.id", default=None)
-    state: Made[str]
+    state: SystemText[str]
     position: int
 
 
@@ -117,10 +123,10 @@ class RsvpRow(Table, table=True):
     ``represented_by`` names their substitute, in free text.
     """
 
-    __kept__ = Kept(
-        Use.MEETINGS,
+    __kept__ = RetentionPolicy(
+        DataPurpose.MEETINGS,
         "answers to invitations",
-        Period.ANSWERS,
+        RetentionCategory.ANSWERS,
         "meeting_id IN (SELECT id FROM meeting WHERE starts_at < :before)",
     )
 
@@ -128,20 +134,20 @@ class RsvpRow(Table, table=True):
     person_id: int = parent("person.id", primary_key=True, index=True)
     cluster_id: int | None = mention("cluster.id")
     answer: Rsvp = choice(Rsvp, "answer")
-    represented_by: Said[str] = ""
+    represented_by: UserText[str] = ""
 
 
 class MeetingNoteRow(Table, WithId, Versioned, table=True):
     """A note taken in a meeting; ``source`` is its idempotency key."""
 
-    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
     meeting_id: int = parent("meeting.id", index=True)
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
-    text: Said[str]
+    text: UserText[str]
     author_id: Author = mention("person.id")
-    source: Made[str | None] = Field(default=None, unique=True)
+    source: SystemText[str | None] = Field(default=None, unique=True)
 
 
 class MinutesRow(Table, WithId, table=True):
@@ -151,35 +157,35 @@ class MinutesRow(Table, WithId, table=True):
     covers.
     """
 
-    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
     __table_args__ = (sa.UniqueConstraint("meeting_id", "revision"),)
 
     meeting_id: int = parent("meeting.id")
     revision: int
-    body: Said[str]
-    sha256: Made[str]
+    body: UserText[str]
+    sha256: SystemText[str]
     author_id: Author = mention("person.id")
-    reason: Said[str] = ""
-    takes_in: Made[Json] = json_field(default={})
+    reason: UserText[str] = ""
+    takes_in: SystemText[Json] = json_field(default={})
 
 
 class MinutesAnswerRow(Table, WithId, table=True):
     """A response to circulated minutes: a correction or, without text, agreement."""
 
-    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
     meeting_id: int = parent("meeting.id", index=True)
     revision: int
     person_id: Author = mention("person.id")
-    text: Said[str] = ""
+    text: UserText[str] = ""
     is_settled: bool = False
-    source: Made[str] = Field(unique=True)
+    source: SystemText[str] = Field(unique=True)
 
 
 class MinutesApprovalRow(Table, table=True):
     """Which version of the minutes was approved, when, and in which meeting."""
 
-    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
     meeting_id: int = parent("meeting.id", primary_key=True)
     revision: int
@@ -195,7 +201,7 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
     group's time zone. ``quorum_met`` is None if no quorum was counted.
     """
 
-    __kept__ = Kept(Use.MEETINGS, "decisions and votes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -205,34 +211,34 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
     number: int
-    key: Made[str | None] = None
-    text: Said[str]
-    kind: Made[str]
+    key: SystemText[str | None] = None
+    text: UserText[str]
+    kind: SystemText[str]
     status: DecisionStatus = choice(DecisionStatus, "status")
     votes_for: int | None = None
     votes_against: int | None = None
     votes_abstain: int | None = None
     supersedes_id: int | None = mention("decision.id")
-    dissent: Said[str] = ""
+    dissent: UserText[str] = ""
     decided_on: date | None = None
     due_at: datetime | None = None
     quorum_met: bool | None = None
     author_id: int | None = mention("person.id")
-    source: Made[str | None] = Field(default=None, unique=True)
-    extra: Said[Json | None] = json_field()
+    source: SystemText[str | None] = Field(default=None, unique=True)
+    extra: UserText[Json | None] = json_field()
 
 
 class BallotRow(Table, table=True):
     """A cluster's vote on a decision: the latest one cast by any of its people."""
 
-    __kept__ = Kept(Use.MEETINGS, "decisions and votes")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.CheckConstraint("choice IN ('for', 'against', 'abstain')", name="choice"),
     )
 
     decision_id: int = parent("decision.id", primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    choice: Made[str]
+    choice: SystemText[str]
     person_id: Author = mention("person.id")
 
 
@@ -244,10 +250,10 @@ class MeetingSeriesRow(Table, WithId, Versioned, table=True):
     meeting the channel is reminded; NULL means the defaults.
     """
 
-    __kept__ = Kept(Use.MEETINGS)
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
 
     sig_id: int = parent("sig.id", index=True)
-    title: Said[str]
+    title: UserText[str]
     cadence: Cadence = choice(Cadence, "cadence")
     every: int = 1
     weekday: int | None = None
@@ -256,18 +262,18 @@ class MeetingSeriesRow(Table, WithId, Versioned, table=True):
     starts_on: date
     ends_on: date | None = None
     local_time: time
-    zone: Made[str]
+    zone: SystemText[str]
     duration_minutes: int
-    mode: Made[str]
-    join_url: Said[str] = ""
-    place: Said[str] = ""
-    skip_months: Made[list[int]] = json_field(default=())
-    holiday_countries: Made[list[str]] = json_field(default=())
+    mode: SystemText[str]
+    join_url: UserText[str] = ""
+    place: UserText[str] = ""
+    skip_months: SystemText[list[int]] = json_field(default=())
+    holiday_countries: SystemText[list[str]] = json_field(default=())
     on_holiday: OnHoliday = choice(OnHoliday, "on_holiday")
     ahead: int = 3
-    reminder_minutes: Made[list[int] | None] = json_field()
+    reminder_minutes: SystemText[list[int] | None] = json_field()
     replaces_id: int | None = mention("meeting_series.id")
-    source: Made[str | None] = Field(default=None, unique=True)
+    source: SystemText[str | None] = Field(default=None, unique=True)
 
 
 class PollRow(Table, OfGroup, Versioned, table=True):
@@ -276,27 +282,27 @@ class PollRow(Table, OfGroup, Versioned, table=True):
     ``source`` is the idempotency key of its form.
     """
 
-    __kept__ = Kept(Use.MEETINGS, "polls")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "polls")
     __table_args__ = (sa.UniqueConstraint("sig_id", "number"),)
 
     number: int
-    title: Said[str]
-    zone: Made[str]
+    title: UserText[str]
+    zone: SystemText[str]
     duration_minutes: int
-    mode: Made[str]
-    join_url: Said[str] = ""
-    place: Said[str] = ""
+    mode: SystemText[str]
+    join_url: UserText[str] = ""
+    place: UserText[str] = ""
     deadline_at: datetime
     state: PollState = choice(PollState, "state")
     author_id: int | None = mention("person.id")
     meeting_id: int | None = mention("meeting.id")
-    source: Made[str | None] = Field(default=None, unique=True)
+    source: SystemText[str | None] = Field(default=None, unique=True)
 
 
 class PollSlotRow(Table, WithId, table=True):
     """A time offered by a poll, in the poll's time zone."""
 
-    __kept__ = Kept(Use.MEETINGS)
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
     __table_args__ = (sa.UniqueConstraint("poll_id", "starts_local"),)
 
     poll_id: int = parent("poll.id")
@@ -308,10 +314,10 @@ class PollSlotRow(Table, WithId, table=True):
 class PollAnswerRow(Table, table=True):
     """A person's availability for one of a poll's times."""
 
-    __kept__ = Kept(
-        Use.MEETINGS,
+    __kept__ = RetentionPolicy(
+        DataPurpose.MEETINGS,
         "answers to polls",
-        Period.ANSWERS,
+        RetentionCategory.ANSWERS,
         "slot_id IN (SELECT id FROM poll_slot WHERE starts_at < :before)",
     )
 
@@ -324,7 +330,7 @@ class PollAnswerRow(Table, table=True):
 class CalendarFeedRow(Table, table=True):
     """The hash of the secret token in a person's calendar link for one group."""
 
-    __kept__ = Kept(Use.RUNNING, "own settings")
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)

@@ -4,11 +4,11 @@ from datetime import date, datetime
 
 import sqlalchemy as sa
 
-from bot.domain.clusters import OrganisationStatus
+from bot.domain.common.privacy import DataPurpose
+from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import OrganisationStatus
+from bot.domain.group.successions import SuccessionKind
 from bot.domain.matching import OfferKind, OfferState
-from bot.domain.privacy import Use
-from bot.domain.schemes import Scheme
-from bot.domain.successions import SuccessionKind
 from storage.tables.columns import (
     Json,
     OfGroup,
@@ -21,28 +21,28 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Author, Kept, Made, Said
+from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
 
 
 class OrganisationRow(Table, OfGroup, Versioned, table=True):
     """A cluster organisation or the organisation of an external stakeholder."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
-    key: Made[str]
-    name: Said[str]
-    name_original: Said[str | None] = None
-    language: Made[str | None] = None
-    kind: Made[str]
-    country: Made[str]
-    nuts: Made[str | None] = None
-    nuts_name: Said[str | None] = None
-    nuts_version: Made[str | None] = None
-    acronym: Said[str | None] = None
-    city: Said[str | None] = None
-    website: Said[str | None] = None
-    legal_form: Said[str | None] = None
+    key: SystemText[str]
+    name: UserText[str]
+    name_original: UserText[str | None] = None
+    language: SystemText[str | None] = None
+    kind: SystemText[str]
+    country: SystemText[str]
+    nuts: SystemText[str | None] = None
+    nuts_name: UserText[str | None] = None
+    nuts_version: SystemText[str | None] = None
+    acronym: UserText[str | None] = None
+    city: UserText[str | None] = None
+    website: UserText[str | None] = None
+    legal_form: UserText[str | None] = None
     status: OrganisationStatus = choice(
         OrganisationStatus, "status", default=OrganisationStatus.ACTIVE
     )
@@ -51,65 +51,65 @@ class OrganisationRow(Table, OfGroup, Versioned, table=True):
 class ClusterRow(Table, WithId, Versioned, table=True):
     """The profile of an organisation that is a member cluster."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
     sig_id: int = parent("sig.id", index=True)
     organisation_id: int = parent("organisation.id", unique=True)
-    scope: Made[str | None] = None
+    scope: SystemText[str | None] = None
     members_total: int | None = None
     members_companies: int | None = None
     members_research: int | None = None
     members_care: int | None = None
     members_public: int | None = None
-    members_as_of: Made[str | None] = None
+    members_as_of: SystemText[str | None] = None
     staff_fte: float | None = None
     established: int | None = None
-    membership_criteria: Said[str | None] = None
-    strategy_period: Said[str | None] = None
-    strategy_url: Said[str | None] = None
-    excellence_label: Said[str | None] = None
-    hubs: Said[list[Json]] = json_field(default=())
-    zone: Made[str | None] = None
-    s3_priorities: Said[list[str]] = json_field(default=())
-    extra: Said[Json | None] = json_field()
+    membership_criteria: UserText[str | None] = None
+    strategy_period: UserText[str | None] = None
+    strategy_url: UserText[str | None] = None
+    excellence_label: UserText[str | None] = None
+    hubs: UserText[list[Json]] = json_field(default=())
+    zone: SystemText[str | None] = None
+    s3_priorities: UserText[list[str]] = json_field(default=())
+    extra: UserText[Json | None] = json_field()
 
 
 class NetworkRow(Table, OfGroup, Versioned, table=True):
     """A network, project or platform the group keeps relations with."""
 
-    __kept__ = Kept(Use.GROUP, "work for the group")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    slug: Made[str]
-    name: Said[str]
-    kind: Made[str]
-    relation: Made[str]
-    source: Made[str | None] = None
-    acronym: Said[str | None] = None
-    website: Said[str | None] = None
-    scope: Made[str | None] = None
+    slug: SystemText[str]
+    name: UserText[str]
+    kind: SystemText[str]
+    relation: SystemText[str]
+    source: SystemText[str | None] = None
+    acronym: UserText[str | None] = None
+    website: UserText[str | None] = None
+    scope: SystemText[str | None] = None
     liaison_person_id: int | None = mention("person.id")
     last_contact_on: date | None = None
-    next_step: Said[str | None] = None
+    next_step: UserText[str | None] = None
     ended_on: date | None = None
     position: int
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
-class SchemeRow(Table, OfGroup, Versioned, columns_of(Scheme), table=True):  # type: ignore[misc]  # the record has the types
+class SchemeRow(Table, OfGroup, Versioned, columns_of(FundingScheme), table=True):  # type: ignore[misc]  # the record has the types
     """A funding scheme that members can apply to."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
     position: int
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class ClusterNetworkRow(Table, table=True):
     """A cluster's membership of a network."""
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
     cluster_id: int = parent("cluster.id", primary_key=True)
     network_id: int = parent("network.id", primary_key=True)
@@ -122,16 +122,16 @@ class ThemeRow(Table, OfGroup, Versioned, table=True):
     ``moved`` lists the links that went to the successor, so the merge can be undone.
     """
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    slug: Made[str]
-    label: Said[str]
-    description: Said[str] = ""
+    slug: SystemText[str]
+    label: UserText[str]
+    description: UserText[str] = ""
     merged_into_id: int | None = mention("theme.id")
-    moved: Made[Json | None] = json_field()
+    moved: SystemText[Json | None] = json_field()
     position: int
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class SuccessionRow(Table, OfGroup, Versioned, table=True):
@@ -141,18 +141,18 @@ class SuccessionRow(Table, OfGroup, Versioned, table=True):
     transfers nothing. ``nonce`` makes a repeated submission idempotent.
     """
 
-    __kept__ = Kept(Use.GROUP, "work for the group")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     kind: SuccessionKind = choice(SuccessionKind, "kind")
     effective_on: date
-    note: Said[str] = ""
-    nonce: Made[str]
+    note: UserText[str] = ""
+    nonce: SystemText[str]
     made_by: int | None = mention("person.id")
     made_at: datetime
     undone_at: datetime | None = None
-    moved: Made[Json | None] = json_field()
-    extra: Said[Json | None] = json_field()
+    moved: SystemText[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class SuccessionPartRow(Table, WithId, table=True):
@@ -161,7 +161,7 @@ class SuccessionPartRow(Table, WithId, table=True):
     The names remain if an undo deletes the cluster that the merger created.
     """
 
-    __kept__ = Kept(Use.GROUP)
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (
         sa.UniqueConstraint("succession_id", "predecessor_id", "successor_id"),
     )
@@ -169,35 +169,35 @@ class SuccessionPartRow(Table, WithId, table=True):
     succession_id: int = parent("succession.id")
     predecessor_id: int | None = mention("cluster.id", index=True)
     successor_id: int | None = mention("cluster.id", index=True)
-    predecessor_name: Said[str]
-    successor_name: Said[str]
+    predecessor_name: UserText[str]
+    successor_name: UserText[str]
 
 
 class OfferRow(Table, WithId, Versioned, table=True):
     """A cluster's offer or request."""
 
-    __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     sig_id: int = parent("sig.id", index=True)
-    nonce: Made[str]
+    nonce: SystemText[str]
     kind: OfferKind = choice(OfferKind, "kind")
     cluster_id: int = parent("cluster.id", index=True)
     person_id: Author = mention("person.id", index=True)
     theme_id: int | None = mention("theme.id")
     practice_id: int | None = mention("practice.id")
-    text: Said[str]
+    text: UserText[str]
     until: date
     stated_on: date
     may_print: bool = False
     state: OfferState = choice(OfferState, "state")
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class IntroductionRow(Table, WithId, Versioned, table=True):
     """A matching request and offer, the people who were asked, and their replies."""
 
-    __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)
 
     sig_id: int = parent("sig.id", index=True)

@@ -1,21 +1,21 @@
 """Annotations that classify personal data; a test fails if a column has none.
 
-Each text column is ``Said``, ``Made`` or ``Secret``. A row that belongs to a person
-(``parent``) is erased with them; one that refers to them (``mention``) is kept without
-the reference. ``Theirs`` and ``Proof`` mark the exceptions. Numbers and dates share the
-fate of their row.
+Each text column is ``UserText``, ``SystemText`` or ``Secret``. A row that belongs to a
+person (``parent``) is erased with them; one that refers to them (``mention``) is kept
+without the reference. ``AuthoredBy`` and ``Pseudonymised`` mark the exceptions. Numbers
+and dates share the fate of their row.
 """
 
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Annotated, TypeVar
 
-from bot.domain.privacy import Period, Use
+from bot.domain.common.privacy import DataPurpose, RetentionCategory
 
 T = TypeVar("T")
 
 
-class Holds(Enum):
+class DataClass(Enum):
     """The class of data in a column."""
 
     SAID = auto()
@@ -25,14 +25,14 @@ class Holds(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Theirs:
+class AuthoredBy:
     """The person wrote the row: it is exported, and erased if ``goes`` (SQL) holds."""
 
     goes: str = "false"
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
+class RetentionPolicy:
     """A table's purpose, data category and retention period.
 
     ``what`` is shown to users and is also a key in their JSON export. After ``period``,
@@ -40,14 +40,16 @@ class Kept:
     ``:before``.
     """
 
-    use: Use
+    use: DataPurpose
     what: str = ""
-    period: Period | None = None
+    period: RetentionCategory | None = None
     over: str = "updated_at < :before"
 
 
-Said = Annotated[T, Holds.SAID]  # user-written: may name anyone
-Made = Annotated[T, Holds.MADE]  # system-written: at most a Slack id
-Secret = Annotated[T, Holds.SECRET]  # never exported
-Proof = Annotated[int | None, Holds.PROOF]  # replaced by a pseudonym on erasure
-Author = Annotated[int | None, Theirs()]
+UserText = Annotated[T, DataClass.SAID]  # user-written: may name anyone
+SystemText = Annotated[T, DataClass.MADE]  # system-written: at most a Slack id
+Secret = Annotated[T, DataClass.SECRET]  # never exported
+Pseudonymised = Annotated[
+    int | None, DataClass.PROOF
+]  # replaced by a pseudonym on erasure
+Author = Annotated[int | None, AuthoredBy()]

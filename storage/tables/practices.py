@@ -7,17 +7,17 @@ import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import TSVECTOR
 from sqlmodel import Field
 
+from bot.domain.common.privacy import DataPurpose, RetentionCategory
 from bot.domain.practices import (
     Attribution,
-    Label,
     PracticeContent,
+    PracticeLabel,
     PracticeStatus,
     ReviewKind,
     ReviewState,
     Verdict,
     Visibility,
 )
-from bot.domain.privacy import Period, Use
 from storage.tables import search
 from storage.tables.columns import (
     Json,
@@ -31,7 +31,13 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Kept, Made, Proof, Said, Theirs
+from storage.tables.personal import (
+    AuthoredBy,
+    Pseudonymised,
+    RetentionPolicy,
+    SystemText,
+    UserText,
+)
 
 
 class PracticeRow(Table, OfGroup, Versioned, table=True):
@@ -43,10 +49,10 @@ class PracticeRow(Table, OfGroup, Versioned, table=True):
     practice in the group; numbers are never reused.
     """
 
-    __kept__ = Kept(
-        Use.PAPER,
+    __kept__ = RetentionPolicy(
+        DataPurpose.PAPER,
         "practices and drafts",
-        Period.DRAFTS,
+        RetentionCategory.DRAFTS,
         "number IS NULL AND updated_at < :before",
     )
     __table_args__ = (
@@ -61,50 +67,50 @@ class PracticeRow(Table, OfGroup, Versioned, table=True):
     )
 
     number: int | None = None
-    key: Made[str | None] = None
+    key: SystemText[str | None] = None
     status: PracticeStatus = choice(PracticeStatus, "status")
     revision: int = 1
     accepted_revision: int | None = None
-    nonce: Made[str | None] = None
-    submission_nonce: Made[str | None] = None
+    nonce: SystemText[str | None] = None
+    submission_nonce: SystemText[str | None] = None
     cluster_id: int | None = Field(default=None, foreign_key="cluster.id", index=True)
-    author_id: Annotated[int | None, Theirs(goes="number IS NULL")] = mention(
+    author_id: Annotated[int | None, AuthoredBy(goes="number IS NULL")] = mention(
         "person.id", index=True
     )
     submitted_at: datetime | None = None
     accepted_at: datetime | None = None
-    label: Label | None = choice(Label, "label", default=None)
+    label: PracticeLabel | None = choice(PracticeLabel, "label", default=None)
     is_ruling: bool = False
-    reason: Said[str] = ""
+    reason: UserText[str] = ""
     superseded_by: int | None = None
-    unknown: Made[list[str]] = json_field(default=())
-    extra: Said[Json | None] = json_field()
+    unknown: SystemText[list[str]] = json_field(default=())
+    extra: UserText[Json | None] = json_field()
 
 
 class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True):  # type: ignore[misc]  # the record has the types
     """A version of a practice's text; immutable once it is no longer a draft."""
 
-    __kept__ = Kept(Use.PAPER, "texts of practices")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "texts of practices")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
     practice_id: int = parent("practice.id")
     revision: int
-    country: Made[str | None] = None
-    nuts_version: Made[str | None] = None
-    start: Made[str | None] = None
-    end: Made[str | None] = None
-    valid_as_of: Made[str | None] = None
-    target_groups: Made[list[str]] = json_field(default=())
-    funding: Said[Json | None] = json_field()
-    links: Said[list[str]] = json_field(default=())
-    provenance: Said[list[Json]] = json_field(default=())
-    formatted: Made[list[str]] = json_field(default=())
+    country: SystemText[str | None] = None
+    nuts_version: SystemText[str | None] = None
+    start: SystemText[str | None] = None
+    end: SystemText[str | None] = None
+    valid_as_of: SystemText[str | None] = None
+    target_groups: SystemText[list[str]] = json_field(default=())
+    funding: UserText[Json | None] = json_field()
+    links: UserText[list[str]] = json_field(default=())
+    provenance: UserText[list[Json]] = json_field(default=())
+    formatted: SystemText[list[str]] = json_field(default=())
 
 
 class PracticeThemeRow(Table, table=True):
     """Links a practice version to a theme."""
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
@@ -114,7 +120,7 @@ class PracticeThemeRow(Table, table=True):
 class PracticeNetworkRow(Table, table=True):
     """Links a practice version to a network."""
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
     network_id: int = Field(primary_key=True, foreign_key="network.id", index=True)
@@ -127,26 +133,28 @@ class PracticeEditRow(Table, table=True):
     ``version`` and ``revision`` are those of the practice when the edit began.
     """
 
-    __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
+    __kept__ = RetentionPolicy(
+        DataPurpose.PAPER, "unsent texts", RetentionCategory.DRAFTS
+    )
 
     practice_id: int = parent("practice.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     version: int
     revision: int
-    content: Said[Json] = json_field(default=())
+    content: UserText[Json] = json_field(default=())
 
 
 class ConsentRow(Table, WithId, table=True):
     """An author's consent to publish; the latest row counts, older ones are proof."""
 
-    __kept__ = Kept(Use.PAPER, "consents")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "consents")
 
     practice_id: int = parent("practice.id", index=True)
-    person_id: Proof = mention("person.id")
+    person_id: Pseudonymised = mention("person.id")
     publish: bool
-    licence: Made[str]
+    licence: SystemText[str]
     attribution: Attribution = choice(Attribution, "attribution")
-    policy_version: Made[str]
+    policy_version: SystemText[str]
     given_on: date
     withdrawn_on: date | None = None
     names_no_patient: bool = False
@@ -159,24 +167,24 @@ class ReviewRow(Table, WithId, Versioned, table=True):
     """
 
     __tablename__ = "practice_review"
-    __kept__ = Kept(Use.PAPER, "reviews")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "reviews")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision", "reviewer_id"),)
 
     sig_id: int = parent("sig.id", index=True)
     practice_id: int = parent("practice.id")
     revision: int
-    reviewer_id: Annotated[int | None, Theirs(goes="given_at IS NULL")] = mention(
+    reviewer_id: Annotated[int | None, AuthoredBy(goes="given_at IS NULL")] = mention(
         "person.id", index=True
     )
     cluster_id: int | None = mention("cluster.id")
     kind: ReviewKind = choice(ReviewKind, "kind")
     state: ReviewState = choice(ReviewState, "state")
     verdict: Verdict | None = choice(Verdict, "verdict", default=None)
-    label: Label | None = choice(Label, "label", default=None)
+    label: PracticeLabel | None = choice(PracticeLabel, "label", default=None)
     names_no_patient: bool = False
-    answers: Made[Json] = json_field(default=())
-    remarks: Said[Json] = json_field(default=())
-    comment: Said[str] = ""
+    answers: SystemText[Json] = json_field(default=())
+    remarks: UserText[Json] = json_field(default=())
+    comment: UserText[str] = ""
     asked_at: datetime
     given_at: datetime | None = None
 
@@ -192,13 +200,13 @@ class PracticeSearchRow(Table, WithId, table=True):
     rolling update.
     """
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
     practice_id: int = parent("practice.id")
     revision: int
     visibility: Visibility = choice(Visibility, "visibility")
-    words: Made[str | None] = Field(
+    words: SystemText[str | None] = Field(
         default=None, sa_type=sa.Text().with_variant(TSVECTOR(), "postgresql")
     )
 

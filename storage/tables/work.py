@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.actions import ActionStatus
-from bot.domain.privacy import Use
+from bot.domain.common.privacy import DataPurpose
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Stance
 from storage.tables.columns import (
@@ -20,7 +20,7 @@ from storage.tables.columns import (
     mention,
     parent,
 )
-from storage.tables.personal import Author, Kept, Made, Said
+from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
 
 
 class ActionItemRow(Table, OfGroup, Versioned, table=True):
@@ -29,7 +29,7 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
     ``source`` is the idempotency key of the message or form that created it.
     """
 
-    __kept__ = Kept(Use.MEETINGS, "action items")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "action items")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -39,36 +39,36 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
     )
 
     number: int
-    key: Made[str | None] = None
-    title: Said[str]
+    key: SystemText[str | None] = None
+    title: UserText[str]
     owner_person_id: Author = mention("person.id", index=True)
     owner_cluster_id: int | None = mention("cluster.id")
     meeting_id: int | None = mention("meeting.id")
     due_on: date | None = None
     status: ActionStatus = choice(ActionStatus, "status")
     done_on: date | None = None
-    priority: Made[str]
-    note: Said[str | None] = None
-    evidence: Said[str | None] = None
-    detail: Said[str] = ""
-    reason: Said[str] = ""
+    priority: SystemText[str]
+    note: UserText[str | None] = None
+    evidence: UserText[str | None] = None
+    detail: UserText[str] = ""
+    reason: UserText[str] = ""
     snoozed_until: date | None = None
     decision_id: int | None = mention("decision.id")
     practice_id: int | None = mention("practice.id", index=True)
     section_id: int | None = mention("section.id")
     agenda_item_id: int | None = mention("agenda_item.id")
-    permalink: Made[str] = ""
+    permalink: SystemText[str] = ""
     said_by_id: int | None = mention("person.id")
-    source: Made[str | None] = Field(default=None, unique=True)
+    source: SystemText[str | None] = Field(default=None, unique=True)
     recorded_by_id: int | None = mention("person.id")
     done_by_id: int | None = mention("person.id")
-    extra: Said[Json | None] = json_field()
+    extra: UserText[Json | None] = json_field()
 
 
 class ActionCarryRow(Table, table=True):
     """An open action that was carried over to a meeting's agenda, or read out there."""
 
-    __kept__ = Kept(Use.MEETINGS)
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
 
     action_id: int = parent("action_item.id", primary_key=True)
     meeting_id: int = parent("meeting.id", primary_key=True, index=True)
@@ -78,7 +78,7 @@ class ActionCarryRow(Table, table=True):
 class ActionCoOwnerRow(Table, WithId, table=True):
     """A person or cluster that helps with an action item."""
 
-    __kept__ = Kept(Use.MEETINGS, "help with action items")
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "help with action items")
     __table_args__ = (
         sa.CheckConstraint(
             "(person_id IS NULL) <> (cluster_id IS NULL)", name="co_owner"
@@ -98,35 +98,35 @@ class RecommendationRow(Table, OfGroup, Versioned, table=True):
     says why. ``source`` is the idempotency key of its form.
     """
 
-    __kept__ = Kept(Use.PAPER, "recommendations")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "recommendations")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
     )
 
     number: int
-    key: Made[str | None] = None
-    title: Said[str]
-    statement: Said[str]
-    rationale: Said[str]
-    addressees: Made[list[str]] = json_field(default=())
-    horizon: Made[str | None] = None
+    key: SystemText[str | None] = None
+    title: UserText[str]
+    statement: UserText[str]
+    rationale: UserText[str]
+    addressees: SystemText[list[str]] = json_field(default=())
+    horizon: SystemText[str | None] = None
     status: RecommendationStatus = choice(RecommendationStatus, "status")
     decision_id: int | None = mention("decision.id")
-    dissent: Said[str | None] = None
-    provenance: Said[list[Json]] = json_field(default=())
+    dissent: UserText[str | None] = None
+    provenance: UserText[list[Json]] = json_field(default=())
     author_id: Author = mention("person.id")
     author_cluster_id: int | None = mention("cluster.id")
     other_id: int | None = mention("recommendation.id")
-    reason: Said[str] = ""
-    source: Made[str | None] = Field(default=None, unique=True)
-    extra: Said[Json | None] = json_field()
+    reason: UserText[str] = ""
+    source: SystemText[str | None] = Field(default=None, unique=True)
+    extra: UserText[Json | None] = json_field()
 
 
 class RecommendationPracticeRow(Table, table=True):
     """Links a recommendation to a practice that supports it."""
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     practice_id: int = parent("practice.id", primary_key=True, index=True)
@@ -136,7 +136,7 @@ class RecommendationPracticeRow(Table, table=True):
 class RecommendationThemeRow(Table, table=True):
     """Links a recommendation to a theme."""
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
@@ -146,7 +146,7 @@ class RecommendationThemeRow(Table, table=True):
 class RecommendationRoundRow(Table, table=True):
     """A consultation of the clusters on a recommendation; the latest round counts."""
 
-    __kept__ = Kept(Use.PAPER)
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
@@ -158,13 +158,13 @@ class RecommendationRoundRow(Table, table=True):
 class RecommendationPositionRow(Table, table=True):
     """A cluster's latest response in a round, from any of its people."""
 
-    __kept__ = Kept(Use.PAPER, "recommendations")
+    __kept__ = RetentionPolicy(DataPurpose.PAPER, "recommendations")
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
     person_id: Author = mention("person.id")
     stance: Stance = choice(Stance, "stance")
-    reason: Said[str] = ""
+    reason: UserText[str] = ""
     is_printed: bool = False
     said_at: datetime

@@ -4,27 +4,18 @@ from dataclasses import replace
 
 from sqlmodel import Session, select
 
-from bot.domain.pictures import PASTED
 from bot.domain.practices import PracticeStatus
-from bot.domain.recommendations.rounds import count
+from bot.domain.practices.images import PASTED
+from bot.domain.recommendations.rounds import tally_round
 from bot.domain.whitepaper import Paper, Snapshot
-from bot.domain.whitepaper.outline import first_paper
-from storage import (
-    clusters,
-    decisions,
-    matching,
-    meetings,
-    networks,
-    pictures,
-    practices,
-    schemes,
-    sigs,
-    successions,
-    themes,
-)
+from bot.domain.whitepaper.outline import initial_paper
+from storage import funding, matching, meetings, mergers, practices
 from storage import recommendations as rounds
-from storage.directory import Directory, directory
-from storage.mapping import record_of, values_of
+from storage.common.mapping import record_of, values_of
+from storage.group import clusters, networks, sigs, themes
+from storage.group.directory import Directory, directory
+from storage.meetings import decisions
+from storage.practices import images as image_rows
 from storage.tables import SectionRow, WhitePaperRow
 from storage.whitepaper import credit, editions, sections
 
@@ -40,7 +31,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=paper(session, sig_id, who=who) or first_paper(sig),
+        paper=paper(session, sig_id, who=who) or initial_paper(sig),
         themes=themes.themes(session, sig_id),
         clusters=clusters.clusters(session, sig_id),
         externals=clusters.externals(session, sig_id),
@@ -59,19 +50,20 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         sources=clusters.sources(session, sig_id),
         editions=editions.all_editions(session, sig_id),
         offers=matching.offers(session, sig_id),
-        schemes=schemes.ROWS.all(session, sig_id),
-        successions=successions.all_successions(session, sig_id),
+        schemes=funding.ROWS.all(session, sig_id),
+        successions=mergers.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
     # Add the endorsing clusters, taking mergers into account.
     recommendations = tuple(
         replace(
-            e.recommendation, endorsed_by=count(e, (), snapshot.lineage).endorsed_by
+            e.recommendation,
+            endorsed_by=tally_round(e, (), snapshot.lineage).endorsed_by,
         )
         for e in rounds.listed(session, sig_id)
     )
     named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
-    images = pictures.named(session, sig_id, named)
+    images = image_rows.named(session, sig_id, named)
     return replace(snapshot, recommendations=recommendations, pictures=images)
 
 

@@ -7,43 +7,47 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from bot.domain.whitepaper.comments import Comment, CommentState, Window
-from storage.mapping import values_of
-from storage.queries import Query, Records, column
-from storage.statements import advance, insert_new, revise_rows
+from bot.domain.whitepaper.comments import Comment, CommentPeriod, CommentState
+from storage.common.mapping import values_of
+from storage.common.queries import Repository, TableQuery, column
+from storage.common.statements import insert_new, revise_rows, update_versioned
 from storage.tables import CommentWindowRow, SectionCommentRow
 
 _NO_WINDOW = "I can't find that comment period in this group."
-_NONE = "I can't find that comment in this group. See /whitepaper comments."
+_NOT_FOUND = "I can't find that comment in this group. See /whitepaper comments."
 _CHANGED = (
     "Someone else has just changed this, so your change wasn't saved. Check the "
     "latest version with /whitepaper comments."
 )
-_WINDOWS = Records(
-    CommentWindowRow, Query(Window, CommentWindowRow, "-closes_at").all, _NO_WINDOW
+_WINDOWS = Repository(
+    CommentWindowRow,
+    TableQuery(CommentPeriod, CommentWindowRow, "-closes_at").all,
+    _NO_WINDOW,
 )
 windows, window = _WINDOWS.all, _WINDOWS.get
-_COMMENTS = Query(Comment, SectionCommentRow, said_at=[SectionCommentRow.created_at])
-_KEPT = Records(SectionCommentRow, _COMMENTS.all, _NONE)
-listed, first, find = _KEPT.all, _KEPT.first, _KEPT.get
+_COMMENTS = TableQuery(
+    Comment, SectionCommentRow, said_at=[SectionCommentRow.created_at]
+)
+_RECORDS = Repository(SectionCommentRow, _COMMENTS.all, _NOT_FOUND)
+listed, first, find = _RECORDS.all, _RECORDS.first, _RECORDS.get
 
 
 def add_window(
-    session: Session, sig_id: int, window: Window, *, by: int | None
-) -> Window:
+    session: Session, sig_id: int, window: CommentPeriod, *, by: int | None
+) -> CommentPeriod:
     """Insert a comment period and return it with its id; idempotent by nonce."""
     values = values_of(window, CommentWindowRow) | {"sig_id": sig_id}
     insert_new(session, CommentWindowRow, opened_by=by, **values)
     return windows(session, sig_id, nonce=window.nonce)[0]
 
 
-def close_window(session: Session, found: Window, *, at: datetime) -> None:
+def close_window(session: Session, found: CommentPeriod, *, at: datetime) -> None:
     """End a comment period.
 
     Raises:
         StaleVersionError: It has changed since it was read.
     """
-    advance(session, CommentWindowRow, found, stale=_CHANGED, closes_at=at)
+    update_versioned(session, CommentWindowRow, found, stale=_CHANGED, closes_at=at)
 
 
 def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
@@ -51,7 +55,7 @@ def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
     values = values_of(new, SectionCommentRow)
     names = {"sig_id": sig_id, "nonce": nonce, "version": new.version}
     insert_new(session, SectionCommentRow, **values, **names)
-    return _COMMENTS.one(session, _NONE, sig_id=sig_id, nonce=nonce)
+    return _COMMENTS.one(session, _NOT_FOUND, sig_id=sig_id, nonce=nonce)
 
 
 def save(session: Session, changed: Comment) -> Comment:
@@ -61,11 +65,11 @@ def save(session: Session, changed: Comment) -> Comment:
         StaleVersionError: It has changed since it was read.
     """
     values = values_of(changed, SectionCommentRow)
-    advance(session, SectionCommentRow, changed, stale=_CHANGED, **values)
+    update_versioned(session, SectionCommentRow, changed, stale=_CHANGED, **values)
     return replace(changed, version=changed.version + 1)
 
 
-def take_up_late(session: Session, sig_id: int, section_ids: Collection[int]) -> None:
+def reopen_late(session: Session, sig_id: int, section_ids: Collection[int]) -> None:
     """Reopen late comments that have not been answered."""
     late = {"state": CommentState.KEPT, "is_late": True, "answered_by": None}
     where = {"sig_id": sig_id, "section_id": section_ids, **late}

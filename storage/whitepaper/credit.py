@@ -6,15 +6,15 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import StaleVersionError
+from bot.domain.common.errors import StaleVersionError
+from bot.domain.group.models import PersonState
 from bot.domain.practices import ReviewState
-from bot.domain.sigs import PersonState
-from bot.domain.whitepaper.credit import Contributor, CreditRole, in_order
-from storage.conditions import Not
-from storage.directory import directory
-from storage.members import MEMBERS
-from storage.queries import Query, column, columns
-from storage.statements import delete_rows, insert_new, update_rows
+from bot.domain.whitepaper.credit import Contributor, CreditRole, sort_roles
+from storage.common.conditions import Not
+from storage.common.queries import TableQuery, column, columns
+from storage.common.statements import delete_rows, insert_new, update_rows
+from storage.group.directory import directory
+from storage.group.members import MEMBERS
 from storage.tables import (
     ContributorCreditRow,
     MeetingRow,
@@ -27,7 +27,7 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_NUMBERS = Query(lambda row: row.number, PracticeRow)
+_NUMBERS = TableQuery(lambda row: row.number, PracticeRow)
 _CREDIT = ContributorCreditRow
 _CHANGED = (
     "Someone else has just changed these roles. Check them with /whitepaper credit."
@@ -47,7 +47,7 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
     overrides = columns(
         session, _CREDIT.person_id, _CREDIT.roles, _CREDIT.version, sig_id=sig_id
     )
-    corrected = {person: frozenset(in_order(roles)) for person, roles, _ in overrides}
+    corrected = {person: frozenset(sort_roles(roles)) for person, roles, _ in overrides}
     versions = {person: version for person, _, version in overrides}
     return tuple(
         Contributor(
@@ -66,7 +66,7 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
     )
 
 
-def correct(
+def save_override(
     session: Session,
     sig_id: int,
     person_id: int,

@@ -7,8 +7,8 @@ from hashlib import sha256
 
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import StaleVersionError
-from bot.domain.text import digest
+from bot.domain.common.errors import StaleVersionError
+from bot.domain.common.text import digest
 from bot.domain.whitepaper import Edition, Picture
 from bot.domain.whitepaper.conflicts import (
     Conflict,
@@ -16,17 +16,17 @@ from bot.domain.whitepaper.conflicts import (
     ImportState,
     PaperImport,
 )
-from bot.domain.whitepaper.markers import Incoming
-from bot.domain.whitepaper.roundtrip import BodyEdit
-from storage.conditions import Before, Not
-from storage.mapping import record_of, values_of
-from storage.queries import Query, Records
-from storage.statements import (
-    advance,
+from bot.domain.whitepaper.markers import EditedDraft
+from bot.domain.whitepaper.reimport import BodyEdit
+from storage.common.conditions import Before, Not
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Repository, TableQuery
+from storage.common.statements import (
     delete_rows,
     insert_once,
     insert_record,
     update_rows,
+    update_versioned,
 )
 from storage.tables import (
     EditionPictureRow,
@@ -35,8 +35,8 @@ from storage.tables import (
     SectionConflictRow,
 )
 
-_NEWEST = Query(Edition, EditionRow, "-id")
-_PICTURES = Query(Picture, EditionPictureRow, "position")
+_NEWEST = TableQuery(Edition, EditionRow, "-id")
+_PICTURES = TableQuery(Picture, EditionPictureRow, "position")
 
 
 def all_editions(session: Session, sig_id: int) -> tuple[Edition, ...]:
@@ -101,7 +101,7 @@ def pictures(session: Session, edition_id: int) -> tuple[Picture, ...]:
     return _PICTURES.all(session, edition_id=edition_id)
 
 
-def settle(session: Session, before: Edition, after: Edition) -> None:
+def update_state(session: Session, before: Edition, after: Edition) -> None:
     """Record that an edition was published or withdrawn.
 
     Raises:
@@ -115,11 +115,13 @@ def settle(session: Session, before: Edition, after: Edition) -> None:
 
 # Stored in the preview column to mark an exported draft: exact, or rebuilt.
 _EXACT, _SIMILAR = "went out", "went out, similar"
-_NOT_KEPT = "This upload has expired. Upload the file again with /whitepaper import."
+_EXPIRED = "This upload has expired. Upload the file again with /whitepaper import."
 _NO_CONFLICT = "This conflict no longer exists."
-lock = Records(PaperImportRow, Query(PaperImport, PaperImportRow).all, _NOT_KEPT).lock
-_CONFLICTS = Query(Conflict, SectionConflictRow)
-conflict = Records(SectionConflictRow, _CONFLICTS.all, _NO_CONFLICT).get
+lock = Repository(
+    PaperImportRow, TableQuery(PaperImport, PaperImportRow).all, _EXPIRED
+).lock
+_CONFLICTS = TableQuery(Conflict, SectionConflictRow)
+conflict = Repository(SectionConflictRow, _CONFLICTS.all, _NO_CONFLICT).get
 
 
 def base(
@@ -143,12 +145,12 @@ def bases(session: Session, sig_id: int) -> list[str]:
     return [*session.exec(query.order_by(col(PaperImportRow.id)))]
 
 
-def change(session: Session, kept: PaperImport, **values: str) -> None:
+def update_import(session: Session, kept: PaperImport, **values: str) -> None:
     """Update an import's state or preview hash."""
     update_rows(session, PaperImportRow, values, id=kept.id)
 
 
-def forget_before(session: Session, moment: datetime) -> int:
+def purge_imports_before(session: Session, moment: datetime) -> int:
     """Delete old imports that were never applied, and return how many."""
     unused = Not(ImportState.TAKEN)
     return delete_rows(session, PaperImportRow, created_at=Before(moment), state=unused)
@@ -178,7 +180,7 @@ def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
     return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
 
 
-def choose(
+def resolve_conflict(
     session: Session, found: Conflict, *, state: ConflictState, person_id: int
 ) -> None:
     """Record a conflict's resolution.
@@ -188,7 +190,7 @@ def choose(
     """
     stale = f"Someone else has just resolved the conflict in {found.title}."
     values = {"state": state, "settled_by": person_id}
-    advance(session, SectionConflictRow, found, stale=stale, **values)
+    update_versioned(session, SectionConflictRow, found, stale=stale, **values)
 
 
 def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
@@ -198,7 +200,7 @@ def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
 
 
 def add_base(
-    session: Session, sig_id: int, text: str, of: Incoming, *, is_exact: bool
+    session: Session, sig_id: int, text: str, of: EditedDraft, *, is_exact: bool
 ) -> None:
     """Store an exported draft that is not an edition, as a base for re-import."""
     name, preview = f"{of.version} {of.snapshot}", _EXACT if is_exact else _SIMILAR

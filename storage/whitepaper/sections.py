@@ -6,29 +6,29 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError
-from bot.domain.text import digest
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.text import digest
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.sections import (
-    Kept,
     Revision,
     StaleTextError,
-    Unsaved,
+    StoredSection,
+    UnsavedText,
     require_storable,
     require_writable,
     state_after,
 )
-from storage.directory import Directory, directory
-from storage.mapping import record_of, values_of
-from storage.queries import Query, column
-from storage.statements import (
-    advance,
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import TableQuery, column
+from storage.common.statements import (
     delete_rows,
     insert_record,
     insert_row,
-    put,
     update_rows,
+    update_versioned,
+    upsert,
 )
+from storage.group.directory import Directory, directory
 from storage.tables import (
     SectionDraftRow,
     SectionRevisionRow,
@@ -36,16 +36,16 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_NONE = "I can't find that section. See /whitepaper outline for the full list."
+_NOT_FOUND = "I can't find that section. See /whitepaper outline for the full list."
 _CHANGED = (
     "Someone else has just changed this section, so your change wasn't saved. Check "
     "the latest version with /whitepaper outline."
 )
-_SECTIONS = Query(
+_SECTIONS = TableQuery(
     Section, SectionRow, "position", sig_id=(SectionRow.paper_id, WhitePaperRow.sig_id)
 )
-_REVISIONS = Query(Revision, SectionRevisionRow, "-revision")
-_UNSAVED = Query(Unsaved, SectionDraftRow)
+_REVISIONS = TableQuery(Revision, SectionRevisionRow, "-revision")
+_UNSAVED = TableQuery(UnsavedText, SectionDraftRow)
 
 
 def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Section, ...]:
@@ -54,19 +54,19 @@ def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Sectio
     return tuple(_section(row, body, who=who) for row, body in rows)
 
 
-def listed(
+def list_sections(
     session: Session, sig_id: int, *, is_removed: bool = False
-) -> tuple[Kept, ...]:
+) -> tuple[StoredSection, ...]:
     """Return the sections of the group's paper in order, or the removed ones."""
     who = directory(session, sig_id)
     removed = col(SectionRow.removed_at).is_not(None)
     rows = _load(
         session, WhitePaperRow.sig_id == sig_id, removed if is_removed else ~removed
     )
-    return tuple(_kept(row, body, who=who) for row, body in rows)
+    return tuple(_stored_section(row, body, who=who) for row, body in rows)
 
 
-def find(session: Session, sig_id: int, section_id: int) -> Kept:
+def find(session: Session, sig_id: int, section_id: int) -> StoredSection:
     """Return one of the group's sections, even if it was removed.
 
     Raises:
@@ -74,11 +74,11 @@ def find(session: Session, sig_id: int, section_id: int) -> Kept:
     """
     rows = _load(session, WhitePaperRow.sig_id == sig_id, SectionRow.id == section_id)
     for row, body in rows:
-        return _kept(row, body, who=directory(session, sig_id))
-    raise NotFoundError(_NONE)
+        return _stored_section(row, body, who=directory(session, sig_id))
+    raise NotFoundError(_NOT_FOUND)
 
 
-def lock(session: Session, sig_id: int, section_id: int) -> Kept:
+def lock(session: Session, sig_id: int, section_id: int) -> StoredSection:
     """Lock one of the group's sections until the commit, and return it.
 
     Raises:
@@ -157,14 +157,14 @@ def revision(session: Session, section_id: int, number: int) -> Revision:
 
 
 def keep_unsaved(
-    session: Session, section_id: int, person_id: int, *, unsaved: Unsaved
+    session: Session, section_id: int, person_id: int, *, unsaved: UnsavedText
 ) -> None:
     """Store a rejected text; each person has at most one per section."""
     key = {"section_id": section_id, "person_id": person_id}
-    put(session, SectionDraftRow, key, values_of(unsaved, SectionDraftRow))
+    upsert(session, SectionDraftRow, key, values_of(unsaved, SectionDraftRow))
 
 
-def unsaved(session: Session, section_id: int, person_id: int) -> Unsaved | None:
+def unsaved(session: Session, section_id: int, person_id: int) -> UnsavedText | None:
     """Return a person's unsaved text for a section."""
     return _UNSAVED.first(session, section_id=section_id, person_id=person_id)
 
@@ -179,18 +179,18 @@ def add(session: Session, paper_id: int, new: Section) -> int:
     return insert_record(session, SectionRow, new, paper_id=paper_id)
 
 
-def change(session: Session, kept: Kept, **values: Any) -> None:
+def update(session: Session, kept: StoredSection, **values: Any) -> None:
     """Update a section with optimistic locking.
 
     Raises:
         StaleVersionError: It has changed since ``kept`` was read.
     """
-    advance(session, SectionRow, kept, stale=_CHANGED, **values)
+    update_versioned(session, SectionRow, kept, stale=_CHANGED, **values)
 
 
-def remove(session: Session, kept: Kept) -> None:
+def remove(session: Session, kept: StoredSection) -> None:
     """Mark a section as removed, as of its last update."""
-    change(session, kept, removed_at=session.get_one(SectionRow, kept.id).updated_at)
+    update(session, kept, removed_at=session.get_one(SectionRow, kept.id).updated_at)
 
 
 def reorder(session: Session, section_ids: Sequence[int]) -> None:
@@ -246,7 +246,7 @@ def _lock(session: Session, section_id: int) -> tuple[SectionRow, str | None]:
         SectionRow, section_id, populate_existing=True, with_for_update=True
     )
     if row is None:
-        raise NotFoundError(_NONE)
+        raise NotFoundError(_NOT_FOUND)
     return row, _text(session, row)
 
 
@@ -278,8 +278,10 @@ def _section(row: SectionRow, body: str | None, *, who: Directory) -> Section:
     )
 
 
-def _kept(row: SectionRow, body: str | None, *, who: Directory) -> Kept:
+def _stored_section(
+    row: SectionRow, body: str | None, *, who: Directory
+) -> StoredSection:
     section = _section(row, body, who=who)
     was_assigned = (row.owner_person_id or row.owner_cluster_id) is not None
     has_lost_owner = was_assigned and section.owner is None
-    return record_of(Kept, row, section=section, has_lost_owner=has_lost_owner)
+    return record_of(StoredSection, row, section=section, has_lost_owner=has_lost_owner)

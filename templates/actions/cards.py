@@ -5,101 +5,113 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 
-from bot.domain.actions import ActionItem, ActionStatus, Shown
-from bot.domain.actions.listing import Filter, Listing, OpenWork, Which, read_filter
-from bot.domain.actions.states import Around, Story
-from bot.domain.references import Kind, label
-from templates import forms, pages
-from templates.actions import words
-from templates.documents.words import long_date, sentence_case
-from templates.messages import (
+from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions.lists import (
+    ActionFilter,
+    ActionList,
+    ActionStatusFilter,
+    OpenActions,
+    read_filter,
+)
+from bot.domain.actions.rules import ActionDetails, RelatedRecords
+from bot.domain.common.references import RecordKind, label
+from templates.actions import formatting
+from templates.common import forms, pagination
+from templates.common.messages import (
     SECTION_LIMIT,
     Post,
     blocks_of,
+    fallback_text,
     paragraph,
     read_value,
     section,
-    some,
-    spoken,
+    truncate_list,
 )
-from templates.text import cut, link, mrkdwn
+from templates.common.text import mrkdwn, safe_url, truncate
+from templates.common.words import long_date, sentence_case
 
 _DETAIL = 1200
 _ASIDE = 300
 _TITLE = 150
-_MOST = 20
+_MAX_ROWS = 20
 _SPOKEN = 3900
 _NAME = 100
 # A button value holds 2,000 characters, and escaping can double the length.
 _TYPED = 900
-BEFORE, AFTER = pages.turns("action")
+BEFORE, AFTER = pagination.paging_action_ids("action")
 _LISTS = {
-    Which.OPEN: "Open actions",
-    Which.OVERDUE: "Overdue actions",
-    Which.ALL: "All actions",
+    ActionStatusFilter.OPEN: "Open actions",
+    ActionStatusFilter.OVERDUE: "Overdue actions",
+    ActionStatusFilter.ALL: "All actions",
 }
 
 
-def story(told: Story) -> Post:
+def detail_card(told: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
     shown, action = told.shown, told.shown.action
-    first = [words.DONE, words.SNOOZE] if told.may_work and action.is_open else []
-    first += [words.TAKE] if action.needs_owner else []
+    first = (
+        [formatting.DONE, formatting.SNOOZE] if told.may_work and action.is_open else []
+    )
+    first += [formatting.TAKE] if action.needs_owner else []
     return Post.of(
         "\n".join(filter(None, _facts(shown, told.today))),
-        mrkdwn(cut(action.detail, _DETAIL)),
-        "\n↳ ".join(_chain(told)),
-        words.row(shown, *first),
-        words.row(shown, *words.MORE[action.status]) if told.may_work else None,
-        text=f"{action.ref} ({words.state(action)}): {_title(action.title)}",
+        mrkdwn(truncate(action.detail, _DETAIL)),
+        "\n↳ ".join(_origins(told)),
+        formatting.row(shown, *first),
+        formatting.row(shown, *formatting.SECONDARY_BUTTONS[action.status])
+        if told.may_work
+        else None,
+        text=f"{action.ref} ({formatting.state(action)}): {_title(action.title)}",
     )
 
 
 def _title(text: str) -> str:
-    return mrkdwn(cut(text, _TITLE))
+    return mrkdwn(truncate(text, _TITLE))
 
 
-def _facts(shown: Shown, today: date) -> Iterator[str]:
+def _facts(shown: ActionView, today: date) -> Iterator[str]:
     action = shown.action
-    yield f"*{action.ref}* {mrkdwn(cut(action.title, SECTION_LIMIT // 4))}"
-    yield _owned(shown)
-    yield _dated(action, today)
+    yield f"*{action.ref}* {mrkdwn(truncate(action.title, SECTION_LIMIT // 4))}"
+    yield _owner_line(shown)
+    yield _due_line(action, today)
     if action.status is not ActionStatus.OPEN:
-        reason = f": {mrkdwn(cut(action.reason, _ASIDE))}" if action.reason else "."
-        yield f"Status: *{words.state(action)}*{reason}"
+        reason = (
+            f": {mrkdwn(truncate(action.reason, _ASIDE))}" if action.reason else "."
+        )
+        yield f"Status: *{formatting.state(action)}*{reason}"
     if action.evidence:
-        yield f"Result: {mrkdwn(cut(action.evidence, _ASIDE))}"
-    if carried := words.carried(action):
+        yield f"Result: {mrkdwn(truncate(action.evidence, _ASIDE))}"
+    if carried := formatting.carried(action):
         yield f":arrows_counterclockwise: {carried.capitalize()}."
     if action.note:
-        yield f"Note: {mrkdwn(cut(action.note, _ASIDE))}"
+        yield f"Note: {mrkdwn(truncate(action.note, _ASIDE))}"
 
 
-def _owned(shown: Shown) -> str:
+def _owner_line(shown: ActionView) -> str:
     if not shown.owner:
         return (
-            f"{words.NEEDS_OWNER}."
+            f"{formatting.NEEDS_OWNER}."
             if shown.action.is_open
             else "No owner was assigned."
         )
-    helpers = words.helpers(shown)
+    helpers = formatting.co_owners(shown)
     with_help = f", with {helpers}" if helpers else ""
-    return f"Owner: {words.owner(shown)}{with_help}."
+    return f"Owner: {formatting.owner(shown)}{with_help}."
 
 
-def _dated(action: ActionItem, today: date) -> str:
+def _due_line(action: ActionItem, today: date) -> str:
     if action.due_on is None:
-        return f"{words.NEEDS_DATE}." if action.is_open else ""
+        return f"{formatting.NEEDS_DATE}." if action.is_open else ""
     if not action.is_open:
         late = " and completed late" if action.is_done_late else ""
         return f"It was due {long_date(action.due_on)}{late}."
-    text = sentence_case(words.due(action, today))
+    text = sentence_case(formatting.due(action, today))
     if action.snoozed_until is not None and action.snoozed_until > today:
         text += f"; reminders snoozed until {long_date(action.snoozed_until)}"
     return f"{text}."
 
 
-def _chain(told: Story) -> Iterator[str]:
+def _origins(told: ActionDetails) -> Iterator[str]:
     """Yield the action's origins in order: meeting, agenda item, decision and so on."""
     if meeting := told.meeting:
         day = long_date(meeting.starts_local.date())
@@ -108,17 +120,17 @@ def _chain(told: Story) -> Iterator[str]:
         yield f"Agenda item: {_title(told.point.title)}"
     if told.decision:
         decision = told.decision.decision
-        yield f"Decision *{decision.ref}* {mrkdwn(cut(decision.text, _ASIDE))}"
+        yield f"Decision *{decision.ref}* {mrkdwn(truncate(decision.text, _ASIDE))}"
     if practice := told.practice:
         yield f"Practice *{practice.ref}* {_title(practice.content.title)}"
     if told.shown.action.section:
         yield f"White paper section *{_title(told.section)}*"
-    if url := link(told.shown.action.permalink):
+    if url := safe_url(told.shown.action.permalink):
         by = f" from <@{told.said_by_user_id}>" if told.said_by_user_id else ""
         yield f"Created from <{url}|this message>{by}"
 
 
-def which(word: str) -> Post:
+def ask_which_action(word: str) -> Post:
     """Ask which action item is meant."""
     return paragraph(
         f"Which action? For example, `/action {word} A-13`. To find the number, use "
@@ -126,7 +138,7 @@ def which(word: str) -> Post:
     )
 
 
-def with_actions(post: Post, found: Around) -> Post:
+def with_actions(post: Post, found: RelatedRecords) -> Post:
     """Append the related decisions and action items to a record's card."""
     decided = [f"*{each.ref}* {_title(each.decision.text)}" for each in found.decisions]
     parts = {
@@ -134,67 +146,71 @@ def with_actions(post: Post, found: Around) -> Post:
         "*Actions*": [_line(each, found) for each in found.actions],
     }
     texts = [
-        "\n".join([heading, *some(lines, _MOST, "• and {} more")])
+        "\n".join([heading, *truncate_list(lines, _MAX_ROWS, "• and {} more")])
         for heading, lines in parts.items()
         if lines
     ]
     if not texts:
         return post
-    text = spoken(post.text, *texts, limit=_SPOKEN)
+    text = fallback_text(post.text, *texts, limit=_SPOKEN)
     return Post(text=text, blocks=blocks_of(post.blocks, texts))
 
 
-def _line(shown: Shown, found: Around) -> str:
-    text = words.line(shown, found.today).replace("\n", " · ")
+def _line(shown: ActionView, found: RelatedRecords) -> str:
+    text = formatting.line(shown, found.today).replace("\n", " · ")
     number = shown.action.decision
     named = {each.decision.number for each in found.decisions}
-    by = f" · from {label(Kind.DECISION, number)}" if number in named and number else ""
+    by = (
+        f" · from {label(RecordKind.DECISION, number)}"
+        if number in named and number
+        else ""
+    )
     point = found.points.get(shown.action.agenda_item or 0)
     about = f" · under _{_title(point)}_" if point else ""
     return f"• {text}{by}{about}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Place:
+class ActionListPage:
     """A page of a list: its filter and offset."""
 
     sig_id: int
-    chosen: Filter
+    chosen: ActionFilter
     offset: int = 0
 
 
-def listing(found: Listing, *, offset: int = 0) -> Post:
+def listing(found: ActionList, *, offset: int = 0) -> Post:
     """Show a page of action items, with warnings and paging that keeps the filter."""
     title, total = _heading(found), len(found.found)
     if not total:
         hint = "Use `/action list all` to include completed actions."
-        if found.chosen.which is Which.ALL:
+        if found.chosen.which is ActionStatusFilter.ALL:
             hint = (
                 "To add one, type something like `/action @name send the list by 3 "
                 "December`."
             )
         return paragraph(f"{title}: none. {hint}")
-    page, rows = pages.Page(found.found, offset), []
+    page, rows = pagination.ListPage(found.found, offset), []
     text = f"*{title}: {total}*{page.shown}"
     is_alone = found.chosen.is_mine and all(len(e.people) == 1 for e in found.found)
     for each in page.entries:
-        line = words.line(each, found.today, with_owner=not is_alone)
-        rows.append(section(line, words.button(words.SHOW, each)))
-    turning = page.buttons("action", partial(_place, found))
-    return Post.of(text + _missing(found.work), rows, turning, text=text)
+        line = formatting.line(each, found.today, with_owner=not is_alone)
+        rows.append(section(line, formatting.button(formatting.SHOW, each)))
+    turning = page.buttons("action", partial(_page_value, found))
+    return Post.of(text + _warnings(found.work), rows, turning, text=text)
 
 
-def _heading(found: Listing) -> str:
+def _heading(found: ActionList) -> str:
     chosen = found.chosen
     title = "Your actions" if chosen.is_mine else _LISTS[chosen.which]
     if chosen.meeting is not None:
-        title += f" from {label(Kind.MEETING, chosen.meeting)}"
+        title += f" from {label(RecordKind.MEETING, chosen.meeting)}"
     if found.cluster:
-        title += f" for {mrkdwn(cut(found.cluster, _NAME))}"
+        title += f" for {mrkdwn(truncate(found.cluster, _NAME))}"
     return title
 
 
-def _missing(found: OpenWork) -> str:
+def _warnings(found: OpenActions) -> str:
     parts = [
         (found.overdue, "is overdue", "are overdue"),
         (found.without_owner, "needs an owner", "need an owner"),
@@ -204,12 +220,14 @@ def _missing(found: OpenWork) -> str:
     return f"\n:warning: {', '.join(warnings)}" if warnings else ""
 
 
-def _place(found: Listing, offset: int) -> str:
-    typed, is_mine = cut(found.chosen.typed, _TYPED), found.chosen.is_mine
-    return forms.packed({"g": found.sig_id, "f": typed, "m": is_mine, "o": offset})
+def _page_value(found: ActionList, offset: int) -> str:
+    typed, is_mine = truncate(found.chosen.typed, _TYPED), found.chosen.is_mine
+    return forms.pack_metadata(
+        {"g": found.sig_id, "f": typed, "m": is_mine, "o": offset}
+    )
 
 
-def read_place(value: str) -> Place:
+def read_page(value: str) -> ActionListPage:
     """Parse the value of a paging button.
 
     Raises:
@@ -217,6 +235,6 @@ def read_place(value: str) -> Place:
     """
     payload = read_value(value)
     chosen = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
-    return Place(
+    return ActionListPage(
         sig_id=int(payload["g"]), chosen=chosen, offset=int(payload.get("o", 0))
     )

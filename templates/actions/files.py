@@ -8,21 +8,27 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from bot.domain import dates, returned
-from bot.domain.actions import ALL_CLUSTERS, ActionItem, Shown
-from bot.domain.actions.drafts import day_meant
-from bot.domain.actions.listing import Listing
-from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
-from bot.domain.exchange.reading import decode
-from bot.domain.owners import OwnerKeys, means_everyone
-from bot.domain.practices.outside.answers import Problem
-from bot.domain.registers import find
-from bot.domain.registers.typed import Typed, read_form
-from bot.domain.returned import VERSION, Change, Returned, Row
-from bot.domain.tables import cell
-from templates.actions import words
-from templates.documents.words import count
-from templates.files import NO_PERMISSION, NOT_MADE, File, Sending, spreadsheet
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionView
+from bot.domain.actions.drafts import parse_day
+from bot.domain.actions.lists import ActionList
+from bot.domain.common import dates, reimport
+from bot.domain.common.errors import ConvenorError, InvalidInputError, NotFoundError
+from bot.domain.common.file_positions import FileProblem
+from bot.domain.common.form_input import FormReader, read_form
+from bot.domain.common.json_files import decode
+from bot.domain.common.reimport import VERSION, EditedRow, RecordChange, TableReimport
+from bot.domain.common.tables import cell
+from bot.domain.group.owners import OwnerKeys, means_everyone
+from bot.domain.group.registers import find
+from templates.actions import formatting
+from templates.common.files import (
+    CREATION_FAILED,
+    NO_PERMISSION,
+    DeliveryMessages,
+    OutgoingFile,
+    to_csv,
+)
+from templates.common.words import count
 
 COLUMNS = (
     *("Action", "What", "Details", "Owner", "With", "Due", "State", "Past its date"),
@@ -31,12 +37,12 @@ COLUMNS = (
 )
 
 
-def files_of(found: Listing, *, group: str) -> list[File]:
+def export_files(found: ActionList, *, group: str) -> list[OutgoingFile]:
     """Return the CSV and JSON files."""
-    many = _many(found)
+    many = _count_label(found)
     contents = {"csv": table(found.found, found.today), "json": exchange(found.found)}
     return [
-        File(
+        OutgoingFile(
             name=f"actions.{kind}",
             title=f"{group}: {many}",
             content=content,
@@ -46,12 +52,12 @@ def files_of(found: Listing, *, group: str) -> list[File]:
     ]
 
 
-def table(found: Sequence[Shown], today: date) -> bytes:
+def table(found: Sequence[ActionView], today: date) -> bytes:
     """Return action items as CSV, escaped so that no cell is read as a formula."""
-    return spreadsheet(COLUMNS, *(map(cell, cells(e, today).values()) for e in found))
+    return to_csv(COLUMNS, *(map(cell, cells(e, today).values()) for e in found))
 
 
-def cells(shown: Shown, today: date) -> Mapping[str, str]:
+def cells(shown: ActionView, today: date) -> Mapping[str, str]:
     """Return an action item's cell values by column heading."""
     action = shown.action
     values = (
@@ -61,7 +67,7 @@ def cells(shown: Shown, today: date) -> Mapping[str, str]:
         shown.owner,
         "; ".join(shown.helpers),
         _day(action.due_on),
-        words.STATES[action.status],
+        formatting.STATES[action.status],
         "yes" if action.is_overdue(today) else "",
         _day(action.done_on),
         "yes" if action.is_done_late else "",
@@ -78,7 +84,7 @@ def cells(shown: Shown, today: date) -> Mapping[str, str]:
     return dict(zip(COLUMNS, values, strict=True))
 
 
-def exchange(found: Sequence[Shown]) -> bytes:
+def exchange(found: Sequence[ActionView]) -> bytes:
     """Return action items as JSON, with references such as A-13 as ids.
 
     People are identified by job title, as in everything that leaves the group.
@@ -87,7 +93,7 @@ def exchange(found: Sequence[Shown]) -> bytes:
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
 
 
-def _record(shown: Shown) -> dict[str, object]:
+def _record(shown: ActionView) -> dict[str, object]:
     action: ActionItem = shown.action
     return {
         "id": action.ref,
@@ -113,14 +119,14 @@ def _day(day: date | None) -> str:
     return day.isoformat() if day else ""
 
 
-def _many(found: Listing) -> str:
+def _count_label(found: ActionList) -> str:
     return count(len(found.found), "action")
 
 
-def sending(found: Listing) -> Sending:
+def sending(found: ActionList) -> DeliveryMessages:
     """Return the progress and error messages for the export."""
-    many = _many(found)
-    return Sending(
+    many = _count_label(found)
+    return DeliveryMessages(
         coming=f"I'll send you {many} as CSV and JSON files in a direct message.",
         making=f"Exporting {many}…",
         done=f"Here's your export of {many}, as CSV and JSON.",
@@ -129,7 +135,7 @@ def sending(found: Listing) -> Sending:
             "Slack didn't confirm the upload. If the files don't appear here, run "
             "`/action export` again."
         ),
-        not_made=NOT_MADE,
+        not_made=CREATION_FAILED,
         nowhere="I can't send you direct messages, so I can't deliver the files.",
     )
 
@@ -153,12 +159,12 @@ _ELSEWHERE = "use /action link to change what an action is linked to."
 _ONLY_NEW = (
     "To assign an action to all clusters, add a new row with “all” as the owner."
 )
-_STATES = {said: status for status, said in words.STATES.items()}
+_STATES = {said: status for status, said in formatting.STATES.items()}
 
 
-def is_known(data: bytes) -> bool:
+def is_export(data: bytes) -> bool:
     """Whether the data is a CSV or JSON export of action items."""
-    return returned.is_table(data, COLUMNS) or _is_exchange(data)
+    return reimport.is_table(data, COLUMNS) or _is_exchange(data)
 
 
 def _is_exchange(data: bytes) -> bool:
@@ -166,7 +172,7 @@ def _is_exchange(data: bytes) -> bool:
     return b'"action_items"' in plain[:100] and b'"belongs_to"' in plain
 
 
-def _table_of(data: bytes) -> bytes:
+def _json_to_csv(data: bytes) -> bytes:
     """Convert a JSON export to the equivalent CSV."""
     text = io.StringIO()
     names = {column: _NAMES.get(column, _FIELDS.get(column)) for column in COLUMNS}
@@ -180,12 +186,12 @@ def _table_of(data: bytes) -> bytes:
 
 def read(
     data: bytes,
-    found: Sequence[Shown],
+    found: Sequence[ActionView],
     parties: Mapping[str, str],
     *,
     today: date,
     owners: OwnerKeys | None = None,
-) -> Returned:
+) -> TableReimport:
     """Return the changed and new action items in an uploaded export.
 
     ``parties`` maps the key of each possible owner to its name; ``owners`` resolves
@@ -196,8 +202,8 @@ def read(
     """
     by_ref = {each.action.ref: each for each in found}
     written = {name: cells(each, today) for name, each in by_ref.items()}
-    table = _table_of(data) if _is_exchange(data) else data
-    rows = returned.read(table, COLUMNS, written)
+    table = _json_to_csv(data) if _is_exchange(data) else data
+    rows = reimport.read(table, COLUMNS, written)
     named = partial(_owner, parties=parties, owners=owners)
     changes, problems = [], []
     for row in rows:
@@ -208,20 +214,20 @@ def read(
         existing = by_ref.get(row.name)
         title = values.get("title") or (existing.action.title if existing else "")
         changes.append(
-            Change(
+            RecordChange(
                 title=f"{row.name} {title}".strip(),
                 values=values,
                 cells=row.cells(_FIELDS),
                 record=existing and existing.action,
             )
         )
-    notes = returned.left_alone(rows, _FIELDS, _ELSEWHERE)
-    return Returned(changes=changes, problems=problems, notes=notes)
+    notes = reimport.ignored_edit_notes(rows, _FIELDS, _ELSEWHERE)
+    return TableReimport(changes=changes, problems=problems, notes=notes)
 
 
 def _values(
-    row: Row, named: Callable[[str], str], *, today: date
-) -> tuple[Mapping[str, Any], list[Problem]]:
+    row: EditedRow, named: Callable[[str], str], *, today: date
+) -> tuple[Mapping[str, Any], list[FileProblem]]:
     """Return a row's new values and any problems with its cells."""
     values: dict[str, Any] = {}
     problems = []
@@ -235,9 +241,9 @@ def _values(
             if name == "owner" and row.name and values[name] == ALL_CLUSTERS:
                 raise NotFoundError(_ONLY_NEW)
         except (ConvenorError, ValueError) as error:
-            problems.append(Problem(entry.place, column, str(error)))
+            problems.append(FileProblem(entry.place, column, str(error)))
     if not row.name and "title" not in values and not problems:
-        problems.append(Problem(row.place, "What", "Please describe the action."))
+        problems.append(FileProblem(row.place, "What", "Please describe the action."))
     return values, problems
 
 
@@ -262,8 +268,8 @@ def _value(name: str, text: str, named: Callable[[str], str], *, today: date) ->
             raise NotFoundError(f"Enter one of: {', '.join(_STATES)}.")
         return _STATES[text.lower()]
     if name in {"due_on", "snoozed_until"}:
-        return day_meant(text, today=today, name=name) if text else None
-    typed = Typed({name: dates.partial(text) if name == "done_on" else text})
+        return parse_day(text, today=today, name=name) if text else None
+    typed = FormReader({name: dates.parse_partial(text) if name == "done_on" else text})
     item = read_form(typed, ActionItem(number=0, title=""), name)
     if typed.problems:
         raise InvalidInputError(typed.problems)

@@ -11,26 +11,26 @@ from slack_sdk.models.views import View
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.drafts import (
-    Collected,
-    Concern,
-    Draft,
-    Proposal,
-    Said,
+    ActionDraft,
+    ActionProposal,
+    AssigneeWarning,
+    MessageDraft,
+    SourceMessage,
     account_of,
 )
-from bot.domain.actions.states import Story
-from bot.domain.dates import Ambiguous, Past, Understood, in_words
-from bot.domain.owners import OwnerMatch
-from bot.domain.sigs import Sig
-from templates import forms
+from bot.domain.actions.rules import ActionDetails
+from bot.domain.common.dates import AmbiguousDate, ExactDate, PastDate, explain_reading
+from bot.domain.group.models import Sig
+from bot.domain.group.owners import OwnerMatch
 from templates.actions import cards
-from templates.actions.forms import read_day
-from templates.actions.newforms import Kept
-from templates.home.answers import asking_group
+from templates.actions.create_modal import PendingAction
+from templates.actions.edit_modals import read_day
+from templates.common import forms
+from templates.common.messages import Post, info_modal, paragraph, read_value, row
+from templates.common.messages import button as made
+from templates.common.text import mrkdwn, truncate, utf16_length
+from templates.group.picker import group_modal
 from templates.meetings import day
-from templates.messages import Post, paragraph, read_value, row, showing
-from templates.messages import button as made
-from templates.text import cut, mrkdwn, size
 
 # One id per save button: Slack requires unique action ids within a block.
 SAVES = ("action_save", "action_save_second", "action_save_third")
@@ -50,12 +50,16 @@ _LETTERS = {
     "meeting": "m",
 }
 _CONCERNS = {
-    Concern.NOT_HERE: (
+    AssigneeWarning.NOT_HERE: (
         "<@{}> isn't in the group yet. Ask them to type /sig members in the group's "
         "channel, or select “Edit” and choose someone else."
     ),
-    Concern.GONE: ("<@{}> has left the group. Select “Edit” and choose someone else."),
-    Concern.EXTERNAL: "<@{}> is a guest, so I'll also notify the inviting cluster.",
+    AssigneeWarning.GONE: (
+        "<@{}> has left the group. Select “Edit” and choose someone else."
+    ),
+    AssigneeWarning.EXTERNAL: (
+        "<@{}> is a guest, so I'll also notify the inviting cluster."
+    ),
 }
 WHICH = "action_which_group"
 NO_LINK = (
@@ -72,16 +76,16 @@ _NAMED = 20
 SAVE_AS, SAVING = "Save as action item", "Reading the message…"
 
 
-def preview(proposal: Proposal, *, source: str, group: int) -> Post:
+def preview(proposal: ActionProposal, *, source: str, group: int) -> Post:
     """Show the parsed action item and ask the user to confirm it."""
     lines = [
         "*Is this right?* Nothing has been saved yet.",
         f"*Action:* {mrkdwn(proposal.draft.title)}",
-        f"*Owner:* {_who(proposal)}",
-        f"*Due:* {_until(proposal)}",
+        f"*Owner:* {_owner_text(proposal)}",
+        f"*Due:* {_due_text(proposal)}",
     ]
     if proposal.meeting is not None:
-        title = mrkdwn(cut(proposal.meeting.title, _SHORT))
+        title = mrkdwn(truncate(proposal.meeting.title, _SHORT))
         lines.append(f"*Meeting:* {proposal.meeting.ref}, {title}")
     warnings = [f":warning: {each}" for each in _warnings(proposal)]
     return Post.of(
@@ -93,14 +97,14 @@ def preview(proposal: Proposal, *, source: str, group: int) -> Post:
     )
 
 
-def read(value: str) -> Kept:
+def parse_button_value(value: str) -> PendingAction:
     """Parse the value of a preview button.
 
     Raises:
         ValueError: The value is malformed.
     """
     payload = read_value(value)
-    draft = Draft(
+    draft = ActionDraft(
         title=str(payload["t"]),
         owner=str(payload.get("o") or ""),
         co_owners=tuple(str(each) for each in payload.get("c") or ()),
@@ -108,7 +112,7 @@ def read(value: str) -> Kept:
         due_on=read_day(payload.get("u")),
         meeting=int(payload["m"]) if payload.get("m") else None,
     )
-    return Kept(
+    return PendingAction(
         draft=draft,
         source=str(payload["n"]),
         group=int(payload["g"]),
@@ -116,20 +120,20 @@ def read(value: str) -> Kept:
     )
 
 
-def discarded(draft: Draft) -> Post:
+def discarded(draft: ActionDraft) -> Post:
     """Confirm that nothing was saved, quoting the text so that it is not lost."""
     return paragraph(
-        f"Nothing was saved. You wrote: {mrkdwn(cut(draft.title, _TITLE))}"
+        f"Nothing was saved. You wrote: {mrkdwn(truncate(draft.title, _TITLE))}"
     )
 
 
-def question(kept: Kept) -> str:
+def due_date_prompt(kept: PendingAction) -> str:
     """Return the prompt for a due date that could not be parsed, if there was one."""
     prompt = f"I couldn't read “{mrkdwn(kept.words)}” as a date. Please choose one."
     return prompt if kept.words else ""
 
 
-def _who(proposal: Proposal) -> str:
+def _owner_text(proposal: ActionProposal) -> str:
     draft = proposal.draft
     if proposal.ambiguous:
         return f"Who do you mean by “{mrkdwn(proposal.ambiguous.written)}”?"
@@ -140,14 +144,14 @@ def _who(proposal: Proposal) -> str:
     return f"{owner}{helped}" if owner else "unassigned"
 
 
-def _until(proposal: Proposal) -> str:
+def _due_text(proposal: ActionProposal) -> str:
     when = proposal.when
-    if isinstance(when, Understood):
+    if isinstance(when, ExactDate):
         return f"{day(when.day)} (“{mrkdwn(when.words)}”)"
-    return mrkdwn(in_words(when)) if when else "no due date"
+    return mrkdwn(explain_reading(when)) if when else "no due date"
 
 
-def _warnings(proposal: Proposal) -> Iterator[str]:
+def _warnings(proposal: ActionProposal) -> Iterator[str]:
     draft = proposal.draft
     if proposal.unknown:
         yield (
@@ -165,15 +169,22 @@ def _warnings(proposal: Proposal) -> Iterator[str]:
         yield "Due dates don't have a time, so I've left the time in the title."
 
 
-def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
+def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block]:
     def button(
-        text: str, action_id: str, draft: Draft, *, words: str = ""
+        text: str, action_id: str, draft: ActionDraft, *, words: str = ""
     ) -> ButtonElement:
-        said = {"n": source, "g": group, **forms.written(draft, _LETTERS), "w": words}
+        said = {
+            "n": source,
+            "g": group,
+            **forms.to_short_keys(draft, _LETTERS),
+            "w": words,
+        }
         said["u"] = draft.due_on and draft.due_on.isoformat()
-        value = forms.packed({letter: each for letter, each in said.items() if each})
+        value = forms.pack_metadata(
+            {letter: each for letter, each in said.items() if each}
+        )
         style = "primary" if action_id == SAVES[0] else None
-        return made(cut(text, _BUTTON), action_id, value, style=style)
+        return made(truncate(text, _BUTTON), action_id, value, style=style)
 
     whole = replace(proposal.draft, title=proposal.whole)
     is_open = proposal.when is not None and proposal.draft.due_on is None
@@ -194,7 +205,7 @@ def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
     return row(*saves, change, button("Discard", DISCARD, whole))
 
 
-def _owners(draft: Draft, match: OwnerMatch) -> Iterator[tuple[str, Draft]]:
+def _owners(draft: ActionDraft, match: OwnerMatch) -> Iterator[tuple[str, ActionDraft]]:
     """Yield a label and a draft for each owner that the name could refer to."""
     for each in match.candidates:
         cluster = each.cluster.key if each.cluster else None
@@ -204,35 +215,35 @@ def _owners(draft: Draft, match: OwnerMatch) -> Iterator[tuple[str, Draft]]:
         yield f"{each.name}{place}", assigned
 
 
-def _choices(proposal: Proposal) -> Iterator[tuple[str, Draft]]:
+def _choices(proposal: ActionProposal) -> Iterator[tuple[str, ActionDraft]]:
     """Yield the save options: one per possible due date, and one without a date.
 
     People who cannot be assigned are dropped, and the button's label says so.
     """
-    draft, without = _possible(proposal)
+    draft, without = _assignable(proposal)
     whole = replace(draft, title=proposal.whole, due_on=None)
     match proposal.when:
-        case Ambiguous(days=days):
+        case AmbiguousDate(days=days):
             for each in days:
                 yield f"Save{without}, due {day(each)}", replace(draft, due_on=each)
-        case Past(instead=instead) if instead is not None:
+        case PastDate(instead=instead) if instead is not None:
             yield f"Save{without}, due {day(instead)}", replace(draft, due_on=instead)
         case None:
             yield f"Save{without}", draft
             return
-        case Understood():
+        case ExactDate():
             yield f"Save{without}", draft
             if proposal.is_sure:
                 return
     yield f"Save{without}, no due date", whole
 
 
-def _possible(proposal: Proposal) -> tuple[Draft, str]:
+def _assignable(proposal: ActionProposal) -> tuple[ActionDraft, str]:
     """Return the draft without unassignable people, and a suffix for the button."""
     out = {
         account
         for account, concern in proposal.concerns.items()
-        if concern is not Concern.EXTERNAL
+        if concern is not AssigneeWarning.EXTERNAL
     }
     draft = proposal.draft
     if not out:
@@ -244,39 +255,39 @@ def _possible(proposal: Proposal) -> tuple[Draft, str]:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Waiting:
+class PendingMessage:
     """A message held in the modal until the user chooses a group for it."""
 
     sig_id: int
     source: str
-    said: Said
+    said: SourceMessage
 
 
-def known(found: Story) -> View:
+def already_saved_modal(found: ActionDetails) -> View:
     """Show the action item that was already created from this message."""
     ref = found.shown.action.ref
     head = f"This message has already been saved as *{ref}*."
-    shown = [each for each in cards.story(found).blocks if each.type == "section"]
+    shown = [each for each in cards.detail_card(found).blocks if each.type == "section"]
     foot = f"To update it, type `/action show {ref}`."
-    return showing(SAVE_AS, head, *shown, foot)
+    return info_modal(SAVE_AS, head, *shown, foot)
 
 
-def problem_of(found: Collected) -> str:
+def form_warning(found: MessageDraft) -> str:
     """Return the warning for the top of the form, or an empty string."""
     when, problems = found.until.found.reading, []
     if not found.draft.title:
         problems.append(ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
-    if when is not None and not isinstance(when, Understood):
+    if when is not None and not isinstance(when, ExactDate):
         problems.append(
-            f"{mrkdwn(in_words(when))} If there's a due date, select it below."
+            f"{mrkdwn(explain_reading(when))} If there's a due date, select it below."
         )
     return " ".join(problems if found.draft.permalink else [*problems, NO_LINK])
 
 
-def remark_of(found: Collected) -> str:
+def due_date_note(found: MessageDraft) -> str:
     """Explain which words were parsed as the due date, if any were."""
     when, was = found.until.found.reading, found.until.was
-    if not isinstance(when, Understood):
+    if not isinstance(when, ExactDate):
         return ""
     remark = f"I took “{mrkdwn(when.words)}” as the due date"
     if was is None:
@@ -289,34 +300,34 @@ def remark_of(found: Collected) -> str:
     return f"{remark} I've left the time in the title." if when.has_hour else remark
 
 
-def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
+def which_group(groups: Sequence[Sig], said: SourceMessage, *, source: str) -> View:
     """Ask which group to use, carrying the message in the modal's metadata."""
     meta = {
         "n": source,
         "u": said.author,
-        "t": cut(said.line, _LINE),
+        "t": truncate(said.line, _LINE),
         "m": said.named[:_NAMED],
         "w": said.written_at.timestamp(),
         "p": said.permalink,
     }
-    meta["d"] = _fitting(said.whole, _META - len(forms.packed(meta)))
-    return asking_group(WHICH, meta, groups)
+    meta["d"] = _truncate_to_fit(said.whole, _META - len(forms.pack_metadata(meta)))
+    return group_modal(WHICH, meta, groups)
 
 
-def _fitting(text: str, room: int) -> str:
+def _truncate_to_fit(text: str, room: int) -> str:
     """Truncate the text until its JSON encoding fits in ``room``."""
-    while size(json.dumps(text, ensure_ascii=False)) > room:
-        text = cut(text, len(text) * 9 // 10)
+    while utf16_length(json.dumps(text, ensure_ascii=False)) > room:
+        text = truncate(text, len(text) * 9 // 10)
     return text
 
 
-def read_group(view: Mapping[str, Any]) -> Waiting:
+def read_group(view: Mapping[str, Any]) -> PendingMessage:
     """Return the chosen group and the message from the submitted modal."""
-    meta = forms.unpacked(view)
-    return Waiting(
-        sig_id=int(forms.read_typed(view).get("group") or 0),
+    meta = forms.unpack_metadata(view)
+    return PendingMessage(
+        sig_id=int(forms.read_values(view).get("group") or 0),
         source=str(meta.get("n") or ""),
-        said=Said(
+        said=SourceMessage(
             line=str(meta.get("t") or ""),
             whole=str(meta.get("d") or ""),
             written_at=datetime.fromtimestamp(float(meta.get("w") or 0), UTC),

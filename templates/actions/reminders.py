@@ -1,71 +1,79 @@
 """Action item reminders. They avoid "tomorrow" because delivery can be late."""
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.actions.listing import OpenWork, Raised
-from bot.domain.actions.reminders import Assigned, Nudge
-from templates.actions import words
-from templates.documents.words import count, long_date
-from templates.messages import (
+from bot.domain.actions.lists import EscalatedActions, OpenActions
+from bot.domain.actions.reminders import ActionReminder, NewAssignments
+from templates.actions import formatting
+from templates.common.messages import (
     SECTION_LIMIT,
     Post,
     blocks_of,
-    some,
-    spoken,
+    fallback_text,
+    truncate_list,
 )
-from templates.status import tally
-from templates.text import cut, mrkdwn
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date, tally
 
 _ESCAPED = 220
 _NAME = 80
 _TITLES = 10
-_OVER = {
+_CLOSED_TEXTS = {
     ActionStatus.DONE: "Done. Thank you!",
     ActionStatus.CANCELLED: "This is no longer needed.",
     ActionStatus.BLOCKED: "This is blocked. I'll remind you again once it's unblocked.",
 }
 
 
-def reminder(found: Nudge) -> Post:
+def reminder(found: ActionReminder) -> Post:
     """Remind an owner of an action item, or show its new status if that has changed."""
-    action, group = found.shown.action, mrkdwn(cut(found.sig.name, _NAME))
+    action, group = found.shown.action, mrkdwn(truncate(found.sig.name, _NAME))
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
     who = "your" if found.shown.owner_user_id else "your cluster's"
     head = f":bell: *A reminder about {who} action in {group}:*"
     if not found.is_waiting:
-        status = _OVER.get(action.status, "This has changed since I reminded you.")
+        status = _CLOSED_TEXTS.get(
+            action.status, "This has changed since I reminded you."
+        )
         head = f"{status} ({group})"
-        line = words.line(found.shown, found.today, with_owner=False)
-    return Post.of(f"{head}\n{line}", words.buttons(found.shown))
+        line = formatting.line(found.shown, found.today, with_owner=False)
+    return Post.of(f"{head}\n{line}", formatting.buttons(found.shown))
 
 
-def assigned(found: Assigned) -> Post:
+def assigned(found: NewAssignments) -> Post:
     """Notify someone of their new action items, each with its buttons."""
-    group, total = mrkdwn(cut(found.sig.name, _NAME)), len(found.actions)
+    group, total = mrkdwn(truncate(found.sig.name, _NAME)), len(found.actions)
     meetings = {each.action.meeting for each in found.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
     new = "a new action" if total == 1 else f"{total} new actions"
     head = f":pushpin: *You have {new}{source} in {group}*"
     rows = [
-        (words.line(e, found.today), words.buttons(e)) for e in found.actions[:_MOST]
+        (formatting.line(e, found.today), formatting.buttons(e))
+        for e in found.actions[:_MAX_ROWS]
     ]
-    more = f"… and {total - _MOST} more on my Home tab." if total > _MOST else ""
+    more = (
+        f"… and {total - _MAX_ROWS} more on my Home tab." if total > _MAX_ROWS else ""
+    )
     titles = (_title(each.action) for each in found.actions)
-    return Post.of(head, rows, more, text=spoken(head, *titles))
+    return Post.of(head, rows, more, text=fallback_text(head, *titles))
 
 
-def with_open_work(post: Post, work: OpenWork) -> Post:
+def with_open_work(post: Post, work: OpenActions) -> Post:
     """Append the open actions to a meeting reminder, without naming their owners."""
     if not work.actions:
         return post
-    titles = [f"• {_title(each)}{more}" for each, more in words.distinct(work.actions)]
-    lines = some(titles, _TITLES, "… and {} more: `/action list`")
-    text = spoken(f"*Open actions:* {_numbers(work)}.", *lines, limit=SECTION_LIMIT)
+    titles = [
+        f"• {_title(each)}{more}" for each, more in formatting.distinct(work.actions)
+    ]
+    lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
+    text = fallback_text(
+        f"*Open actions:* {_numbers(work)}.", *lines, limit=SECTION_LIMIT
+    )
     return Post(text=f"{post.text}\n{text}", blocks=blocks_of(post.blocks, text))
 
 
-def _numbers(work: OpenWork) -> str:
+def _numbers(work: OpenActions) -> str:
     """Summarise the gaps as counts, so that no one is singled out."""
     gaps = {
         "overdue": work.overdue,
@@ -77,13 +85,13 @@ def _numbers(work: OpenWork) -> str:
 
 
 def _title(action: ActionItem) -> str:
-    return f"*{action.ref}* {cut(mrkdwn(action.title), _ESCAPED)}"
+    return f"*{action.ref}* {truncate(mrkdwn(action.title), _ESCAPED)}"
 
 
-_MOST = 15
+_MAX_ROWS = 15
 
 
-def carried(found: Raised) -> Post:
+def carried_over(found: EscalatedActions) -> Post:
     """Notify the chair of actions that have been carried over a second time."""
     total = count(len(found.actions), "action")
     verb = "was" if len(found.actions) == 1 else "were"
@@ -92,10 +100,17 @@ def carried(found: Raised) -> Post:
         f"{found.meeting}. A smaller task, a new due date or a different owner might "
         "help. Only you can see this."
     )
-    return _raised(text, found, words.DUE, words.ASSIGN, words.CANCEL, words.SHOW)
+    return _alert(
+        text,
+        found,
+        formatting.DUE,
+        formatting.ASSIGN,
+        formatting.CANCEL,
+        formatting.SHOW,
+    )
 
 
-def to_assign(found: Raised) -> Post:
+def to_assign(found: EscalatedActions) -> Post:
     """Ask the chair or secretariat to reassign actions that have lost their owner."""
     total = count(len(found.actions), "open action")
     verb = "needs" if len(found.actions) == 1 else "need"
@@ -103,13 +118,13 @@ def to_assign(found: Raised) -> Post:
         f":bust_in_silhouette: {total} {verb} a new owner because someone has left or "
         "the clusters have changed."
     )
-    return _raised(text, found, words.ASSIGN, words.CANCEL, words.SHOW)
+    return _alert(text, found, formatting.ASSIGN, formatting.CANCEL, formatting.SHOW)
 
 
-def _raised(text: str, found: Raised, *action_ids: str) -> Post:
+def _alert(text: str, found: EscalatedActions, *action_ids: str) -> Post:
     rows = (
-        (words.line(each, found.today), words.row(each, *action_ids))
-        for each in found.actions[:_MOST]
+        (formatting.line(each, found.today), formatting.row(each, *action_ids))
+        for each in found.actions[:_MAX_ROWS]
     )
-    left = len(found.actions) - _MOST
+    left = len(found.actions) - _MAX_ROWS
     return Post.of(text, rows, f"And {left} more: `/action list`." if left > 0 else "")

@@ -8,18 +8,27 @@ from typing import Annotated, Any
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Theme
-from bot.domain.matching import MAX_TEXT, Offer, OfferKind, Shown, Statement
-from bot.domain.matching.pairs import Listed, Match
+from bot.domain.common.references import RecordKind, label
+from bot.domain.group.clusters import Theme
+from bot.domain.matching import MAX_TEXT, Offer, OfferFilter, OfferInput, OfferKind
+from bot.domain.matching.pairs import OfferListEntry, OfferMatch
 from bot.domain.practices import Practice
-from bot.domain.references import Kind, label
-from templates import forms, matching, pages
-from templates.documents.words import long_date
-from templates.forms import Remembered, Under
-from templates.growing import Growing
-from templates.messages import Content, Post, blocks_of, button, paragraph, row, section
-from templates.options import MOST, option
-from templates.text import mrkdwn
+from templates.common import forms, pagination
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import ModalState, StateKey
+from templates.common.messages import (
+    Content,
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+    row,
+    section,
+)
+from templates.common.options import MAX_OPTIONS, option
+from templates.common.text import mrkdwn
+from templates.common.words import long_date
+from templates.matching import messages
 
 OFFER_FORM = "offer_form"
 PRACTICE_SEARCH = "offer_practice"
@@ -41,28 +50,30 @@ NEW = "offer_new"
 EDIT = "offer_edit"
 CLOSE = "offer_close"
 REOPEN = "offer_reopen"
-SHOW: Mapping[Shown, str] = {shown: f"offer_show_{shown}" for shown in Shown}
-BEFORE, AFTER = pages.turns("offer")
+SHOW: Mapping[OfferFilter, str] = {
+    shown: f"offer_show_{shown}" for shown in OfferFilter
+}
+BEFORE, AFTER = pagination.paging_action_ids("offer")
 MATCHES = "match"
 INTRODUCE = "match_introduce"
 PAGE = 6
 MATCH_PAGE = 4
-_NAMES: Mapping[Shown, str] = {
-    Shown.OURS: "Ours",
-    Shown.ALL: "All",
-    Shown.NEEDS: "Requests",
-    Shown.OFFERS: "Offers",
+_NAMES: Mapping[OfferFilter, str] = {
+    OfferFilter.OURS: "Ours",
+    OfferFilter.ALL: "All",
+    OfferFilter.NEEDS: "Requests",
+    OfferFilter.OFFERS: "Offers",
 }
-_HEADS: Mapping[Shown, str] = {
-    Shown.OURS: "Your cluster's offers and requests",
-    Shown.ALL: "All open offers and requests",
-    Shown.NEEDS: "Open requests",
-    Shown.OFFERS: "Open offers",
+_HEADS: Mapping[OfferFilter, str] = {
+    OfferFilter.OURS: "Your cluster's offers and requests",
+    OfferFilter.ALL: "All open offers and requests",
+    OfferFilter.NEEDS: "Open requests",
+    OfferFilter.OFFERS: "Open offers",
 }
 
 
 @dataclass(frozen=True, kw_only=True)
-class Form(Remembered):
+class OfferModalState(ModalState):
     """The state of the offer modal.
 
     ``nonce`` makes a repeated submission idempotent. ``offer_id`` is set when editing,
@@ -70,24 +81,24 @@ class Form(Remembered):
     a text for which the contact details warning has been shown.
     """
 
-    nonce: Annotated[str, Under("n")] = ""
-    sig_id: Annotated[int, Under("g")] = 0
-    offer_id: Annotated[int | None, Under("o")] = None
-    version: Annotated[int, Under("v")] = 1
-    confirmed: Annotated[str, Under("w")] = ""
+    nonce: Annotated[str, StateKey("n")] = ""
+    sig_id: Annotated[int, StateKey("g")] = 0
+    offer_id: Annotated[int | None, StateKey("o")] = None
+    version: Annotated[int, StateKey("v")] = 1
+    confirmed: Annotated[str, StateKey("w")] = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Filled:
+class OfferFormValues:
     """The form's values; ``practice`` is the label of the selected practice."""
 
-    statement: Statement = field(default_factory=Statement)
+    statement: OfferInput = field(default_factory=OfferInput)
     practice: str = ""
 
 
-def view(
-    form: Form,
-    filled: Filled,
+def offer_modal(
+    form: OfferModalState,
+    filled: OfferFormValues,
     themes: Sequence[Theme],
     *,
     warned: Sequence[str] = (),
@@ -100,7 +111,7 @@ def view(
         statement.practice_id,
         filled.practice or f"Practice {statement.practice_id}",
     )
-    blocks: list[Content] = [*_notes(warned, newer)]
+    blocks: list[Content] = [*_warnings(warned, newer)]
     if not form.offer_id:
         blocks.append(
             forms.radios("kind", "Type", _KINDS, statement.kind, required=True)
@@ -117,10 +128,10 @@ def view(
             hint=_TEXT_HINT,
             required=True,
         ),
-        forms.day(
+        forms.date_picker(
             "until", "Open until", statement.until, hint=_UNTIL_HINT, required=True
         ),
-        forms.search(
+        forms.external_select(
             "practice",
             "Related practice",
             PRACTICE_SEARCH,
@@ -128,7 +139,7 @@ def view(
             placeholder="Search by number or title",
             hint=_PRACTICE_HINT,
         ),
-        forms.ticks(
+        forms.checkboxes(
             "print",
             "White paper",
             _PRINT,
@@ -137,14 +148,14 @@ def view(
         ),
     ]
     title = "Edit offer or request" if form.offer_id else "New offer or request"
-    return Growing(forms.modal(OFFER_FORM, form, blocks, title=title), Offer)
+    return ExpandableModal(forms.modal(OFFER_FORM, form, blocks, title=title), Offer)
 
 
-def filled_with(offer: Offer) -> Filled:
+def form_values(offer: Offer) -> OfferFormValues:
     """Return the form's values for editing an existing offer or request."""
     number = offer.practice_number
-    return Filled(
-        statement=Statement(
+    return OfferFormValues(
+        statement=OfferInput(
             kind=offer.kind,
             theme=offer.theme,
             text=offer.text,
@@ -152,16 +163,16 @@ def filled_with(offer: Offer) -> Filled:
             practice_id=offer.practice_id,
             may_print=offer.may_print,
         ),
-        practice=label(Kind.PRACTICE, number) if number else "",
+        practice=label(RecordKind.PRACTICE, number) if number else "",
     )
 
 
-def read_filled(submitted: Mapping[str, Any]) -> Filled:
+def read_form_values(submitted: Mapping[str, Any]) -> OfferFormValues:
     """Return the values of the submitted form."""
-    typed: dict[str, Any] = forms.read_typed(submitted)
+    typed: dict[str, Any] = forms.read_values(submitted)
     kind, until, practice = (typed.get(each) for each in ("kind", "until", "practice"))
-    return Filled(
-        statement=Statement(
+    return OfferFormValues(
+        statement=OfferInput(
             kind=OfferKind(kind) if kind else None,
             theme=typed.get("theme"),
             text=typed.get("text") or "",
@@ -169,7 +180,7 @@ def read_filled(submitted: Mapping[str, Any]) -> Filled:
             practice_id=int(practice) if practice else None,
             may_print=bool(typed.get("print")),
         ),
-        practice=forms.read_word(submitted, "practice"),
+        practice=forms.read_selected_label(submitted, "practice"),
     )
 
 
@@ -177,16 +188,16 @@ def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
     """Return practices as options for the search menu."""
     return [
         option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
-        for each in practices[:MOST]
+        for each in practices[:MAX_OPTIONS]
     ]
 
 
-def _notes(warned: Sequence[str], newer: Offer | None) -> list[str]:
+def _warnings(warned: Sequence[str], newer: Offer | None) -> list[str]:
     notes = []
     if newer is not None:
         notes.append(
             ":warning: *Someone else saved a different text while you were "
-            f"editing:*\n{matching.quoted(newer)}\nYour text is below. Select *Save* "
+            f"editing:*\n{messages.quoted(newer)}\nYour text is below. Select *Save* "
             "to replace theirs."
         )
     if warned:
@@ -201,17 +212,19 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[str]:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Place:
+class OfferListPosition:
     """The filter and offset of the list being viewed."""
 
-    shown: Shown = Shown.OURS
+    shown: OfferFilter = OfferFilter.OURS
     offset: int = 0
 
 
-def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
+def listing(
+    lines: Sequence[OfferListEntry], place: OfferListPosition, *, said: str = ""
+) -> Post:
     """List one page of offers and requests; ``said`` confirms the last action."""
-    page = pages.Page(lines, place.offset, PAGE)
-    here = Place(shown=place.shown, offset=page.first)
+    page = pagination.ListPage(lines, place.offset, PAGE)
+    here = OfferListPosition(shown=place.shown, offset=page.first)
     head = f"*{_HEADS[place.shown]}:* {_counted(page)}"
     if not lines:
         head += " Select *New* to add one."
@@ -232,13 +245,13 @@ def saved(offer: Offer) -> Post:
         f"*Saved and open until {long_date(offer.until)}.* Members of the group can "
         f"read it. {printed} Use `/sig match` to see matches."
     )
-    place = _value(offer.id, Place())
+    place = _value(offer.id, OfferListPosition())
     return Post.of(
         text,
-        matching.statement(offer),
+        messages.offer_text(offer),
         button("Edit", EDIT, place),
         button("Close", CLOSE, place),
-        button("View our list", SHOW[Shown.OURS], Shown.OURS, 0),
+        button("View our list", SHOW[OfferFilter.OURS], OfferFilter.OURS, 0),
     )
 
 
@@ -255,7 +268,7 @@ def reopened(offer: Offer) -> str:
     return f"Reopened until {long_date(offer.until)}. Select *Edit* to change the date."
 
 
-def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
+def matches(found: Sequence[OfferMatch], *, offset: int = 0, said: str = "") -> Post:
     """List one page of matches, best first."""
     if not found:
         text = (
@@ -263,45 +276,48 @@ def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
             "or is looking for."
         ).strip()
         return paragraph(text, button("New offer or request", NEW))
-    page = pages.Page(found, offset, MATCH_PAGE)
+    page = pagination.ListPage(found, offset, MATCH_PAGE)
     head = f"*Matching offers and requests:* {_counted(page)}"
     rows = [_pair(match, page.first) for match in page.entries]
     text = f"{said} {head}".strip()
     return Post.of(said, head, rows, page.buttons(MATCHES), text=text)
 
 
-def asked(match: Match) -> str:
+def introduction_requested(match: OfferMatch) -> str:
     """Confirm that an introduction has been requested."""
-    need, offer = matching.cluster(match.pair.need), matching.cluster(match.pair.offer)
+    need, offer = (
+        messages.cluster_name(match.pair.need),
+        messages.cluster_name(match.pair.offer),
+    )
     return (
         f"I'll ask the contacts at *{need}* and *{offer}* privately, and introduce "
         "them if both agree. You don't need to do anything else."
     )
 
 
-def read_place(value: str) -> Place:
+def read_position(value: str) -> OfferListPosition:
     """Decode the list's filter and offset from a button value."""
     shown, _, offset = value.partition(":")
-    return Place(shown=Shown(shown), offset=int(offset))
+    return OfferListPosition(shown=OfferFilter(shown), offset=int(offset))
 
 
-def read_row(value: str) -> tuple[int, Place]:
+def read_row(value: str) -> tuple[int, OfferListPosition]:
     """Decode the offer's id and the list position from a button value."""
     offer_id, _, place = value.partition(":")
-    return int(offer_id), read_place(place)
+    return int(offer_id), read_position(place)
 
 
-def _value(offer_id: int, place: Place) -> str:
+def _value(offer_id: int, place: OfferListPosition) -> str:
     return f"{offer_id}:{place.shown}:{place.offset}"
 
 
-def _counted(page: pages.Page[Any]) -> str:
+def _counted(page: pagination.ListPage[Any]) -> str:
     if len(page.entries) == page.total:
         return f"{page.total or 'none yet'}."
     return f"{page.first + 1} to {page.first + len(page.entries)} of {page.total}."
 
 
-def _filters(shown: Shown) -> list[Block]:
+def _filters(shown: OfferFilter) -> list[Block]:
     buttons = [
         button(name, SHOW[each], each, 0, style="primary" if each is shown else None)
         for each, name in _NAMES.items()
@@ -309,9 +325,9 @@ def _filters(shown: Shown) -> list[Block]:
     return row(*buttons, button("New", NEW))
 
 
-def _row(line: Listed, place: Place) -> list[Block]:
+def _row(line: OfferListEntry, place: OfferListPosition) -> list[Block]:
     offer = line.offer
-    text = matching.statement(offer)
+    text = messages.offer_text(offer)
     if not line.is_open:
         text = f"_Closed._ {text}"
     elif line.may_change:
@@ -331,9 +347,9 @@ def _row(line: Listed, place: Place) -> list[Block]:
     return blocks_of(text, buttons)
 
 
-def _pair(match: Match, offset: int) -> list[Block]:
+def _pair(match: OfferMatch, offset: int) -> list[Block]:
     need, offer = match.pair.need, match.pair.offer
-    text = f"{matching.statement(need)}\n{matching.statement(offer)}"
+    text = f"{messages.offer_text(need)}\n{messages.offer_text(offer)}"
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
         return blocks_of(text, button("Introduce them", INTRODUCE, value))

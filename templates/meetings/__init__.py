@@ -3,15 +3,15 @@
 from collections.abc import Iterable
 from datetime import date, datetime
 
-from bot.domain.countries import COUNTRIES
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.zones import same_day, zone_label
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.holidays import Holiday
+from bot.domain.meetings.planning import MeetingFormat
 from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
-from bot.domain.meetings.schedules import Mode
-from bot.domain.public_holidays import Holiday
-from bot.domain.zones import in_words, same_day
-from templates.documents.words import MONTHS, count, long_date
-from templates.text import cut, link, mrkdwn
-from templates.times import WEEKDAYS, reader_time
+from templates.common.text import mrkdwn, safe_url, truncate
+from templates.common.times import WEEKDAYS, reader_time
+from templates.common.words import MONTHS, count, long_date
 
 _TITLE = 600
 _HOLIDAYS = 400
@@ -21,7 +21,7 @@ _NTH = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last"
 
 def named(meeting: Meeting) -> str:
     """Return the meeting's reference and title in bold."""
-    return f"*{meeting.ref}: {cut(mrkdwn(meeting.title), _TITLE)}*"
+    return f"*{meeting.ref}: {truncate(mrkdwn(meeting.title), _TITLE)}*"
 
 
 def when(meeting: Meeting, *, reader: str | None = None, both: str = "{0}\n{1}") -> str:
@@ -32,7 +32,7 @@ def when(meeting: Meeting, *, reader: str | None = None, both: str = "{0}\n{1}")
     """
     own = reader_time(meeting.starts_at)
     is_enough = reader is None or same_day(meeting.starts_at, reader, meeting.zone)
-    return own if is_enough else both.format(own, there(meeting))
+    return own if is_enough else both.format(own, local_start(meeting))
 
 
 def state(meeting: Meeting) -> str:
@@ -41,14 +41,14 @@ def state(meeting: Meeting) -> str:
     return "In progress" if is_running else meeting.status.capitalize()
 
 
-def there(meeting: Meeting) -> str:
+def local_start(meeting: Meeting) -> str:
     """Return the start date and time in the meeting's own time zone."""
-    return wall(meeting.starts_local, meeting.zone)
+    return local_time(meeting.starts_local, meeting.zone)
 
 
-def wall(local: datetime, zone: str) -> str:
+def local_time(local: datetime, zone: str) -> str:
     """Format a local time: Tuesday 14 December 2021, 14:00 Brussels time."""
-    return mrkdwn(f"{day(local.date())}, {local:%H:%M} {in_words(zone)}")
+    return mrkdwn(f"{day(local.date())}, {local:%H:%M} {zone_label(zone)}")
 
 
 def day(of: date) -> str:
@@ -56,7 +56,7 @@ def day(of: date) -> str:
     return f"{WEEKDAYS[of.weekday()]} {long_date(of)}"
 
 
-def length(minutes: int) -> str:
+def duration(minutes: int) -> str:
     """Format a duration: 1 h 30 min."""
     hours, rest = divmod(minutes, _HOUR)
     parts = [f"{hours} h" if hours else "", f"{rest} min" if rest else ""]
@@ -65,16 +65,16 @@ def length(minutes: int) -> str:
 
 def where(meeting: Meeting) -> str:
     """Return the meeting's duration, format, location and join link."""
-    parts = [length(meeting.duration_minutes), Mode.said(meeting.mode)]
+    parts = [duration(meeting.duration_minutes), MeetingFormat.said(meeting.mode)]
     text = " · ".join(mrkdwn(part) for part in parts)
     if meeting.place:
         text += f" · {mrkdwn(meeting.place)}"
-    if address := link(meeting.join_url):
+    if address := safe_url(meeting.join_url):
         text += f" · <{address}|Join>"
     return text
 
 
-def before(minutes: int) -> str:
+def lead_time(minutes: int) -> str:
     """Format a reminder's lead time: 5 days, 15 minutes."""
     for unit, size in (("day", _HOUR * 24), ("hour", _HOUR)):
         if minutes % size == 0:
@@ -82,12 +82,12 @@ def before(minutes: int) -> str:
     return count(minutes, "minute")
 
 
-def rule(series: Series) -> str:
+def recurrence(series: Series) -> str:
     """Describe a recurrence: on the second Tuesday of every month at 14:00 and so on.
 
     Includes the time zone, any skipped months and the end date.
     """
-    text = f"{_cadence(series)} at {series.local_time:%H:%M} {in_words(series.zone)}"
+    text = f"{_cadence(series)} at {series.local_time:%H:%M} {zone_label(series.zone)}"
     if series.skip_months:
         months = ", ".join(MONTHS[month - 1] for month in series.skip_months)
         text += f", except in {months}"
@@ -96,7 +96,7 @@ def rule(series: Series) -> str:
     return mrkdwn(text)
 
 
-def remarks(series: Series) -> list[str]:
+def recurrence_notes(series: Series) -> list[str]:
     """Explain what happens on public holidays and in months without the series' day."""
     sentences = []
     if series.cadence is Cadence.DAY_OF_MONTH and (series.month_day or 0) > 28:  # noqa: PLR2004 - every month has 28 days
@@ -125,7 +125,7 @@ def holidays(found: Iterable[Holiday]) -> str:
     for each in found:
         by_name.setdefault(each.name, []).append(each.where)
     labels = [f"{name} ({', '.join(where)})" for name, where in by_name.items()]
-    return cut(mrkdwn("; ".join(labels)), _HOLIDAYS)
+    return truncate(mrkdwn("; ".join(labels)), _HOLIDAYS)
 
 
 def _cadence(series: Series) -> str:

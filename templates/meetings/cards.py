@@ -4,16 +4,18 @@ from collections.abc import Iterable
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.agendas import listed
+from bot.domain.common.zones import is_known
 from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.meetings.schedules import lacks_link
-from bot.domain.meetings.views import Listed, Shown, Which
-from bot.domain.zones import is_known
-from templates import calendars, meetings, pages, rsvps
-from templates.documents.words import count
-from templates.forms import note
-from templates.messages import Content, Post, button
-from templates.text import cut, mrkdwn
+from bot.domain.meetings.agendas import accepted_items
+from bot.domain.meetings.planning import lacks_link
+from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
+from templates import meetings
+from templates.common import pagination
+from templates.common.forms import note
+from templates.common.messages import Content, Post, button
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
+from templates.meetings import calendars, rsvps
 
 MOVE = "meeting_move"
 CANCEL = "meeting_cancel"
@@ -21,18 +23,18 @@ REOPEN = "meeting_reopen"
 SHOW = "meeting_show"
 NEW = "meeting_new"
 LINK = "meeting_link"
-PAGES = pages.turns("meeting")
-FILTERS = {which: f"meeting_list_{which}" for which in Which}
-_HEADS = {
-    Which.COMING: "Upcoming meetings",
-    Which.PAST: "Past meetings, most recent first",
-    Which.CANCELLED: "Cancelled meetings, most recent first",
+PAGES = pagination.paging_action_ids("meeting")
+FILTERS = {which: f"meeting_list_{which}" for which in MeetingFilter}
+_HEADINGS = {
+    MeetingFilter.COMING: "Upcoming meetings",
+    MeetingFilter.PAST: "Past meetings, most recent first",
+    MeetingFilter.CANCELLED: "Cancelled meetings, most recent first",
 }
 _TITLE = 300
 _TEXT = 3000
 
 
-def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
+def card(shown: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
     """Return the meeting card, with RSVP buttons until the meeting is over.
 
     ``lead`` is escaped mrkdwn shown at the top. ``reader`` is the time zone of the only
@@ -42,9 +44,9 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
     text = "\n".join(filter(None, (lead, *_lines(shown, reader))))
     facts = " · ".join(_facts(shown))
     rest: list[Content] = [facts and note(facts)]
-    if meeting.is_coming and not shown.is_over:
+    if meeting.is_upcoming and not shown.is_over:
         rest += rsvps.buttons(meeting), calendars.block(meeting)
-    if shown.may_change and meeting.is_coming:
+    if shown.may_change and meeting.is_upcoming:
         rest += (
             link_button(shown.sig_id, meeting) if lacks_link(meeting) else None,
             button("Reschedule or edit", MOVE, number),
@@ -52,7 +54,7 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
         )
     elif shown.may_change and meeting.is_cancelled and not shown.is_over:
         rest.append(button("Restore meeting", REOPEN, number))
-    return Post.of(text, rest, text=cut(text, _TEXT))
+    return Post.of(text, rest, text=truncate(text, _TEXT))
 
 
 def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
@@ -66,17 +68,20 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     return "\n".join((meetings.named(meeting), when, meetings.where(meeting)))
 
 
-def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Post:
+def listing(found: MeetingList, *, offset: int = 0, reader: str | None = None) -> Post:
     """Return one page of the list. ``reader`` is the reader's time zone."""
-    page, which = pages.Page(found.meetings, offset), found.which
+    page, which = pagination.ListPage(found.meetings, offset), found.which
     return Post.of(
-        f"*{_HEADS[which]}:* {page.total}{page.shown}",
-        [pages.row(_line(each, reader), SHOW, each.number) for each in page.entries],
-        "" if page.total else _nothing(found),
+        f"*{_HEADINGS[which]}:* {page.total}{page.shown}",
+        [
+            pagination.row(_line(each, reader), SHOW, each.number)
+            for each in page.entries
+        ],
+        "" if page.total else _empty_text(found),
         page.buttons("meeting", lambda at: f"{which}:{at}", ("Back", "More")),
         [
             button(each.word, FILTERS[each], each, 0)
-            for each in Which
+            for each in MeetingFilter
             if each is not which
         ],
         button("Schedule a meeting", NEW, "new", style="primary")
@@ -85,13 +90,13 @@ def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Pos
     )
 
 
-def read_place(value: str) -> tuple[Which, int]:
+def read_page(value: str) -> tuple[MeetingFilter, int]:
     """Parse a list button's value into its filter and offset."""
     which, _, offset = value.partition(":")
-    return Which(which), int(offset or 0)
+    return MeetingFilter(which), int(offset or 0)
 
 
-def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
+def _lines(shown: MeetingView, reader: str | None) -> Iterable[str]:
     meeting = shown.meeting
     yield summary(meeting, reader=reader)
     if meeting.is_cancelled:
@@ -106,31 +111,31 @@ def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
     if meeting.note:
         yield mrkdwn(meeting.note)
     if shown.series is not None:
-        yield f"Repeats {meetings.rule(shown.series)}."
+        yield f"Repeats {meetings.recurrence(shown.series)}."
 
 
-def _facts(shown: Shown) -> Iterable[str]:
+def _facts(shown: MeetingView) -> Iterable[str]:
     meeting = shown.meeting
-    if not meeting.is_coming:
+    if not meeting.is_upcoming:
         yield meetings.state(meeting)
-    if agenda := listed(meeting):
-        planned = meetings.length(sum(item.minutes for item in agenda))
+    if agenda := accepted_items(meeting):
+        planned = meetings.duration(sum(item.minutes for item in agenda))
         yield f"Agenda: {count(len(agenda), 'item')}, {planned or '0 min'}"
-    if meeting.is_coming and shown.forecast.seats:
-        yield rsvps.counts(shown.forecast)
+    if meeting.is_upcoming and shown.forecast.seats:
+        yield rsvps.attendance_line(shown.forecast)
 
 
 def _line(meeting: Meeting, reader: str | None) -> str:
     when = meetings.when(meeting, reader=reader, both="{0} ({1})")
-    line = f"*{meeting.ref}* {cut(mrkdwn(meeting.title), _TITLE)}\n{when}"
+    line = f"*{meeting.ref}* {truncate(mrkdwn(meeting.title), _TITLE)}\n{when}"
     if meeting.is_cancelled and meeting.cancelled_reason:
         return f"{line}\nCancelled: {mrkdwn(meeting.cancelled_reason)}"
     is_usual = meeting.status in {MeetingStatus.SCHEDULED, MeetingStatus.HELD}
     return line if is_usual else f"{line}\n{meetings.state(meeting)}"
 
 
-def _nothing(found: Listed) -> str:
-    if found.which is not Which.COMING:
+def _empty_text(found: MeetingList) -> str:
+    if found.which is not MeetingFilter.COMING:
         return "There are none."
     if found.may_schedule:
         return (

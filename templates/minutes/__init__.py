@@ -13,21 +13,29 @@ from bot.domain.minutes import (
     MAX_CORRECTION,
     MAX_PART,
     MAX_REASON,
-    Answer,
-    Answered,
-    Record,
-    TakesIn,
-    Version,
+    MinutesCoverage,
+    MinutesFeedback,
+    MinutesSource,
+    MinutesVersion,
+    SavedFeedback,
 )
-from templates import forms, uploads
-from templates.documents.words import count, long_date
-from templates.files import NO_PERMISSION, NOT_MADE, Sending
-from templates.forms import About
-from templates.holding import MINUTES, name_of
-from templates.messages import Content, Post, Sure, button, paragraph, row, some
+from templates.common import forms, uploads
+from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    button,
+    paragraph,
+    row,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, plain, truncate
+from templates.common.words import count, long_date
 from templates.minutes.document import pieces
+from templates.minutes.live import MINUTES, name_of
 from templates.minutes.requests import add_button
-from templates.text import cut, mrkdwn, plain
 
 EDIT = "minutes_edit"
 UPLOAD = "minutes_upload"
@@ -44,7 +52,7 @@ TEXT_FORM = "minutes_text"
 FILE_FORM = "minutes_file"
 CORRECTION_FORM = "minutes_correction"
 FILE = "file"
-SETTLED = paragraph("Marked as resolved.")
+RESOLVED = paragraph("Marked as resolved.")
 NO_CANVAS = paragraph(
     "I can't create canvases in this workspace, so I'll send you files instead."
 )
@@ -52,20 +60,20 @@ TOO_LONG = (
     "These minutes are too long to edit in Slack. Select Download, edit the text on "
     "your computer and upload it here."
 )
-_WHOLE = "The file will replace the whole text. Earlier versions are kept."
-_MEANWHILE = (
+_REPLACES_TEXT = "The file will replace the whole text. Earlier versions are kept."
+_CONFLICT = (
     ":warning: Someone else saved version {} while you were editing. Their text is "
     "shown here and yours is in the fields below. If you save again, theirs is kept "
     "as an earlier version."
 )
-_CIRCULATE = Sure(
+_CIRCULATE = Confirm(
     "Circulate the minutes?",
     "They'll be posted in the channel, where everyone can confirm them or suggest "
     "corrections.",
     "Circulate",
     "Not yet",
 )
-_APPROVE = Sure(
+_APPROVE = Confirm(
     "Approve the minutes?",
     "Approved minutes can't be edited.",
     "Approve",
@@ -88,15 +96,22 @@ _PART = "part_"
 
 
 def card(
-    record: Record, text: str, *, may_write: bool, may_approve: bool, sig_id: int = 0
+    record: MinutesSource,
+    text: str,
+    *,
+    may_write: bool,
+    may_approve: bool,
+    sig_id: int = 0,
 ) -> Post:
     """Show the minutes to one person, with the buttons available to them."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
     more = "_Select Download to read the rest._"
-    shown: list[Content] = [some(pieces(_untitled(text), _PIECE), _SHOWN, more)]
+    shown: list[Content] = [
+        truncate_list(pieces(_untitled(text), _PIECE), _SHOWN, more)
+    ]
     for each in record.corrections[:5] if may_write else ():
         shown.append(
-            f":pencil: *Suggested correction:* {cut(mrkdwn(each.text), _SHORT)}"
+            f":pencil: *Suggested correction:* {truncate(mrkdwn(each.text), _SHORT)}"
         )
         shown += row(button("Mark as resolved", SETTLE, each.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
@@ -110,7 +125,7 @@ def _untitled(text: str) -> str:
     return text.partition("\n")[2] if text.startswith("# Minutes of M-") else text
 
 
-def _state(record: Record) -> str:
+def _state(record: MinutesSource) -> str:
     status = record.meeting.minutes_status
     text = _STATES[status]
     if record.approval is not None:
@@ -127,7 +142,7 @@ def _state(record: Record) -> str:
 
 
 def _buttons(
-    record: Record, *, may_write: bool, may_approve: bool
+    record: MinutesSource, *, may_write: bool, may_approve: bool
 ) -> Iterator[ButtonElement]:
     value, status = _value(record), record.meeting.minutes_status
     if may_write and status is not MinutesStatus.APPROVED:
@@ -138,24 +153,24 @@ def _buttons(
     if may_approve and status is MinutesStatus.CIRCULATED:
         yield button("Approve", APPROVE, value, sure=_APPROVE, style="primary")
     if not may_write and status is MinutesStatus.CIRCULATED:
-        yield from _answers(record)
+        yield from _feedback_buttons(record)
     yield button("Download", FILES, value)
     yield button("Create canvas", CANVAS, value)
     if len(record.versions) > 1:
         yield button("Versions", VERSIONS, value)
 
 
-def _answers(record: Record) -> Iterator[ButtonElement]:
+def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:
     yield button("Looks good", RIGHT, _value(record))
     yield button("Suggest a correction", CORRECT, _value(record))
 
 
-def _value(record: Record) -> str:
+def _value(record: MinutesSource) -> str:
     """Return a button value: the meeting number and the revision shown."""
     return f"{record.meeting.number}:{record.revision}"
 
 
-def public(shown: tuple[Record, int]) -> Post:
+def public(shown: tuple[MinutesSource, int]) -> Post:
     """Render circulated minutes for the channel, or their approval."""
     record, revision = shown
     title = f"*Minutes of {name_of(record.meeting)}*"
@@ -168,18 +183,20 @@ def public(shown: tuple[Record, int]) -> Post:
     last = "_Select Read minutes to see the rest._" if len(parts) > _SHOWN else ""
     if revision != record.revision:
         last = "_There's a newer version. Select Read minutes to see it._"
-    return Post.of(lead, parts[:_SHOWN], last, _answers(record), read)
+    return Post.of(lead, parts[:_SHOWN], last, _feedback_buttons(record), read)
 
 
-def correction(answer: Answer) -> Post:
+def correction(answer: MinutesFeedback) -> Post:
     """Notify the minute-takers of a suggested correction."""
     text = f"Someone has suggested a correction to the minutes of M-{answer.meeting}:"
     suggestion = mrkdwn(answer.text)
     read = button("Open minutes", MINUTES, answer.meeting, answer.sig_id)
-    return Post.of(text, suggestion, read, text=f"{text} {cut(suggestion, _SHORT)}")
+    return Post.of(
+        text, suggestion, read, text=f"{text} {truncate(suggestion, _SHORT)}"
+    )
 
 
-def versions(record: Record) -> Post:
+def versions(record: MinutesSource) -> Post:
     """List the versions, newest first, with restore buttons."""
     meeting, shown = record.meeting, list[Content]()
     for each in record.versions[::-1][:_VERSIONS]:
@@ -192,7 +209,7 @@ def versions(record: Record) -> Post:
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", shown)
 
 
-def saved(record: Record) -> Post:
+def saved(record: MinutesSource) -> Post:
     """Confirm a saved version and suggest the next step."""
     ref = record.meeting.ref
     text = f"Saved as version {record.revision} of the minutes of {ref}."
@@ -202,7 +219,7 @@ def saved(record: Record) -> Post:
     return paragraph(text, read)
 
 
-def not_taken(newer: Version) -> Post:
+def upload_conflict(newer: MinutesVersion) -> Post:
     """Explain that an upload was rejected because of a conflicting edit."""
     return paragraph(
         f"Your file wasn't saved, because someone else saved version {newer.revision} "
@@ -211,7 +228,7 @@ def not_taken(newer: Version) -> Post:
     )
 
 
-def sent(record: Record) -> Post:
+def circulated(record: MinutesSource) -> Post:
     """Confirm that the minutes have been circulated."""
     return paragraph(
         f"The minutes of {record.meeting.ref} have been circulated. I'll send you any "
@@ -219,14 +236,14 @@ def sent(record: Record) -> Post:
     )
 
 
-def done(record: Record) -> Post:
+def approved(record: MinutesSource) -> Post:
     """Confirm that the minutes have been approved."""
     return paragraph(
         f"The minutes of {record.meeting.ref} have been approved and locked."
     )
 
 
-def thanks(said: Answered) -> Post:
+def feedback_received(said: SavedFeedback) -> Post:
     """Acknowledge feedback on circulated minutes."""
     if said.answer.text:
         return paragraph(
@@ -239,7 +256,7 @@ def thanks(said: Answered) -> Post:
     )
 
 
-def restored(record: Record) -> Post:
+def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
     return paragraph(
         f"The earlier text has been restored as version {record.revision}. Anything "
@@ -247,10 +264,10 @@ def restored(record: Record) -> Post:
     )
 
 
-def sending(record: Record) -> Sending:
+def sending(record: MinutesSource) -> DeliveryMessages:
     """Return the progress and error messages for the download."""
     ref = record.meeting.ref
-    return Sending(
+    return DeliveryMessages(
         making=f"Preparing the minutes of {ref}…",
         done=f"Here are the minutes of {ref}, as a text file and a web page.",
         refused=f"{NO_PERMISSION} files:write.",
@@ -258,12 +275,12 @@ def sending(record: Record) -> Sending:
             "Slack didn't confirm the upload. If the files don't appear here, select "
             "Download again."
         ),
-        not_made=NOT_MADE,
+        not_made=CREATION_FAILED,
         nowhere="I can't send you direct messages, so I can't deliver the files.",
     )
 
 
-def canvas_made(record: Record, *, is_shared: bool) -> Post:
+def canvas_made(record: MinutesSource, *, is_shared: bool) -> Post:
     """Say where to find the canvas. ``is_shared`` means it is the channel's canvas."""
     where = "You'll find it under Files in Slack."
     if is_shared:
@@ -273,22 +290,22 @@ def canvas_made(record: Record, *, is_shared: bool) -> Post:
     )
 
 
-class Base(NamedTuple):
+class EditBase(NamedTuple):
     """The revision of the minutes that an edit is based on."""
 
     number: int
     revision: int
-    takes_in: TakesIn
+    takes_in: MinutesCoverage
 
 
 def text_form(
-    base: Base, text: str, *, reason: str = "", newer: Version | None = None
+    base: EditBase, text: str, *, reason: str = "", newer: MinutesVersion | None = None
 ) -> View:
     """Return the edit modal, one field per section. ``newer`` is a conflicting save."""
     blocks: list[Content] = []
     if newer is not None:
-        blocks.append(_MEANWHILE.format(newer.revision))
-        blocks.append(mrkdwn(cut(newer.body, _THEIRS)))
+        blocks.append(_CONFLICT.format(newer.revision))
+        blocks.append(mrkdwn(truncate(newer.body, _THEIRS)))
     for number, part in enumerate((*rules.split(text), "")):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
@@ -299,25 +316,25 @@ def text_form(
     return _form(TEXT_FORM, base, blocks, reason)
 
 
-def file_form(base: Base, lead: str = _WHOLE) -> View:
+def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
     """Return the modal for uploading the whole text as a file."""
     label, endings = "Minutes (Markdown)", ("md", "markdown", "txt")
     hint = "A .md file. Select Download on the minutes to get the current text."
-    file = uploads.ask(FILE, label, endings, hint=hint, required=True)
+    file = uploads.file_input(FILE, label, endings, hint=hint, required=True)
     return _form(FILE_FORM, base, (lead, file))
 
 
-def _form(name: str, base: Base, blocks: Content, reason: str = "") -> View:
+def _form(name: str, base: EditBase, blocks: Content, reason: str = "") -> View:
     meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
     why = forms.text("reason", "What did you change?", reason, limit=MAX_REASON)
     return forms.modal(name, meta, blocks, why, title=f"Minutes of M-{base.number}")
 
 
-def read_base(view: Mapping[str, Any]) -> Base:
+def read_base(view: Mapping[str, Any]) -> EditBase:
     """Return the revision that the modal was opened with."""
-    meta = forms.unpacked(view)
-    included = TakesIn(**(meta.get("t") or {}))
-    return Base(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
+    meta = forms.unpack_metadata(view)
+    included = MinutesCoverage(**(meta.get("t") or {}))
+    return EditBase(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
 
 
 def read_text(typed: Mapping[str, Any]) -> str:
@@ -327,7 +344,7 @@ def read_text(typed: Mapping[str, Any]) -> str:
     return rules.join([str(typed[name] or "") for name in names])
 
 
-def correction_form(about: About, meeting: Meeting) -> View:
+def correction_form(about: RecordModalState, meeting: Meeting) -> View:
     """Return the modal for suggesting a correction."""
     field = forms.text(
         "text",

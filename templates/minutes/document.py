@@ -9,18 +9,31 @@ import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.domain.agendas import has_vote
-from bot.domain.decisions import Recorded
+from bot.domain.common.zones import zone_label
 from bot.domain.meetings import AgendaItem, DecisionStatus, Meeting
-from bot.domain.minutes import Done, Note, Record, TakesIn, spaced
-from bot.domain.zones import in_words
-from templates.documents.pages import render_html
-from templates.documents.words import long_date
-from templates.files import File
-from templates.holding import ITEM_STATES, STATES, kind_word, quorum_line, votes_line
-from templates.messages import packed
-from templates.minutes.structure import structured
-from templates.text import HARD_BREAK, markdown_block, markdown_inline, mrkdwn, slug
+from bot.domain.meetings.agendas import has_vote
+from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.minutes import (
+    MinutedAction,
+    MinutesCoverage,
+    MinutesSource,
+    Note,
+    spaced,
+)
+from templates.common.files import OutgoingFile
+from templates.common.messages import pack_lines
+from templates.common.text import (
+    HARD_BREAK,
+    markdown_block,
+    markdown_inline,
+    mrkdwn,
+    slug,
+)
+from templates.common.words import long_date
+from templates.decisions import STATES, method_label, votes_line
+from templates.minutes.live import ITEM_STATES, quorum_line
+from templates.minutes.markdown import notes_to_markdown
+from templates.whitepaper.documents.pages import render_html
 
 _PRESENT = "## Present"
 _LATE = "## Later additions"
@@ -36,16 +49,16 @@ _STYLED = re.compile(
 )
 
 
-def text_of(record: Record) -> str:
+def text_of(record: MinutesSource) -> str:
     """Return the current minutes as Markdown."""
     newest = record.newest
     if newest is None:
-        return skeleton(record)
-    late = _late(record, newest.takes_in)
+        return generate(record)
+    late = _later_additions(record, newest.takes_in)
     return spaced("\n\n".join([newest.body, *late]))
 
 
-def skeleton(record: Record) -> str:
+def generate(record: MinutesSource) -> str:
     """Generate minutes from the meeting's records alone."""
     meeting = record.meeting
     parts = [
@@ -53,23 +66,23 @@ def skeleton(record: Record) -> str:
         _PRESENT,
         *_present(record),
         "## Agenda",
-        _listed(_item(each) for each in meeting.agenda),
+        _bullets(_item(each) for each in meeting.agenda),
         "## Notes",
         *_notes(record.notes, meeting),
         "## Decisions",
-        _listed(map(_decision, record.decisions)),
+        _bullets(map(_decision, record.decisions)),
         "## Actions",
-        _listed(map(_action, record.actions)),
+        _bullets(map(_action, record.actions)),
     ]
     if record.read_out:
         parts += [
             "## Completed since the last meeting",
-            _listed(map(_done, record.read_out)),
+            _bullets(map(_done, record.read_out)),
         ]
     return spaced("\n\n".join(parts))
 
 
-def compose(record: Record, notes: str) -> str:
+def compose(record: MinutesSource, notes: str) -> str:
     """Generate minutes from the records, followed by the full text of the notes.
 
     Without notes, existing minutes are kept as written and only the attendance is
@@ -88,9 +101,9 @@ def compose(record: Record, notes: str) -> str:
         "Completed since the last meeting": [_done(each) for each in record.read_out],
     }
     parts = [*_head(record), present]
-    parts += [f"## {name}\n\n{_listed(e)}" for name, e in sections.items() if e]
+    parts += [f"## {name}\n\n{_bullets(e)}" for name, e in sections.items() if e]
     if notes:
-        parts += ["## Notes", structured(notes)]
+        parts += ["## Notes", notes_to_markdown(notes)]
     if record.notes:
         parts += [
             "## Notes from Slack" if notes else "## Notes",
@@ -99,7 +112,7 @@ def compose(record: Record, notes: str) -> str:
     return spaced("\n\n".join(parts))
 
 
-def _head(record: Record) -> tuple[str, str]:
+def _head(record: MinutesSource) -> tuple[str, str]:
     meeting = record.meeting
     title = f"# Minutes of {meeting.ref}: {markdown_inline(meeting.title)}"
     return title, f"{markdown_inline(record.group)}, {_when(meeting)}."
@@ -117,12 +130,12 @@ def _when(meeting: Meeting) -> str:
     starts = meeting.starts_local
     day = long_date(starts.date())
     mode = markdown_inline(meeting.mode.replace("_", " "))
-    return f"{day}, {starts:%H:%M} {markdown_inline(in_words(meeting.zone))}, {mode}"
+    return f"{day}, {starts:%H:%M} {markdown_inline(zone_label(meeting.zone))}, {mode}"
 
 
-def _present(record: Record) -> Iterator[str]:
+def _present(record: MinutesSource) -> Iterator[str]:
     present = record.present
-    yield _listed(markdown_inline(name) for name in present.clusters)
+    yield _bullets(markdown_inline(name) for name in present.clusters)
     if present.apologies:
         yield f"Apologies: {markdown_inline(', '.join(present.apologies))}."
     if present.guests:
@@ -133,7 +146,7 @@ def _present(record: Record) -> Iterator[str]:
         yield quorum_line(present)
 
 
-def _listed(lines: Iterable[str]) -> str:
+def _bullets(lines: Iterable[str]) -> str:
     return "\n".join(f"- {line}" for line in lines) or _NOTHING
 
 
@@ -156,9 +169,9 @@ def _notes(found: Sequence[Note], meeting: Meeting) -> Iterator[str]:
         yield _NOTHING
 
 
-def _decision(recorded: Recorded) -> str:
+def _decision(recorded: RecordedDecision) -> str:
     decision = recorded.decision
-    facts = [kind_word(decision), STATES[decision.status], votes_line(decision)]
+    facts = [method_label(decision), STATES[decision.status], votes_line(decision)]
     if decision.quorum_met is not None:
         facts.append("quorum met" if decision.quorum_met else "no quorum")
     text = f"**{decision.ref}** {markdown_inline(decision.text)} "
@@ -172,7 +185,7 @@ def _decision(recorded: Recorded) -> str:
     return text
 
 
-def _done(done: Done) -> str:
+def _done(done: MinutedAction) -> str:
     action = done.action
     facts: list[str] = [markdown_inline(done.owner)] if done.owner else []
     if action.done_on:
@@ -183,14 +196,14 @@ def _done(done: Done) -> str:
     return f"**{done.ref}** {markdown_inline(action.title)}{suffix}"
 
 
-def _action(done: Done) -> str:
+def _action(done: MinutedAction) -> str:
     action = done.action
     owner = markdown_inline(done.owner) if done.owner else "*owner to be confirmed*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
     return f"**{done.ref}** {markdown_inline(action.title)} ({owner}{due})"
 
 
-def _late(record: Record, taken: TakesIn) -> list[str]:
+def _later_additions(record: MinutesSource, taken: MinutesCoverage) -> list[str]:
     """Return the section for records added after the text was written."""
     notes = [each for each in record.notes if each.id > taken.note]
     decisions = [each for each in record.decisions if each.decision.id > taken.decision]
@@ -198,29 +211,29 @@ def _late(record: Record, taken: TakesIn) -> list[str]:
     parts: list[str] = [_block(each.text) for each in notes]
     if decisions or actions:
         lines = [*map(_decision, decisions), *map(_action, actions)]
-        parts.append(_listed(lines))
+        parts.append(_bullets(lines))
     return [_LATE, *parts] if parts else []
 
 
-def page(record: Record, *, language: str) -> str:
+def page(record: MinutesSource, *, language: str) -> str:
     """Return the minutes as a self-contained HTML page."""
     title = f"Minutes of {record.meeting.ref}: {record.meeting.title}"
     return render_html(text_of(record), title=title, language=language)
 
 
-def files(record: Record, *, language: str) -> tuple[File, ...]:
+def files(record: MinutesSource, *, language: str) -> tuple[OutgoingFile, ...]:
     """Return the minutes as files: Markdown and HTML."""
     meeting = record.meeting
     name = f"minutes-{meeting.ref.lower()}-{slug(meeting.title)}".rstrip("-")
     title = f"Minutes of {meeting.ref}"
     return (
-        File(
+        OutgoingFile(
             name=f"{name}.md",
             title=f"{title} (Markdown)",
             content=(text_of(record) + "\n").encode(),
             description=f"{title} as editable text.",
         ),
-        File(
+        OutgoingFile(
             name=f"{name}.html",
             title=f"{title} (web page)",
             content=page(record, language=language).encode(),
@@ -229,7 +242,7 @@ def files(record: Record, *, language: str) -> tuple[File, ...]:
     )
 
 
-def canvas_text(record: Record) -> str:
+def canvas_text(record: MinutesSource) -> str:
     """Return the minutes in Slack's canvas Markdown.
 
     Canvases support three heading levels and read ``![](@U123)`` as a mention
@@ -239,7 +252,7 @@ def canvas_text(record: Record) -> str:
     return text.replace("![", "[")
 
 
-def shown(markdown: str) -> str:
+def to_mrkdwn(markdown: str) -> str:
     """Convert minutes to escaped mrkdwn.
 
     Character references are decoded first, so that ``Q&amp;A`` appears as it was typed.
@@ -280,4 +293,4 @@ def _plain(text: str) -> str:
 
 def pieces(markdown: str, limit: int) -> list[str]:
     """Split the text at line breaks into pieces that fit, truncating long lines."""
-    return packed(shown(markdown).split("\n"), limit)
+    return pack_lines(to_mrkdwn(markdown).split("\n"), limit)

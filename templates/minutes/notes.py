@@ -8,16 +8,22 @@ from slack_sdk.models.blocks import RichTextInputElement
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import Meeting
-from bot.domain.minutes_drafts import MAX_DECISION, Imported, Item, ItemKind, Preview
-from templates import forms, uploads
-from templates.actions.words import ASSIGN
-from templates.documents.words import count, long_date, series
-from templates.forms import Remembered, Under
-from templates.holding import MINUTES
+from bot.domain.minutes.drafts import (
+    MAX_DECISION,
+    ImportedNotes,
+    NotesItem,
+    NotesItemKind,
+    NotesPreview,
+)
+from templates.actions.formatting import ASSIGN
+from templates.common import forms, uploads
+from templates.common.forms import ModalState, StateKey
+from templates.common.messages import Post, button, paragraph, section
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date, series
 from templates.meetings import named
-from templates.messages import Post, button, paragraph, section
 from templates.minutes import requests
-from templates.text import cut, mrkdwn
+from templates.minutes.live import MINUTES
 
 FORM = "notes_form"
 ITEM_FORM = "notes_item"
@@ -41,14 +47,14 @@ _TITLE = 300
 
 
 @dataclass(frozen=True, kw_only=True)
-class NotesState(Remembered):
+class NotesState(ModalState):
     """The state of a notes modal. ``response_url`` updates the preview."""
 
-    sig_id: Annotated[int, Under("g")] = 0
-    number: Annotated[int, Under("i")] = 0
-    token: Annotated[str, Under("n")] = ""
-    index: Annotated[int, Under("x")] = 0
-    response_url: Annotated[str, Under("r")] = ""
+    sig_id: Annotated[int, StateKey("g")] = 0
+    number: Annotated[int, StateKey("i")] = 0
+    token: Annotated[str, StateKey("n")] = ""
+    index: Annotated[int, StateKey("x")] = 0
+    response_url: Annotated[str, StateKey("r")] = ""
 
 
 def form(state: NotesState, meeting: Meeting | None) -> View:
@@ -64,19 +70,26 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
         state,
         lead,
         forms.field("text", "Paste your notes or the recap", text),
-        uploads.ask("file", "Or attach a file", _ENDINGS, hint=hint),
+        uploads.file_input("file", "Or attach a file", _ENDINGS, hint=hint),
         forms.note("Replies in the meeting's thread are included automatically."),
         title="Add notes",
         submit="Preview",
     )
 
 
-def item_form(state: NotesState, found: Preview, owners: Mapping[str, str]) -> View:
+def item_form(
+    state: NotesState, found: NotesPreview, owners: Mapping[str, str]
+) -> View:
     """Ask for the text, owner and date of one item, or of a new one."""
     items = found.draft.items
     is_new = state.index >= len(items)
-    item = Item(kind=ItemKind.ACTION, text="") if is_new else items[state.index]
-    kinds = {ItemKind.ACTION.value: "Action", ItemKind.DECISION.value: "Decision"}
+    item = (
+        NotesItem(kind=NotesItemKind.ACTION, text="") if is_new else items[state.index]
+    )
+    kinds = {
+        NotesItemKind.ACTION.value: "Action",
+        NotesItemKind.DECISION.value: "Decision",
+    }
     who = f"The notes say “{item.written[:200]}”." if item.written else None
     when = (
         "Leave empty to use the date of the next meeting."
@@ -90,14 +103,16 @@ def item_form(state: NotesState, found: Preview, owners: Mapping[str, str]) -> V
         forms.text(
             "text", "Text", item.text, limit=MAX_DECISION, lines=True, required=True
         ),
-        forms.many("owners", "Owner (for an action)", owners, item.owners, hint=who),
-        forms.day("due", "Due date (for an action)", item.due, hint=when),
+        forms.multi_select(
+            "owners", "Owner (for an action)", owners, item.owners, hint=who
+        ),
+        forms.date_picker("due", "Due date (for an action)", item.due, hint=when),
         title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
 
 
-def meeting_form(state: NotesState, found: Preview) -> View:
+def meeting_form(state: NotesState, found: NotesPreview) -> View:
     """Ask which meeting the notes belong to, and who attended."""
     draft = found.draft
     meetings = {
@@ -113,19 +128,21 @@ def meeting_form(state: NotesState, found: Preview) -> View:
         MEETING_FORM,
         state,
         forms.menu("meeting", "Meeting", meetings, chosen, required=True),
-        forms.day(
+        forms.date_picker(
             "day",
             "Date, if it isn't listed",
             None if draft.meeting else draft.held_on,
         ),
-        forms.many("present", "Present", clusters, draft.attendance.present),
-        forms.many("apologies", "Apologies", clusters, draft.attendance.apologies),
+        forms.multi_select("present", "Present", clusters, draft.attendance.present),
+        forms.multi_select(
+            "apologies", "Apologies", clusters, draft.attendance.apologies
+        ),
         title="Meeting and attendance",
         submit="Done",
     )
 
 
-def saved(done: Imported) -> Post:
+def saved(done: ImportedNotes) -> Post:
     """Say what was saved, and offer the next step."""
     meeting = done.record.meeting
     read = button("Open minutes", MINUTES, meeting.number, done.sig_id)
@@ -152,7 +169,7 @@ def saved(done: Imported) -> Post:
         text += " I'll let the owners know."
     rows = (
         section(
-            f"*{each.ref}* {cut(mrkdwn(each.title), _TITLE)} has no owner yet.",
+            f"*{each.ref}* {truncate(mrkdwn(each.title), _TITLE)} has no owner yet.",
             button("Assign", ASSIGN, done.sig_id, each.number),
         )
         for each in unowned[:_MOST_UNOWNED]
@@ -160,7 +177,7 @@ def saved(done: Imported) -> Post:
     return Post.of(text, rows, read)
 
 
-def not_allowed(found: Preview) -> Post:
+def not_allowed(found: NotesPreview) -> Post:
     """Offer to forward the notes of someone who may not write minutes."""
     text = (
         "These look like meeting notes. Only the chair, the secretariat and editors "
@@ -170,13 +187,13 @@ def not_allowed(found: Preview) -> Post:
     return paragraph(text, button("Forward notes", FORWARD, *place, style="primary"))
 
 
-def passed_on(user_ids: Iterable[str]) -> Post:
+def forward_confirmed(user_ids: Iterable[str]) -> Post:
     """Confirm who the notes were forwarded to."""
     names = series([f"<@{each}>" for each in user_ids])
     return paragraph(f"Thank you. I've forwarded your notes to {names}.")
 
 
-def forwarded(found: tuple[str, Preview]) -> Post:
+def forwarded(found: tuple[str, NotesPreview]) -> Post:
     """Tell the minute-taker that a member has sent notes."""
     sender, preview = found
     who = f"<@{sender}>" if sender else "A member"

@@ -12,14 +12,14 @@ from slack_sdk.models.blocks import (
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes_drafts import Item, ItemKind, Preview
-from bot.domain.notes import TextKind
-from templates.documents.words import count, long_date
-from templates.forms import note
+from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
+from bot.domain.minutes.notes import TextKind
+from templates.common.forms import note
+from templates.common.messages import Confirm, Content, Post, button, section
+from templates.common.options import option
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date
 from templates.meetings import named
-from templates.messages import Content, Post, Sure, button, section
-from templates.options import option
-from templates.text import cut, mrkdwn
 
 SAVE = "notes_save"
 TICK = "notes_tick"
@@ -37,10 +37,10 @@ _OWNERS = 100
 _LABEL = 45
 _CANDIDATES = 5
 _HEADINGS = {
-    ItemKind.DECISION: "Decisions",
-    ItemKind.ACTION: "Actions",
-    ItemKind.DONE: "Reported as done",
-    ItemKind.CANCEL: "Saved earlier, but not in these notes",
+    NotesItemKind.DECISION: "Decisions",
+    NotesItemKind.ACTION: "Actions",
+    NotesItemKind.DONE: "Reported as done",
+    NotesItemKind.CANCEL: "Saved earlier, but not in these notes",
 }
 _SOURCES = {
     TextKind.ATTENDANCE_REPORT: "I'll only save the attendance from this report.",
@@ -49,12 +49,12 @@ _SOURCES = {
         "actions, send me the recap from Teams, Zoom or Meet, or your own notes."
     ),
 }
-_DISCARD = Sure(
+_DISCARD = Confirm(
     "Discard these notes?", "Nothing from them will be saved.", "Discard", "Keep"
 )
 
 
-class Place(NamedTuple):
+class DraftItemRef(NamedTuple):
     """Identifies the draft and item that a Slack element belongs to."""
 
     sig_id: int
@@ -62,13 +62,13 @@ class Place(NamedTuple):
     item: int = 0
 
     @classmethod
-    def read(cls, value: str) -> "Place":
+    def read(cls, value: str) -> "DraftItemRef":
         """Parse a button value or block id."""
         sig_id, token, item, *_ = value.split(":")
         return cls(int(sig_id), token, int(item))
 
 
-def preview(found: Preview, *, at: int = 0) -> Post:
+def preview(found: NotesPreview, *, at: int = 0) -> Post:
     """Show what saving would do; ``at`` is the index of an item on the page to show."""
     draft = found.draft
     start = max(0, min(at, len(draft.items) - 1)) // PAGE_SIZE * PAGE_SIZE
@@ -86,27 +86,27 @@ def preview(found: Preview, *, at: int = 0) -> Post:
     )
 
 
-def read_ticks(body: Mapping[str, Any]) -> dict[int, bool]:
+def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
     """Return the checkbox states in the clicked message, by item index."""
     values = (body.get("state") or {}).get("values") or {}
     states = {block: each[TICK] for block, each in values.items() if TICK in each}
     states |= {e["block_id"]: e for e in body["actions"] if e["action_id"] == TICK}
     return {
-        Place.read(block).item: bool(state.get("selected_options"))
+        DraftItemRef.read(block).item: bool(state.get("selected_options"))
         for block, state in states.items()
     }
 
 
-def _place(found: Preview, index: int) -> Place:
-    return Place(found.sig_id, found.draft.token, index)
+def _place(found: NotesPreview, index: int) -> DraftItemRef:
+    return DraftItemRef(found.sig_id, found.draft.token, index)
 
 
-def _block_id(found: Preview, index: int, what: str) -> str:
+def _block_id(found: NotesPreview, index: int, what: str) -> str:
     """Return a block id that changes with each edit, as Slack caches state by id."""
     return ":".join(map(str, (*_place(found, index), found.draft.revision, what)))
 
 
-def _meeting(found: Preview) -> Iterator[str]:
+def _meeting(found: NotesPreview) -> Iterator[str]:
     draft = found.draft
     name = named(found.meeting) if found.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
@@ -116,10 +116,11 @@ def _meeting(found: Preview) -> Iterator[str]:
     if attendance.apologies:
         yield f"*Apologies:* {_names(found, attendance.apologies)}"
     if draft.strangers:
-        yield f"*Not recognised:* {cut(mrkdwn(', '.join(draft.strangers)), _NAMES)}"
+        unknown = truncate(mrkdwn(", ".join(draft.strangers)), _NAMES)
+        yield f"*Not recognised:* {unknown}"
 
 
-def _warnings(found: Preview) -> Iterator[str]:
+def _warnings(found: NotesPreview) -> Iterator[str]:
     draft, meeting = found.draft, found.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
         is_past = any(each.number == draft.stated_meeting for each in found.meetings)
@@ -152,7 +153,7 @@ def _warnings(found: Preview) -> Iterator[str]:
         yield "I've listed only the first 200 decisions and actions."
 
 
-def _remarks(found: Preview, start: int) -> Iterator[str]:
+def _remarks(found: NotesPreview, start: int) -> Iterator[str]:
     draft = found.draft
     if draft.is_attendance_only:
         yield _SOURCES[draft.kind]
@@ -172,7 +173,7 @@ def _remarks(found: Preview, start: int) -> Iterator[str]:
     yield "The minutes will include the full text."
 
 
-def _items(found: Preview, start: int) -> Iterator[Content]:
+def _items(found: NotesPreview, start: int) -> Iterator[Content]:
     kind = None
     for index, item in _page(found, start):
         heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
@@ -182,8 +183,8 @@ def _items(found: Preview, start: int) -> Iterator[Content]:
             options=[box],
             initial_options=[box] if item.selected else None,
         )
-        text = f"{heading}*{index + 1}.* {cut(mrkdwn(item.text), _TEXT)}"
-        if item.kind is ItemKind.ACTION:
+        text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _TEXT)}"
+        if item.kind is NotesItemKind.ACTION:
             text += f"\n{_owner(found, item)} · {_due(found, item)}"
         yield section(text, tick, block_id=_block_id(found, index, "item"))
         if item.candidates:
@@ -197,34 +198,34 @@ def _items(found: Preview, start: int) -> Iterator[Content]:
             )
 
 
-def _page(found: Preview, start: int) -> list[tuple[int, Item]]:
+def _page(found: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
     return list(enumerate(found.draft.items))[start : start + PAGE_SIZE]
 
 
-def _tick_label(item: Item) -> str:
-    letter = "D" if item.kind is ItemKind.DECISION else "A"
+def _tick_label(item: NotesItem) -> str:
+    letter = "D" if item.kind is NotesItemKind.DECISION else "A"
     refs = " to ".join(
         f"{letter}-{each}" for each in (*item.numbers[:1], *item.numbers[1:][-1:])
     )
-    if item.kind is ItemKind.DONE:
+    if item.kind is NotesItemKind.DONE:
         return f"Mark {refs} as done"
-    if item.kind is ItemKind.CANCEL:
+    if item.kind is NotesItemKind.CANCEL:
         return f"Cancel {refs}"
     return f"Already saved as {refs}: update it" if refs else f"Save this {item.kind}"
 
 
-def _owner(found: Preview, item: Item) -> str:
-    parts = [cut(_names(found, item.owners), _OWNERS)] if item.owners else []
+def _owner(found: NotesPreview, item: NotesItem) -> str:
+    parts = [truncate(_names(found, item.owners), _OWNERS)] if item.owners else []
     if ALL_CLUSTERS in item.owners:
         parts = [f"All {count(len(found.clusters), 'cluster')}"]
     if item.written:
-        written = cut(mrkdwn(item.written), _LABEL)
+        written = truncate(mrkdwn(item.written), _LABEL)
         why = "matches several names" if item.candidates else "isn't in the group"
         parts.append(f":grey_question: “{written}” {why}")
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
 
 
-def _due(found: Preview, item: Item) -> str:
+def _due(found: NotesPreview, item: NotesItem) -> str:
     if item.due:
         past = " :warning: in the past" if item.due < found.today else ""
         return f"due {long_date(item.due)}{past}"
@@ -235,23 +236,23 @@ def _due(found: Preview, item: Item) -> str:
     return "no due date"
 
 
-def _names(found: Preview, keys: Iterable[str]) -> str:
+def _names(found: NotesPreview, keys: Iterable[str]) -> str:
     names = (
         f"<@{found.accounts[key]}>"
         if key in found.accounts
         else mrkdwn(found.names.get(key, ""))
         for key in keys
     )
-    return cut(", ".join(filter(None, names)), _NAMES)
+    return truncate(", ".join(filter(None, names)), _NAMES)
 
 
-def _corrections(found: Preview, start: int) -> Content:
+def _corrections(found: NotesPreview, start: int) -> Content:
     if found.draft.is_attendance_only:
         return None
     choices = {
         str(index): f"{index + 1}. {item.text}"
         for index, item in _page(found, start)
-        if item.kind in {ItemKind.DECISION, ItemKind.ACTION}
+        if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
     }
     add = button("Add an item", NEW_ITEM, *_place(found, len(found.draft.items)))
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
@@ -263,11 +264,11 @@ def _corrections(found: Preview, start: int) -> Content:
 def _menu(
     action_id: str, label: str, choices: Mapping[str, str]
 ) -> StaticSelectElement:
-    options = [option(key, cut(text, _LABEL)) for key, text in choices.items()]
+    options = [option(key, truncate(text, _LABEL)) for key, text in choices.items()]
     return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
 
 
-def _buttons(found: Preview, start: int) -> Iterator[ButtonElement]:
+def _buttons(found: NotesPreview, start: int) -> Iterator[ButtonElement]:
     draft = found.draft
     if not found.is_locked:
         label = (

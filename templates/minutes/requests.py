@@ -4,11 +4,11 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.reminders import MissingMinutes
-from templates.documents.words import long_date
-from templates.holding import MINUTES
+from templates.common.messages import Post, button, paragraph
+from templates.common.text import mrkdwn
+from templates.common.words import long_date
 from templates.meetings import named
-from templates.messages import Post, button, paragraph
-from templates.text import mrkdwn
+from templates.minutes.live import MINUTES
 
 ADD = "notes_add"
 WAIVE = "minutes_waive"
@@ -38,7 +38,7 @@ def request(found: MissingMinutes) -> Post:
     if meeting.minutes_status is MinutesStatus.DRAFT:
         buttons.append(button("Open draft", MINUTES, meeting.number, sig.id))
     buttons.append(button("No minutes needed", WAIVE, sig.id, meeting.number))
-    if meeting.is_coming or meeting.is_assumed_held:
+    if meeting.is_upcoming or meeting.is_assumed_held:
         buttons.append(button("It didn't take place", NOT_HELD, sig.id, meeting.number))
     return paragraph(text, *buttons)
 

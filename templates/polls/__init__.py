@@ -5,23 +5,22 @@ from datetime import datetime
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
-from bot.domain.polls import Board, Count, Poll, PollAnswer, PollState, Slot
-from bot.domain.polls.suggesting import unsocial
-from bot.domain.zones import place_of
-from templates import forms, pages
-from templates.documents import words
-from templates.meetings import length
-from templates.messages import (
+from bot.domain.common.zones import place_of
+from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
+from bot.domain.polls.suggestions import outside_hours as unsocial
+from templates.common import forms, pagination, words
+from templates.common.messages import (
     SECTION_LIMIT,
+    Confirm,
     Post,
-    Sure,
     button,
+    fallback_text,
     paragraph,
     section,
-    spoken,
 )
-from templates.text import cut, mrkdwn
-from templates.times import reader_time
+from templates.common.text import mrkdwn, truncate
+from templates.common.times import reader_time
+from templates.meetings import duration
 
 ANSWER = "poll_answer"
 SHOW = "poll_show"
@@ -54,13 +53,13 @@ def value(poll: Poll, sig_id: int, slot_id: int = 0) -> str:
 
 def named(poll: Poll) -> str:
     """Return the poll's reference and title in bold."""
-    return f"*{poll.ref}: {cut(mrkdwn(poll.title), _TITLE)}*"
+    return f"*{poll.ref}: {truncate(mrkdwn(poll.title), _TITLE)}*"
 
 
 def facts(poll: Poll) -> str:
     """Return the meeting's duration, format and location."""
-    parts = [length(poll.duration_minutes), MODES.get(poll.mode, poll.mode)]
-    return " · ".join(filter(None, (*parts, cut(mrkdwn(poll.place), _NAMES))))
+    parts = [duration(poll.duration_minutes), MODES.get(poll.mode, poll.mode)]
+    return " · ".join(filter(None, (*parts, truncate(mrkdwn(poll.place), _NAMES))))
 
 
 def when(slot: Slot) -> str:
@@ -73,7 +72,7 @@ def deadline(poll: Poll) -> str:
     return reader_time(poll.deadline_at)
 
 
-def counts(board: Board, count: Count) -> str:
+def counts(board: PollView, count: SlotCount) -> str:
     """Return the votes for one slot, naming clusters but never people."""
     groups = {
         PollAnswer.YES: (":white_check_mark:", count.yes),
@@ -88,7 +87,7 @@ def counts(board: Board, count: Count) -> str:
     return " · ".join(parts) or "No votes yet."
 
 
-def fairness(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
+def outside_hours(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
     """List the cities where a time is outside working hours, if any."""
     outside = unsocial(moment, minutes, tuple(zones))
     early = [f"{city(zone)} ({there:%H:%M})" for zone, there in outside.early]
@@ -97,18 +96,18 @@ def fairness(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
         f"early for {', '.join(early)}" if early else "",
         f"late for {', '.join(late)}" if late else "",
     ]
-    return cut("; ".join(each for each in parts if each), _NAMES)
+    return truncate("; ".join(each for each in parts if each), _NAMES)
 
 
-def taking_part(board: Board) -> str:
+def turnout(board: PollView) -> str:
     """Return how many clusters have voted."""
     seats, answered = len(board.tally.seats), len(board.tally.answered)
     return f"{answered} of {seats} clusters have voted."
 
 
-def _named(board: Board, keys: Iterable[str]) -> str:
+def _named(board: PollView, keys: Iterable[str]) -> str:
     names = sorted(board.names.get(key, key) for key in keys)
-    return cut(mrkdwn(", ".join(names)), _NAMES)
+    return truncate(mrkdwn(", ".join(names)), _NAMES)
 
 
 def city(zone: str) -> str:
@@ -117,14 +116,14 @@ def city(zone: str) -> str:
 
 
 FEATURE = "polls"
-_PLACES = "Outside 9:00 to 17:00"
-_CLOSE = Sure(
+_OUTSIDE_HOURS = "Outside 9:00 to 17:00"
+_CLOSE = Confirm(
     "Close the poll now?",
     "Voting will end, and you can then select a time.",
     "Yes",
     "No",
 )
-_CANCEL = Sure(
+_CANCEL = Confirm(
     "Cancel the poll?",
     "The votes won't be used and no meeting will be scheduled.",
     "Yes",
@@ -132,30 +131,30 @@ _CANCEL = Sure(
 )
 
 
-def question(board: Board) -> Post:
+def question(board: PollView) -> Post:
     """Render the channel post: the times, the votes so far and the vote button."""
-    return _shown(board, _answer(board))
+    return _poll_post(board, _answer(board))
 
 
-def card(board: Board) -> Post:
+def card(board: PollView) -> Post:
     """Show a poll to one reader, with the buttons available to them."""
     if board.may_lead and board.poll.state is PollState.CLOSED:
         return result(board)
-    return _shown(board, _buttons(board))
+    return _poll_post(board, _buttons(board))
 
 
-def _shown(board: Board, buttons: Iterable[ButtonElement]) -> Post:
-    slots = [_about(board, count) for count in board.tally.counts]
-    note = forms.note(f"{taking_part(board)} {RULE}")
+def _poll_post(board: PollView, buttons: Iterable[ButtonElement]) -> Post:
+    slots = [_slot_text(board, count) for count in board.tally.counts]
+    note = forms.note(f"{turnout(board)} {RULE}")
     return Post.of(_head(board), slots, buttons, note)
 
 
-def result(board: Board) -> Post:
+def result(board: PollView) -> Post:
     """Show the result to the chair or secretariat, best time first."""
     poll = board.poll
     if poll.state is not PollState.CLOSED:
         return card(board)
-    head = f"{named(poll)} has closed. {taking_part(board)}"
+    head = f"{named(poll)} has closed. {turnout(board)}"
     if not board.tally.answered:
         head += " You can extend the deadline or select a time yourself."
     elif not _choosable(board):
@@ -169,7 +168,7 @@ def result(board: Board) -> Post:
     return Post.of(head, slots, _buttons(board), forms.note(f"{TIE_RULE} {RULE}"))
 
 
-def reminder(board: Board) -> Post:
+def reminder(board: PollView) -> Post:
     """Privately remind someone whose cluster has not voted."""
     poll = board.poll
     text = (
@@ -179,7 +178,7 @@ def reminder(board: Board) -> Post:
     return _with_buttons(text, board)
 
 
-def zone_corrected(board: Board) -> Post:
+def zone_corrected(board: PollView) -> Post:
     """Notify a voter that the poll's time zone, and so its times, have changed."""
     poll = board.poll
     text = (
@@ -210,16 +209,16 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     """Show one page of polls."""
     if not polls:
         return paragraph("No polls yet. The chair can start one with `/meeting poll`.")
-    page, lines, rows = pages.Page(polls, offset), [], []
+    page, lines, rows = pagination.ListPage(polls, offset), [], []
     head = f"*{words.count(page.total, 'poll')}*{page.shown}"
     for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
         lines.append(f"{named(poll)}\n{poll.state.word}{until}")
         rows.append(section(lines[-1], button("View", SHOW, value(poll, sig_id))))
-    return Post.of(head, rows, page.buttons(FEATURE), text=spoken(head, *lines))
+    return Post.of(head, rows, page.buttons(FEATURE), text=fallback_text(head, *lines))
 
 
-def _head(board: Board) -> str:
+def _head(board: PollView) -> str:
     poll = board.poll
     status = {
         PollState.OPEN: f"When can your cluster attend? Vote by {deadline(poll)}.",
@@ -233,25 +232,25 @@ def _head(board: Board) -> str:
     return f"{named(poll)}\n{facts(poll)}\n{status}"
 
 
-def _about(board: Board, count: Count) -> str:
+def _slot_text(board: PollView, count: SlotCount) -> str:
     """Describe a slot: its time, its votes and where it is outside working hours."""
     poll = board.poll
     slot = poll.slot(count.slot_id)
     if slot is None:
         return counts(board, count)
     lines = [when(slot), counts(board, count)]
-    note = fairness(slot.starts_at, poll.duration_minutes, board.zones)
+    note = outside_hours(slot.starts_at, poll.duration_minutes, board.zones)
     if note and not poll.is_ended:
-        lines.append(f"_{_PLACES}: {note}_")
-    return cut("\n".join(lines), SECTION_LIMIT)
+        lines.append(f"_{_OUTSIDE_HOURS}: {note}_")
+    return truncate("\n".join(lines), SECTION_LIMIT)
 
 
-def _choice(board: Board, count: Count) -> SectionBlock:
+def _choice(board: PollView, count: SlotCount) -> SectionBlock:
     """Return a slot with the button that schedules the meeting."""
     is_winner = count == board.tally.ranked[0] and bool(board.tally.answered)
-    text = _about(board, count)
+    text = _slot_text(board, count)
     if is_winner:
-        text = f":trophy: *{_why(board)}*\n{text}"
+        text = f":trophy: *{_winner_reason(board)}*\n{text}"
     if count not in _choosable(board):
         return section(f"{text}\n_This time has passed._")
     choose = button(
@@ -263,21 +262,21 @@ def _choice(board: Board, count: Count) -> SectionBlock:
     return section(text, choose)
 
 
-def _why(board: Board) -> str:
+def _winner_reason(board: PollView) -> str:
     """Explain why the top slot won, including any tie-break."""
     first, *others = board.tally.ranked
-    if not others or first.can_come > others[0].can_come:
+    if not others or first.available > others[0].available:
         return "Suits the most clusters"
     if len(first.yes) > len(others[0].yes):
         return "Tied on availability, but has more yes votes"
     return "The earliest of the best times"
 
 
-def _choosable(board: Board) -> Sequence[Count]:
+def _choosable(board: PollView) -> Sequence[SlotCount]:
     return [each for each in board.tally.ranked if each.starts_at > board.as_of]
 
 
-def _buttons(board: Board) -> Iterator[ButtonElement]:
+def _buttons(board: PollView) -> Iterator[ButtonElement]:
     poll, button_value = board.poll, value(board.poll, board.sig_id)
     if board.may_answer:
         yield from _answer(board)
@@ -291,12 +290,12 @@ def _buttons(board: Board) -> Iterator[ButtonElement]:
     yield button("Cancel poll", CANCEL, button_value, sure=_CANCEL)
 
 
-def _answer(board: Board) -> Iterator[ButtonElement]:
+def _answer(board: PollView) -> Iterator[ButtonElement]:
     if board.poll.is_open:
         button_value = value(board.poll, board.sig_id)
         yield button("Vote", ANSWER, button_value, style="primary")
 
 
-def _with_buttons(text: str, board: Board) -> Post:
+def _with_buttons(text: str, board: PollView) -> Post:
     view_button = button("View poll", SHOW, value(board.poll, board.sig_id))
-    return Post.of(text, _answer(board), view_button, text=spoken(text))
+    return Post.of(text, _answer(board), view_button, text=fallback_text(text))

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.practices import Practice
-from templates import messages
+from templates.common import messages
 
 READ = "practice_read"
 REVIEW = "practice_review"
@@ -23,7 +23,7 @@ COMPARE = "practice_compare"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Target:
+class PracticeTarget:
     """The practice, revision and group that a button refers to.
 
     The revision is the one the user saw. The group is needed in direct messages, where
@@ -35,11 +35,13 @@ class Target:
     sig_id: int | None = None
 
 
-def read_target(value: str) -> Target:
+def read_target(value: str) -> PracticeTarget:
     """Decode a button value; older buttons hold only the practice's id."""
     numbers = [int(part) if part else None for part in value.split(":")]
     practice_id, revision, sig_id = (*numbers, None, None)[:3]
-    return Target(practice_id=practice_id or 0, revision=revision, sig_id=sig_id)
+    return PracticeTarget(
+        practice_id=practice_id or 0, revision=revision, sig_id=sig_id
+    )
 
 
 def value_of(practice: Practice) -> str:
@@ -53,7 +55,7 @@ def button(
     return messages.button(text, action, value_of(practice), style=style)
 
 
-def opening(practice: Practice) -> ButtonElement:
+def open_button(practice: Practice) -> ButtonElement:
     """Return the button that opens a practice; a draft opens in its form."""
     return read(practice) if practice.number else button("Continue", CONTINUE, practice)
 
@@ -74,7 +76,7 @@ def compare(practice: Practice) -> ButtonElement:
 
 def withdraw(practice: Practice) -> ButtonElement:
     """Return the withdraw button, with a confirmation dialog."""
-    question = messages.Sure(
+    question = messages.Confirm(
         title="Withdraw this practice?",
         text=(
             f"{practice.ref} will be left out of the next draft of the white paper. "

@@ -5,34 +5,36 @@ from collections.abc import Collection, Sequence
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Cluster
-from bot.domain.dates import first_day
-from bot.domain.matching import Offer
+from bot.domain.common.dates import first_day
+from bot.domain.common.references import RecordKind, label
+from bot.domain.group.clusters import Cluster
 from bot.domain.practices import (
     IN_REVIEW,
     Practice,
     PracticeStatus,
     Visibility,
 )
-from bot.domain.practices.checks import missing_fields
-from bot.domain.practices.practice import DECIDED, GONE, PracticeEvent
+from bot.domain.practices.models import DECIDED, REMOVED, PracticeEvent
 from bot.domain.practices.short_form import place_of
-from bot.domain.recommendations import Recommendation
-from bot.domain.references import Kind, label
-from templates import labels
-from templates.documents.words import partial_date
-from templates.forms import note
-from templates.matching import on_practice
-from templates.messages import Content, Post, paragraph, section, showing, some, spoken
-from templates.practices import buttons, words
+from bot.domain.practices.validation import missing_fields
+from templates.common.forms import note
+from templates.common.messages import (
+    Content,
+    Post,
+    fallback_text,
+    info_modal,
+    paragraph,
+    section,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import partial_date
+from templates.practices import buttons, formatting, labels
 from templates.practices.buttons import button
-from templates.practices.listing import share_button
-from templates.text import cut, mrkdwn
+from templates.practices.lists import share_button
 
 _TITLE = 110
 _SECTION = 2900
 _ROWS = 40
-_RESTING = 8
 _TEXT = 4000
 _PART = 1500
 _WRITING = {
@@ -51,20 +53,20 @@ def announcement(
     ``clusters`` are the reviewers' clusters; the reviewers themselves are not named.
     """
     text = _for_the_channel(practice)
-    if practice.status in GONE:
+    if practice.status in REMOVED:
         return paragraph(text)
     elements = [buttons.read(practice)]
     if practice.status in IN_REVIEW:
         if has_reviewers:
             elements.append(button("Review", buttons.REVIEW, practice))
         if clusters:
-            text += f" Reviewers: {mrkdwn(words.clusters(clusters))}."
+            text += f" Reviewers: {mrkdwn(formatting.clusters(clusters))}."
         else:
             elements.append(buttons.accept(practice))
     return paragraph(text, *elements)
 
 
-def moved_on(practice: Practice) -> Post:
+def stale_button(practice: Practice) -> Post:
     """Explain that a button was out of date, and give the current status."""
     text = (
         f"{_for_the_channel(practice)} That button was out of date, so I've refreshed "
@@ -77,40 +79,26 @@ def card(
     practice: Practice,
     *,
     possible: Collection[PracticeEvent] = (),
-    offers: Sequence[Offer] = (),
-    advice: Sequence[Recommendation] = (),
+    related: Sequence[str] = (),
     has_reviewers: bool = True,
 ) -> Post:
     """Return a practice as a message, with long sections truncated.
 
     ``possible`` are the events the reader may trigger, each of which gets a button.
-    ``offers`` are the related offers and requests and ``advice`` the related
-    recommendations, limited to those the reader may see.
+    ``related`` holds mrkdwn sections from other features, such as offers.
     """
     content = practice.content
-    sections = [(name, mrkdwn(text)) for name, text, _ in words.parts_of(content)]
+    sections = [(name, mrkdwn(text)) for name, text, _ in formatting.parts_of(content)]
     # Screen readers read only the message's fallback text.
     lines = [f"{practice.ref} {mrkdwn(content.title)}", _meta(practice)]
     lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in sections)]
     return Post.of(
         *_head(practice),
-        [f"*{name}*\n{cut(text, _PART)}" for name, text in sections],
-        on_practice(offers) if offers else "",
-        _resting(advice) if advice else "",
+        [f"*{name}*\n{truncate(text, _PART)}" for name, text in sections],
+        *related,
         _actions(practice, possible, has_reviewers=has_reviewers),
-        text=spoken(*lines, limit=_TEXT),
+        text=fallback_text(*lines, limit=_TEXT),
     )
-
-
-def _resting(advice: Sequence[Recommendation]) -> str:
-    """List the recommendations based on a practice, one per line."""
-    lines = [
-        f"• {each.ref} {cut(mrkdwn(each.title), _TITLE)} ({each.status})"
-        for each in advice
-    ]
-    how = f"open one with `/whitepaper recommend {advice[0].ref}`"
-    head = f"*Related recommendations* ({how})"
-    return "\n".join((head, *some(lines, _RESTING, "… and {} more")))
 
 
 def _actions(
@@ -139,19 +127,19 @@ def _actions(
 
 
 def reading_view(
-    practice: Practice, *, version: int | None = None, offers: Sequence[Offer] = ()
+    practice: Practice, *, version: int | None = None, related: str = ""
 ) -> View:
     """Show one practice in full as a modal without inputs."""
-    return showing(
+    return info_modal(
         practice.ref,
         "" if version is None else f"_This is version {version}._",
         _head(practice),
-        [part.blocks() for part in words.parts_of(practice.content)],
-        on_practice(offers) if offers else "",
+        [part.blocks() for part in formatting.parts_of(practice.content)],
+        related,
     )
 
 
-def mine(practices: Sequence[Practice]) -> Post:
+def own_practices(practices: Sequence[Practice]) -> Post:
     """List a user's drafts and practices, each with a button to open it."""
     if not practices:
         return paragraph("You haven't shared any practices yet.", share_button())
@@ -161,27 +149,31 @@ def mine(practices: Sequence[Practice]) -> Post:
         head += f" (showing the latest {_ROWS})"
     rows = []
     for each in practices[:_ROWS]:
-        line = f"*{each.ref}* {words.title(each, _TITLE)} — {each.status.word}"
-        rows.append(section(line, buttons.opening(each)))
-    return Post.of(f"*{head}*", rows, text=spoken(head, *lines, limit=_TEXT))
+        line = f"*{each.ref}* {formatting.title(each, _TITLE)} — {each.status.word}"
+        rows.append(section(line, buttons.open_button(each)))
+    return Post.of(f"*{head}*", rows, text=fallback_text(head, *lines, limit=_TEXT))
 
 
 def _head(practice: Practice) -> tuple[str, Content, Content]:
     content = practice.content
     title = f"*{practice.ref} {mrkdwn(content.title)}*\n{mrkdwn(content.summary)}"
     is_idea = practice.status is PracticeStatus.IDEA
-    return title, note(_meta(practice)), note(_lacking(practice)) if is_idea else None
+    return (
+        title,
+        note(_meta(practice)),
+        note(_missing_note(practice)) if is_idea else None,
+    )
 
 
-def _lacking(practice: Practice) -> str:
+def _missing_note(practice: Practice) -> str:
     """List what an idea is missing, marking what its author does not know."""
     missing = missing_fields(practice.content)
     if not missing:
         return "It only needs its author's permission to go in the white paper."
     named = (
-        f"{words.heading(name)} (not known to the author)"
+        f"{formatting.heading(name)} (not known to the author)"
         if name in practice.unknown
-        else words.heading(name)
+        else formatting.heading(name)
         for name in missing
     )
     return f"Still needed for the white paper: {', '.join(named)}."
@@ -199,7 +191,7 @@ def _meta(practice: Practice) -> str:
     place = ", ".join(filter(None, (content.nuts_name, country)))
     where, who = mrkdwn(place), mrkdwn(content.organisation)
     parts = (where, who, by, stage, as_of, _status(practice))
-    return cut(" · ".join(filter(None, parts)), _SECTION)
+    return truncate(" · ".join(filter(None, parts)), _SECTION)
 
 
 def _status(practice: Practice) -> str:
@@ -209,18 +201,22 @@ def _status(practice: Practice) -> str:
         status += f" as {practice.label.word}"
     if practice.status in DECIDED and practice.is_ruling:
         status += ", approved directly"
-    if practice.has_newer_text and practice.status not in DECIDED:
+    if practice.has_pending_revision and practice.status not in DECIDED:
         status += "; the accepted version is used in the meantime"
     if practice.status is PracticeStatus.SUPERSEDED and practice.superseded_by:
-        status += f": {label(Kind.PRACTICE, practice.superseded_by)}"
+        status += f": {label(RecordKind.PRACTICE, practice.superseded_by)}"
     return status
 
 
 def _for_the_channel(practice: Practice) -> str:
     """Describe a practice and its status for the channel, which guests can read."""
     where = mrkdwn(place_of(practice.content))
-    which = f"{words.named(practice)} ({where})" if where else words.named(practice)
-    if practice.status in GONE:
+    which = (
+        f"{formatting.named(practice)} ({where})"
+        if where
+        else formatting.named(practice)
+    )
+    if practice.status in REMOVED:
         which = f"*{practice.ref}* "
     elif practice.content.visibility is Visibility.SIG_ONLY:
         which = f"*{practice.ref}* (members only)"
@@ -231,14 +227,20 @@ def _state(practice: Practice) -> str:
     if practice.status in DECIDED:
         is_new = practice.status is PracticeStatus.ACCEPTED
         return (
-            f"has been {words.accepted_as(practice.label) if is_new else 'published'}."
+            "has been "
+            f"{formatting.accepted_as(practice.label) if is_new else 'published'}."
         )
     if practice.status is PracticeStatus.IDEA:
         return "has been shared as an idea."
     if practice.status is PracticeStatus.SUBMITTED:
         return (
-            "has a new version." if practice.has_newer_text else "has been submitted."
+            "has a new version."
+            if practice.has_pending_revision
+            else "has been submitted."
         )
     if practice.superseded_by and practice.status is PracticeStatus.SUPERSEDED:
-        return f"has been replaced by {label(Kind.PRACTICE, practice.superseded_by)}."
+        return (
+            "has been replaced by "
+            f"{label(RecordKind.PRACTICE, practice.superseded_by)}."
+        )
     return f"is {practice.status.word}."

@@ -11,31 +11,32 @@ from slack_sdk.models.blocks import (
     RichTextInputElement,
 )
 
-from bot.domain import records
-from bot.domain.clusters import Cluster, Theme
-from bot.domain.errors import InvalidInputError
-from bot.domain.money import CURRENCIES, EUROPEAN
-from bot.domain.practices.checks import (
+from bot.domain.common import records
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.money import CURRENCIES, EUROPEAN
+from bot.domain.common.records import FieldSpec, ShortText, declared_fields
+from bot.domain.common.rich_text import to_slack
+from bot.domain.group.clusters import Cluster, Theme
+from bot.domain.practices.content import FIELDS, FORMATTABLE, Funding, PracticeContent
+from bot.domain.practices.models import Practice
+from bot.domain.practices.texts import document_of
+from bot.domain.practices.validation import (
     MAX_THEMES,
     REQUIRED,
     Declaration,
     read_funding,
     read_links,
 )
-from bot.domain.practices.practice import Practice
-from bot.domain.practices.texts import document_of
-from bot.domain.practices.values import FIELDS, FORMATTABLE, Funding, PracticeContent
-from bot.domain.records import Declared, Line, declared
-from bot.domain.rich_text import to_slack
-from templates import forms, labels
-from templates.fields import ask
-from templates.options import MOST, in_europe_first
-from templates.practices import words
-from templates.text import plain
+from templates.common import forms
+from templates.common.fields import input_for
+from templates.common.options import MAX_OPTIONS, europe_first
+from templates.common.text import plain
+from templates.group import labels as group_labels
+from templates.practices import formatting
 
 NO_CLUSTER = "0"
 # The author's declarations: option value, ``Declaration`` attribute and label.
-TICKS = {
+DECLARATIONS = {
     "rights": ("has_rights", "I have my employer's permission to share this text."),
     "publish": ("may_publish", "It may be published under {}."),
     "patients": ("names_no_patient", "No patient can be identified from it."),
@@ -48,11 +49,11 @@ _NO_THEMES = (
 )
 _AMOUNT = 30
 _MONEY = "funding_"
-_CURRENCIES = in_europe_first(CURRENCIES, EUROPEAN, "Currencies", is_coded=True)
+_CURRENCIES = europe_first(CURRENCIES, EUROPEAN, "Currencies", is_coded=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Choices:
+class PracticeFormContext:
     """The options and context needed to render the practice form.
 
     ``clusters`` is set only when the form must ask for one. ``declared`` is None for
@@ -91,21 +92,21 @@ def input_of(name: str, content: PracticeContent) -> InputBlock:
             action_id=forms.VALUE,
             initial_value=to_slack(document) if document else None,
         )
-        label, hint = declaration.label.text, words.advice(name)
+        label, hint = declaration.label.text, formatting.field_hint(name)
         return forms.field(name, label, element, hint=hint, required=is_required)
-    offered = words.offered(name)
-    return ask(
+    offered = formatting.field_options(name)
+    return input_for(
         declaration,
         getattr(content, name),
         words=offered,
-        limit=words.room(name),
+        limit=formatting.max_length(name),
         placeholder=None,
-        hint=None if offered else words.advice(name),
+        hint=None if offered else formatting.field_hint(name),
         required=is_required,
     )
 
 
-def with_remarks(blocks: Sequence[Block], choices: Choices) -> list[Block]:
+def with_remarks(blocks: Sequence[Block], choices: PracticeFormContext) -> list[Block]:
     """Show the reviewers' requests as the hints of the fields that they concern."""
     for block in blocks:
         remarks = choices.remarks.get(block.block_id or "")
@@ -115,11 +116,11 @@ def with_remarks(blocks: Sequence[Block], choices: Choices) -> list[Block]:
     return list(blocks)
 
 
-def _cluster(choices: Choices) -> list[InputBlock]:
+def _cluster(choices: PracticeFormContext) -> list[InputBlock]:
     """Ask which cluster the author represents, if that is not known yet."""
     if not choices.clusters:
         return []
-    options = {str(each.id): each.name for each in choices.clusters[: MOST - 1]}
+    options = {str(each.id): each.name for each in choices.clusters[: MAX_OPTIONS - 1]}
     return [
         forms.menu(
             "cluster",
@@ -132,12 +133,12 @@ def _cluster(choices: Choices) -> list[InputBlock]:
     ]
 
 
-def _themes(content: PracticeContent, choices: Choices) -> Sequence[Block]:
+def _themes(content: PracticeContent, choices: PracticeFormContext) -> Sequence[Block]:
     """Return the theme menu, or a note: Slack rejects a menu without options."""
     if not choices.themes:
         return [forms.note(_NO_THEMES)]
     options = {theme.slug: theme.label for theme in choices.themes}
-    return forms.many(
+    return forms.multi_select(
         "themes",
         FIELDS["themes"].label.text,
         options,
@@ -151,18 +152,20 @@ def _themes(content: PracticeContent, choices: Choices) -> Sequence[Block]:
     )
 
 
-def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
+def consent_inputs(
+    content: PracticeContent, choices: PracticeFormContext
+) -> list[InputBlock]:
     """Return the inputs for visibility, attribution and consent to the licence."""
     declaration = choices.declared
     if declaration is None:
         return []
-    licence = labels.LICENCES.get(choices.licence, choices.licence)
+    licence = group_labels.LICENCES.get(choices.licence, choices.licence)
     return [
         *(
             forms.radios(
                 name,
-                words.field(name),
-                words.offered(name),
+                formatting.field(name),
+                formatting.field_options(name),
                 getattr(content, name),
                 required=True,
             )
@@ -175,13 +178,16 @@ def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
             limit=_PRINTED_NAME,
             hint="Only needed if you chose to be named above.",
         ),
-        forms.ticks(
+        forms.checkboxes(
             "consent",
             "Please confirm",
-            {tick: sentence.format(licence) for tick, (_, sentence) in TICKS.items()},
+            {
+                tick: sentence.format(licence)
+                for tick, (_, sentence) in DECLARATIONS.items()
+            },
             [
                 tick
-                for tick, (attribute, _) in TICKS.items()
+                for tick, (attribute, _) in DECLARATIONS.items()
                 if getattr(declaration, attribute)
             ],
             hint="You can withdraw the practice later with /practice withdraw.",
@@ -189,12 +195,12 @@ def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
     ]
 
 
-def _money(part: Declared, money: Funding | None) -> InputBlock:
+def _money(part: FieldSpec, money: Funding | None) -> InputBlock:
     value = getattr(money or Funding(), part.attribute)
     name, label, hint = _MONEY + part.attribute, part.label.text, part.label.hint
     if part.attribute == "currency":
         return forms.menu(name, label, _CURRENCIES, value, hint=hint)
-    if isinstance(part.kind, Line):
+    if isinstance(part.kind, ShortText):
         return forms.text(name, label, value, limit=part.kind.limit, hint=hint)
     figures = None if value is None else f"{value:,}".replace(",", " ")
     return forms.text(name, label, figures, limit=_AMOUNT, hint=hint)
@@ -208,7 +214,7 @@ def _read_money(typed: Mapping[str, Any]) -> Funding | None:
     """
     entered = {
         each.attribute: (typed.get(_MONEY + each.attribute) or "").strip() or None
-        for each in declared(Funding)
+        for each in declared_fields(Funding)
     }
     funding, problems = read_funding(entered)
     if problems:
@@ -216,8 +222,8 @@ def _read_money(typed: Mapping[str, Any]) -> Funding | None:
     return funding
 
 
-def asked(
-    names: Iterable[str], content: PracticeContent, choices: Choices
+def inputs_for(
+    names: Iterable[str], content: PracticeContent, choices: PracticeFormContext
 ) -> list[Block]:
     """Return the prefilled inputs for these fields."""
     blocks: list[Block] = []
@@ -239,10 +245,12 @@ def asked(
             case "nuts":
                 blocks += [_region(content)]
             case "target_groups":
-                label, chosen = words.field(name), content.target_groups
-                blocks += forms.many(name, label, words.offered(name), chosen)
+                label, chosen = formatting.field(name), content.target_groups
+                blocks += forms.multi_select(
+                    name, label, formatting.field_options(name), chosen
+                )
             case "funding":
-                blocks += (_money(e, content.funding) for e in declared(Funding))
+                blocks += (_money(e, content.funding) for e in declared_fields(Funding))
             case _:
                 blocks += [input_of(name, content)]
     return blocks
@@ -267,14 +275,14 @@ def read(names: Iterable[str], typed: Mapping[str, Any]) -> dict[str, Any]:
 def _read(name: str, typed: Mapping[str, Any]) -> Any:
     value, default = typed.get(name), FIELDS[name].default
     match FIELDS[name].kind:
-        case records.Choice(of=of):
+        case records.EnumField(of=of):
             return of(value) if value else default
-        case records.Choices() | records.RefersAll():
+        case records.MultiChoiceField() | records.ReferenceList():
             return tuple(value or ())
-        case records.Count():
+        case records.IntegerField():
             return int(value) if value else None
-        case records.Lines():
+        case records.TextList():
             return read_links(value or "")
-        case records.Record():
+        case records.NestedRecord():
             return _read_money(typed)
     return value or "" if default == "" else (value or "").strip() or None

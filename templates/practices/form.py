@@ -11,25 +11,25 @@ from slack_sdk.models.blocks import Block, InputBlock, StaticSelectElement
 from slack_sdk.models.blocks.block_elements import InteractiveElement
 from slack_sdk.models.views import View
 
+from bot.domain.common.rich_text import RichDocument, from_slack, to_plain_text
+from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.practices import (
     FORMATTABLE,
     Declaration,
-    Idea,
     Practice,
     PracticeContent,
+    ShortFormAnswers,
 )
-from bot.domain.practices.checks import with_region, without_other_region
+from bot.domain.practices.content import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
 from bot.domain.practices.texts import with_document
-from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
-from bot.domain.rich_text import Document, from_slack, readable
-from bot.domain.rich_text.blocks import Names
-from templates import forms
-from templates.forms import Remembered, Under, note
-from templates.messages import Content, Sure, blocks_of, button, row, section
-from templates.options import MOST, option
-from templates.practices import buttons, fields, words
-from templates.practices.fields import Choices
-from templates.text import cut, mrkdwn
+from bot.domain.practices.validation import with_region, without_other_region
+from templates.common import forms
+from templates.common.forms import ModalState, StateKey, note
+from templates.common.messages import Confirm, Content, blocks_of, button, row, section
+from templates.common.options import MAX_OPTIONS, option
+from templates.common.text import mrkdwn, truncate
+from templates.practices import buttons, fields, formatting
+from templates.practices.fields import PracticeFormContext
 
 IDEA = "practice_idea"
 FIRST_IDEA = "practice_first_idea"
@@ -44,7 +44,7 @@ UPLOAD = "practice_upload"
 SAVE_FOR_LATER = "practice_save_for_later"
 DISCARD = "practice_discard"
 _SAVE = "Save and finish later"
-_THROW_AWAY = Sure(
+_CONFIRM_DISCARD = Confirm(
     title="Discard this draft?",
     text="No one else has seen this draft. This can't be undone.",
     yes="Discard",
@@ -65,7 +65,7 @@ _DETAILS_NOTE = (
 )
 # The author's declarations, one letter each, carried between steps in the metadata.
 _TICKS = {"r": "has_rights", "p": "may_publish", "n": "names_no_patient"}
-_ASKED = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
+_FIELDS_BY_STEP = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
 RESUME = "practice_resume"
 _LISTED = 1200
 _DETAIL = 60
@@ -84,7 +84,7 @@ _WARNED = (
 
 
 @dataclass(frozen=True, kw_only=True)
-class Form(Remembered):
+class PracticeModalState(ModalState):
     """The state of a practice modal.
 
     ``nonce`` makes a repeated submission idempotent. ``practice_id`` and ``number`` are
@@ -95,21 +95,21 @@ class Form(Remembered):
     user who has not joined yet. ``call_id`` is the survey that the practice answers.
     """
 
-    nonce: Annotated[str, Under("n")] = ""
-    sig_id: Annotated[int | None, Under("g")] = None
-    practice_id: Annotated[int | None, Under("i")] = None
-    number: Annotated[int | None, Under("p")] = None
-    revision: Annotated[int, Under("r")] = 1
+    nonce: Annotated[str, StateKey("n")] = ""
+    sig_id: Annotated[int | None, StateKey("g")] = None
+    practice_id: Annotated[int | None, StateKey("i")] = None
+    number: Annotated[int | None, StateKey("p")] = None
+    revision: Annotated[int, StateKey("r")] = 1
     confirmed: frozenset[str] = frozenset()
     declared: Declaration | None = None
-    turn: Annotated[int, Under("t")] = 0
-    team: Annotated[str | None, Under("e")] = None
-    zone: Annotated[str | None, Under("z")] = None
-    call_id: Annotated[int | None, Under("l")] = None
+    turn: Annotated[int, StateKey("t")] = 0
+    team: Annotated[str | None, StateKey("e")] = None
+    zone: Annotated[str | None, StateKey("z")] = None
+    call_id: Annotated[int | None, StateKey("l")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answers:
+class PracticeFormValues:
     """The values submitted in one step of the form.
 
     ``declared`` is set if the step asked for consent, and ``idea`` holds all answers of
@@ -118,11 +118,11 @@ class Answers:
     """
 
     content: Mapping[str, Any] = field(default_factory=dict)
-    documents: Mapping[str, Document] = field(default_factory=dict)
+    documents: Mapping[str, RichDocument] = field(default_factory=dict)
     region: str | None = None
     cluster_id: int | None = None
     declared: Declaration | None = None
-    idea: Idea | None = None
+    idea: ShortFormAnswers | None = None
 
     def onto(self, content: PracticeContent) -> PracticeContent:
         """Return ``content`` with the fields of this step replaced."""
@@ -136,19 +136,21 @@ class Answers:
         return without_other_region(content)
 
 
-def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
+def step_1(
+    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+) -> View:
     """Return the first step: what it is, where, since when."""
     first = _EDIT_NOTE.format(number=form.number) if form.number else _FIRST_NOTE
     is_draft = choices.is_kept and not form.number
     blocks: list[Block] = [
-        *_on_top(form, choices),
+        *_notices(form, choices),
         note(first),
         *([] if choices.is_kept else offer_drafts(choices.drafts)),
-        *fields.asked(STEP_1_FIELDS, content, choices),
+        *fields.inputs_for(STEP_1_FIELDS, content, choices),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
             button("Upload description", UPLOAD),
-            *([button("Discard", DISCARD, sure=_THROW_AWAY)] if is_draft else []),
+            *([button("Discard", DISCARD, sure=_CONFIRM_DISCARD)] if is_draft else []),
             block_id="step_1_actions",
         ),
     ]
@@ -156,14 +158,16 @@ def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
     return modal(STEP_1, form, blocks, title=_title(form), submit="Next")
 
 
-def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
+def step_2(
+    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+) -> View:
     """Return the second step: evidence, lessons and consent to publication."""
     given = sum(bool(getattr(content, e)) for e in DETAIL_FIELDS if e != "language")
     blocks: list[Block] = [
-        *_on_top(form, choices),
+        *_notices(form, choices),
         note(f"*Step 2 of 2, about three minutes.* {mrkdwn(content.title)}"),
-        *fields.asked(STEP_2_FIELDS, content, choices),
-        *fields.printing(content, choices),
+        *fields.inputs_for(STEP_2_FIELDS, content, choices),
+        *fields.consent_inputs(content, choices),
         *row(
             button("Back", BACK),
             button(f"Details ({given} added)" if given else "Add details", MORE),
@@ -176,23 +180,25 @@ def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
     return modal(STEP_2, form, blocks, title=_title(form), submit=submit)
 
 
-def details_view(form: Form, content: PracticeContent) -> View:
+def details_view(form: PracticeModalState, content: PracticeContent) -> View:
     """Return the optional details view, opened from the second step."""
-    inputs = fields.asked(DETAIL_FIELDS, content, Choices())
+    inputs = fields.inputs_for(DETAIL_FIELDS, content, PracticeFormContext())
     blocks = [note(_DETAILS_NOTE), *inputs]
     return modal(DETAILS, form, blocks, title=_title(form), submit="Done")
 
 
-def opened(form: Form, content: PracticeContent, choices: Choices) -> View:
+def initial_step(
+    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+) -> View:
     """Return the first step on which reviewers requested changes, or else step 1."""
     commented = set(choices.remarks)
     step = step_2 if commented and not commented.intersection(STEP_1_FIELDS) else step_1
     return step(form, content, choices)
 
 
-def read_form(view: Mapping[str, Any]) -> Form:
+def read_form(view: Mapping[str, Any]) -> PracticeModalState:
     """Return the modal's state, including boxes ticked in an earlier step."""
-    meta, about = forms.unpacked(view), Form.read(view)
+    meta, about = forms.unpack_metadata(view), PracticeModalState.read(view)
     declared = None
     if "d" in meta:
         ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
@@ -200,7 +206,9 @@ def read_form(view: Mapping[str, Any]) -> Form:
     return replace(about, confirmed=frozenset(meta.get("w") or ()), declared=declared)
 
 
-def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answers:
+def read_answers(
+    view: Mapping[str, Any], names: NameLookup = lambda _: None
+) -> PracticeFormValues:
     """Return the values submitted in a step of the form; other views have none.
 
     ``names`` resolves mentions of people and channels.
@@ -208,12 +216,12 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     Raises:
         InvalidInputError: An amount of money is invalid.
     """
-    typed, form = forms.read_typed(view), str(view.get("callback_id"))
+    typed, form = forms.read_values(view), str(view.get("callback_id"))
     if form in {IDEA, FIRST_IDEA}:
-        return Answers(idea=_read_idea(typed, names))
-    field_names = tuple(typed) if form == QUESTION else _ASKED.get(form)
+        return PracticeFormValues(idea=_read_idea(typed, names))
+    field_names = tuple(typed) if form == QUESTION else _FIELDS_BY_STEP.get(form)
     if field_names is None:
-        return Answers()
+        return PracticeFormValues()
     rich = [name for name in field_names if name in FORMATTABLE]
     documents = {name: from_slack(typed.get(name) or {}, names) for name in rich}
     content = fields.read((name for name in field_names if name != "nuts"), typed)
@@ -221,10 +229,11 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     if "consent" in typed:
         content |= fields.read(("attribution", "visibility"), typed)
         ticks = {
-            name: box in typed["consent"] for box, (name, _) in fields.TICKS.items()
+            name: box in typed["consent"]
+            for box, (name, _) in fields.DECLARATIONS.items()
         }
         declared = Declaration(**ticks, printed_name=typed.get("printed_name") or "")
-    return Answers(
+    return PracticeFormValues(
         content=content,
         documents=documents,
         region=typed.get("nuts") or "" if "nuts" in field_names else None,
@@ -233,13 +242,13 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     )
 
 
-def _read_idea(typed: Mapping[str, Any], names: Names) -> Idea:
+def _read_idea(typed: Mapping[str, Any], names: NameLookup) -> ShortFormAnswers:
     what = typed.get("what") or ""
     # Forms opened by earlier releases have a plain input.
     document = None if isinstance(what, str) else from_slack(what, names)
-    return Idea(
+    return ShortFormAnswers(
         title=typed.get("title") or "",
-        what=what if document is None else readable(document),
+        what=what if document is None else to_plain_text(document),
         where=typed.get("where") or "",
         result=typed.get("result") or "",
         may_print=bool(typed.get(MAY_PRINT)),
@@ -248,7 +257,12 @@ def _read_idea(typed: Mapping[str, Any], names: Names) -> Idea:
 
 
 def modal(
-    callback_id: str, form: Form, content: Content, *, title: str, submit: str
+    callback_id: str,
+    form: PracticeModalState,
+    content: Content,
+    *,
+    title: str,
+    submit: str,
 ) -> View:
     """Return a modal that carries the form's state in its metadata."""
     blocks = blocks_of(content)
@@ -266,28 +280,28 @@ def modal(
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)
 
 
-def _on_top(form: Form, choices: Choices) -> list[Block]:
+def _notices(form: PracticeModalState, choices: PracticeFormContext) -> list[Block]:
     """Return the notices at the top: edit conflicts, contact details, last action."""
     blocks: list[Block] = []
     if choices.others and form.practice_id is not None:
-        named = mrkdwn(", ".join(map(words.field, choices.others)))
+        named = mrkdwn(", ".join(map(formatting.field, choices.others)))
         value = f"{form.practice_id}:{choices.since}:{form.sig_id or ''}"
         look = button("Show what changed", buttons.COMPARE, value)
         blocks.append(section(_CHANGED.format(number=form.number, fields=named)))
         blocks += row(look, block_id="changed_actions")
     if choices.warned:
         lines = [
-            f"• *{mrkdwn(words.field(name))}*: "
-            + ", ".join(mrkdwn(cut(each, _DETAIL)) for each in details)
+            f"• *{mrkdwn(formatting.field(name))}*: "
+            + ", ".join(mrkdwn(truncate(each, _DETAIL)) for each in details)
             for name, details in choices.warned.items()
         ]
-        listed = cut("\n".join(lines), _LISTED)
+        listed = truncate("\n".join(lines), _LISTED)
         submit = "Save" if form.number else "Submit"
         blocks.append(section(_WARNED.format(listed=listed, button=submit)))
     return [*blocks, section(choices.note)] if choices.note else blocks
 
 
-def _title(form: Form) -> str:
+def _title(form: PracticeModalState) -> str:
     return f"Edit P-{form.number}" if form.number else "Share a practice"
 
 
@@ -297,7 +311,7 @@ def offer_drafts(unfinished: Sequence[Practice]) -> list[Block]:
         return []
     count = len(unfinished)
     many = "an unfinished draft" if count == 1 else f"{count} unfinished drafts"
-    newest = reversed(unfinished[-MOST:])
+    newest = reversed(unfinished[-MAX_OPTIONS:])
     options = [option(str(e.id), e.content.title or "Untitled") for e in newest]
     menu = StaticSelectElement(
         action_id=RESUME, placeholder="Continue a draft…", options=options

@@ -7,29 +7,29 @@ from typing import Any, NamedTuple
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.rich_text import RichDocument, from_slack
+from bot.domain.group.models import Sig
 from bot.domain.practices import Practice, PracticeContent
-from bot.domain.practices.outside import Outside, Reading
+from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.domain.practices.texts import with_document
-from bot.domain.rich_text import Document, from_slack
-from bot.domain.sigs import Sig
-from templates import forms, uploads
-from templates.files import Sending
-from templates.home.answers import group_menu
-from templates.messages import (
+from templates.common import forms, uploads
+from templates.common.files import DeliveryMessages
+from templates.common.messages import (
     Post,
     button,
+    fallback_text,
     paragraph,
     read_value,
     section,
-    some,
-    spoken,
+    truncate_list,
 )
-from templates.options import MOST
-from templates.practices import buttons, fields, words
-from templates.text import cut, mrkdwn
+from templates.common.options import MAX_OPTIONS
+from templates.common.text import mrkdwn, truncate
+from templates.group.picker import group_menu
+from templates.practices import buttons, fields, formatting
 
 IMPORT = "practice_import"
-TAKE = "practice_import_take"
+CONFIRM_IMPORT = "practice_import_take"
 READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
 FILE, PASTED = "file", "pasted"
@@ -46,7 +46,7 @@ WHICH = "practice_which_group"
 GROUP = "group"
 SAVE_AS, SAVING = "Save as practice", "Saving the message as a draft…"
 
-SENDING = Sending(
+SENDING = DeliveryMessages(
     coming="I'll send you the blank form in a direct message.",
     making="Sending you the blank form…",
     done=(
@@ -69,7 +69,7 @@ SENDING = Sending(
 )
 
 
-class File(NamedTuple):
+class ImportTarget(NamedTuple):
     """The file, group and code page that an import button refers to."""
 
     file_id: str
@@ -77,7 +77,7 @@ class File(NamedTuple):
     page: str | None = None
 
 
-def view(sig_id: int) -> View:
+def import_modal(sig_id: int) -> View:
     """Return the modal that asks for a file to import."""
     send = button("Send me the blank form", SEND_FORM)
     hint = "Word, PDF, PowerPoint, Excel, CSV or text."
@@ -86,7 +86,7 @@ def view(sig_id: int) -> View:
         {"g": sig_id},
         _HOW,
         send,
-        uploads.ask(
+        uploads.file_input(
             FILE, "Description, completed form or spreadsheet", _ENDINGS, hint=hint
         ),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
@@ -95,7 +95,7 @@ def view(sig_id: int) -> View:
     )
 
 
-def preview(name: str, reading: Reading, file: File) -> Post:
+def preview(name: str, reading: ParsedForm, file: ImportTarget) -> Post:
     """Preview a completed form, with an import button if it has no errors."""
     text = "\n".join(
         [
@@ -110,23 +110,27 @@ def preview(name: str, reading: Reading, file: File) -> Post:
         button(way.word, f"{READ_AS}{place}", _value(file._replace(page=way.page)))
         for place, way in enumerate(reading.ways)
     ]
-    if reading.is_fine:
-        choices = [button("Import", TAKE, _value(file), style="primary")]
-    return paragraph(cut(text, _SHOWN), *choices)
+    if reading.is_valid:
+        choices = [button("Import", CONFIRM_IMPORT, _value(file), style="primary")]
+    return paragraph(truncate(text, _SHOWN), *choices)
 
 
-def _value(file: File) -> str:
+def _value(file: ImportTarget) -> str:
     payload = {"f": file.file_id, "g": file.sig_id, "e": file.page}
-    return forms.packed({letter: value for letter, value in payload.items() if value})
+    return forms.pack_metadata(
+        {letter: value for letter, value in payload.items() if value}
+    )
 
 
-def read_file(value: str) -> File:
+def read_file(value: str) -> ImportTarget:
     """Decode the value of an import button."""
     payload = read_value(value)
-    return File(str(payload.get("f", "")), int(payload.get("g", 0)), payload.get("e"))
+    return ImportTarget(
+        str(payload.get("f", "")), int(payload.get("g", 0)), payload.get("e")
+    )
 
 
-def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
+def imported(practices: Sequence[Practice], *, were_there: bool) -> Post:
     """Confirm that drafts were imported, each with a button to continue it."""
     many = "1 draft has" if len(practices) == 1 else f"{len(practices)} drafts have"
     them = "them" if len(practices) > 1 else "it"
@@ -137,25 +141,25 @@ def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
         "Select *Continue* to check the text and confirm that it may be shared and "
         "published."
     )
-    lines = [f"• {words.title(each, _TITLE)}" for each in practices]
+    lines = [f"• {formatting.title(each, _TITLE)}" for each in practices]
     go_on = partial(buttons.button, "Continue", buttons.CONTINUE)
-    rows = [section(words.title(each, _TITLE), go_on(each)) for each in practices]
-    return Post.of(head, rows, text=spoken(head, *lines, limit=_SHOWN))
+    rows = [section(formatting.title(each, _TITLE), go_on(each)) for each in practices]
+    return Post.of(head, rows, text=fallback_text(head, *lines, limit=_SHOWN))
 
 
 def for_sponsor(practice: Practice) -> Post:
     """Notify a sponsor of a practice that the administrator imported for them."""
     by = f" for {mrkdwn(practice.cluster_name)}" if practice.cluster_name else ""
     text = (
-        f"A practice has been imported{by}: {words.title(practice, _TITLE)}. It's a "
-        "draft that only you can see. Please check it and confirm that it may be "
-        "shared and published."
+        f"A practice has been imported{by}: {formatting.title(practice, _TITLE)}. "
+        "It's a draft that only you can see. Please check it and confirm that it may "
+        "be shared and published."
     )
     go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
     return paragraph(text, go_on)
 
 
-def plain_text(name: str, reading: Reading) -> str:
+def plain_text(name: str, reading: ParsedForm) -> str:
     """Return the preview for the command line."""
     lines = [f"{name}: {counted(reading)}"]
     lines += [f"  {problem}" for problem in reading.problems]
@@ -172,26 +176,29 @@ def plain_text(name: str, reading: Reading) -> str:
     return "\n".join(lines)
 
 
-def counted(reading: Reading) -> str:
+def counted(reading: ParsedForm) -> str:
     """Return the number of practices and problems in a form, in words."""
-    practices, problems = words.many(len(reading.practices)), len(reading.problems)
+    practices, problems = (
+        formatting.practice_count(len(reading.practices)),
+        len(reading.problems),
+    )
     errors = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
     return f"{practices}, {errors}"
 
 
-def _problems(reading: Reading) -> list[str]:
+def _problems(reading: ParsedForm) -> list[str]:
     lines = [f"• {mrkdwn(str(each))}" for each in reading.problems]
-    return some(lines, _PROBLEMS, "… and {} more.")
+    return truncate_list(lines, _PROBLEMS, "… and {} more.")
 
 
-def _line(each: Outside) -> str:
-    title = cut(mrkdwn(each.content.title), _TITLE) or "_Untitled_"
+def _line(each: ParsedPractice) -> str:
+    title = truncate(mrkdwn(each.content.title), _TITLE) or "_Untitled_"
     if not each.missing:
         return f"{title}: complete."
     return f"{title}. Still needed: {mrkdwn('; '.join(each.missing))}"
 
 
-def _next(reading: Reading) -> list[str]:
+def _next(reading: ParsedForm) -> list[str]:
     if reading.ways:
         return [
             (
@@ -207,19 +214,19 @@ def _next(reading: Reading) -> list[str]:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Asked:
+class GroupChoice:
     """The chosen group and, optionally, the message to save in it."""
 
     sig_id: int
-    document: Document = ()
+    document: RichDocument = ()
     permalink: str = ""
 
 
 def which_group(
-    groups: Sequence[Sig], *, document: Document = (), permalink: str = ""
+    groups: Sequence[Sig], *, document: RichDocument = (), permalink: str = ""
 ) -> View:
     """Ask which group to use, carrying the message in an input."""
-    blocks = [group_menu(groups[:MOST])]
+    blocks = [group_menu(groups[:MAX_OPTIONS])]
     if document:
         content = with_document(PracticeContent(), "description", document)
         blocks.append(fields.input_of("description", content))
@@ -227,10 +234,10 @@ def which_group(
     return forms.modal(WHICH, meta, blocks, title="Share a practice", submit="Continue")
 
 
-def read_asked(view: Mapping[str, Any]) -> Asked:
+def read_group_choice(view: Mapping[str, Any]) -> GroupChoice:
     """Return the chosen group and the message from the submitted modal."""
-    meta, typed = forms.unpacked(view), forms.read_typed(view)
-    return Asked(
+    meta, typed = forms.unpack_metadata(view), forms.read_values(view)
+    return GroupChoice(
         sig_id=int(typed.get(GROUP) or 0),
         document=from_slack(typed.get("description") or {}),
         permalink=next(iter(meta.get("l") or ()), ""),

@@ -11,24 +11,26 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Cluster
-from bot.domain.practices import LIMITS, Idea, Practice, PracticeContent
+from bot.domain.common.rich_text import to_slack
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
 from bot.domain.practices.short_form import is_ready_to_print
 from bot.domain.practices.texts import plain_document
-from bot.domain.rich_text import to_slack
-from templates import forms, labels, members, privacy
-from templates.members import forms as welcome
-from templates.messages import Post, button, paragraph, row
-from templates.practices import buttons, words
+from templates.common import forms
+from templates.common.messages import Post, button, paragraph, row
+from templates.common.text import mrkdwn, prefilled, truncate
+from templates.group import labels as group_labels
+from templates.group import member_modals as welcome
+from templates.group import members, privacy_notice
+from templates.practices import buttons, formatting
 from templates.practices.form import (
     FIRST_IDEA,
     IDEA,
     MAY_PRINT,
-    Form,
+    PracticeModalState,
     modal,
     offer_drafts,
 )
-from templates.text import cut, mrkdwn, prefilled
 
 MORE = "practice_more_questions"
 # Slack's limit for a plain text input
@@ -56,8 +58,8 @@ _CONTACT_DETAILS = (
 
 
 def view(
-    about: Form,
-    idea: Idea,
+    about: PracticeModalState,
+    idea: ShortFormAnswers,
     *,
     licence: str,
     details: PracticeContent | None = None,
@@ -66,7 +68,7 @@ def view(
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file."""
     contacts = dict.fromkeys(chain.from_iterable((warned or {}).values()))
-    listed = cut(", ".join(map(mrkdwn, contacts)), _SHOWN)
+    listed = truncate(", ".join(map(mrkdwn, contacts)), _SHOWN)
     blocks = (
         _CONTACT_DETAILS.format(listed) if contacts else "",
         offer_drafts(drafts),
@@ -79,8 +81,8 @@ def view(
 
 
 def first_view(
-    about: Form,
-    idea: Idea,
+    about: PracticeModalState,
+    idea: ShortFormAnswers,
     *,
     licence: str,
     group: str | None,
@@ -94,7 +96,7 @@ def first_view(
         _inputs(idea),
         _permission(idea, licence),
         None if clusters is None else welcome.ask_cluster(clusters),
-        privacy.short(about.sig_id or 0),
+        privacy_notice.short_notice(about.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
     return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
@@ -103,8 +105,8 @@ def first_view(
 def shared_as_idea(practice: Practice, licence: str) -> Post:
     """Confirm an idea to its author, with a button to allow publication."""
     text = (
-        f"{words.named(practice)} has been saved as an idea. Thank you! The group can "
-        f"read it. {permission_text(practice, licence)}"
+        f"{formatting.named(practice)} has been saved as an idea. Thank you! The "
+        f"group can read it. {permission_text(practice, licence)}"
     )
     return paragraph(
         text,
@@ -125,8 +127,8 @@ def permission_text(practice: Practice, licence: str) -> str:
     return (
         "It only needs your permission to go in the white paper. By selecting *Allow "
         "publication*, you confirm that it may be published under "
-        f"{labels.LICENCES.get(licence, licence)}, that you have the right to share "
-        "the text, and that no patient can be identified from it."
+        f"{group_labels.LICENCES.get(licence, licence)}, that you have the right to "
+        "share the text, and that no patient can be identified from it."
     )
 
 
@@ -148,7 +150,7 @@ def with_cluster_request(post: Post, sig_id: int) -> Post:
 
 def recognised(draft: Practice, other: ButtonElement) -> Post:
     """Say that a file or a text has been saved as a draft, and offer its form."""
-    title = f": *{words.title(draft, _DETAIL)}*" if draft.content.title else "."
+    title = f": *{formatting.title(draft, _DETAIL)}*" if draft.content.title else "."
     text = (
         f"This looks like a practice{title}\nI've filled in as much of the form as I "
         "could. No one else can see it until you share it."
@@ -159,12 +161,12 @@ def recognised(draft: Practice, other: ButtonElement) -> Post:
 
 def already_shared(practice: Practice) -> Post:
     """Say that the same text has been shared before."""
-    text = f"You've already shared this as {words.named(practice)}."
+    text = f"You've already shared this as {formatting.named(practice)}."
     edit = buttons.button("Edit", buttons.EDIT, practice)
     return paragraph(text, buttons.read(practice), edit)
 
 
-def _inputs(idea: Idea) -> list[Block]:
+def _inputs(idea: ShortFormAnswers) -> list[Block]:
     # A rich text input holds more than the 3,000 characters of a plain one.
     document = idea.document or plain_document(idea.what)
     editor = RichTextInputElement(
@@ -199,9 +201,9 @@ def _inputs(idea: Idea) -> list[Block]:
     ]
 
 
-def _permission(idea: Idea, licence: str) -> Block:
-    allows = f"It may be published under {labels.LICENCES.get(licence, licence)}"
-    return forms.ticks(
+def _permission(idea: ShortFormAnswers, licence: str) -> Block:
+    allows = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
+    return forms.checkboxes(
         MAY_PRINT,
         "White paper",
         {MAY_PRINT: allows},
@@ -214,10 +216,10 @@ def _permission(idea: Idea, licence: str) -> Block:
 def _details(content: PracticeContent) -> Block | None:
     """List the other extracted fields, so that nothing is saved unseen."""
     values = {
-        name: " ".join(words.value(content, name, {}).split()) for name in _DETAILS
+        name: " ".join(formatting.value(content, name, {}).split()) for name in _DETAILS
     }
     lines = [
-        f"*{words.heading(name)}:* {mrkdwn(cut(value, _DETAIL))}"
+        f"*{formatting.heading(name)}:* {mrkdwn(truncate(value, _DETAIL))}"
         for name, value in values.items()
         if value
     ]

@@ -4,16 +4,37 @@ from collections.abc import Iterator, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
-from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations.rounds import Outcome, Proposed, Stance, Standing, mark
-from templates import pages
-from templates.documents import words
-from templates.documents.words import count
-from templates.forms import packed
-from templates.messages import Post, Sure, button, paragraph, read_value, row, spoken
-from templates.recommendations.forms import LINE, TEXT, changed, gist, heading
-from templates.text import cut, mrkdwn
-from templates.times import reader_time
+from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.recommendations.rounds import (
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
+    Stance,
+    fingerprint,
+)
+from templates.common import pagination
+from templates.common.forms import pack_metadata
+from templates.common.messages import (
+    Confirm,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    read_value,
+    row,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.times import reader_time
+from templates.common.words import count
+from templates.recommendations import labels as recommendation_labels
+from templates.recommendations.modals import (
+    LINE,
+    TEXT,
+    describe_changes,
+    heading,
+    summary_lines,
+)
 
 FEATURE = "recommendation"
 SHOW = "recommendation_show"
@@ -26,15 +47,15 @@ REJECT = "recommendation_reject"
 MERGE = "recommendation_merge"
 SUPERSEDE = "recommendation_supersede"
 REOPEN = "recommendation_reopen"
-SAY = {stance: f"recommendation_say_{stance.value}" for stance in Stance}
-_SAID = {
+STANCE_ACTIONS = {stance: f"recommendation_say_{stance.value}" for stance in Stance}
+_STANCE_PHRASES = {
     Stance.SUPPORT: "supports it",
     Stance.LIVE_WITH: "can live with it",
     Stance.OBJECT: "objects",
 }
 _RULES = "Each cluster has one vote. Silence counts as agreement."
-_ANEW = "Your reply hasn't been saved. Here's the current version:"
-_COUNT = Sure(
+_NOT_SAVED = "Your reply hasn't been saved. Here's the current version:"
+_CONFIRM_CLOSE = Confirm(
     "Close consultation now?",
     "Clusters that haven't replied will be counted as agreeing.",
     "Close now",
@@ -42,52 +63,54 @@ _COUNT = Sure(
 )
 
 
-def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
+def recommendation_list(
+    found: Sequence[RecommendationView], *, offset: int = 0
+) -> Post:
     """List the recommendations by page, open ones first."""
     if not found:
         return paragraph(
             "There are no recommendations yet. Propose one with `/whitepaper "
             "recommend`."
         )
-    page = pages.Page(found, offset)
+    page = pagination.ListPage(found, offset)
     head = f"*{count(page.total, 'recommendation')}*{page.shown}"
     rows = [
-        pages.row(_line(each), SHOW, each.proposed.recommendation.number)
+        pagination.row(_line(each), SHOW, each.proposed.recommendation.number)
         for each in page.entries
     ]
-    text = spoken(head, *map(_line, page.entries), limit=TEXT)
+    text = fallback_text(head, *map(_line, page.entries), limit=TEXT)
     return Post.of(head, rows, page.buttons(FEATURE), text=text)
 
 
-def card(found: Standing) -> Post:
+def card(found: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
     proposed, head = found.proposed, heading(found.proposed)
     return Post.of(
         "\n".join([head, *_facts(found)]),
-        "\n".join(_voices(found)) if proposed.round else "",
-        _answers(proposed) if found.may_answer else None,
-        _steps(found),
+        "\n".join(_reply_lines(found)) if proposed.round else "",
+        _reply_buttons(proposed) if found.may_answer else None,
+        _action_buttons(found),
         text=head,
     )
 
 
-def question(found: Standing) -> Post:
+def round_opened(found: RecommendationView) -> Post:
     """Ask the clusters in the channel, without revealing individual replies."""
     proposed = found.proposed
     head = f"*Does your cluster support this recommendation?* {heading(proposed)}"
-    lines = [head, *gist(proposed), _until(found), _RULES]
-    return Post.of("\n".join(lines), _answers(proposed), text=head)
+    lines = [head, *summary_lines(proposed), _deadline_line(found), _RULES]
+    return Post.of("\n".join(lines), _reply_buttons(proposed), text=head)
 
 
-def reminder(found: Standing) -> Post:
+def reminder(found: RecommendationView) -> Post:
     """Remind the channel once before the deadline, without naming anyone."""
     head = f"*Two days left to reply:* {heading(found.proposed)}"
     replies = count(len(found.tally.said), "cluster")
-    text = f"{head}\nReplies so far: {replies}. {_until(found)} {_RULES}"
-    return Post.of(text, _answers(found.proposed), text=head)
+    text = f"{head}\nReplies so far: {replies}. {_deadline_line(found)} {_RULES}"
+    return Post.of(text, _reply_buttons(found.proposed), text=head)
 
 
-def ended(found: Standing) -> Post:
+def round_adopted(found: RecommendationView) -> Post:
     """Announce that a recommendation was adopted without objections."""
     proposed, tally = found.proposed, found.tally
     decision = proposed.recommendation.decision
@@ -99,7 +122,7 @@ def ended(found: Standing) -> Post:
     )
 
 
-def disputed(found: Standing) -> Post:
+def round_disputed(found: RecommendationView) -> Post:
     """Announce that there were objections, which leaves the next step to the chair."""
     proposed, tally = found.proposed, found.tally
     return paragraph(
@@ -110,7 +133,7 @@ def disputed(found: Standing) -> Post:
     )
 
 
-def ruled(found: Standing) -> Post:
+def decision_announcement(found: RecommendationView) -> Post:
     """Announce the chair's decision and its reason."""
     proposed = found.proposed
     text = f"{heading(proposed)}\nIt has been *{proposed.status}*"
@@ -122,19 +145,23 @@ def ruled(found: Standing) -> Post:
     return paragraph(f"{text}.")
 
 
-def answered(found: Outcome) -> Post:
+def reply_confirmation(found: RecommendationResult) -> Post:
     """Confirm a cluster's reply, or ask again if the recommendation has changed."""
     current, mine = found.standing, found.standing.mine
     if not found.is_done:
-        text = f":warning: {changed(found, since='you were asked')} {_ANEW}"
+        text = (
+            f":warning: {describe_changes(found, since='you were asked')} {_NOT_SAVED}"
+        )
         return Post.of(text, card(current).blocks)
-    stance = _SAID[mine.stance] if mine else "hasn't replied"
+    stance = _STANCE_PHRASES[mine.stance] if mine else "hasn't replied"
     name = mrkdwn(current.names.get(mine.cluster, "Your cluster")) if mine else ""
-    text = f"Thanks. {name} {stance} ({current.proposed.ref}). {_until(current)}"
+    text = (
+        f"Thanks. {name} {stance} ({current.proposed.ref}). {_deadline_line(current)}"
+    )
     return paragraph(f"{text} You can change yours until then.")
 
 
-def proposed(found: Standing) -> Post:
+def saved_confirmation(found: RecommendationView) -> Post:
     """Confirm a new or edited recommendation, and explain the next step."""
     head = f"Saved as *{found.proposed.ref}*."
     if not found.proposed.is_open:
@@ -146,7 +173,7 @@ def proposed(found: Standing) -> Post:
     return Post.of(f"{head} {after}", card(found).blocks, text=head)
 
 
-def news(found: Standing) -> Post:
+def proposal_notice(found: RecommendationView) -> Post:
     """Notify a chair of a new recommendation, or the group of a reworded one."""
     item = found.proposed
     if item.status is RecommendationStatus.ADOPTED:
@@ -154,10 +181,12 @@ def news(found: Standing) -> Post:
     else:
         head = f"*New recommendation:* {heading(item)}"
     label = "Decide" if item.is_open else "View"
-    return Post.of(head, "\n".join(gist(item)), button(label, OPEN, _value(item)))
+    return Post.of(
+        head, "\n".join(summary_lines(item)), button(label, OPEN, _value(item))
+    )
 
 
-def open_button(proposed: Proposed) -> ButtonElement:
+def open_button(proposed: RecommendationRecord) -> ButtonElement:
     """Return a button that opens a recommendation, for use outside the channel."""
     return button("Reply", OPEN, _value(proposed))
 
@@ -172,7 +201,7 @@ def read_button(value: str) -> tuple[int, int, str]:
     )
 
 
-def _line(view: Standing) -> str:
+def _line(view: RecommendationView) -> str:
     proposed = view.proposed
     text = heading(proposed)
     if proposed.round is not None and proposed.round.is_open:
@@ -183,11 +212,11 @@ def _line(view: Standing) -> str:
     return text
 
 
-def _facts(view: Standing) -> Iterator[str]:
+def _facts(view: RecommendationView) -> Iterator[str]:
     proposed, value = view.proposed, view.proposed.recommendation
-    yield from gist(proposed)
+    yield from summary_lines(proposed)
     if value.horizon:
-        horizon = words.HORIZONS.get(value.horizon, value.horizon)
+        horizon = recommendation_labels.HORIZONS.get(value.horizon, value.horizon)
         yield f"*Time frame:* {mrkdwn(horizon)}"
     if value.evidence:
         yield "*Evidence:* " + ", ".join(f"P-{each}" for each in value.evidence)
@@ -199,23 +228,23 @@ def _facts(view: Standing) -> Iterator[str]:
     if proposed.other:
         yield f"*Replaced by:* R-{proposed.other}"
     if proposed.reason:
-        yield f"*Chair's reason:* {mrkdwn(cut(proposed.reason, TEXT))}"
+        yield f"*Chair's reason:* {mrkdwn(truncate(proposed.reason, TEXT))}"
     if value.dissent:
         yield (
             "*Dissenting opinion (included in the paper):* "
-            f"{mrkdwn(cut(value.dissent, TEXT))}"
+            f"{mrkdwn(truncate(value.dissent, TEXT))}"
         )
     if view.author:
         yield f"_Proposed by {mrkdwn(view.author)}_"
 
 
-def _voices(view: Standing) -> Iterator[str]:
+def _reply_lines(view: RecommendationView) -> Iterator[str]:
     tally = view.tally
-    yield _until(view)
+    yield _deadline_line(view)
     for stance in Stance:
         clusters = [
             mrkdwn(view.names.get(each.cluster, each.cluster))
-            + (f" ({mrkdwn(cut(each.reason, LINE * 2))})" if each.reason else "")
+            + (f" ({mrkdwn(truncate(each.reason, LINE * 2))})" if each.reason else "")
             for each in tally.said
             if each.stance is stance
         ]
@@ -225,7 +254,7 @@ def _voices(view: Standing) -> Iterator[str]:
         yield f"_No reply from {count(len(tally.silent), 'cluster')}. {_RULES}_"
 
 
-def _until(view: Standing) -> str:
+def _deadline_line(view: RecommendationView) -> str:
     consultation = view.proposed.round
     if consultation is None:
         return "The clusters haven't been consulted yet."
@@ -234,20 +263,22 @@ def _until(view: Standing) -> str:
     return f"Consultation round {consultation.number} has closed."
 
 
-def _answers(proposed: Proposed) -> list[Block]:
-    value = _value(proposed, w=mark(proposed))
+def _reply_buttons(proposed: RecommendationRecord) -> list[Block]:
+    value = _value(proposed, w=fingerprint(proposed))
     labels = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
-    return row(*(button(word, SAY[each], value) for each, word in labels.items()))
+    return row(
+        *(button(word, STANCE_ACTIONS[each], value) for each, word in labels.items())
+    )
 
 
-def _steps(view: Standing) -> Iterator[ButtonElement]:
+def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:
     proposed, value = view.proposed, _value(view.proposed)
     if view.may_edit:
         yield button("Edit", EDIT, value)
     if not view.may_rule:
         return
     if proposed.has_open_round:
-        yield button("Close consultation", END, value, sure=_COUNT)
+        yield button("Close consultation", END, value, sure=_CONFIRM_CLOSE)
     elif proposed.is_open:
         yield button("Consult clusters…", ASK, value, style="primary")
         yield button("Adopt…", ADOPT, value)
@@ -259,5 +290,24 @@ def _steps(view: Standing) -> Iterator[ButtonElement]:
         yield button("Reopen", REOPEN, value)
 
 
-def _value(proposed: Proposed, **more: str) -> str:
-    return packed({"r": proposed.recommendation.number, "g": proposed.sig_id, **more})
+def _value(proposed: RecommendationRecord, **more: str) -> str:
+    return pack_metadata(
+        {"r": proposed.recommendation.number, "g": proposed.sig_id, **more}
+    )
+
+
+_LINE_TITLE = 110
+_MAX_RECOMMENDATIONS = 8
+
+
+def on_practice(advice: Sequence[Recommendation]) -> str:
+    """List the recommendations based on a practice, one per line."""
+    lines = [
+        f"• {each.ref} {truncate(mrkdwn(each.title), _LINE_TITLE)} ({each.status})"
+        for each in advice
+    ]
+    how = f"open one with `/whitepaper recommend {advice[0].ref}`"
+    head = f"*Related recommendations* ({how})"
+    return "\n".join(
+        (head, *truncate_list(lines, _MAX_RECOMMENDATIONS, "… and {} more"))
+    )

@@ -6,32 +6,38 @@ from dataclasses import replace
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Document, Picture
-from bot.domain.whitepaper.credit import Crediting, CreditRole
-from bot.domain.whitepaper.document import GapKind, Overview
+from bot.domain.whitepaper.credit import ContributorRoles, CreditRole
+from bot.domain.whitepaper.document import CoverageTable, GapKind
 from bot.domain.whitepaper.editions import COVERAGE
-from templates import forms
-from templates.documents import missing_lines
-from templates.documents.pictures import descriptions
-from templates.documents.words import count, series
-from templates.files import File, Sending
-from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, paragraph, some, spoken
-from templates.text import cut, mrkdwn
+from templates.common import forms
+from templates.common.files import DeliveryMessages, OutgoingFile
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Post,
+    fallback_text,
+    paragraph,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, series
+from templates.whitepaper.documents import describe_gaps
+from templates.whitepaper.documents.figures import alt_texts_by_name
 
 _ROWS = 40
 _NAME = 150
 _LINE = 400
 _TEXT = 4000
-_ALTERNATIVE = 1000
+_ALT_TEXT_LIMIT = 1000
 # Lines per Slack section, few enough that none is truncated.
-_TOGETHER = 7
+_LINES_PER_SECTION = 7
 _TITLES = {COVERAGE: "Practices by theme and country"}
 _WARNINGS = {
     *(GapKind.FEW_PRACTICES, GapKind.FEW_COUNTRIES, GapKind.NO_EVIDENCE),
     *(GapKind.NEVER_CITED, GapKind.OLD_FACTS),
 }
 
-SENDING = Sending(
+SENDING = DeliveryMessages(
     making="Creating the coverage charts…",
     done="Here are the coverage charts.",
     refused=(
@@ -53,48 +59,49 @@ def coverage(document: Document) -> Post:
         f"{count(counts.countries, 'country', 'countries')}, covering "
         f"{counts.themes - counts.themes_empty} of {count(counts.themes, 'theme')}."
     )
-    warnings = missing_lines(gap for gap in document.missing if gap.kind in _WARNINGS)
+    warnings = describe_gaps(gap for gap in document.missing if gap.kind in _WARNINGS)
     texts = [
         head,
         *_part("By theme", [*_themes(document.overview)]),
         *_part("By cluster", [*_clusters(document)]),
         *_part(
-            "Needs attention", [f"• {mrkdwn(cut(line, _LINE))}" for line in warnings]
+            "Needs attention",
+            [f"• {mrkdwn(truncate(line, _LINE))}" for line in warnings],
         ),
         "I'll send you the charts in a direct message."
-        if descriptions(document)
+        if alt_texts_by_name(document)
         else "There's nothing to chart yet. Share a practice with `/practice`.",
     ]
-    return Post.of(*texts, text=spoken(*texts, limit=_TEXT))
+    return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT))
 
 
-def files(pictures: tuple[Picture, ...]) -> list[File]:
+def files(pictures: tuple[Picture, ...]) -> list[OutgoingFile]:
     """Return the charts as files with alt text."""
     return [
-        File(
+        OutgoingFile(
             name=each.name,
             title=_TITLES.get(each.name, "Contributions by cluster"),
             content=each.content,
-            description=cut(each.alt, _ALTERNATIVE),
+            description=truncate(each.alt, _ALT_TEXT_LIMIT),
         )
         for each in pictures
     ]
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:
-    shown = some(lines, _ROWS, "• and {} more")
-    for start in range(0, len(shown), _TOGETHER):
-        text = "\n".join(shown[start : start + _TOGETHER])
-        yield cut(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
+    shown = truncate_list(lines, _ROWS, "• and {} more")
+    for start in range(0, len(shown), _LINES_PER_SECTION):
+        text = "\n".join(shown[start : start + _LINES_PER_SECTION])
+        yield truncate(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
 
 
-def _themes(overview: Overview) -> Iterator[str]:
+def _themes(overview: CoverageTable) -> Iterator[str]:
     for row in overview.rows:
-        name = mrkdwn(cut(row.theme.label, _NAME))
+        name = mrkdwn(truncate(row.theme.label, _NAME))
         cells = zip(overview.countries, row.cells, strict=True)
         shown = [f"{code} {cell}" if cell > 1 else code for code, cell in cells if cell]
         text = f"• {name}: {row.total} ({', '.join(shown) or 'no country given'})"
-        yield cut(text, _LINE) if row.total else f"• {name}: *none yet*"
+        yield truncate(text, _LINE) if row.total else f"• {name}: *none yet*"
 
 
 def _clusters(document: Document) -> Iterator[str]:
@@ -105,7 +112,7 @@ def _clusters(document: Document) -> Iterator[str]:
             parts.append(f"{each.meetings} of {count(held, 'meeting')}")
         if each.recommendations:
             parts.append(f"cited in {count(each.recommendations, 'recommendation')}")
-        yield f"• {mrkdwn(cut(each.name, _NAME))}: {', '.join(parts)}"
+        yield f"• {mrkdwn(truncate(each.name, _NAME))}: {', '.join(parts)}"
 
 
 CREDIT = "paper_credit"
@@ -114,13 +121,13 @@ _HOW = (
     "The paper lists roles by organisation, never by person, using the "
     "<https://credit.niso.org|CRediT> taxonomy."
 )
-_NEWER = (
+_CONFLICT = (
     ":warning: Someone else has just changed these roles to: {}. Your selection is "
     "still below and hasn't been saved. Select *Save* again to overwrite theirs."
 )
 
 
-def roles(about: About, found: Crediting) -> View:
+def roles_modal(about: RecordModalState, found: ContributorRoles) -> View:
     """Return the modal for a contributor's roles.
 
     After a concurrent edit it keeps the user's selection and shows the current roles
@@ -134,16 +141,16 @@ def roles(about: About, found: Crediting) -> View:
     blocks = (
         ""
         if found.refused is None
-        else _NEWER.format(_listed(found.roles) or "no roles"),
+        else _CONFLICT.format(_listed(found.roles) or "no roles"),
         f"{who}, based on activity in the group: {counted}.\n{_HOW}",
-        forms.many(ROLES, "Roles", options, map(str, chosen), hint=hint),
+        forms.multi_select(ROLES, "Roles", options, map(str, chosen), hint=hint),
     )
     # Modal versions start at 1.
     about = replace(about, version=found.version + 1)
     return forms.modal(CREDIT, about, blocks, title="Contributor roles")
 
 
-def credited(found: Crediting) -> Post:
+def roles_saved(found: ContributorRoles) -> Post:
     """Confirm a contributor's roles."""
     who = "You" if found.is_own else f"<@{found.user_id}>"
     if not found.roles:

@@ -5,22 +5,22 @@ from collections.abc import Iterator, Sequence
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.permissions import Permission, who_may
-from bot.domain.whitepaper import Edition, EditionState, aligning
-from bot.domain.whitepaper.changes import Change, Changes
+from bot.domain.common.permissions import Permission, who_may
+from bot.domain.whitepaper import Edition, EditionState, diff
+from bot.domain.whitepaper.changes import EditionDiff, PartChange
 from bot.domain.whitepaper.coverage import Readiness
-from bot.domain.whitepaper.sections import Kept
-from templates import forms, pages
-from templates.documents.differences import marked, render_differences
-from templates.documents.words import count, inside, long_date
-from templates.files import File, Sending
-from templates.forms import About
-from templates.home.buttons import WISHES
-from templates.home.buttons import button as home_button
-from templates.messages import Post, Sure, button, packed, paragraph
-from templates.text import cut, mrkdwn
+from bot.domain.whitepaper.sections import StoredSection
+from templates.common import forms, pagination
+from templates.common.buttons import INTENT_ACTIONS
+from templates.common.buttons import button as home_button
+from templates.common.files import DeliveryMessages, OutgoingFile
+from templates.common.forms import RecordModalState
+from templates.common.messages import Confirm, Post, button, pack_lines, paragraph
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, inside, long_date
 from templates.whitepaper import checks
-from templates.whitepaper.outlining import STATES
+from templates.whitepaper.documents.diff import render_differences, word_diff
+from templates.whitepaper.outline import STATES
 
 FEATURE = "editions"
 PUBLISH = "edition_publish"
@@ -44,7 +44,7 @@ def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
             "draft`."
         )
         return paragraph(text)
-    page = pages.Page(editions, offset)
+    page = pagination.ListPage(editions, offset)
     head = f"*White paper history*: {count(page.total, 'edition')}{page.shown}"
     how = (
         "Compare two editions with `/whitepaper diff 0.1 0.2`, or download one with "
@@ -53,7 +53,7 @@ def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
     return Post.of(head, map(_edition, page.entries), page.buttons(FEATURE), how)
 
 
-def comparison(changes: Changes, *, has_file: bool) -> Post:
+def comparison(changes: EditionDiff, *, has_file: bool) -> Post:
     """Show the changes between two editions, truncating long ones."""
     head = (
         f"*Changes from edition {changes.old} to {changes.new}.* "
@@ -68,9 +68,9 @@ def comparison(changes: Changes, *, has_file: bool) -> Post:
     return Post.of(head, map(_change, changes.changes[:_SHOWN]), rest)
 
 
-def comparison_file(changes: Changes, title: str) -> File:
+def comparison_file(changes: EditionDiff, title: str) -> OutgoingFile:
     """Return the full comparison as an HTML file."""
-    return File(
+    return OutgoingFile(
         name=f"changes-{changes.old}-{changes.new}.html",
         title=f"Changes from {changes.old} to {changes.new}",
         content=render_differences(changes, title=title),
@@ -78,10 +78,10 @@ def comparison_file(changes: Changes, title: str) -> File:
     )
 
 
-def sending(changes: Changes) -> Sending:
+def comparison_progress(changes: EditionDiff) -> DeliveryMessages:
     """Return the progress messages for sending the comparison."""
     what = f"Changes from {changes.old} to {changes.new}"
-    return Sending(
+    return DeliveryMessages(
         making=f"{what}: preparing the comparison…",
         done=f"{what}: here's the full comparison.",
         refused="I'm not allowed to upload files here, so I can't send the comparison.",
@@ -98,21 +98,23 @@ def status(found: Readiness) -> Post:
     rows = [_section(e, found) for e in found.sections if e.section.is_protected]
     return Post.of(
         "\n".join(lines),
-        packed(rows),
+        pack_lines(rows),
         checks.blocks(found, most=checks.PREVIEW),
-        _next(found),
+        _next_step(found),
         _next_buttons(found),
         text=lines[0],
     )
 
 
-def to_publish(found: Readiness, sig_id: int, waiting: Sequence[Block] = ()) -> Post:
+def publish_confirmation(
+    found: Readiness, sig_id: int, waiting: Sequence[Block] = ()
+) -> Post:
     """Ask for confirmation to publish; ``waiting`` lists pending decisions."""
     head = f"*Publish edition {found.version}?*"
     lines = [*_comments(found)]
     if found.not_agreed:
         names = ", ".join(mrkdwn(each.section.title) for each in found.not_agreed)
-        lines.append(f"Not marked as agreed yet: {cut(names, _WORDS)}")
+        lines.append(f"Not marked as agreed yet: {truncate(names, _WORDS)}")
     listed = [*checks.blocks(found, most=_SHOWN * 2), *waiting]
     if found.is_blocked:
         after = "You can publish once the :warning: items have been resolved."
@@ -121,21 +123,21 @@ def to_publish(found: Readiness, sig_id: int, waiting: Sequence[Block] = ()) -> 
     lines += ["The editor's check found nothing to fix."] if is_clean else []
     lines.append("A published edition can't be changed, and copies can't be recalled.")
     title = f"Publish edition {found.version}?"
-    sure = Sure(title, "I'll post it in the group's channel.", "Publish", "Not yet")
+    sure = Confirm(title, "I'll post it in the group's channel.", "Publish", "Not yet")
     label = "Publish" if is_clean else "Publish anyway"
-    value = forms.packed({"g": sig_id})
+    value = forms.pack_metadata({"g": sig_id})
     publish = button(label, PUBLISH, value, style="primary", sure=sure)
     return Post.of(head, listed, "\n".join(lines), publish)
 
 
-def assembling(version: str) -> Post:
+def publishing_started(version: str) -> Post:
     """Report that publishing has started."""
     return paragraph(f"Publishing edition {version} of the white paper…")
 
 
 def withdraw_form(edition: Edition, *, channel: str | None) -> View:
     """Return the modal that asks why an edition is being withdrawn."""
-    about = About(nonce=edition.version, channel=channel)
+    about = RecordModalState(nonce=edition.version, channel=channel)
     explanation = (
         f"Edition {edition.version} will be marked as withdrawn and I'll notify the "
         "group. Copies that have already been shared can't be recalled."
@@ -147,7 +149,7 @@ def withdraw_form(edition: Edition, *, channel: str | None) -> View:
     )
 
 
-def withdrawn(edition: Edition) -> Post:
+def withdrawal_announcement(edition: Edition) -> Post:
     """Announce that an edition has been withdrawn, and why."""
     return paragraph(
         f"*Edition {edition.version} of the white paper has been withdrawn.* "
@@ -155,7 +157,7 @@ def withdrawn(edition: Edition) -> Post:
     )
 
 
-def is_withdrawn(edition: Edition) -> Post:
+def withdrawal_confirmation(edition: Edition) -> Post:
     """Confirm a withdrawal to the user who made it."""
     return paragraph(
         f"Edition {edition.version} has been withdrawn. I'll notify the group."
@@ -165,32 +167,32 @@ def is_withdrawn(edition: Edition) -> Post:
 def _edition(edition: Edition) -> str:
     text = (
         f"*{edition.version}* · {long_date(edition.as_of)} · {_STATE[edition.state]}"
-        f"\n{mrkdwn(cut(edition.summary, _WORDS))}"
+        f"\n{mrkdwn(truncate(edition.summary, _WORDS))}"
     )
     if edition.said:
-        text += f"\n_{mrkdwn(cut(edition.said, _WORDS))}_"
+        text += f"\n_{mrkdwn(truncate(edition.said, _WORDS))}_"
     return f"{text}\n`sha256 {edition.sha256[:12]}`"
 
 
-def _change(change: Change) -> str:
-    title = f"*{mrkdwn(cut(change.part.title, _WORDS))}*"
+def _change(change: PartChange) -> str:
+    title = f"*{mrkdwn(truncate(change.part.title, _WORDS))}*"
     if change.is_new:
         text = " ".join(change.after.split())
-        return f"{title} is new: _{mrkdwn(cut(text, _WORDS))}_"
-    if change.is_gone:
+        return f"{title} is new: _{mrkdwn(truncate(text, _WORDS))}_"
+    if change.is_removed:
         return f"{title} has been removed."
-    return f"{title}: {_marked(change)}"
+    return f"{title}: {_inline_diff(change)}"
 
 
-def _marked(change: Change) -> str:
+def _inline_diff(change: PartChange) -> str:
     """Show the first differences in context, struck through and bold."""
     pieces: list[str] = []
     length = 0
-    for kind, words in marked(change.before, change.after):
+    for kind, words in word_diff(change.before, change.after):
         text = " ".join(words.split())
-        if kind is aligning.Change.SAME:
-            text = _middle(text, is_first=not pieces)
-        shown = mrkdwn(cut(text, _WORDS))
+        if kind is diff.DiffKind.SAME:
+            text = _shorten_context(text, is_first=not pieces)
+        shown = mrkdwn(truncate(text, _WORDS))
         if not shown:
             continue
         pieces.append(_MARKS[kind].format(shown))
@@ -201,7 +203,7 @@ def _marked(change: Change) -> str:
     return " ".join(pieces)
 
 
-def _middle(text: str, *, is_first: bool) -> str:
+def _shorten_context(text: str, *, is_first: bool) -> str:
     words = text.split(" ")
     near = 5
     if is_first:
@@ -226,7 +228,7 @@ def _comments(readiness: Readiness) -> Iterator[str]:
         yield f":speech_balloon: {many} awaiting a reply (`/whitepaper comments`)"
 
 
-def _section(stored: Kept, readiness: Readiness) -> str:
+def _section(stored: StoredSection, readiness: Readiness) -> str:
     part = stored.section
     text = f"{STATES[part.state]} *{mrkdwn(part.title)}*"
     owner = part.owner_name or ("" if stored.needs_owner else part.owner or "")
@@ -237,10 +239,10 @@ def _section(stored: Kept, readiness: Readiness) -> str:
     return text + (" · :lock:" if part.locked else "")
 
 
-def _next(readiness: Readiness) -> str:
+def _next_step(readiness: Readiness) -> str:
     """Suggest the reader's next step, or say who can take it."""
     if readiness.is_blocked:
-        return _settling(readiness)
+        return _blocked_next_step(readiness)
     if readiness.empty and readiness.to_write:
         example = f"`/whitepaper edit {readiness.to_write[0]}`"
         return f"Next: write the missing sections, for example with {example}."
@@ -263,12 +265,14 @@ def _next_buttons(readiness: Readiness) -> Iterator[ButtonElement]:
         (Permission.DRAFT_WHITEPAPER, "Create draft", "/whitepaper draft"),
         (Permission.PUBLISH_WHITEPAPER, "Publish…", "/whitepaper publish"),
     )
-    for (permission, label, command), action_id in zip(steps, WISHES, strict=True):
+    for (permission, label, command), action_id in zip(
+        steps, INTENT_ACTIONS, strict=True
+    ):
         if permission in readiness.allowed:
             yield home_button(label, action_id, readiness.sig_id, about=command)
 
 
-def _settling(readiness: Readiness) -> str:
+def _blocked_next_step(readiness: Readiness) -> str:
     if Permission.IMPORT_WHITEPAPER in readiness.allowed:
         return "Next: resolve the items marked above."
     has_import_issues = readiness.conflicts or readiness.unplaced

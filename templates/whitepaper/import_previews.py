@@ -2,23 +2,28 @@
 
 from collections.abc import Iterator, Sequence
 
-from bot.domain.pictures import PASTED
+from bot.domain.practices.images import PASTED
 from bot.domain.whitepaper.losses import Loss, LossKind
-from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
-from templates.documents.words import count
-from templates.messages import some
-from templates.text import cut
+from bot.domain.whitepaper.reimport import (
+    BodyEdit,
+    GeneratedEdit,
+    MergeOutcome,
+    PaperImportPlan,
+)
+from templates.common.messages import truncate_list
+from templates.common.text import truncate
+from templates.common.words import count
 
 _EXCERPT = 120
-FATES = {
-    Fate.CHANGED: "has changes",
-    Fate.MERGED: "has changes, merged with recent edits in Slack",
-    Fate.CONFLICT: "has been edited differently in Slack",
-    Fate.LOCKED: "is locked",
-    Fate.GONE: "is no longer in the paper",
+OUTCOME_LABELS = {
+    MergeOutcome.CHANGED: "has changes",
+    MergeOutcome.MERGED: "has changes, merged with recent edits in Slack",
+    MergeOutcome.CONFLICT: "has been edited differently in Slack",
+    MergeOutcome.LOCKED: "is locked",
+    MergeOutcome.GONE: "is no longer in the paper",
 }
 # Where to edit generated text instead, by the prefix of its heading's id.
-_INSTEAD = {
+_EDIT_COMMANDS = {
     "p": "`/practice edit {ref}`",
     "r": "`/whitepaper recommend {ref}`",
     "d": "`/decision show {ref}`",
@@ -31,18 +36,18 @@ _BY_SECTION = {"networks": "`/sig networks`", "annex_contributors": "`/sig membe
 _OTHERWISE = "the group's records, or `/whitepaper outline` for titles and order"
 
 
-def plain_text(name: str, plan: Plan) -> str:
+def plain_text(name: str, plan: PaperImportPlan) -> str:
     """Return the full preview for the command line."""
     return "\n  ".join([f"{name}{summary(plan)}", *lines(plan)])
 
 
-def summary(plan: Plan) -> str:
+def summary(plan: PaperImportPlan) -> str:
     """Return the summary that follows the file name."""
     source = f", based on edition {plan.version}" if plan.version else ""
-    return f"{source}: {counted(plan)}"
+    return f"{source}: {change_counts(plan)}"
 
 
-def counted(plan: Plan) -> str:
+def change_counts(plan: PaperImportPlan) -> str:
     """Count an import's changes by kind."""
     new = sum(each.is_new for each in plan.bodies)
     suggested = sum(bool(each.by) for each in plan.generated)
@@ -63,7 +68,7 @@ def counted(plan: Plan) -> str:
     return ", ".join(["no changed sections", *parts] if plan.changes_nothing else parts)
 
 
-def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
+def lines(plan: PaperImportPlan, *, most: int | None = None) -> Iterator[str]:
     """Yield the changes and losses, at most ``most`` of each kind."""
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
@@ -73,7 +78,7 @@ def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
     if plan.unplaced:
         yield f"• Kept as unplaced text: {_quoted(plan.unplaced)}"
     notes = [*map(_generated, plan.generated)]
-    yield from (f"• {each}" for each in some(notes, most or len(notes)))
+    yield from (f"• {each}" for each in truncate_list(notes, most or len(notes)))
     if plan.losses:
         yield "Not imported exactly as in the file:"
     for kind in LossKind:
@@ -83,13 +88,16 @@ def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
 
 def _section(edit: BodyEdit) -> str:
     if not edit.chapter:
-        return f"{edit.title} {FATES[edit.fate]}: {_first_change(edit)}"
+        return f"{edit.title} {OUTCOME_LABELS[edit.fate]}: {_first_change(edit)}"
     if edit.is_new:
         return f"New section “{edit.title}” ({_size(edit.edited)})"
     if edit.fate.is_clean:
         verb = "will be added to the end of" if edit.current.strip() else "will go into"
         return f"“{edit.chapter}” {verb} {edit.title} ({_size(edit.edited)})"
-    return f"“{edit.chapter}” needs your decision: {edit.title} {FATES[edit.fate]}"
+    return (
+        f"“{edit.chapter}” needs your decision: {edit.title} "
+        f"{OUTCOME_LABELS[edit.fate]}"
+    )
 
 
 def _size(text: str) -> str:
@@ -121,27 +129,27 @@ def _generated(edit: GeneratedEdit) -> str:
         about = f" about {_quoted(edit.before)}" if edit.before else ""
         suggestion = _quoted(edit.said) + about if edit.said else what
         section = edit.section.replace("_", " ")
-        return f"{cut(edit.by, _EXCERPT)} suggests in {section}: {suggestion}"
+        return f"{truncate(edit.by, _EXCERPT)} suggests in {section}: {suggestion}"
     where = f" in line {edit.line}" if edit.line else ""
     return (
         f"Not imported, because the text{where} is filled in automatically: {what}. "
-        f"To change it, use {_instead(edit.anchor)}."
+        f"To change it, use {_where_to_edit(edit.anchor)}."
     )
 
 
-def _instead(anchor: str) -> str:
+def _where_to_edit(anchor: str) -> str:
     kind, _, name = anchor.partition("-")
     if kind == "sec":
         return _BY_SECTION.get(name, _OTHERWISE)
-    command = _INSTEAD.get(kind)
+    command = _EDIT_COMMANDS.get(kind)
     return command.format(ref=anchor.upper()) if command else _OTHERWISE
 
 
 def _losses(losses: Sequence[Loss], most: int) -> str:
     texts = [*dict.fromkeys(_quoted(each.text) for each in losses if each.text)]
-    shown = ", ".join(some(texts, most))
+    shown = ", ".join(truncate_list(texts, most))
     return f"{losses[0].kind}: {shown}" if shown else f"{losses[0].kind}."
 
 
 def _quoted(text: str) -> str:
-    return f"“{cut(' '.join(text.split()), _EXCERPT)}”"
+    return f"“{truncate(' '.join(text.split()), _EXCERPT)}”"

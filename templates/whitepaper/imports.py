@@ -6,25 +6,36 @@ from typing import Any, NamedTuple
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.whitepaper.aligning import changed
-from bot.domain.whitepaper.conflicts import Choice, Chosen, Conflict, Pick
+from bot.domain.whitepaper.conflicts import (
+    Conflict,
+    ConflictResolution,
+    ConflictSide,
+    ConflictView,
+)
+from bot.domain.whitepaper.diff import changed_ranges
 from bot.domain.whitepaper.markers import MAX_BYTES
-from bot.domain.whitepaper.roundtrip import Fate, Plan
+from bot.domain.whitepaper.reimport import MergeOutcome, PaperImportPlan
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates import forms, uploads
-from templates.documents.words import count
-from templates.forms import About
-from templates.home import buttons
-from templates.messages import Content, Post, button, packed, paragraph, read_value
-from templates.text import cut, mrkdwn
+from templates.common import buttons, forms, uploads
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Content,
+    Post,
+    button,
+    pack_lines,
+    paragraph,
+    read_value,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
 from templates.whitepaper import import_previews as previews
 
 IMPORT = "whitepaper_import"
-TAKE = "whitepaper_import_take"
+APPLY = "whitepaper_import_take"
 DISCARD = "whitepaper_import_discard"
-REMARK = "whitepaper_import_remark"
-SETTLE = "whitepaper_settle"
-SETTLE_FORM = "whitepaper_settle_form"
+SAVE_AS_COMMENTS = "whitepaper_import_remark"
+RESOLVE = "whitepaper_settle"
+RESOLVE_MODAL = "whitepaper_settle_form"
 FILE = "file"
 CHOICE = "choice"
 BODY = "body"
@@ -47,25 +58,27 @@ _NOT_TAKEN = (
 _MOST_SECTIONS = 20  # per message
 
 
-class Asked(NamedTuple):
+class ImportTarget(NamedTuple):
     """The import or conflict that a button refers to, and its group."""
 
     id: int
     sig_id: int
 
 
-def view(*, channel: str | None, sig_id: int) -> View:
+def upload_modal(*, channel: str | None, sig_id: int) -> View:
     """Return the upload modal."""
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
     endings = ("docx", "md", "markdown", "txt")
-    file = uploads.ask(FILE, "File", endings, hint=hint, required=True)
+    file = uploads.file_input(FILE, "File", endings, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}
     return forms.modal(IMPORT, meta, _HOW, file, title="Import text", submit="Preview")
 
 
-def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
+def preview(
+    name: str, plan: PaperImportPlan, asked: ImportTarget, *, is_again: bool = False
+) -> Post:
     """Show a file's changes, with buttons to import or discard them."""
-    head = f"*{mrkdwn(cut(name, _EXCERPT))}*{previews.summary(plan)}."
+    head = f"*{mrkdwn(truncate(name, _EXCERPT))}*{previews.summary(plan)}."
     if is_again:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
     lines = [mrkdwn(each) for each in previews.lines(plan, most=_SHOWN)]
@@ -75,23 +88,25 @@ def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> P
         lines.append(
             "_Nothing will be overwritten. You can resolve conflicts after the import._"
         )
-    text = cut("\n".join([head, *lines]), _LONGEST)
-    content = packed(lines)[:_MOST_SECTIONS]
+    text = truncate("\n".join([head, *lines]), _LONGEST)
+    content = pack_lines(lines)[:_MOST_SECTIONS]
     return Post.of(head, content, _steps(plan, asked), text=text)
 
 
-def _steps(plan: Plan, target: Asked) -> Iterator[ButtonElement]:
+def _steps(plan: PaperImportPlan, target: ImportTarget) -> Iterator[ButtonElement]:
     if not plan.changes_nothing:
-        yield _button("Import", TAKE, target, style="primary")
+        yield _button("Import", APPLY, target, style="primary")
     if plan.generated:
-        yield _button(_AS_COMMENTS, REMARK, target)
+        yield _button(_AS_COMMENTS, SAVE_AS_COMMENTS, target)
     if not plan.changes_nothing:
         yield _button("Discard", DISCARD, target)
 
 
-def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
+def import_result(
+    plan: PaperImportPlan, conflicts: Sequence[Conflict], asked: ImportTarget
+) -> Post:
     """Report what was imported, with buttons to resolve any conflicts."""
-    text = f"*Imported:* {previews.counted(plan)}."
+    text = f"*Imported:* {previews.change_counts(plan)}."
     steps = []
     if plan.unplaced:
         text += (
@@ -102,15 +117,19 @@ def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
     if plan.taken or plan.unplaced or plan.title:
         text += " It will be in the next draft."
         steps.insert(0, _command("Create draft", "draft", 0, asked))
-    keep = (_NOT_TAKEN, _button(_AS_COMMENTS, REMARK, asked)) if plan.generated else ()
-    return Post.of(text, steps, keep, _choices(conflicts, asked.sig_id))
+    keep = (
+        (_NOT_TAKEN, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, asked))
+        if plan.generated
+        else ()
+    )
+    return Post.of(text, steps, keep, _conflict_rows(conflicts, asked.sig_id))
 
 
-def remarked(titles: Sequence[str], left: int) -> Post:
+def comments_saved(titles: Sequence[str], left: int) -> Post:
     """Report which sections received comments."""
     if not titles:
         return paragraph("There are no suggestions left to save.")
-    shown = ", ".join(mrkdwn(cut(title, _EXCERPT)) for title in titles[:_SHOWN])
+    shown = ", ".join(mrkdwn(truncate(title, _EXCERPT)) for title in titles[:_SHOWN])
     if len(titles) > _SHOWN:
         shown += f" and {len(titles) - _SHOWN} more"
     text = f"Saved as comments on {shown}. View them with `/whitepaper comments`."
@@ -127,7 +146,7 @@ def discarded(name: str) -> Post:
     return paragraph(f"*{mrkdwn(name)}* has been discarded. Nothing was changed.")
 
 
-def waiting(conflicts: Sequence[Conflict], sig_id: int) -> Post:
+def conflict_list(conflicts: Sequence[Conflict], sig_id: int) -> Post:
     """List the sections with unresolved conflicts."""
     if not conflicts:
         return paragraph("There are no conflicts to resolve.")
@@ -135,11 +154,11 @@ def waiting(conflicts: Sequence[Conflict], sig_id: int) -> Post:
         f"*{count(len(conflicts), 'section has', 'sections have')} conflicting "
         "versions*"
     )
-    return Post.of(text, _choices(conflicts, sig_id))
+    return Post.of(text, _conflict_rows(conflicts, sig_id))
 
 
-def settle_form(
-    choice: Choice, *, channel: str | None, sig_id: int, typed: str | None = None
+def conflict_modal(
+    choice: ConflictView, *, channel: str | None, sig_id: int, typed: str | None = None
 ) -> View:
     """Return the modal that compares two versions and asks which to keep.
 
@@ -149,20 +168,20 @@ def settle_form(
     conflict, current, is_in_paper = choice.conflict, choice.current, bool(choice.kept)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
     blocks: list[Content] = ["" if typed is None else _CHANGED]
-    blocks.append(_why(conflict, is_there=is_in_paper))
+    blocks.append(_conflict_reason(conflict, is_there=is_in_paper))
     blocks.append(f"```{_difference(current, conflict.edited)}```")
-    options: dict[str, str] = {Pick.STORED: "The version in Slack (-)"}
+    options: dict[str, str] = {ConflictSide.STORED: "The version in Slack (-)"}
     if is_in_paper:
-        options[Pick.FROM_FILE] = "The version in the file (+)"
+        options[ConflictSide.FROM_FILE] = "The version in the file (+)"
     if is_in_paper and fits:
-        options[Pick.MINE] = "My own text (below)"
-    chosen = Pick.STORED if typed is None else [*options][-1]
+        options[ConflictSide.MINE] = "My own text (below)"
+    chosen = ConflictSide.STORED if typed is None else [*options][-1]
     blocks.append(
         forms.radios(
             CHOICE, "Which version do you want to keep?", options, chosen, required=True
         )
     )
-    if Pick.MINE in options:
+    if ConflictSide.MINE in options:
         text = conflict.edited if typed is None else typed
         hint = (
             "Used if you select “My own text”. It starts as a copy of the file's "
@@ -173,41 +192,43 @@ def settle_form(
                 BODY, "My own text", text, limit=FORM_LIMIT, hint=hint, lines=True
             )
         )
-    about = About(channel=channel, record_id=conflict.id, version=choice.revision)
+    about = RecordModalState(
+        channel=channel, record_id=conflict.id, version=choice.revision
+    )
     meta = about.meta() | {"g": sig_id}
-    return forms.modal(SETTLE_FORM, meta, blocks, title="Resolve conflict")
+    return forms.modal(RESOLVE_MODAL, meta, blocks, title="Resolve conflict")
 
 
-def read_chosen(view: Mapping[str, Any]) -> Chosen:
+def read_resolution(view: Mapping[str, Any]) -> ConflictResolution:
     """Parse the submitted conflict modal."""
-    about, typed = About.read(view), forms.read_typed(view)
-    return Chosen(
+    about, typed = RecordModalState.read(view), forms.read_values(view)
+    return ConflictResolution(
         conflict_id=about.record_id,
-        pick=Pick(str(typed.get(CHOICE))),
+        pick=ConflictSide(str(typed.get(CHOICE))),
         base_revision=about.version,
         body=str(typed.get(BODY) or ""),
     )
 
 
-def settled(title: str) -> Post:
+def conflict_resolved(title: str) -> Post:
     """Confirm that a conflict has been resolved."""
     return paragraph(f"Saved. The conflict in {mrkdwn(title)} has been resolved.")
 
 
-def read_asked(value: str) -> Asked:
+def read_target(value: str) -> ImportTarget:
     """Parse a button's value."""
     payload = read_value(value)
-    return Asked(int(payload.get("i", 0)), int(payload.get("g", 0)))
+    return ImportTarget(int(payload.get("i", 0)), int(payload.get("g", 0)))
 
 
-def _why(conflict: Conflict, *, is_there: bool) -> str:
+def _conflict_reason(conflict: Conflict, *, is_there: bool) -> str:
     title = f"*{mrkdwn(conflict.title)}*"
     if not is_there:
         return (
             f"{title} has been removed from the paper. Leave it out, or ask the chair "
             "to restore it (`/whitepaper outline`) and then choose a version."
         )
-    if conflict.fate is Fate.LOCKED:
+    if conflict.fate is MergeOutcome.LOCKED:
         return (
             f"{title} was locked when the draft was imported. To use the file's "
             "version, ask the chair to unlock the section first."
@@ -224,28 +245,30 @@ def _difference(current: str, edited: str) -> str:
     """Return the differing lines of the stored text (-) and the file (+)."""
     old, new = current.split("\n"), edited.split("\n")
     lines = list[str]()
-    for start, end, new_start, new_end in changed(old, new):
+    for start, end, new_start, new_end in changed_ranges(old, new):
         lines += [f"- {line}" for line in old[start:end] if line.strip()]
         lines += [f"+ {line}" for line in new[new_start:new_end] if line.strip()]
     shown = "\n".join(lines).replace("```", "'''")
-    return cut(mrkdwn(shown), _LONGEST) or "(only blank lines differ)"
+    return truncate(mrkdwn(shown), _LONGEST) or "(only blank lines differ)"
 
 
-def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
+def _conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
     for conflict in conflicts[:_SHOWN]:
-        yield f"*{mrkdwn(conflict.title)}* {previews.FATES[conflict.fate]}."
-        yield _button("Resolve conflict", SETTLE, Asked(conflict.id, sig_id))
+        yield f"*{mrkdwn(conflict.title)}* {previews.OUTCOME_LABELS[conflict.fate]}."
+        yield _button("Resolve conflict", RESOLVE, ImportTarget(conflict.id, sig_id))
     if len(conflicts) > _SHOWN:
         yield f"and {len(conflicts) - _SHOWN} more (`/whitepaper conflicts`)"
 
 
-def _command(text: str, words: str, place: int, target: Asked) -> ButtonElement:
+def _command(text: str, words: str, place: int, target: ImportTarget) -> ButtonElement:
     about = f"/whitepaper {words}"
-    return buttons.button(text, buttons.WISHES[place], target.sig_id, about=about)
+    return buttons.button(
+        text, buttons.INTENT_ACTIONS[place], target.sig_id, about=about
+    )
 
 
 def _button(
-    text: str, action_id: str, target: Asked, *, style: str | None = None
+    text: str, action_id: str, target: ImportTarget, *, style: str | None = None
 ) -> ButtonElement:
-    value = forms.packed({"i": target.id, "g": target.sig_id})
+    value = forms.pack_metadata({"i": target.id, "g": target.sig_id})
     return button(text, action_id, value, style=style)

@@ -8,9 +8,6 @@ from collections.abc import Callable, Iterator
 from urllib.parse import urlsplit
 
 import pytest
-from browser import sample_app
-from playground.bots import connected
-from playground.kit import client_of
 from playwright.sync_api import (
     Browser,
     BrowserContext,
@@ -22,6 +19,10 @@ from playwright.sync_api import (
 
 from bot.playground import page
 from bot.playground.server import Playground
+
+from browser import sample_app
+from playground.bots import connected
+from playground.kit import client_of
 
 _NAMES = ("chromium", "chromium-browser", "google-chrome")
 _ARGUMENTS = [

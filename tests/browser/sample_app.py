@@ -4,6 +4,11 @@ import threading
 import time
 from typing import Any
 
+from slack_bolt import App
+from slack_sdk import WebClient
+
+from bot.playground.server import Playground
+
 from browser.sample_blocks import (
     blocks,
     everything,
@@ -14,10 +19,6 @@ from browser.sample_blocks import (
     section,
     short,
 )
-from slack_bolt import App
-from slack_sdk import WebClient
-
-from bot.playground.server import Playground
 
 # A test may hold the answer to the short form back, to see what is shown meanwhile.
 may_answer = threading.Event()

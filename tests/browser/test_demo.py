@@ -4,9 +4,9 @@ import re
 
 import pytest
 from playwright.sync_api import expect
-from word_editor import WordEditor
 
-from processes import process
+from support.processes import process
+from support.word_editor import WordEditor
 
 TITLE = "Remote heart check in villages"
 

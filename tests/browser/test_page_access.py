@@ -3,9 +3,10 @@
 import re
 
 import pytest
+from playwright.sync_api import expect
+
 from browser.hands import form, messages, tab_to, unnamed, write
 from browser.sample_app import DESKTOP, PHONE
-from playwright.sync_api import expect
 
 SHOWN_OFF = "document.documentElement.scrollWidth > innerWidth"
 

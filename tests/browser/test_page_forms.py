@@ -2,9 +2,10 @@
 
 import threading
 
+from playwright.sync_api import expect
+
 from browser import sample_app
 from browser.hands import form, messages
-from playwright.sync_api import expect
 
 
 def test_an_error_stands_next_to_its_field_and_what_was_typed_stays(visit):

@@ -3,9 +3,10 @@
 import re
 from pathlib import Path
 
+from playwright.sync_api import expect
+
 from browser.hands import form, messages, write
 from browser.sample_blocks import HOSTILE, plain
-from playwright.sync_api import expect
 
 
 def test_buttons_ask_first_and_change_their_message(visit, slack):

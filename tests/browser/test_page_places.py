@@ -3,12 +3,13 @@
 import re
 from urllib.parse import urlsplit
 
-from browser import sample_app
-from browser.hands import form, messages, write
 from playwright.sync_api import expect
 
 from bot.playground import page
 from bot.playground.server import Playground
+
+from browser import sample_app
+from browser.hands import form, messages, write
 
 
 def test_two_people_in_two_tabs(visit):

@@ -1,12 +1,13 @@
 """The paper's page in a real browser: axe finds nothing, and nothing sticks out."""
 
 import pytest
-from browser.hands import assert_open_to_all
-from factories_paper import AS_OF, corpus_snapshot
-from printed_paper import SQUARE, paper
 
-from templates import documents
-from templates.documents.pages import render_html
+from templates.whitepaper import documents
+from templates.whitepaper.documents.pages import render_html
+
+from browser.hands import assert_open_to_all
+from support.factories_paper import AS_OF, corpus_snapshot
+from support.printed_paper import SQUARE, paper
 
 WIDE = {"width": 1366, "height": 900}
 NARROW = {"width": 360, "height": 740}
@@ -22,7 +23,7 @@ def page() -> str:
 @pytest.fixture(scope="module")
 def long_page() -> str:
     """The sample's page."""
-    return documents.draft(corpus_snapshot(), as_of=AS_OF).html
+    return documents.build_draft(corpus_snapshot(), as_of=AS_OF).html
 
 
 @pytest.fixture

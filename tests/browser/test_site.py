@@ -3,13 +3,15 @@
 from dataclasses import replace
 
 import pytest
-from browser.hands import assert_open_to_all
-from factories_paper import AS_OF, corpus_snapshot
 from playwright.sync_api import expect
 
-from bot.cli.opening import write_all
-from bot.domain.privacy import Choices, Consent
-from templates import documents, linked, site
+from bot.cli.common import write_all
+from bot.domain.common.privacy import Consent, PrivacyChoices
+from templates.overview import link_pages
+from templates.whitepaper import documents, site
+
+from browser.hands import assert_open_to_all
+from support.factories_paper import AS_OF, corpus_snapshot
 
 STICKS_OUT = "document.documentElement.scrollWidth > innerWidth"
 
@@ -18,9 +20,11 @@ STICKS_OUT = "document.documentElement.scrollWidth > innerWidth"
 def folder(tmp_path_factory):
     made, draft = (
         tmp_path_factory.mktemp("site"),
-        documents.draft(corpus_snapshot(), as_of=AS_OF),
+        documents.build_draft(corpus_snapshot(), as_of=AS_OF),
     )
-    page = linked.data(Choices(name="", said={Consent.REMINDERS: True}), ["A line"])
+    page = link_pages.data(
+        PrivacyChoices(name="", said={Consent.REMINDERS: True}), ["A line"]
+    )
     wrong = replace(page, errors={"name": "Please write it."}, whose="the office")
     write_all(made, site.files(draft, [], None) | {"linked.html": wrong.html.encode()})
     return made

@@ -1,9 +1,9 @@
 """A Slack and a database of their own for bots that run as processes."""
 
 import pytest
-from troubles import a_site
 
-import postgres
+from support import postgres
+from support.fault_injection import a_site
 
 
 @pytest.fixture

@@ -8,16 +8,16 @@ from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
-from reminded import act, everything, join
 
-from bot.domain.clock import system_clock
-from bot.domain.outbox import MessageState
-from bot.domain.sigs import Sig
+from bot.domain.common.clock import system_clock
+from bot.domain.common.outbox import MessageState
+from bot.domain.group.models import Sig
 from bot.playground.server import Playground
-from storage import sigs
+from storage.group import sigs
 
-from groups import TEAM
-from processes import environment_of, nursery, wait_for
+from support.groups import TEAM
+from support.processes import environment_of, nursery, wait_for
+from support.reminder_group import act, everything, join
 
 PEOPLE = [f"U{number:04}" for number in range(12)]
 CHANNEL = "CSIG"

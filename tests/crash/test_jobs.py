@@ -5,19 +5,21 @@ import signal
 from collections import Counter
 
 import pytest
-from troubles import CHANNEL, WRITERS
 
 from bot.cli.demo_group import SAMPLE
-from bot.domain.clock import system_clock
-from bot.domain.jobs import MAX_ATTEMPTS
-from bot.services import exchange, sigs
-from storage import archives, migrate
-from storage.statements import insert_all_new
+from bot.domain.common.clock import system_clock
+from bot.domain.common.jobs import MAX_ATTEMPTS
+from bot.services import exchange
+from bot.services.group import setup
+from storage import migrate
+from storage.common import archives
+from storage.common.statements import insert_all_new
 from storage.tables import InboundRow
-from templates.spreadsheets import TAKE
+from templates.imports.spreadsheets import SAVE
 
-from groups import TEAM, onboard
-from processes import environment_of, nursery, wait_for
+from support.fault_injection import CHANNEL, WRITERS
+from support.groups import TEAM, onboard
+from support.processes import environment_of, nursery, wait_for
 
 pytestmark = [
     pytest.mark.timeout(900),
@@ -43,7 +45,7 @@ def bots(site):
     migrate.upgrade(site.url)
     exchange.import_file(site.database, system_clock, SAMPLE)
     place = {"team_id": TEAM, "channel_id": CHANNEL, "zone": "UTC"}
-    sigs.set_up(site.database, **place, chairs=["UCHAIR"], name="Group")
+    setup.set_up(site.database, **place, chairs=["UCHAIR"], name="Group")
     onboard(site.database, CHANNEL, *WRITERS)
     environment = environment_of(site.slack, site.url, channel=CHANNEL)
     with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
@@ -134,7 +136,7 @@ def preview_table(site, chair, name):
     )
 
     def previews():
-        return [e for e in chair.direct_messages() if TAKE in str(e.blocks)]
+        return [e for e in chair.direct_messages() if SAVE in str(e.blocks)]
 
     site.slack.wait_until(previews)
     return previews()[-1]
@@ -159,7 +161,7 @@ def test_a_table_is_imported_once(site, bots, chair, rounds):
             site,
             bots,
             progress=lambda name=name: len(saved_rows(site, name)) // 20,
-            start=lambda preview=preview: chair.press(preview, TAKE),
+            start=lambda preview=preview: chair.press(preview, SAVE),
         )
 
         assert_imported(site, chair, name)
@@ -204,4 +206,4 @@ def test_a_killed_backup_leaves_nothing_and_is_made_again(site, rounds):
 
     (backup,) = folder.iterdir()
     archives.load(f"sqlite:///{site.folder}/restored.db", backup)
-    assert archives.about(backup).rows["inbound"] >= len(rows)
+    assert archives.read_manifest(backup).rows["inbound"] >= len(rows)

@@ -9,21 +9,23 @@ from collections import Counter
 from datetime import timedelta
 
 import pytest
-from factories_meetings import a_meeting
 from sqlmodel import select
 
-from bot.domain.clock import system_clock
-from bot.domain.outbox import MessageState
-from bot.domain.sigs import Sig
+from bot.domain.common.clock import system_clock
+from bot.domain.common.outbox import MessageState
+from bot.domain.group.models import Sig
 from bot.playground.server import Playground
-from bot.services.meetings import reminding
-from bot.services.work import Work
-from storage import meetings, planning, sigs
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import reminders as meeting_reminders
+from storage import meetings
+from storage.common import outbox_plans
+from storage.group import sigs
 from storage.meetings import series
 from storage.tables import OutboxRow
 
-from groups import TEAM
-from processes import environment_of, nursery, wait_for
+from support.factories_meetings import a_meeting
+from support.groups import TEAM
+from support.processes import environment_of, nursery, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]
 LEASE_SECONDS = 5  # of which a post may take a third, on a busy machine
@@ -77,12 +79,12 @@ def plan(database, total, *, seconds):
             for each in range(number, total, len(CHANNELS)):
                 due = began + timedelta(seconds=each / total * seconds)
                 meetings.add(session, sig.id, meeting(due + BEFORE, each))
-            reminding.replan(Work(session=session, sig=sig, now=now))
+            meeting_reminders.replan(UnitOfWork(session=session, sig=sig, now=now))
     with database.read() as session:
         keys = {
             row.key
             for sig in sigs.all_sigs(session)
-            for row in planning.still_waiting(session, sig.id, series.KINDS)
+            for row in outbox_plans.pending_rows(session, sig.id, series.KINDS)
         }
     assert len(keys) == total
     return keys

@@ -1,6 +1,6 @@
 """The simulation, small."""
 
-from simulation import simulate
+from tools.simulation import simulate
 
 
 def test_two_groups_hear_everything_once_for_five_weeks(postgresql_url):

@@ -4,16 +4,16 @@ import sys
 from datetime import timedelta
 
 import pytest
-from troubles import CHANNEL, is_ready
+
+from bot.domain.common.clock import system_clock
+from bot.services.group import members
+from bot.services.scheduling import creation
+
+from support.fault_injection import CHANNEL, is_ready
+from support.groups import TEAM
+from support.processes import ROOT, wait_for
 from who_may.scene import Scene
 from who_may.series_doings import typed
-
-from bot.domain.clock import system_clock
-from bot.services import members
-from bot.services.meetings import scheduling
-
-from groups import TEAM
-from processes import ROOT, wait_for
 
 
 def test_a_rolling_update(site, request):
@@ -76,7 +76,7 @@ def test_stopped_during_an_upload_the_file_comes_once(site):
     chair = members.find(site.database, members.Origin(team_id=TEAM, user_id="UCHAIR"))
     day = f"{system_clock().date() + timedelta(days=30)}"
     meeting = typed(Scene(None), "", days=0, day=day)
-    scheduling.schedule(site.database, system_clock, chair, nonce="a", typed=meeting)
+    creation.schedule(site.database, system_clock, chair, nonce="a", typed=meeting)
     slack.wait_until(lambda: [e for e in [*slack.site.uploads.values()] if e.received])
 
     bot.terminate()

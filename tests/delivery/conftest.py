@@ -1,12 +1,12 @@
 """A worker of the outbox, and a Slack that misbehaves when it is told to."""
 
 import pytest
-from clocks import Clock
-from delivering import CHANNEL, a_worker
 
 from bot.playground.server import Playground
 
-from groups import a_submitted_practice
+from support.clocks import Clock
+from support.groups import a_submitted_practice
+from support.outbox_worker import CHANNEL, a_worker
 
 
 @pytest.fixture(scope="session")

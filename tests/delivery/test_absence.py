@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 import pytest
-from delivering import CHANNEL
 
-from bot.services import pulse
+from bot.services.overview import heartbeat
 
-from groups import enqueue
-from setup_forms import told
+from support.groups import enqueue
+from support.outbox_worker import CHANNEL
+from support.setup_forms import told
 
 SORRY = "I was unavailable"
 
@@ -16,7 +16,7 @@ SORRY = "I was unavailable"
 def test_the_chair_hears_what_became_of_what_was_due(
     slack, database, worker, practice, clock
 ):
-    pulse.beat(database, clock(), is_ready=True)
+    heartbeat.beat(database, clock(), is_ready=True)
     enqueue(database, practice, recipient=CHANNEL)
     enqueue(
         database,
@@ -28,7 +28,7 @@ def test_the_chair_hears_what_became_of_what_was_due(
     for is_ready in (False, False, True, True, True):
         clock.later(minutes=8)
         for _process in range(2):
-            pulse.beat(database, clock(), is_ready=is_ready)
+            heartbeat.beat(database, clock(), is_ready=is_ready)
 
     worker.deliver_due()
 
@@ -42,8 +42,8 @@ def test_a_restart_or_one_deaf_process_of_two_is_no_news(
 ):
     for _ in range(5):
         clock.later(minutes=9)
-        pulse.beat(database, clock(), is_ready=False)
-        pulse.beat(database, clock(), is_ready=True)
+        heartbeat.beat(database, clock(), is_ready=False)
+        heartbeat.beat(database, clock(), is_ready=True)
 
     worker.deliver_due()
 

@@ -3,16 +3,16 @@
 from datetime import timedelta
 
 import pytest
-from delivering import a_worker, state
-from factories_matching import a_statement, two_clusters
 
+from bot.domain.common.outbox import MessageState
+from bot.domain.common.permissions import Role
 from bot.domain.matching import OfferKind
-from bot.domain.outbox import MessageState
-from bot.domain.permissions import Role
 from bot.services import matching
-from storage import matching as rows
+from storage import matching as matching_rows
 
-from groups import a_caller, remove_membership
+from support.factories_matching import a_statement, two_clusters
+from support.groups import a_caller, remove_membership
+from support.outbox_worker import a_worker, state
 
 PEOPLE = ("UNEED", "UHAS")
 
@@ -47,7 +47,7 @@ def agreed(database, clock, worker):
     matching.propose(database, clock, caller=has, need_id=need_id, offer_id=offer_id)
     worker.deliver_due()
     with database.read() as session:
-        (known,) = rows.introductions(session, sig.id).values()
+        (known,) = matching_rows.introductions(session, sig.id).values()
     for who in (needs, has):
         matching.answer(database, clock, caller=who, introduction_id=known.id, yes=True)
     return sig.id, known.id, {"UNEED": needs.person.id, "UHAS": has.person.id}

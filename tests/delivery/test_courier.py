@@ -2,18 +2,20 @@
 
 from datetime import UTC, datetime, timedelta
 
-from factories_meetings import a_meeting
 from sqlmodel import select
 
-from bot.delivery import Courier
-from bot.domain.errors import NotSavedError
-from bot.domain.outbox import MessageKind
-from bot.domain.sigs import Sig
-from bot.services.upkeep import GROUPS_IN_A_ROUND, Upkeep
-from storage import meetings, outbox, sigs
+from bot.delivery import BackgroundWorker
+from bot.domain.common.errors import NotSavedError
+from bot.domain.common.outbox import MessageKind
+from bot.domain.group.models import Sig
+from bot.jobs.periodic import GROUPS_PER_ROUND, PeriodicJobs
+from storage import meetings
+from storage.common import outbox
+from storage.group import sigs
 from storage.tables import OutboxRow
 
-from groups import TEAM
+from support.factories_meetings import a_meeting
+from support.groups import TEAM
 
 START = a_meeting().starts_at
 
@@ -25,7 +27,7 @@ def done(courier):
 
 def test_only_a_tick_plans_and_every_wake_delivers():
     seen = []
-    courier = Courier(
+    courier = BackgroundWorker(
         lambda: seen.append("deliver"), lambda: [lambda: seen.append("plan")]
     )
 
@@ -48,7 +50,7 @@ def test_what_fails_hinders_nothing_else():
     def busy():
         raise NotSavedError("busy")
 
-    courier = Courier(
+    courier = BackgroundWorker(
         lambda: seen.append("deliver"), lambda: [fail, busy, lambda: seen.append("on")]
     )
     courier.tick()
@@ -61,7 +63,7 @@ def test_what_fails_hinders_nothing_else():
 def test_upkeep_waits_a_while_but_not_when_the_clock_was_set_back(sqlite_database):
     moments = [START, START + timedelta(seconds=29), START - timedelta(hours=1)]
     clock = iter([moments[0], moments[0], moments[1], moments[2], moments[2]])
-    upkeep = Upkeep(sqlite_database, lambda: next(clock))
+    upkeep = PeriodicJobs(sqlite_database, lambda: next(clock))
 
     counted = [len(list(upkeep.when_due())) for _ in moments]
 
@@ -76,7 +78,7 @@ def test_upkeep_plans_for_every_group(database):
             sigs.bind(session, sig.id, team_id=TEAM, channel_id=f"C{number}")
             meetings.add(session, sig.id, a_meeting())
 
-    Upkeep(database, lambda: now).run()
+    PeriodicJobs(database, lambda: now).run()
 
     with database.begin() as session:
         found = []
@@ -92,12 +94,12 @@ def test_upkeep_plans_for_every_group(database):
 
 def test_many_groups_take_turns_and_none_is_left_out(sqlite_database, clock):
     with sqlite_database.begin() as session:
-        for number in range(GROUPS_IN_A_ROUND + 3):
+        for number in range(GROUPS_PER_ROUND + 3):
             sig = sigs.add(
                 session, Sig(name="Group", team_id=TEAM, channel_id=f"C{number}")
             )
             meetings.add(session, sig.id, a_meeting())
-    upkeep, planned = Upkeep(sqlite_database, clock), []
+    upkeep, planned = PeriodicJobs(sqlite_database, clock), []
 
     for _ in range(2):
         clock.later(minutes=1)
@@ -106,4 +108,4 @@ def test_many_groups_take_turns_and_none_is_left_out(sqlite_database, clock):
         with sqlite_database.read() as session:
             planned.append(len({*session.exec(select(OutboxRow.sig_id))}))
 
-    assert planned == [GROUPS_IN_A_ROUND, GROUPS_IN_A_ROUND + 3]
+    assert planned == [GROUPS_PER_ROUND, GROUPS_PER_ROUND + 3]

@@ -1,17 +1,16 @@
 """Homes are brought up to date in the bot's workspace, wherever an account is from."""
 
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Membership, Person, Sig
+from bot.services.group.members import Origin
+from bot.services.overview import home
+from bot.slack.home_tabs import HomeRefresher
+from bot.slack.workspaces import SingleWorkspace
+from storage.group import members, sigs
+from storage.overview import home as tabs
+
 from playground.kit import client_of
-
-from bot.domain.permissions import Role
-from bot.domain.sigs import Membership, Person, Sig
-from bot.home_tabs import HomeKeeper
-from bot.services import home
-from bot.services.members import Origin
-from bot.workspaces import Only
-from storage import home as tabs
-from storage import members, sigs
-
-from groups import TEAM
+from support.groups import TEAM
 
 
 def test_an_account_of_another_workspace_keeps_its_group(slack, sqlite_database, clock):
@@ -24,10 +23,12 @@ def test_an_account_of_another_workspace_keeps_its_group(slack, sqlite_database,
             session, Membership(sig_id=sig.id, person_id=person.id, role=Role.EXTERNAL)
         )
     origin = Origin(team_id=TEAM, user_id="UMEMBER", user_team_id="TOTHER")
-    home.note_opened(sqlite_database, clock, origin=origin)
+    home.record_opened(sqlite_database, clock, origin=origin)
 
-    HomeKeeper(
-        db=sqlite_database, clock=clock, workspaces=Only(client_of(slack), TEAM)
+    HomeRefresher(
+        db=sqlite_database,
+        clock=clock,
+        workspaces=SingleWorkspace(client_of(slack), TEAM),
     ).refresh()
 
     with sqlite_database.read() as session:

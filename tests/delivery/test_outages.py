@@ -3,19 +3,19 @@
 from datetime import timedelta
 
 import pytest
-from delivering import CHANNEL, a_worker, posted
 
-from bot.delivery import Delivery, NotSentError, RefusedError
-from bot.domain.clock import system_clock
-from bot.domain.outbox import MessageState
-from bot.domain.sigs import ChannelStatus, Sighting, SigState
-from bot.services import sigs
-from bot.services.upkeep import Upkeep
-from storage import outbox
-from storage import sigs as rows
+from bot.delivery import NotSentError, OutboxWorker, UndeliverableError
+from bot.domain.common.clock import system_clock
+from bot.domain.common.outbox import MessageState
+from bot.domain.group.models import ChannelState, ChannelStatus, SigState
+from bot.jobs.periodic import PeriodicJobs
+from bot.services.group import setup
+from storage.common import outbox
+from storage.group import sigs as sig_rows
 
-from factories import NOW
-from groups import TEAM, enqueue
+from support.factories import NOW
+from support.groups import TEAM, enqueue
+from support.outbox_worker import CHANNEL, a_worker, posted
 
 
 @pytest.fixture
@@ -39,12 +39,14 @@ def told(slack):
 
 def group(database, practice):
     with database.read() as session:
-        return rows.get(session, practice.sig_id)
+        return sig_rows.get(session, practice.sig_id)
 
 
 def see(database, clock, status):
-    sighting = Sighting(status=status)
-    sigs.seen(database, clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting)
+    sighting = ChannelState(status=status)
+    setup.record_state(
+        database, clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting
+    )
 
 
 def archive(slack):
@@ -90,7 +92,7 @@ def test_what_is_useless_before_the_channel_is_back_is_missed(
     worker.deliver_due()
 
     clock.later(hours=1)
-    Upkeep(database, clock).run()
+    PeriodicJobs(database, clock).run()
 
     assert message(database).state is MessageState.MISSED
     with database.read() as session:
@@ -146,7 +148,7 @@ def test_another_process_is_not_told_to_wait_and_asks_itself(
     slack.faults.rate_limit(retry_after=30, method="chat.postMessage")
     worker.deliver_due()
 
-    other = Delivery(
+    other = OutboxWorker(
         db=database, clock=clock, workspaces=worker.workspaces, worker="two", blocked={}
     )
 
@@ -227,7 +229,7 @@ def carried(database, practice, worker, carriers):
     [
         ("<id@example.org>", MessageState.SENT),
         (None, MessageState.CANCELLED),
-        (RefusedError("no such address"), MessageState.FAILED),
+        (UndeliverableError("no such address"), MessageState.FAILED),
         (NotSentError("busy", wait=timedelta(minutes=5)), MessageState.PENDING),
         (ConnectionError("cut"), MessageState.CLAIMED),
     ],

@@ -3,16 +3,17 @@
 from datetime import timedelta
 
 import pytest
-from delivering import CHANNEL, a_worker, posted, state
 
-from bot.delivery import refusals
-from bot.domain.outbox import MessageKind, MessageState
-from bot.domain.permissions import Role
-from bot.domain.sigs import SigState
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import SigState
 from bot.playground.faults import errors_of
-from storage import outbox, sigs
+from bot.slack import errors as error_rules
+from storage.common import outbox
+from storage.group import sigs
 
-from groups import a_caller, a_submitted_practice, enqueue
+from support.groups import a_caller, a_submitted_practice, enqueue
+from support.outbox_worker import CHANNEL, a_worker, posted, state
 
 POST = "chat.postMessage"
 NEVER = (
@@ -316,5 +317,5 @@ def test_a_second_worker_tells_no_second_time(slack, database, worker, practice,
 
 
 def test_the_bots_own_token_is_no_matter_of_the_recipient():
-    assert refusals.is_off("account_inactive")
-    assert not refusals.is_off("user_disabled")
+    assert error_rules.is_app_disabled("account_inactive")
+    assert not error_rules.is_app_disabled("user_disabled")

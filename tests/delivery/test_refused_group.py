@@ -3,8 +3,9 @@
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
-from refused import a_group, life, quietened, refused_days, refused_scene
-from refused_scenes import SCENES, play, upload
+
+from support.refused_scenes import SCENES, play, upload
+from tools.refused import a_group, life, quietened, refused_days, refused_scene
 
 FEW = 300
 

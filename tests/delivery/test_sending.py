@@ -4,16 +4,17 @@ import threading
 from datetime import timedelta
 
 import pytest
-from delivering import CHANNEL, a_worker, posted, state
 
-from bot.delivery import Courier
-from bot.domain.errors import NotSavedError
-from bot.domain.outbox import MessageKind, MessageState
-from bot.services import outbox as outbox_cases
-from storage import outbox, practices
+from bot.delivery import BackgroundWorker
+from bot.domain.common.errors import NotSavedError
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.services.overview import delivery as outbox_cases
+from storage import practices
+from storage.common import outbox
 
-from factories import NOW, a_practice
-from groups import enqueue
+from support.factories import NOW, a_practice
+from support.groups import enqueue
+from support.outbox_worker import CHANNEL, a_worker, posted, state
 
 
 def test_what_is_due_is_posted_once(slack, database, worker, practice):
@@ -316,7 +317,7 @@ def test_the_courier_survives_errors_and_coalesces():
         if len(runs) == 2:
             raise ValueError("a mistake of ours")
 
-    courier = Courier(deliver)
+    courier = BackgroundWorker(deliver)
     for _ in range(3):
         courier.wake()
         courier._pool.submit(lambda: None).result()

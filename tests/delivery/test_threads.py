@@ -1,13 +1,13 @@
 """Answers in a thread: after what they answer, once, and looked up where they stand."""
 
 import pytest
-from delivering import CHANNEL, state
 
-from bot.domain.outbox import MessageState
-from storage import outbox
+from bot.domain.common.outbox import MessageState
+from storage.common import outbox
 
-from factories import NOW
-from groups import enqueue
+from support.factories import NOW
+from support.groups import enqueue
+from support.outbox_worker import CHANNEL, state
 
 
 @pytest.fixture

@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from playground.kit import client_of
 from slack_bolt import App
 from slack_bolt.adapter.socket_mode import SocketModeHandler
 
 from bot.playground.server import Playground
+
+from playground.kit import client_of
 
 
 @contextmanager

@@ -6,14 +6,15 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 
 import pytest
-from playground.bots import connected
-from playground.kit import MORE_SCOPES, bolt_app, client_of, settle
-from playground.paging import MANIFEST
 from slack_bolt import App, BoltRequest
 from slack_bolt.adapter.socket_mode import SocketModeHandler
 
 from bot.playground import page
 from bot.playground.server import Playground
+
+from playground.bots import connected
+from playground.kit import MORE_SCOPES, bolt_app, client_of, settle
+from playground.paging import MANIFEST
 
 
 @pytest.fixture

@@ -3,15 +3,16 @@
 import json
 
 import pytest
+from slack_sdk.errors import SlackApiError
+
+from bot.playground.server import Playground
+
 from playground.kit import (
     client_of,
     fetch,
     refused,
     settle,
 )
-from slack_sdk.errors import SlackApiError
-
-from bot.playground.server import Playground
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,10 @@
 """Every rule of Block Kit that the stand-in refuses by, one by one."""
 
 import pytest
+
+from bot.playground import validation as playground_validation
+from bot.playground.methods import SlackError
+
 from playground.kit import (
     actions,
     button,
@@ -12,9 +16,6 @@ from playground.kit import (
     section,
     text_input,
 )
-
-from bot.playground import checks
-from bot.playground.methods import SlackError
 
 SELECT = {"type": "static_select", "action_id": "pick"}
 
@@ -176,7 +177,7 @@ def refusal(check, *args, **kwargs) -> SlackError:
     ],
 )
 def test_blocks_that_slack_refuses_are_refused_in_its_words(blocks, message):
-    error = refusal(checks.check_blocks, blocks)
+    error = refusal(playground_validation.check_blocks, blocks)
 
     assert error.error == "invalid_blocks"
     assert error.messages == (message,)
@@ -185,13 +186,15 @@ def test_blocks_that_slack_refuses_are_refused_in_its_words(blocks, message):
 def test_many_legal_blocks_can_be_too_long_together():
     blocks = [section("x" * 2700)] * 5
 
-    error = refusal(checks.check_blocks, blocks)
+    error = refusal(playground_validation.check_blocks, blocks)
 
     assert error.error == "msg_blocks_too_long"
 
 
 def test_the_same_action_id_in_different_blocks_is_allowed():
-    checks.check_blocks([actions(button("Done", "done", value=str(n))) for n in "12"])
+    playground_validation.check_blocks(
+        [actions(button("Done", "done", value=str(n))) for n in "12"]
+    )
 
 
 @pytest.mark.parametrize(
@@ -243,7 +246,7 @@ def test_the_same_action_id_in_different_blocks_is_allowed():
     ],
 )
 def test_messages_that_slack_refuses_are_refused_by_name(content, error):
-    assert refusal(checks.check_message, content).error == error
+    assert refusal(playground_validation.check_message, content).error == error
 
 
 @pytest.mark.parametrize(
@@ -300,7 +303,7 @@ def test_messages_that_slack_refuses_are_refused_by_name(content, error):
     ],
 )
 def test_modals_that_slack_refuses_are_refused_in_its_words(view, message):
-    error = refusal(checks.check_view, view, kind="modal")
+    error = refusal(playground_validation.check_view, view, kind="modal")
 
     assert error.error == "invalid_arguments"
     assert message in error.messages
@@ -309,7 +312,10 @@ def test_modals_that_slack_refuses_are_refused_in_its_words(view, message):
 def test_a_view_above_250_kb_is_too_large():
     view = modal(*[section("ü" * 1000)] * 50)
 
-    assert refusal(checks.check_view, view, kind="modal").error == "view_too_large"
+    assert (
+        refusal(playground_validation.check_view, view, kind="modal").error
+        == "view_too_large"
+    )
 
 
 @pytest.mark.parametrize(
@@ -323,8 +329,11 @@ def test_a_view_above_250_kb_is_too_large():
     ],
 )
 def test_options_that_slack_would_not_show_are_refused(answer):
-    assert refusal(checks.check_options, answer).error == "invalid_arguments"
+    assert (
+        refusal(playground_validation.check_options, answer).error
+        == "invalid_arguments"
+    )
 
 
 def test_no_result_is_a_proper_answer_for_options():
-    assert checks.check_options({"options": []}) == []
+    assert playground_validation.check_options({"options": []}) == []

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.playground import checks
-from bot.playground.people.typing import shown, written
+from bot.playground import validation as playground_validation
+from bot.playground.people.typing import from_markup, to_markup
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
 TYPED = """\
@@ -29,13 +29,13 @@ def space(slack):
 
 
 def test_what_was_typed_is_shown_again(space):
-    value = written(space, TYPED.replace("@member in #sig", "all"))
+    value = from_markup(space, TYPED.replace("@member in #sig", "all"))
 
-    assert shown(value) == TYPED.replace("@member in #sig", "all")
+    assert to_markup(value) == TYPED.replace("@member in #sig", "all")
 
 
 def test_signs_become_formatting(space):
-    value = written(space, TYPED)
+    value = from_markup(space, TYPED)
 
     kinds = [part["type"].removeprefix("rich_text_") for part in value["elements"]]
     assert kinds == [
@@ -53,11 +53,11 @@ def test_signs_become_formatting(space):
 @given(st.lists(WORDS, max_size=5))
 def test_slack_takes_whatever_was_typed(lines):
     text = "\n".join(lines)
-    value = written(_Nobody(), text)
+    value = from_markup(_Nobody(), text)
 
-    checks.check_blocks([value] if value["elements"] else [])
-    assert written(_Nobody(), shown(value)) == written(
-        _Nobody(), shown(written(_Nobody(), shown(value)))
+    playground_validation.check_blocks([value] if value["elements"] else [])
+    assert from_markup(_Nobody(), to_markup(value)) == from_markup(
+        _Nobody(), to_markup(from_markup(_Nobody(), to_markup(value)))
     )
 
 
@@ -74,5 +74,5 @@ class _Nobody:
 
 
 def test_nothing_is_nothing(space):
-    assert shown(None) == ""
-    assert shown(written(space, "")) == ""
+    assert to_markup(None) == ""
+    assert to_markup(from_markup(space, "")) == ""

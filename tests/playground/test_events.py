@@ -3,6 +3,7 @@
 import logging
 
 import pytest
+
 from playground.kit import (
     OTHER_TEAM,
     client_of,

@@ -5,9 +5,10 @@ import time
 import urllib.error
 
 import pytest
-from playground.kit import modal, refused
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
+
+from playground.kit import modal, refused
 
 
 def test_rate_limits_name_the_seconds_and_end(slack, client):

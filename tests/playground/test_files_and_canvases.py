@@ -1,8 +1,9 @@
 """Uploads in three steps, downloads, and canvases."""
 
 import pytest
-from playground.kit import fetch, refused, section
 from slack_sdk.errors import SlackApiError
+
+from playground.kit import fetch, refused, section
 
 
 def document(markdown: str) -> dict:

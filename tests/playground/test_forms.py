@@ -3,6 +3,9 @@
 from datetime import UTC, date, datetime, time
 
 import pytest
+
+from bot.playground.people import ClientRefusalError
+
 from playground.kit import (
     field,
     modal,
@@ -11,8 +14,6 @@ from playground.kit import (
     section,
     text_input,
 )
-
-from bot.playground.people import CannotError
 
 
 @pytest.fixture
@@ -170,7 +171,7 @@ def _values_of_options(state: dict) -> dict:
 def test_what_does_not_fit_cannot_be_entered(show, chair, given, entered):
     show(field("Field", given))
 
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.fill({"Field": entered})
 
 
@@ -184,7 +185,7 @@ def test_fields_are_found_by_label_block_id_or_action_id(show, chair):
 
     values = chair.view["state"]["values"]
     assert (values["b1"]["a1"]["value"], values["b2"]["a2"]["value"]) == ("3", "2")
-    with pytest.raises(CannotError, match="no field is called 'Three'"):
+    with pytest.raises(ClientRefusalError, match="no field is called 'Three'"):
         chair.fill({"Three": "x"})
 
 
@@ -240,7 +241,7 @@ def test_a_form_without_submit_cannot_be_submitted(slack, client, chair):
     trigger_id = slack.site.triggers.issue("UCHAIR")
     client.views_open(trigger_id=trigger_id, view=view)
 
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.submit()
 
 
@@ -250,5 +251,5 @@ def test_files_can_be_added_to_a_form(show, chair):
 
     (kept,) = chair.view["state"]["values"]["b"]["e"]["files"]
     assert (kept["name"], kept["size"]) == ("a.pdf", 3)
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.fill({"Files": [chair.new_file("a.exe", b"abc")]})

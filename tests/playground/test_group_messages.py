@@ -1,9 +1,10 @@
 """Group direct messages: several people and the bot in one conversation."""
 
 import pytest
-from playground.kit import refused
 
-from bot.playground.page.screen import Screen
+from bot.playground.page.screen import UserScreen
+
+from playground.kit import refused
 
 
 def opened(client, users="UCHAIR,UMEMBER", **options):
@@ -117,7 +118,9 @@ def test_what_people_say_there_is_told_to_an_app_that_asks_for_it(slack, client)
 def test_the_page_calls_it_by_the_names_of_the_others(slack, client):
     opened(client)
 
-    shown = Screen(slack, None, slack.person("UMEMBER"), "").shown(thread="", last=1)
+    shown = UserScreen(slack, None, slack.person("UMEMBER"), "").shown(
+        thread="", last=1
+    )
 
     (group,) = [each for each in shown["channels"] if each["sign"] == ""]
     chair = slack.workspace.users["UCHAIR"].real_name

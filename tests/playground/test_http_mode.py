@@ -4,10 +4,11 @@ import socket
 import threading
 
 import pytest
-from playground.kit import bolt_app, client_of, fetch, field, modal, settle, text_input
 from slack_bolt import BoltResponse
 
 from bot.playground.server import Playground
+
+from playground.kit import bolt_app, client_of, fetch, field, modal, settle, text_input
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from bot.playground.api.conversations import page
 from bot.playground.methods import Args
 from bot.playground.people.typing import encoded, escaped
-from bot.playground.schema import completed
+from bot.playground.schema import with_ids_and_defaults
 from bot.playground.server import Playground
 
 
@@ -52,9 +52,9 @@ def test_time_stamps_rise_even_when_the_clock_stands_still(number):
 def test_every_block_gets_an_id_and_completing_again_changes_nothing(kinds):
     text = {"type": "plain_text", "text": "x"}
     space = Playground().workspace
-    first = completed(
+    first = with_ids_and_defaults(
         [{"type": kind, "text": text} for kind in kinds], space.new_block_id
     )
 
     assert len({block["block_id"] for block in first}) == len(kinds)
-    assert completed(first, space.new_block_id) == first
+    assert with_ids_and_defaults(first, space.new_block_id) == first

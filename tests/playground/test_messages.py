@@ -1,13 +1,14 @@
 """Messages through the Web API: posting, changing, reading."""
 
 import pytest
+from slack_sdk.errors import SlackApiError
+
 from playground.kit import (
     actions,
     button,
     refused,
     section,
 )
-from slack_sdk.errors import SlackApiError
 
 KEY = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
 

@@ -3,6 +3,9 @@
 import logging
 
 import pytest
+
+from bot.playground.people import ClientRefusalError
+
 from playground.kit import (
     client_of,
     field,
@@ -11,8 +14,6 @@ from playground.kit import (
     section,
     text_input,
 )
-
-from bot.playground.people import CannotError
 
 
 @pytest.fixture(autouse=True)
@@ -207,7 +208,7 @@ def test_options_are_asked_for_while_somebody_types(slack, app, connect, chair):
     chair.fill({"Practice": "two"})
     values = chair.view["state"]["values"]
     assert values["p"]["find"]["selected_option"]["value"] == "two"
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.options("p", "")
 
 

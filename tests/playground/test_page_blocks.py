@@ -9,11 +9,11 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.playground.page import blocks, fields
-from bot.playground.page.reader import Reader
+from bot.playground.page.context import RenderContext
 from bot.playground.page.surface import Surface
-from bot.playground.page.text import Element, Tree, words
-from bot.playground.people import CannotError
-from bot.playground.schema import SLOTS, completed
+from bot.playground.page.text import DomElement, Tree, text_content
+from bot.playground.people import ClientRefusalError
+from bot.playground.schema import SLOTS, with_ids_and_defaults
 
 BRUSSELS = ZoneInfo("Europe/Brussels")
 NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC
@@ -34,30 +34,30 @@ def in_form(kind: str, **more: Any) -> dict[str, Any]:
     if kind in {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}:
         element.setdefault("options", [option("One"), option("Two")])
     block = {"type": "input", "block_id": "b é", "label": plain("Label")}
-    (kept,) = completed([block | {"element": element} | more], lambda: "x1")
+    (kept,) = with_ids_and_defaults([block | {"element": element} | more], lambda: "x1")
     return kept
 
 
-def drawn(block: dict, **surface: Any) -> Element:
-    reader = Reader(
+def drawn(block: dict, **surface: Any) -> DomElement:
+    reader = RenderContext(
         people={"U1": "Anna", "U2": "Bert"},
         channels={"C1": "one"},
         places={"C1": "#one", "D1": "App"},
         zone=BRUSSELS,
     )
     (tree,) = blocks.draw([block], Surface(prefix="p", reader=reader, **surface))
-    assert isinstance(tree, Element)
+    assert isinstance(tree, DomElement)
     return tree
 
 
-def elements(trees: Iterable[Tree]) -> Iterator[Element]:
+def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
     for tree in trees:
-        if isinstance(tree, Element):
+        if isinstance(tree, DomElement):
             yield tree
             yield from elements(tree.children)
 
 
-def one(tree: Element, tag: str) -> Element:
+def one(tree: DomElement, tag: str) -> DomElement:
     (found,) = [element for element in elements([tree]) if element.tag == tag]
     return found
 
@@ -77,7 +77,7 @@ def test_every_control_has_a_name_and_every_id_is_safe_and_used_once(kind):
     assert all(" " not in id_ and id_.isascii() for id_ in ids)
     for control in (e for e in every if e.tag in CONTROLS):
         in_label = any(control in e.children for e in every if e.tag == "label")
-        is_named = control.attributes.keys() & {"aria-label"} or words([control])
+        is_named = control.attributes.keys() & {"aria-label"} or text_content([control])
         in_list = control.tag == "summary"  # named by the page, in its group
         assert in_label or is_named or in_list or control.attributes["id"] in labels
 
@@ -87,7 +87,7 @@ def test_hint_and_error_are_tied_to_the_control(kind):
     tree = drawn(in_form(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
 
     texts = {
-        e.attributes["id"]: words([e])
+        e.attributes["id"]: text_content([e])
         for e in elements([tree])
         if e.tag == "p" and "id" in e.attributes
     }
@@ -135,7 +135,7 @@ def test_long_text_is_shown_again():
 
     assert one(tree, "textarea").children == ["a\n<b>"]
     assert one(tree, "textarea").attributes["maxlength"] == "9"
-    assert words([one(tree, "span")]) == "5/9"
+    assert text_content([one(tree, "span")]) == "5/9"
 
 
 def test_rich_text_is_shown_again_as_plain_text():
@@ -200,7 +200,7 @@ def test_groups_of_options_are_numbered_throughout():
             if e.tag in {"option", "input"} and e.attributes.get("value")
         ]
         assert values == ["0", "1", "2"]
-        chosen = fields.given(block["element"], "2", zone=UTC)
+        chosen = fields.parse_value(block["element"], "2", zone=UTC)
         assert chosen["text"]["text"] == "Italy"
 
 
@@ -218,9 +218,9 @@ def test_optional_fields_say_so_and_others_are_required():
     needed = drawn(in_form("plain_text_input"))
     optional = drawn(in_form("plain_text_input", optional=True))
 
-    assert words([needed]) == "Label"
+    assert text_content([needed]) == "Label"
     assert one(needed, "input").attributes["aria-required"] == "true"
-    assert words([optional]) == "Label (optional)"
+    assert text_content([optional]) == "Label (optional)"
     assert "aria-required" not in one(optional, "input").attributes
 
 
@@ -239,20 +239,20 @@ def test_optional_fields_say_so_and_others_are_required():
 def test_what_the_browser_sends_is_what_the_person_enters(kind, raw, entered):
     element = in_form(kind)["element"]
 
-    assert fields.given(element, raw, zone=BRUSSELS) == entered
+    assert fields.parse_value(element, raw, zone=BRUSSELS) == entered
 
 
 @pytest.mark.parametrize("raw", ["2", "-1", "x", "²", "9" * 10])
 def test_options_that_are_not_offered_cannot_be_chosen(raw):
     element = in_form("static_select")["element"]
 
-    with pytest.raises(CannotError):
-        fields.given(element, raw, zone=UTC)
+    with pytest.raises(ClientRefusalError):
+        fields.parse_value(element, raw, zone=UTC)
 
 
 def test_a_moment_that_is_none_cannot_be_entered():
-    with pytest.raises(CannotError):
-        fields.given({"type": "datetimepicker"}, "tomorrow", zone=UTC)
+    with pytest.raises(ClientRefusalError):
+        fields.parse_value({"type": "datetimepicker"}, "tomorrow", zone=UTC)
 
 
 def test_suggestions_choose_what_they_say():
@@ -263,22 +263,22 @@ def test_suggestions_choose_what_they_say():
     ):
         block = in_form(kind)
         first = chosen if kind == "external_select" else [chosen]
-        surface = Surface(prefix="", reader=Reader(), values=state(kind, first))
-        entry = fields.Entry(block, block["element"], surface)
+        surface = Surface(prefix="", reader=RenderContext(), values=state(kind, first))
+        entry = fields.SurfaceElement(block, block["element"], surface)
 
         (button,) = fields.suggestions(entry, [other])
 
         act = json.loads(button.attributes["data-act"])
         assert (act["verb"], fields.changed(entry, act)) == ("choose", value)
-        assert words([button]) == "Two"
+        assert text_content([button]) == "Two"
 
 
 def test_two_quick_clicks_are_two_changes():
     """The second click knows nothing yet of what the first one chose."""
     kind, one, two = "multi_external_select", option("One"), option("Two")
     block = in_form(kind)
-    surface = Surface(prefix="", reader=Reader(), values=state(kind, [one, two]))
-    entry = fields.Entry(block, block["element"], surface)
+    surface = Surface(prefix="", reader=RenderContext(), values=state(kind, [one, two]))
+    entry = fields.SurfaceElement(block, block["element"], surface)
 
     assert fields.changed(entry, {"drop": one}) == [two]
     assert fields.changed(entry, {"add": two}) == [one, two]
@@ -301,7 +301,7 @@ def test_pictures_of_strangers_are_not_loaded():
     trees = [drawn(block), drawn(small), drawn(aside)]
 
     assert "evil.example" not in json.dumps(trees)
-    assert all("Image: A map" in words([tree]) for tree in trees)
+    assert all("Image: A map" in text_content([tree]) for tree in trees)
 
 
 def test_what_the_page_does_not_know_is_named():
@@ -311,9 +311,11 @@ def test_what_the_page_does_not_know_is_named():
     actions = {"type": "actions", "block_id": "b"}
     strange = {"type": "workflow_button", "action_id": "a", "text": plain("Go")}
 
-    assert "“hologram”" in words([drawn(block)])
-    assert "“mind_reader”" in words([drawn(field)])
-    assert "“workflow_button”" in words([drawn(actions | {"elements": [strange]})])
+    assert "“hologram”" in text_content([drawn(block)])
+    assert "“mind_reader”" in text_content([drawn(field)])
+    assert "“workflow_button”" in text_content(
+        [drawn(actions | {"elements": [strange]})]
+    )
 
 
 def test_a_button_with_an_address_opens_it_and_tells_the_app():
@@ -364,4 +366,4 @@ def test_tables_have_headings():
         "td",
         "td",
     ]
-    assert words([tree]) == "xxxrich"
+    assert text_content([tree]) == "xxxrich"

@@ -3,6 +3,7 @@
 from urllib.parse import urlsplit
 
 import pytest
+
 from playground.paging import ask
 
 

@@ -1,11 +1,12 @@
 """Whom the page acts for, and what each of them is offered."""
 
 import pytest
-from playground.kit import settle
-from playground.paging import act, ask, state
 
 from bot.playground import page
 from bot.playground.server import Playground
+
+from playground.kit import settle
+from playground.paging import act, ask, state
 
 
 def test_everybody_but_bots_and_deleted_accounts_can_be_chosen(paged):

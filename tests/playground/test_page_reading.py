@@ -7,13 +7,13 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 import pytest
-from playground.kit import settle
-from playground.paging import act, ask, messages, shown, state
 
 from bot.playground import page
 from bot.playground.server import Playground
 
-from processes import wait_for
+from playground.kit import settle
+from playground.paging import act, ask, messages, shown, state
+from support.processes import wait_for
 
 
 def test_messages_are_shown_by_day_with_the_readers_time(paged):
@@ -86,7 +86,7 @@ def test_files_are_downloaded_by_those_who_see_them(paged):
 @pytest.fixture
 def no_nap(monkeypatch):
     """Who waits looks again only when something changes, or the test times out."""
-    monkeypatch.setattr(page, "_NAP_SECONDS", 3600)
+    monkeypatch.setattr(page, "_POLL_SECONDS", 3600)
 
 
 def somebody_waits(slack):

@@ -12,22 +12,22 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import templates
-from bot.playground.page.reader import Reader, zone_named
+from bot.playground.page.context import RenderContext, zone_named
 from bot.playground.page.text import (
     EMOJI,
-    Element,
+    DomElement,
     Tree,
     el,
     mrkdwn,
     plain,
     rich_text,
+    text_content,
     with_emoji,
-    words,
 )
 from bot.playground.people.typing import escaped
 
 NOON = datetime(2026, 5, 31, 12, tzinfo=UTC).timestamp()
-READER = Reader(
+READER = RenderContext(
     names={"UCHAIR": "Chair"},
     channels={"CSIG": "sig"},
     zone=ZoneInfo("Europe/Tallinn"),
@@ -44,9 +44,9 @@ def html(trees: Iterable[Tree]) -> str:
     )
 
 
-def elements(trees: Iterable[Tree]) -> Iterator[Element]:
+def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
     for tree in trees:
-        if isinstance(tree, Element):
+        if isinstance(tree, DomElement):
             yield tree
             yield from elements(tree.children)
 
@@ -120,12 +120,14 @@ def test_dates_are_those_of_the_readers_zone(form, shown):
 
     drawn = mrkdwn(f"<!date^{late}^{form}|fallback>", READER)
 
-    assert words(drawn) == shown
+    assert text_content(drawn) == shown
 
 
 @pytest.mark.parametrize("stamp", ["", "x", "1e99", "99999999999999"])
 def test_a_date_that_is_none_shows_its_fallback(stamp):
-    assert words(mrkdwn(f"<!date^{stamp}^{{date}}|some day>", READER)) == "some day"
+    assert (
+        text_content(mrkdwn(f"<!date^{stamp}^{{date}}|some day>", READER)) == "some day"
+    )
 
 
 @pytest.mark.parametrize(
@@ -169,7 +171,7 @@ def test_rich_text_is_drawn_piece_by_piece():
 
     drawn = rich_text(block, READER)
 
-    assert words(drawn) == (
+    assert text_content(drawn) == (
         "<b> &amp; https://a.example@Chair#sig@group@here🎉#ff00002026-05-31new"
     )
     assert html(drawn).startswith("<div><strong><b> &amp; </strong><a>")
@@ -222,19 +224,19 @@ def test_escaped_text_is_read_as_it_was_typed(typed):
     drawn = mrkdwn(escaped(typed), READER)
 
     quoted = any(line.startswith(">") for line in typed.split("\n"))
-    assert quoted or words(drawn) == typed
+    assert quoted or text_content(drawn) == typed
 
 
 @given(st.text(alphabet="*_~ a", max_size=2_000))
 def test_nothing_but_signs_is_read_in_no_time(source):
-    assert len(words(mrkdwn(source, READER))) <= len(source)
+    assert len(text_content(mrkdwn(source, READER))) <= len(source)
 
 
 @pytest.mark.parametrize("piece", ["*a ", "_*~", "<", "`", "```", ":a", "&gt;", "*_"])
 def test_forty_thousand_hostile_characters_do_not_hold_the_page_up(piece):
     drawn = mrkdwn(piece * (40_000 // len(piece)), READER)
 
-    assert words(drawn)
+    assert text_content(drawn)
 
 
 def test_every_emoji_that_the_bot_writes_is_known():

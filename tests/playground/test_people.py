@@ -1,6 +1,10 @@
 """What people press, choose, write and see."""
 
 import pytest
+
+from bot.playground.people import ClientRefusalError
+from bot.playground.people.typing import encoded, rich_text
+
 from playground.kit import (
     actions,
     button,
@@ -11,9 +15,6 @@ from playground.kit import (
     section,
     text_input,
 )
-
-from bot.playground.people import CannotError
-from bot.playground.people.typing import encoded, rich_text
 
 
 @pytest.fixture
@@ -93,12 +94,12 @@ def test_buttons_of_the_same_name_are_told_apart(slack, app, connect, client, ch
     client.chat_postMessage(channel="CSIG", text="x", blocks=rows)
     (message,) = chair.messages("CSIG")
 
-    with pytest.raises(CannotError, match="2 buttons called 'Done'"):
+    with pytest.raises(ClientRefusalError, match="2 buttons called 'Done'"):
         chair.press(message, "Done")
     chair.press(message, "Done", value="A-2")
     chair.press(message, "done", block_id="row-A-1")
     slack.wait_until(lambda: seen == ["A-2", "A-1"])
-    with pytest.raises(CannotError, match="0 things called 'Undo'"):
+    with pytest.raises(ClientRefusalError, match="0 things called 'Undo'"):
         chair.press(message, "Undo")
 
 
@@ -136,7 +137,7 @@ def test_what_is_gone_cannot_be_pressed(slack, client, chair):
     (message,) = chair.messages("CSIG")
     slack.workspace.remove(slack.workspace.find_message("CSIG", ts))
 
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.press(message, "Go")
 
 
@@ -186,9 +187,9 @@ def test_typed_text_is_stored_with_references_and_entities(slack):
 def test_people_speak_only_where_they_are(slack):
     member = slack.person("UMEMBER")
 
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         member.say("CBOARD", "Hello")
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         slack.person("UCHAIR").say("COLD", "Hello")
     with pytest.raises(LookupError):
         slack.person("UNOBODY")
@@ -198,7 +199,7 @@ def test_files_are_for_those_they_are_shared_with(slack, chair):
     file = chair.upload("CBOARD", "minutes.txt", b"secret")
 
     assert chair.download(file) == b"secret"
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         slack.person("UMEMBER").download(file)
 
 
@@ -223,9 +224,9 @@ def test_a_shortcut_that_the_app_does_not_have_cannot_be_chosen(slack):
     chair = slack.person("UCHAIR")
     said = chair.say("CSIG", "x")
 
-    with pytest.raises(CannotError, match="no shortcut"):
+    with pytest.raises(ClientRefusalError, match="no shortcut"):
         chair.shortcut("new")
-    with pytest.raises(CannotError, match="no shortcut"):
+    with pytest.raises(ClientRefusalError, match="no shortcut"):
         chair.message_shortcut("new", "CSIG", said.ts)
 
 
@@ -234,8 +235,8 @@ def test_an_app_may_take_no_messages_in_its_own_tab(slack):
     chair = slack.person("UCHAIR")
     own = slack.workspace.direct_channel("UCHAIR").id
 
-    with pytest.raises(CannotError, match="turned off"):
+    with pytest.raises(ClientRefusalError, match="turned off"):
         chair.say(own, "hello")
-    with pytest.raises(CannotError, match="turned off"):
+    with pytest.raises(ClientRefusalError, match="turned off"):
         chair.upload(own, "form.md", b"x")
     chair.upload("CSIG", "form.md", b"x")

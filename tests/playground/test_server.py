@@ -7,7 +7,6 @@ from contextlib import ExitStack
 from datetime import UTC, datetime
 
 import pytest
-from playground.kit import client_of, fetch, settle
 from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 from websockets.exceptions import ConnectionClosed, InvalidStatus
@@ -15,7 +14,8 @@ from websockets.sync.client import connect
 
 from bot.playground.server import Playground
 
-from processes import wait_for
+from playground.kit import client_of, fetch, settle
+from support.processes import wait_for
 
 
 def ticket(slack) -> str:

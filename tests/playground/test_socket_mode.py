@@ -4,6 +4,9 @@ import logging
 import threading
 
 import pytest
+
+from bot.playground.people import ClientRefusalError
+
 from playground.kit import (
     OTHER_TEAM,
     actions,
@@ -13,8 +16,6 @@ from playground.kit import (
     section,
     text_input,
 )
-
-from bot.playground.people import CannotError
 
 
 @pytest.fixture(autouse=True)
@@ -161,7 +162,7 @@ def test_outsiders_and_single_channel_guests_have_no_commands(slack, app, connec
     assert error("UONE") == "unknown_command"
     assert error("UMEMBER", "/other") == "unknown_command"
     assert error("UGUEST") is None
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         slack.person("UVISITOR").shortcut("new")
 
 

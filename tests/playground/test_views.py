@@ -3,10 +3,11 @@
 import time
 
 import pytest
-from playground.kit import field, home, modal, plain, refused, section, text_input
 from slack_sdk.errors import SlackApiError
 
-from bot.playground.people import CannotError
+from bot.playground.people import ClientRefusalError
+
+from playground.kit import field, home, modal, plain, refused, section, text_input
 
 
 @pytest.fixture
@@ -142,7 +143,7 @@ def test_a_closed_view_cannot_be_updated(client, trigger, chair):
     chair.close_view()
 
     assert refused(client.views_update, view_id=view["id"], view=modal()) == "not_found"
-    with pytest.raises(CannotError):
+    with pytest.raises(ClientRefusalError):
         chair.submit()
 
 

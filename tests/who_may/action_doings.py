@@ -2,9 +2,9 @@
 
 from bot.domain.actions import ActionItem, ActionStatus
 from storage import actions, meetings
-from storage.directory import directory
+from storage.group.directory import directory
 
-from factories import NOW
+from support.factories import NOW
 
 STATES = {
     "action_open": {},

@@ -2,10 +2,10 @@
 
 from datetime import timedelta
 
-from who_may.scene import TODAY
-
 from bot.services import recommendations
 from bot.services.recommendations import rounds
+
+from who_may.scene import TODAY
 
 
 def typed(scene):

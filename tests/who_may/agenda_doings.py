@@ -11,12 +11,13 @@ from bot.domain.meetings import (
     MinutesStatus,
     Rsvp,
 )
-from bot.services.meetings import telling
-from bot.services.work import Work
-from storage import agendas, meetings, rsvps
-from storage.rsvps import Reply
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import notifications as meeting_notifications
+from storage import meetings
+from storage.meetings import agendas, rsvps
+from storage.meetings.rsvps import StoredRsvp
 
-from factories import NOW
+from support.factories import NOW
 
 
 def write(scene):
@@ -37,7 +38,9 @@ def write(scene):
     with scene.database.begin() as session:
         meeting = meetings.add(session, scene.sig.id, new)
         ids.coming, ids.coming_id = meeting.number, meeting.id
-        telling.announce(Work(session=session, sig=scene.sig, now=NOW), meeting)
+        meeting_notifications.announce(
+            UnitOfWork(session=session, sig=scene.sig, now=NOW), meeting
+        )
         _answer(scene, session, meeting)
         ids.point = _point(scene, session, meeting, "Accepted", AgendaState.ACCEPTED)
         ids.point_of = {
@@ -56,7 +59,7 @@ def write(scene):
 def _answer(scene, session, meeting):
     """Let somebody else go for the member, and a guest come."""
     member = scene.callers["member"]
-    reply = Reply(
+    reply = StoredRsvp(
         person_id=member.person.id,
         cluster_id=member.actor.cluster_id,
         answer=Rsvp.REPRESENTED,

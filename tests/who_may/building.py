@@ -3,27 +3,27 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from exchange_files import CORPUS
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import Cluster, Hub, Network, Theme
+from bot.domain.group.members import ProposedCluster
+from bot.domain.group.models import Membership, Person, Sig
+from bot.services import exchange
+from bot.services.group.members import Caller
+from storage import funding
+from storage.group import cluster_proposals as proposal_rows
+from storage.group import clusters as cluster_rows
+from storage.group import guests as external_rows
+from storage.group import members as member_rows
+from storage.group import networks as network_rows
+from storage.group import sigs
+from storage.group import themes as theme_rows
+
+from support.exchange_files import CORPUS
+from support.factories import NOW
 from who_may import doings
 from who_may.scene import EXPIRED, MUTE, TODAY, Scene, clock
-
-from bot.domain.clusters import Cluster, Hub, Network, Theme
-from bot.domain.members import ProposedCluster
-from bot.domain.permissions import Role
-from bot.domain.privacy import NOTICE_VERSION
-from bot.domain.schemes import Scheme
-from bot.domain.sigs import Membership, Person, Sig
-from bot.services import exchange
-from bot.services.members import Caller
-from storage import clusters as cluster_rows
-from storage import externals as external_rows
-from storage import members as member_rows
-from storage import networks as network_rows
-from storage import proposals as proposal_rows
-from storage import schemes, sigs
-from storage import themes as theme_rows
-
-from factories import NOW
 
 
 def build(scene: Scene, name: str) -> Scene:
@@ -65,8 +65,8 @@ def _registers(scene, session):
         next_step=scene.say("Call them"),
     )
     ids.network = network_rows.ROWS.add(session, sig_id, network).id
-    scheme = Scheme(slug="spare", name=scene.say("Spare scheme"))
-    ids.scheme = schemes.ROWS.add(session, sig_id, scheme).id
+    scheme = FundingScheme(slug="spare", name=scene.say("Spare scheme"))
+    ids.scheme = funding.ROWS.add(session, sig_id, scheme).id
     for position, slug in enumerate(("spare", "first", "second"), start=90):
         theme = Theme(
             slug=slug,

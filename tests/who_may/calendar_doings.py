@@ -2,9 +2,9 @@
 
 from datetime import timedelta
 
-from who_may.scene import TODAY
+from bot.services.meetings import guests
 
-from bot.services.calendars import guests
+from who_may.scene import TODAY
 
 EMAIL = "guest@example.eu"
 

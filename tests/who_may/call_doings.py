@@ -1,6 +1,6 @@
 """Questions to all clusters in the group that every use case is tried on."""
 
-from bot.services import calls
+from bot.services import surveys
 
 UNTIL = "2026-12-04"
 
@@ -9,8 +9,8 @@ def write(scene) -> None:
     """Ask two things; one of them is over."""
     for name in ("over", "open"):
         typed = {"text": scene.say(f"What is {name}?"), "until": UNTIL}
-        asked = scene.do(calls.ask, "chair", nonce=f"call-{name}", values=typed)
+        asked = scene.do(surveys.ask, "chair", nonce=f"call-{name}", values=typed)
         setattr(scene.ids, f"call_{name}", asked.call.id)
         said = {"text": scene.say("Money"), "name": ["named"]}
-        scene.do(calls.answer, "author", call_id=asked.call.id, values=said)
-    scene.do(calls.end, "chair", call_id=scene.ids.call_over)
+        scene.do(surveys.answer, "author", call_id=asked.call.id, values=said)
+    scene.do(surveys.end, "chair", call_id=scene.ids.call_over)

@@ -3,11 +3,12 @@
 import shutil
 
 import pytest
+
+from storage.common.database import open_database
+
 from who_may.building import build
 from who_may.scene import Scene, clock
 from who_may.walking import Stage
-
-from storage.database import open_database
 
 
 @pytest.fixture(scope="session")

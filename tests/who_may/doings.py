@@ -3,7 +3,21 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from review_board import CHANGES, DECLARED
+from bot.domain.common.references import RecordKind
+from bot.domain.group.successions import SuccessionKind, SuccessionPlan
+from bot.domain.matching import Introduction, Offer, OfferKind
+from bot.domain.practices import Practice, Review, ShortFormAnswers, Visibility
+from bot.services import matching, mergers, practices
+from bot.services.group import members, themes
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.practices import reviews
+from storage import matching as offer_rows
+from storage import practices as practice_rows
+from storage.group import sigs
+from storage.practices import reviews as review_rows
+
+from support.factories import NOW
+from support.review_board import CHANGES, DECLARED
 from who_may import (
     action_doings,
     advice_doings,
@@ -17,26 +31,6 @@ from who_may import (
     series_doings,
 )
 from who_may.scene import TODAY, a_text
-
-from bot.domain.matching import Introduction, Offer, OfferKind
-from bot.domain.practices import Idea, Practice, Review, Visibility
-from bot.domain.references import Kind
-from bot.domain.successions import Plan, SuccessionKind
-from bot.services import (
-    matching,
-    members,
-    practices,
-    reviews,
-    successions,
-    themes,
-)
-from bot.services.work import Work
-from storage import matching as offer_rows
-from storage import practices as practice_rows
-from storage import reviews as review_rows
-from storage import sigs
-
-from factories import NOW
 
 
 def write(scene):
@@ -82,7 +76,7 @@ def _practices(scene):
         reason=scene.say("Too early"),
     )
     _states(scene)
-    idea = Idea(what=scene.say("We call every patient"))
+    idea = ShortFormAnswers(what=scene.say("We call every patient"))
     ids.idea = scene.do(practices.share, "author", nonce="idea", idea=idea).id
     ids.practice_of, ids.draft_of, ids.idea_of = {}, {}, {}
     with scene.database.begin() as session:
@@ -93,11 +87,11 @@ def _practices(scene):
             ids.draft_of[user] = f"draft {user}"
             _stored(scene, session, who, ids.draft_of[user])
             own = _stored(scene, session, who, f"own {user}")
-            number = sigs.next_number(session, scene.sig.id, Kind.PRACTICE)
+            number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             own = practice_rows.submit(session, own.submit(number, NOW), f"own {user}")
             ids.practice_of[user] = own.id
             shared = _stored(scene, session, who, f"idea {user}")
-            number = sigs.next_number(session, scene.sig.id, Kind.PRACTICE)
+            number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             shared = shared.share(number, NOW)
             shared = practice_rows.submit(session, shared, f"idea {user}")
             ids.idea_of[user] = shared.id
@@ -119,7 +113,9 @@ def _states(scene):
     newer = ids.number_of[ids.newer]
     scene.do(practices.supersede, "chair", practice_id=ids.replaced, newer=newer)
     with scene.database.begin() as session:
-        practices.publish(Work(session=session, sig=scene.sig, now=NOW), ids.published)
+        practices.publish(
+            UnitOfWork(session=session, sig=scene.sig, now=NOW), ids.published
+        )
 
 
 def _submitted(scene, nonce, **changes) -> int:
@@ -229,7 +225,7 @@ def _offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
 def _history(scene):
     """Let things have happened that can be taken back: a merger of each kind."""
     ids = scene.ids
-    merger = Plan(
+    merger = SuccessionPlan(
         predecessors=(ids.ends, ids.ends_too),
         new=(scene.say("Cluster merged"),),
         country="EE",
@@ -242,9 +238,9 @@ def _history(scene):
         predecessors=(ids.stays,),
         new=(scene.say("Cluster renamed"),),
     )
-    seen = scene.do(successions.preview, "chair", plan=merger)
+    seen = scene.do(mergers.preview, "chair", plan=merger)
     made = scene.do(
-        successions.commit, "chair", plan=merger, nonce="once", digest=seen.digest
+        mergers.commit, "chair", plan=merger, nonce="once", digest=seen.digest
     )
     ids.succession = made.id
     agreed = scene.do(

@@ -3,15 +3,15 @@
 from dataclasses import asdict, replace
 
 from bot.domain.whitepaper import PUBLISHED, EditionState
-from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.services import whitepaper
-from bot.services.whitepaper import importing
-from bot.services.whitepaper.common import ensure
+from bot.services.whitepaper import imports as whitepaper_imports
+from bot.services.whitepaper.common import ensure_paper
 from storage.tables import PaperImportRow
 from storage.whitepaper import editions, sections
-from templates import documents
+from templates.whitepaper import documents
 
-from factories import NOW
+from support.factories import NOW
 
 BODY = "The next edition follows."
 
@@ -20,18 +20,22 @@ def write(scene):
     """Let somebody write a section, draft, and bring two edited drafts back."""
     ids = scene.ids
     with scene.database.begin() as session:
-        ensure(session, scene.sig)
+        ensure_paper(session, scene.sig)
     _write(scene, scene.say(BODY))
-    snapshot, as_of = scene.do(whitepaper.material, "chair")
-    edition = documents.draft(snapshot, as_of=as_of).edition
-    markdown = scene.do(whitepaper.keep, "chair", edition=edition).markdown
+    snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
+    edition = documents.build_draft(snapshot, as_of=as_of).edition
+    markdown = scene.do(whitepaper.save_edition, "chair", edition=edition).markdown
     _write(scene, scene.say("It follows soon."))
     edited = markdown.replace(BODY, "It follows late.").encode()
-    looked = scene.do(importing.look, "chair", file_name="draft.md", data=edited)
-    scene.do(importing.take, "chair", import_id=looked.import_id)
-    (conflict,) = scene.do(importing.waiting, "chair")
+    looked = scene.do(
+        whitepaper_imports.preview_import, "chair", file_name="draft.md", data=edited
+    )
+    scene.do(whitepaper_imports.apply_import, "chair", import_id=looked.import_id)
+    (conflict,) = scene.do(whitepaper_imports.list_conflicts, "chair")
     ids.conflict, ids.draft_taken = conflict.id, looked.import_id
-    looked = scene.do(importing.look, "chair", file_name="again.md", data=edited)
+    looked = scene.do(
+        whitepaper_imports.preview_import, "chair", file_name="again.md", data=edited
+    )
     ids.draft_looked, ids.edited_draft = looked.import_id, edited
     _comment(scene, looked.import_id)
     ids.edition = _published(scene)
@@ -55,9 +59,9 @@ def _comment(scene, import_id):
 
 def _published(scene):
     """Publish the paper as it is; the conflict would stand in the way of that."""
-    snapshot, as_of = scene.do(whitepaper.material, "chair")
+    snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
     paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
-    draft = documents.draft(replace(snapshot, paper=paper), as_of=as_of)
+    draft = documents.build_draft(replace(snapshot, paper=paper), as_of=as_of)
     with scene.database.begin() as session:
         edition = replace(draft.edition, state=EditionState.PUBLISHED)
         return editions.add(session, scene.sig.id, edition)
@@ -65,7 +69,7 @@ def _published(scene):
 
 def _write(scene, body):
     with scene.database.begin() as session:
-        listed = sections.listed(session, scene.sig.id)
+        listed = sections.list_sections(session, scene.sig.id)
         kept = next(each for each in listed if each.section.is_protected)
         sections.write(
             session,

@@ -3,16 +3,19 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.actions.drafts import Draft
-from bot.domain.decisions import Choice, DecisionKind, Proposal
+from bot.domain.actions.drafts import ActionDraft
 from bot.domain.meetings import AgendaItem, Meeting, MeetingStatus, MinutesStatus
-from bot.domain.minutes import TakesIn
-from bot.domain.minutes_drafts import Item, ItemKind, NotesDraft
-from bot.services import actions, decisions, holding, minutes
-from storage import decisions as decision_rows
-from storage import meetings, members, minutes_drafts
+from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
+from bot.domain.minutes import MinutesCoverage
+from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind
+from bot.services import actions, decisions, minutes
+from bot.services.minutes import live
+from storage import meetings
+from storage.group import members
+from storage.meetings import decisions as decision_rows
+from storage.minutes import drafts
 
-from factories import NOW
+from support.factories import NOW
 
 ROLES_THAT_NOTE = (
     *("chair", "vice_chair", "secretariat", "editor", "reviewer", "member"),
@@ -37,7 +40,7 @@ def write(scene):
 
 def a_draft(scene):
     """Return notes with one action, as they wait in a preview."""
-    item = Item(kind=ItemKind.ACTION, text=scene.say("Drafted action"))
+    item = NotesItem(kind=NotesItemKind.ACTION, text=scene.say("Drafted action"))
     return NotesDraft(
         token=f"draft{scene.sig.id}",
         text=scene.say("Drafted notes"),
@@ -50,7 +53,7 @@ def a_draft(scene):
 def _draft_notes(scene):
     with scene.database.begin() as session:
         for each in members.roster(session, scene.sig.id):
-            minutes_drafts.save(session, scene.sig.id, each.person.id, a_draft(scene))
+            drafts.save(session, scene.sig.id, each.person.id, a_draft(scene))
 
 
 def _meeting(scene, name, *, days):
@@ -94,7 +97,7 @@ def _circulate(scene):
             number=number,
             revision=revision,
             body=text,
-            takes_in=TakesIn(),
+            takes_in=MinutesCoverage(),
             reason=scene.say("Because"),
         )
     scene.do(
@@ -103,10 +106,10 @@ def _circulate(scene):
         number=number,
         revision=2,
         body=f"{body} Again.",
-        takes_in=TakesIn(),
+        takes_in=MinutesCoverage(),
     )
     said = scene.do(
-        minutes.propose,
+        minutes.suggest_correction,
         "member",
         number=number,
         nonce="correction",
@@ -125,7 +128,7 @@ def _settle(scene):
         number=number,
         revision=0,
         body=scene.say("# Minutes"),
-        takes_in=TakesIn(),
+        takes_in=MinutesCoverage(),
     )
 
 
@@ -136,13 +139,13 @@ def _run(scene):
     ids.minutes_note_of = {}
     for role in ROLES_THAT_NOTE:
         said = scene.do(
-            holding.note,
+            live.note,
             role,
             text=scene.say(f"Note of {role}"),
             source=f"{scene.word}:{role}",
         )
         ids.minutes_note_of[scene.account(role)] = said.note.id
-    draft = Draft(title=scene.say("Send the list"))
+    draft = ActionDraft(title=scene.say("Send the list"))
     recorded = scene.do(actions.record, "member", draft=draft, source="once")
     ids.action = recorded.shown.action_id
 
@@ -159,7 +162,7 @@ def _decide(scene):
             decisions.record,
             "chair",
             nonce=f"{scene.word}:{name}",
-            proposal=Proposal(
+            proposal=DecisionProposal(
                 text=scene.say(f"Decision {name}"),
                 kind=kind,
                 ends_on=NOW.date() + timedelta(days=7),
@@ -173,6 +176,6 @@ def _decide(scene):
             session,
             ids.decision_written_id,
             cluster_id=ids.other,
-            choice=Choice.FOR,
+            choice=VoteChoice.FOR,
             person_id=scene.callers["author"].person.id,
         )

@@ -1,18 +1,18 @@
 """A paper that is written in the group: sections of everybody, comments, a window."""
 
 from bot.domain.whitepaper import Section, SectionMode
-from bot.domain.whitepaper.sections import Unsaved
-from bot.services.whitepaper import commenting, outlining, windows
+from bot.domain.whitepaper.sections import UnsavedText
+from bot.services.whitepaper import comment_periods, comments, outline
 from storage import whitepaper as papers
-from storage.whitepaper import sections as rows
+from storage.whitepaper import sections as section_rows
 
-from factories import NOW
+from support.factories import NOW
 
 
 def write(scene) -> None:
     """Give everybody a section with two texts, and let people comment on one."""
     ids = scene.ids
-    scene.do(outlining.outline, "chair")
+    scene.do(outline.outline, "chair")
     ids.section_of = {}
     with scene.database.begin() as session:
         for who in scene.callers.values():
@@ -22,7 +22,7 @@ def write(scene) -> None:
             setattr(ids, f"section_{name}", _section(scene, session, name, None))
     for name, who in scene.callers.items():
         _texts(scene, name, ids.section_of[who.person.user_id])
-    scene.do(outlining.remove, "chair", section_id=ids.section_gone)
+    scene.do(outline.remove, "chair", section_id=ids.section_gone)
     _comments(scene)
 
 
@@ -35,11 +35,11 @@ def _section(scene, session, name, owner) -> int:
         position=90,
         mode=SectionMode.HANDWRITTEN,
     )
-    section_id = rows.add(session, paper.id, new)
-    kept = rows.find(session, scene.sig.id, section_id)
-    rows.change(session, kept, owner_person_id=owner)
+    section_id = section_rows.add(session, paper.id, new)
+    kept = section_rows.find(session, scene.sig.id, section_id)
+    section_rows.update(session, kept, owner_person_id=owner)
     for base, text in enumerate(("One", "Two"), start=1):
-        rows.write(
+        section_rows.write(
             session,
             section_id,
             scene.say(text),
@@ -55,21 +55,21 @@ def _texts(scene, name, section_id):
     """Let a text wait that could not be saved."""
     who = scene.callers[name]
     with scene.database.begin() as session:
-        unsaved = Unsaved(body=scene.say("Mine"), base_revision=1)
-        rows.keep_unsaved(session, section_id, who.person.id, unsaved=unsaved)
+        unsaved = UnsavedText(body=scene.say("Mine"), base_revision=1)
+        section_rows.keep_unsaved(session, section_id, who.person.id, unsaved=unsaved)
 
 
 def _comments(scene):
     ids = scene.ids
     window = scene.do(
-        windows.open_window,
+        comment_periods.open_period,
         "chair",
         nonce=f"{scene.prefix}window",
         typed={"until": "2030-01-01", "note": scene.say("Please")},
     )
     ids.window = window.id
     said = scene.do(
-        commenting.comment,
+        comments.add_comment,
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}comment",
@@ -77,19 +77,19 @@ def _comments(scene):
     )
     ids.comment = said.id
     answered = scene.do(
-        commenting.comment,
+        comments.add_comment,
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}answered",
         typed={"text": scene.say("Another comment")},
     )
     scene.do(
-        commenting.answer,
+        comments.answer,
         "chair",
         comment_id=answered.id,
         version=1,
         typed={"state": "accepted", "answer": scene.say("Yes")},
     )
     ids.comment_answered = answered.id
-    kept = scene.do(outlining.settings, "chair", section_id=ids.section_stale).kept
+    kept = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept
     ids.section_version = kept.version

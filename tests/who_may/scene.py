@@ -8,12 +8,12 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from types import SimpleNamespace
 
+from bot.domain.group.models import Sig
 from bot.domain.practices import PracticeContent
-from bot.domain.sigs import Sig
-from bot.services.members import Caller
+from bot.services.group.members import Caller
 
-from factories import NOW
-from groups import TEAM
+from support.factories import NOW
+from support.groups import TEAM
 
 TODAY = NOW.date()
 # Externals in the two states in which they may do less than others.

@@ -2,10 +2,11 @@
 
 from datetime import timedelta
 
-from bot.domain.meetings.schedules import typed_of_meeting
-from bot.services.meetings import changing, reshaping, scheduling
+from bot.domain.meetings.planning import meeting_form_values
+from bot.services.scheduling import commands as scheduling_commands
+from bot.services.scheduling import creation, series
 
-from factories import NOW
+from support.factories import NOW
 
 WHY = {"reason": "Too few can come."}
 
@@ -39,7 +40,7 @@ def write(scene):
     _cancel(scene, ids.off)
     ids.reopened, ids.reopened_id, _ = _schedule(scene, "reopened", days=304)
     _cancel(scene, ids.reopened)
-    scene.do(changing.reopen, "chair", text=f"M-{ids.reopened}")
+    scene.do(scheduling_commands.reopen, "chair", text=f"M-{ids.reopened}")
     ids.of_series, _, ids.series = _schedule(
         scene, "of a series", days=305, repeats="weekday"
     )
@@ -47,7 +48,7 @@ def write(scene):
         scene, "of an ended series", days=310, repeats="weeks"
     )
     scene.do(
-        reshaping.end,
+        series.end,
         "chair",
         number=last,
         version=1,
@@ -61,7 +62,7 @@ def write(scene):
 
 def _schedule(scene, name, *, days, repeats="once", **changes):
     done = scene.do(
-        scheduling.schedule,
+        creation.schedule,
         "chair",
         nonce=scene.say(name),
         typed=typed(scene, name, days=days, repeats=repeats, **changes),
@@ -71,19 +72,21 @@ def _schedule(scene, name, *, days, repeats="once", **changes):
 
 
 def _move(scene, number, **changes):
-    meeting = scene.do(changing.editable, "chair", text=f"M-{number}").meeting
+    meeting = scene.do(
+        scheduling_commands.editable, "chair", text=f"M-{number}"
+    ).meeting
     scene.do(
-        changing.move,
+        scheduling_commands.reschedule,
         "chair",
         number=number,
         version=meeting.version,
-        typed=typed_of_meeting(meeting) | {"reason": scene.say("Why")} | changes,
+        typed=meeting_form_values(meeting) | {"reason": scene.say("Why")} | changes,
     )
 
 
 def _cancel(scene, number):
     scene.do(
-        changing.cancel,
+        scheduling_commands.cancel,
         "chair",
         number=number,
         version=1,

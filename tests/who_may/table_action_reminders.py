@@ -1,13 +1,13 @@
 """What the weekly summary asks of those who want it, or do not."""
 
-from who_may.asking import Table, asks
+from bot.domain.common.permissions import Permission
 
-from bot.domain.permissions import Permission
+from who_may.asking import Table, asks
 
 READ = Permission.READ_ACTIONS
 
 ACTION_REMINDERS: Table = {
-    "actions.digests.setting": (asks(READ),),
-    "actions.digests.pause": (asks(READ),),
-    "actions.digests.resume": (asks(READ),),
+    "overview.digests.setting": (asks(READ),),
+    "overview.digests.pause": (asks(READ),),
+    "overview.digests.resume": (asks(READ),),
 }

@@ -2,17 +2,16 @@
 
 from datetime import timedelta
 
-from who_may.asking import Case, Table, Theirs, asks
-from who_may.scene import TODAY
-
-from bot.domain.actions.drafts import Said
-from bot.domain.actions.listing import Filter
-from bot.domain.permissions import Permission
-from bot.domain.references import Kind
-from bot.domain.returned import Change
+from bot.domain.actions.drafts import SourceMessage
+from bot.domain.actions.lists import ActionFilter
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind
+from bot.domain.common.reimport import RecordChange
 from storage import actions
 
-from factories import NOW
+from support.factories import NOW
+from who_may.asking import Case, Table, Theirs, asks
+from who_may.scene import TODAY
 
 READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
 MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
@@ -29,7 +28,7 @@ def nobodys(name="action_open", **more):
 
 
 def a_message(_scene, _who):
-    said = Said(line="Go on", whole="Go on", written_at=NOW)
+    said = SourceMessage(line="Go on", whole="Go on", written_at=NOW)
     return {"said": said, "source": "new"}
 
 
@@ -38,28 +37,30 @@ def returned(scene, _who):
     with scene.database.read() as session:
         action = actions.find(session, scene.sig.id, scene.ids.action_open)
     return {
-        "change": Change(title="A", values={"note": "New"}, cells={}, record=action)
+        "change": RecordChange(
+            title="A", values={"note": "New"}, cells={}, record=action
+        )
     }
 
 
 ACTIONS: Table = {
-    "actions.working.done": nobodys(),
-    "actions.working.start": (
+    "actions.commands.done": nobodys(),
+    "actions.commands.start": (
         *nobodys(),
         Case(
             Theirs(words="an action item of their own", permissions=(WORK,)),
             lambda s, who: {"number": s.mine("action", who)},
         ),
     ),
-    "actions.working.reopen": nobodys("action_done"),
-    "actions.working.block": nobodys(reason="No figures"),
-    "actions.working.unblock": nobodys("action_blocked"),
-    "actions.working.cancel": nobodys(reason="No figures"),
-    "actions.working.add_evidence": nobodys("action_done", evidence="See there"),
-    "actions.working.snooze": nobodys(until=TODAY + timedelta(days=3)),
-    "actions.working.move": nobodys(due_on=TODAY + timedelta(days=3)),
-    "actions.assigning.assign_form": nobodys(),
-    "actions.assigning.assign": (
+    "actions.commands.reopen": nobodys("action_done"),
+    "actions.commands.block": nobodys(reason="No figures"),
+    "actions.commands.unblock": nobodys("action_blocked"),
+    "actions.commands.cancel": nobodys(reason="No figures"),
+    "actions.commands.add_evidence": nobodys("action_done", evidence="See there"),
+    "actions.commands.snooze": nobodys(until=TODAY + timedelta(days=3)),
+    "actions.commands.set_due_date": nobodys(due_on=TODAY + timedelta(days=3)),
+    "actions.assignments.assign_form": nobodys(),
+    "actions.assignments.assign": (
         asks(
             MANAGE,
             arguments=lambda s, _: {
@@ -68,32 +69,30 @@ ACTIONS: Table = {
             },
         ),
     ),
-    "actions.assigning.take": (asks(RECORD, arguments=numbered()),),
-    "actions.working.link": nobodys(to="M-1"),
-    "actions.working.unlink": nobodys(to="M-1"),
-    "actions.working.relink": nobodys(typed={"meeting": "M-1"}),
-    "actions.showing.listed": (
-        asks(READ, arguments=lambda _s, _w: {"chosen": Filter()}),
+    "actions.assignments.assign_to_self": (asks(RECORD, arguments=numbered()),),
+    "actions.commands.link": nobodys(to="M-1"),
+    "actions.commands.unlink": nobodys(to="M-1"),
+    "actions.commands.relink": nobodys(typed={"meeting": "M-1"}),
+    "actions.queries.listed": (
+        asks(READ, arguments=lambda _s, _w: {"chosen": ActionFilter()}),
     ),
-    "actions.showing.export": (asks(READ),),
-    "actions.showing.show": (
+    "actions.queries.export": (asks(READ),),
+    "actions.queries.show": (
         asks(
             Permission.READ_GROUP,
             arguments=lambda s, _: {"named": s.ids.action_open},
         ),
     ),
-    "actions.showing.around": (
-        asks(READ, arguments=lambda _s, _w: {"kind": Kind.MEETING, "number": 1}),
+    "actions.queries.related_to": (
+        asks(READ, arguments=lambda _s, _w: {"kind": RecordKind.MEETING, "number": 1}),
     ),
-    "actions.showing.around_section": (
+    "actions.queries.related_to_section": (
         asks(READ, arguments=lambda _s, _w: {"key": "introduction"}),
     ),
-    "actions.showing.to_change": nobodys(),
-    "actions.returning.parties": (asks(READ),),
-    "actions.returning.owner_keys": (
-        asks(READ, arguments=lambda _s, _w: {"names": {}}),
-    ),
-    "actions.returning.check": (asks(MANAGE, arguments=returned),),
-    "actions.returning.take": (asks(MANAGE, arguments=returned),),
-    "actions.recording.collect": (asks(RECORD, arguments=a_message),),
+    "actions.queries.editable": nobodys(),
+    "imports.actions.parties": (asks(READ),),
+    "imports.actions.owner_keys": (asks(READ, arguments=lambda _s, _w: {"names": {}}),),
+    "imports.actions.check": (asks(MANAGE, arguments=returned),),
+    "imports.actions.apply_change": (asks(MANAGE, arguments=returned),),
+    "actions.creation.draft_from_message": (asks(RECORD, arguments=a_message),),
 }

@@ -1,10 +1,10 @@
 """What each use case asks that is about agendas, answers and attendance."""
 
-from who_may.asking import Table, asks
-
-from bot.domain.agendas import Move
+from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Rsvp
-from bot.domain.permissions import Permission
+from bot.domain.meetings.agendas import MoveDirection
+
+from who_may.asking import Table, asks
 
 READ, PROPOSE = Permission.READ_MEETINGS, Permission.PROPOSE_AGENDA
 ORDER, ANSWER = Permission.ORDER_AGENDA, Permission.ANSWER_MEETING
@@ -41,9 +41,9 @@ def suggested(s, _):
 
 
 AGENDAS: Table = {
-    "agendas.shown": (asks(READ, arguments=coming),),
-    "agendas.choices": (asks(PROPOSE, arguments=suggested),),
-    "agendas.propose": (
+    "scheduling.agendas.get_agenda": (asks(READ, arguments=coming),),
+    "scheduling.agendas.choices": (asks(PROPOSE, arguments=suggested),),
+    "scheduling.agendas.propose": (
         asks(
             PROPOSE,
             arguments=lambda s, _: {
@@ -53,30 +53,30 @@ AGENDAS: Table = {
             },
         ),
     ),
-    "agendas.editable": (
+    "scheduling.agendas.editable": (
         asks(PROPOSE, arguments=own()),
         asks(ORDER, arguments=lambda s, _: {"item_id": s.ids.point}),
     ),
-    "agendas.edit": (
+    "scheduling.agendas.edit": (
         asks(PROPOSE, arguments=own(version=1, typed=TYPED)),
         asks(ORDER, arguments=point(typed=TYPED)),
     ),
-    "agendas.accept": (asks(ORDER, arguments=waiting),),
-    "agendas.finish": (asks(ORDER, arguments=point()),),
-    "agendas.move": (asks(ORDER, arguments=point(to=Move.UP)),),
-    "rsvps.answer": (asks(ANSWER, arguments=invited(said=Rsvp.YES)),),
-    "rsvps.answerable": (asks(ANSWER, arguments=invited()),),
-    "rsvps.remind": (
+    "scheduling.agendas.accept": (asks(ORDER, arguments=waiting),),
+    "scheduling.agendas.finish": (asks(ORDER, arguments=point()),),
+    "scheduling.agendas.move": (asks(ORDER, arguments=point(to=MoveDirection.UP)),),
+    "meetings.rsvps.answer": (asks(ANSWER, arguments=invited(said=Rsvp.YES)),),
+    "meetings.rsvps.answerable": (asks(ANSWER, arguments=invited()),),
+    "meetings.rsvps.remind": (
         asks(
             Permission.SCHEDULE_MEETINGS,
             arguments=lambda s, _: {"text": f"M-{s.ids.coming}"},
         ),
     ),
-    "rsvps.shown": (asks(ANSWER, arguments=coming),),
-    "rsvps.people": (asks(PEOPLE, arguments=invited()),),
-    "attendance.shown": (asks(PEOPLE, arguments=running),),
-    "attendance.markable": (asks(MARK, arguments=running),),
-    "attendance.mark": (
+    "meetings.rsvps.get_replies": (asks(ANSWER, arguments=coming),),
+    "meetings.rsvps.list_replies": (asks(PEOPLE, arguments=invited()),),
+    "meetings.attendance.get_sheet": (asks(PEOPLE, arguments=running),),
+    "meetings.attendance.editable_sheet": (asks(MARK, arguments=running),),
+    "meetings.attendance.record": (
         asks(
             MARK,
             arguments=lambda s, _: {

@@ -1,9 +1,9 @@
 """What each use case asks that brings meetings into calendars."""
 
+from bot.domain.common.permissions import Permission
+
 from who_may.asking import Table, asks
 from who_may.calendar_doings import typed
-
-from bot.domain.permissions import Permission
 
 READ, INVITE = Permission.READ_MEETINGS, Permission.INVITE_EXTERNAL
 
@@ -17,17 +17,17 @@ def a_form(s, _):
 
 
 CALENDARS: Table = {
-    "calendars.feeds.open_feed": (asks(READ),),
-    "calendars.feeds.renew": (asks(READ, arguments=lambda _s, _w: {"mark": ""}),),
-    "calendars.feeds.switch_off": (asks(READ),),
-    "calendars.take": (
+    "meetings.feeds.open_feed": (asks(READ),),
+    "meetings.feeds.renew": (asks(READ, arguments=lambda _s, _w: {"mark": ""}),),
+    "meetings.feeds.switch_off": (asks(READ),),
+    "meetings.calendars.request_file": (
         asks(READ, arguments=lambda s, _: {"meeting_id": s.ids.coming_id}),
     ),
-    "calendars.take_named": (
+    "meetings.calendars.request_named_file": (
         asks(READ, arguments=lambda s, _: {"text": f"M-{s.ids.coming}"}),
     ),
-    "calendars.guests.form": (asks(INVITE),),
-    "calendars.guests.listed": (asks(INVITE),),
-    "calendars.guests.invite": (asks(INVITE, arguments=a_form),),
-    "calendars.guests.end": (asks(INVITE, arguments=a_guest),),
+    "meetings.guests.form": (asks(INVITE),),
+    "meetings.guests.listed": (asks(INVITE),),
+    "meetings.guests.invite": (asks(INVITE, arguments=a_form),),
+    "meetings.guests.end": (asks(INVITE, arguments=a_guest),),
 }

@@ -1,9 +1,9 @@
 """What each use case asks that is about questions to all clusters."""
 
+from bot.domain.common.permissions import Permission
+
 from who_may.asking import Table, asks
 from who_may.call_doings import UNTIL
-
-from bot.domain.permissions import Permission
 
 ASK, ANSWER = Permission.ASK_CLUSTERS, Permission.ANSWER_CALL
 READ = Permission.READ_STATUS
@@ -15,16 +15,16 @@ def call(**more):
 
 
 CALLS: Table = {
-    "calls.begun": (asks(ASK, arguments=lambda _s, _w: {"text": "What?"}),),
-    "calls.draft": (asks(ASK, arguments=lambda _s, _w: {"values": FORM}),),
-    "calls.ask": (
+    "surveys.form_defaults": (asks(ASK, arguments=lambda _s, _w: {"text": "What?"}),),
+    "surveys.draft": (asks(ASK, arguments=lambda _s, _w: {"values": FORM}),),
+    "surveys.ask": (
         asks(ASK, arguments=lambda _s, _w: {"nonce": "new", "values": FORM}),
     ),
-    "calls.listed": (asks(READ),),
-    "calls.shown": (asks(READ, arguments=call()),),
-    "calls.sheet": (asks(ANSWER, arguments=call()),),
-    "calls.answer": (asks(ANSWER, arguments=call(values={"text": "Time"})),),
-    "calls.extend": (asks(ASK, arguments=call(values={"until": "2026-12-11"})),),
-    "calls.end": (asks(ASK, arguments=call()),),
-    "calls.withdraw": (asks(ASK, arguments=call()),),
+    "surveys.list_surveys": (asks(READ),),
+    "surveys.get_survey": (asks(READ, arguments=call()),),
+    "surveys.answerable": (asks(ANSWER, arguments=call()),),
+    "surveys.answer": (asks(ANSWER, arguments=call(values={"text": "Time"})),),
+    "surveys.extend": (asks(ASK, arguments=call(values={"until": "2026-12-11"})),),
+    "surveys.end": (asks(ASK, arguments=call()),),
+    "surveys.withdraw": (asks(ASK, arguments=call()),),
 }

@@ -1,8 +1,8 @@
 """What the use cases ask that tell what the paper covers and who did what."""
 
-from who_may.asking import Table, asks
+from bot.domain.common.permissions import Permission
 
-from bot.domain.permissions import Permission
+from who_may.asking import Table, asks
 
 READ, CREDIT = Permission.READ_WHITEPAPER, Permission.CREDIT_CONTRIBUTORS
 
@@ -24,9 +24,9 @@ def named(scene, who):
 
 
 COVERAGE: Table = {
-    "whitepaper.covered": (asks(READ),),
-    "whitepaper.crediting.to_correct": (asks(READ), asks(CREDIT, arguments=named)),
-    "whitepaper.crediting.correct": (
+    "whitepaper.current_document": (asks(READ),),
+    "whitepaper.credit.roles_form_data": (asks(READ), asks(CREDIT, arguments=named)),
+    "whitepaper.credit.save_roles": (
         asks(READ, arguments=own),
         asks(CREDIT, arguments=of_somebody_else),
     ),

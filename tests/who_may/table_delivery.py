@@ -1,7 +1,7 @@
 """What the log of messages asks of its caller."""
 
+from bot.domain.common.permissions import Permission
+
 from who_may.asking import Table, asks
 
-from bot.domain.permissions import Permission
-
-DELIVERY: Table = {"status.delivery_log": (asks(Permission.READ_DELIVERY),)}
+DELIVERY: Table = {"overview.status.delivery_log": (asks(Permission.READ_DELIVERY),)}

@@ -2,14 +2,15 @@
 
 from datetime import timedelta
 
+from bot.domain.common.permissions import Permission, Role
+from bot.services import mergers
+from bot.services.funding import REGISTER
+from bot.services.group import networks, themes
+from bot.services.group.members import SlackAccount
+from storage.group import clusters as cluster_rows
+
 from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import TODAY
-
-from bot.domain.permissions import Permission, Role
-from bot.services import networks, successions, themes
-from bot.services.members import Account
-from bot.services.schemes import REGISTER
-from storage import clusters as cluster_rows
 
 READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS
 READ_STATUS, CHANGE_GROUP = Permission.READ_STATUS, Permission.CHANGE_GROUP
@@ -45,12 +46,12 @@ def changes(key, **typed):
 
 
 def account(s, name):
-    return Account(user_id=s.account(name), team_id=s.team)
+    return SlackAccount(user_id=s.account(name), team_id=s.team)
 
 
 def invitation(s, _):
     return {
-        "account": Account(user_id="UELSEWHERE", team_id="TELSEWHERE"),
+        "account": SlackAccount(user_id="UELSEWHERE", team_id="TELSEWHERE"),
         "version": 0,
         "typed": {
             "sponsor": str(s.ids.home),
@@ -72,7 +73,7 @@ def settings(s, _):
 
 def agreed(s, _):
     """Return a plan with what the chair saw and agreed to."""
-    seen = s.do(successions.preview, "chair", plan=s.ids.plan)
+    seen = s.do(mergers.preview, "chair", plan=s.ids.plan)
     return {"plan": s.ids.plan, "nonce": "new", "digest": seen.digest}
 
 
@@ -87,24 +88,26 @@ def funding(**more):
 
 
 MEMBERS: Table = {
-    "callers.require_permission": (
+    "group.callers.require_permission": (
         asks(READ_GROUP, arguments=lambda _s, _w: {"permission": READ_GROUP}),
     ),
-    "callers.require_access": (Case(Theirs(words="whether their own access is over")),),
-    "members.changing.place_form": (
+    "group.callers.require_access": (
+        Case(Theirs(words="whether their own access is over")),
+    ),
+    "group.members.commands.role_form": (
         asks(
             MANAGE_MEMBERS,
             arguments=lambda s, _: {"user_id": s.account("someone")},
             shared="any account of the workspace may be given a place",
         ),
     ),
-    "members.changing.to_remove": (
+    "group.members.commands.to_remove": (
         asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
     ),
-    "members.changing.require_leavable": (
+    "group.members.commands.require_leavable": (
         Case(Everybody(words="nobody is kept in a group")),
     ),
-    "members.changing.change": (
+    "group.members.commands.change": (
         asks(
             MANAGE_MEMBERS,
             arguments=lambda s, _: {
@@ -115,84 +118,90 @@ MEMBERS: Table = {
             },
         ),
     ),
-    "members.changing.remove": (
+    "group.members.commands.remove": (
         asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
     ),
-    "members.changing.leave": (Case(Everybody(words="nobody is kept in a group")),),
-    "members.changing.put_back": (
+    "group.members.commands.leave": (
+        Case(Everybody(words="nobody is kept in a group")),
+    ),
+    "group.members.commands.restore": (
         asks(MANAGE_MEMBERS, arguments=one("person_id", "gone")),
     ),
-    "members.inviting.invitation_form": (
+    "group.members.guests.invitation_form": (
         asks(INVITE),
         asks(INVITE, arguments=one("person_id", "guest")),
     ),
-    "members.inviting.invite": (asks(INVITE, arguments=invitation),),
-    "members.inviting.extend": (
+    "group.members.guests.invite": (asks(INVITE, arguments=invitation),),
+    "group.members.guests.extend": (
         asks(
             INVITE,
             arguments=one("person_id", "guest", seen=TODAY + timedelta(days=90)),
         ),
     ),
-    "members.inviting.let_end": (asks(INVITE, arguments=one("person_id", "guest")),),
-    "members.proposals.accept_cluster": (
+    "group.members.guests.let_end": (
+        asks(INVITE, arguments=one("person_id", "guest")),
+    ),
+    "group.cluster_proposals.accept_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
-    "members.proposals.decline_cluster": (
+    "group.cluster_proposals.decline_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
-    "members.people.listed": (asks(READ_MEMBERS),),
-    "members.people.shown": (
+    "group.members.queries.list_members": (asks(READ_MEMBERS),),
+    "group.members.queries.member_card": (
         asks(READ_MEMBERS, arguments=one("person_id", "someone")),
     ),
-    "members.people.id_of": (
+    "group.members.queries.id_of": (
         asks(READ_MEMBERS, arguments=lambda s, _: {"user_id": s.account("someone")}),
     ),
 }
 
 REGISTERS: Table = {
-    "clusters.listed": (asks(READ_GROUP),),
-    "clusters.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "other"}),),
-    "clusters.read": (asks(READ_GROUP, arguments=one("record_id", "other")),),
-    "clusters.own": (asks(READ_GROUP),),
-    "clusters.networks": (asks(READ_GROUP),),
-    "clusters.editable": (
+    "group.clusters.list_clusters": (asks(READ_GROUP),),
+    "group.clusters.find": (
+        asks(READ_GROUP, arguments=lambda _s, _w: {"name": "other"}),
+    ),
+    "group.clusters.read": (asks(READ_GROUP, arguments=one("record_id", "other")),),
+    "group.clusters.own_cluster": (asks(READ_GROUP),),
+    "group.clusters.networks": (asks(READ_GROUP),),
+    "group.clusters.editable": (
         asks(MANAGE_CLUSTERS, arguments=one("record_id", "other")),
         asks(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=one("record_id", "home")),
     ),
-    "clusters.add": (
+    "group.clusters.add": (
         asks(
             MANAGE_CLUSTERS,
             arguments=lambda _s, _w: {"nonce": "new", "typed": basics()},
         ),
     ),
-    "clusters.edit_basics": (
+    "group.clusters.edit_basics": (
         asks(MANAGE_CLUSTERS, arguments=changes("other", **basics())),
         asks(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=changes("home", **basics())),
     ),
-    "clusters.edit_profile": (
+    "group.clusters.edit_profile": (
         asks(MANAGE_CLUSTERS, arguments=changes("other", members_total="82")),
         asks(
             MANAGE_CLUSTERS, OWN_CLUSTER, arguments=changes("home", members_total="82")
         ),
     ),
-    "networks.note_contact": (
+    "group.networks.log_contact": (
         asks(
             RECORD_CONTACT,
             arguments=one("record_id", "network", version=1, typed={"day": str(TODAY)}),
         ),
     ),
-    "registers.listed": tuple(
+    "group.registers.list_records": tuple(
         asks(READ_GROUP, arguments=funding(register=each)) for each in SHARED.values()
     ),
-    "registers.find": tuple(
+    "group.registers.find": tuple(
         asks(READ_GROUP, arguments=funding(register=each, name="spare"))
         for each in SHARED.values()
     ),
-    "registers.read": tuple(
+    "group.registers.read": tuple(
         asks(READ_GROUP, arguments=one("record_id", key, register=each))
         for key, each in SHARED.items()
     ),
-    "registers.add": (
+    "group.registers.add": (
         asks(MANAGE_SCHEMES, arguments=funding(nonce="new", typed={"name": "New one"})),
         asks(
             MANAGE_NETWORKS,
@@ -203,7 +212,7 @@ REGISTERS: Table = {
             },
         ),
     ),
-    "registers.edit": (
+    "group.registers.edit": (
         asks(
             MANAGE_SCHEMES,
             arguments=one(
@@ -215,17 +224,17 @@ REGISTERS: Table = {
             ),
         ),
     ),
-    "registers.remove": (
+    "group.registers.remove": (
         asks(MANAGE_SCHEMES, arguments=one("record_id", "scheme", register=REGISTER)),
     ),
-    "themes.listed": (asks(READ_GROUP),),
-    "themes.add": (
+    "group.themes.listed": (asks(READ_GROUP),),
+    "group.themes.add": (
         asks(
             MANAGE_THEMES,
             arguments=lambda _s, _w: {"nonce": "new", "typed": {"label": "New one"}},
         ),
     ),
-    "themes.edit": (
+    "group.themes.edit": (
         asks(
             MANAGE_THEMES,
             arguments=one(
@@ -233,24 +242,28 @@ REGISTERS: Table = {
             ),
         ),
     ),
-    "themes.merge": (
+    "group.themes.merge": (
         asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare", into="first")),
     ),
-    "themes.undo_merge": (
+    "group.themes.undo_merge": (
         asks(MANAGE_THEMES, arguments=one("record_id", "theme_second")),
     ),
-    "themes.remove": (asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare")),),
+    "group.themes.remove": (
+        asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare")),
+    ),
 }
 
 GROUP: Table = {
-    "reports.read": (asks(READ_STATUS),),
-    "sigs.settings.read": (asks(CHANGE_GROUP),),
-    "sigs.settings.conflict": (asks(CHANGE_GROUP, arguments=settings),),
-    "sigs.settings.save": (asks(CHANGE_GROUP, arguments=settings),),
-    "status.read": (asks(READ_STATUS),),
-    "successions.choices": (asks(MERGE),),
-    "successions.preview": (asks(MERGE, arguments=lambda s, _: {"plan": s.ids.plan}),),
-    "successions.commit": (asks(MERGE, arguments=agreed),),
-    "successions.undo": (asks(MERGE, arguments=one("succession_id", "succession")),),
-    "successions.listed": (asks(READ_GROUP, arguments=lambda _s, _w: {"limit": 5}),),
+    "overview.reports.read": (asks(READ_STATUS),),
+    "group.setup.settings.read": (asks(CHANGE_GROUP),),
+    "group.setup.settings.conflict": (asks(CHANGE_GROUP, arguments=settings),),
+    "group.setup.settings.save": (asks(CHANGE_GROUP, arguments=settings),),
+    "overview.status.read": (asks(READ_STATUS),),
+    "mergers.choices": (asks(MERGE),),
+    "mergers.preview": (asks(MERGE, arguments=lambda s, _: {"plan": s.ids.plan}),),
+    "mergers.commit": (asks(MERGE, arguments=agreed),),
+    "mergers.undo": (asks(MERGE, arguments=one("succession_id", "succession")),),
+    "mergers.list_successions": (
+        asks(READ_GROUP, arguments=lambda _s, _w: {"limit": 5}),
+    ),
 }

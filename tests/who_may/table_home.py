@@ -1,9 +1,9 @@
 """What each use case asks that App Home is made of, or that keeps forms."""
 
+from bot.domain.common.permissions import Permission
+
 from who_may.asking import Case, Sifts, Table, Theirs, asks
 from who_may.table_practices import SHOWS
-
-from bot.domain.permissions import Permission
 
 _TYPED = Theirs(words="what one types oneself into a form of the group")
 _INBOX = Sifts(
@@ -11,18 +11,20 @@ _INBOX = Sifts(
 )
 
 HOME: Table = {
-    "unsent.find": (Case(_TYPED, lambda _scene, _who: {"form": "form:"}),),
-    "unsent.keep": (
+    "group.form_drafts.find": (Case(_TYPED, lambda _scene, _who: {"form": "form:"}),),
+    "group.form_drafts.save_draft": (
         Case(_TYPED, lambda _scene, _who: {"form": "form:", "view": "V", "typed": {}}),
     ),
-    "unsent.forget": (Case(_TYPED, lambda _scene, _who: {"view": "V"}),),
-    "first_steps.read": (asks(Permission.MANAGE_MEMBERS),),
-    "first_steps.invite": (
+    "group.form_drafts.discard": (Case(_TYPED, lambda _scene, _who: {"view": "V"}),),
+    "group.checklist.read": (asks(Permission.MANAGE_MEMBERS),),
+    "group.checklist.invite": (
         asks(Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}),
     ),
-    "search.search": (Case(SHOWS, lambda _scene, _who: {"words": "accepted about"}),),
+    "overview.search.search": (
+        Case(SHOWS, lambda _scene, _who: {"words": "accepted about"}),
+    ),
     "inbox.read": (Case(_INBOX),),
-    "home.read": (
+    "overview.home.read": (
         Case(
             Theirs(words="one's own things of the group"),
             lambda _scene, _who: {"places": {}},

@@ -2,16 +2,16 @@
 
 from datetime import timedelta
 
+from bot.domain.common.permissions import Permission
+from bot.domain.matching import OfferFilter, OfferInput, OfferKind
+
 from who_may.asking import Case, Sifts, Table, asks
 from who_may.scene import TODAY
 from who_may.table_group import one
 
-from bot.domain.matching import OfferKind, Shown, Statement
-from bot.domain.permissions import Permission
-
 STATE, MATCH = Permission.STATE_OFFER, Permission.MATCH_OFFERS
 READ_GROUP, LEAD = Permission.READ_GROUP, Permission.MANAGE_CLUSTERS
-STATEMENT = Statement(
+STATEMENT = OfferInput(
     kind=OfferKind.NEED,
     theme="first",
     text="A hospital that tries our service",
@@ -28,31 +28,31 @@ def pair(s, _):
 
 
 MATCHING: Table = {
-    "matching.introducing.matches": (asks(MATCH),),
-    "matching.introducing.propose": (asks(MATCH, arguments=pair),),
-    "matching.introducing.answer": (
+    "matching.introductions.matches": (asks(MATCH),),
+    "matching.introductions.propose": (asks(MATCH, arguments=pair),),
+    "matching.introductions.answer": (
         asks(STATE, arguments=own("introduction", yes=True)),
     ),
-    "matching.stating.choices": (asks(STATE),),
-    "matching.stating.practices_to_choose": (
+    "matching.offers.choices": (asks(STATE),),
+    "matching.offers.practices_to_choose": (
         asks(STATE, arguments=lambda _s, _w: {"typed": ""}),
     ),
-    "matching.stating.state": (
+    "matching.offers.state": (
         asks(STATE, arguments=lambda _s, _w: {"nonce": "new", "statement": STATEMENT}),
     ),
-    "matching.stating.editable": (asks(STATE, arguments=own("offer")),),
-    "matching.stating.change": (
+    "matching.offers.editable": (asks(STATE, arguments=own("offer")),),
+    "matching.offers.change": (
         asks(STATE, arguments=own("offer", version=1, statement=STATEMENT)),
     ),
-    "matching.stating.close": (
+    "matching.offers.close": (
         asks(STATE, arguments=own("offer")),
         asks(LEAD, arguments=one("offer_id", "offer")),
     ),
-    "matching.stating.reopen": (asks(STATE, arguments=own("offer")),),
-    "matching.stating.listed": (
-        asks(READ_GROUP, arguments=lambda _s, _w: {"shown": Shown.ALL}),
+    "matching.offers.reopen": (asks(STATE, arguments=own("offer")),),
+    "matching.offers.listed": (
+        asks(READ_GROUP, arguments=lambda _s, _w: {"shown": OfferFilter.ALL}),
     ),
-    "matching.stating.of_practice": (
+    "matching.offers.of_practice": (
         Case(
             Sifts((READ_GROUP,), shows="Test beds", words="nothing for externals"),
             one("practice_id", "accepted"),

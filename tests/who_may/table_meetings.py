@@ -1,11 +1,11 @@
 """What each use case asks that schedules, changes or lists meetings."""
 
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings.planning import SeriesScope
+from bot.domain.meetings.views import HolidayChoice, MeetingFilter, SeenVersions
+
 from who_may.asking import Table, asks
 from who_may.series_doings import WHY, typed
-
-from bot.domain.meetings.schedules import Scope
-from bot.domain.meetings.views import Choice, Versions, Which
-from bot.domain.permissions import Permission
 
 READ, SCHEDULE = Permission.READ_MEETINGS, Permission.SCHEDULE_MEETINGS
 
@@ -32,7 +32,7 @@ def reshaped(**more):
     return lambda s, _: (
         {
             "number": s.ids.of_series,
-            "scope": Scope.FOLLOWING,
+            "scope": SeriesScope.FOLLOWING,
             "typed": typed(s, "reshaped", days=306, repeats="weekday"),
         }
         | more
@@ -40,39 +40,41 @@ def reshaped(**more):
 
 
 MEETINGS: Table = {
-    "meetings.scheduling.blank": (asks(SCHEDULE),),
-    "meetings.scheduling.preview": (asks(SCHEDULE, arguments=form()),),
-    "meetings.scheduling.schedule": (asks(SCHEDULE, arguments=form(nonce="new")),),
-    "meetings.changing.editable": (asks(SCHEDULE, arguments=named("planned")),),
-    "meetings.changing.move": (
+    "scheduling.creation.form_defaults": (asks(SCHEDULE),),
+    "scheduling.creation.preview": (asks(SCHEDULE, arguments=form()),),
+    "scheduling.creation.schedule": (asks(SCHEDULE, arguments=form(nonce="new")),),
+    "scheduling.commands.editable": (asks(SCHEDULE, arguments=named("planned")),),
+    "scheduling.commands.reschedule": (
         asks(SCHEDULE, arguments=changed("planned", version=1)),
     ),
-    "meetings.changing.check_move": (asks(SCHEDULE, arguments=changed("planned")),),
-    "meetings.changing.cancel": (
+    "scheduling.commands.validate_reschedule": (
+        asks(SCHEDULE, arguments=changed("planned")),
+    ),
+    "scheduling.commands.cancel": (
         asks(SCHEDULE, arguments=numbered("planned", version=1, typed=WHY)),
     ),
-    "meetings.changing.mark_not_held": (
+    "scheduling.commands.mark_not_held": (
         asks(SCHEDULE, arguments=numbered("unattended")),
     ),
-    "meetings.changing.set_link": (
+    "scheduling.commands.set_link": (
         asks(
             SCHEDULE,
             arguments=numbered("planned", typed={"join_url": "https://example.org/a"}),
         ),
     ),
-    "meetings.changing.reopen": (asks(SCHEDULE, arguments=named("off")),),
-    "meetings.reshaping.preview": (asks(SCHEDULE, arguments=reshaped()),),
-    "meetings.reshaping.save": (
-        asks(SCHEDULE, arguments=reshaped(seen=Versions(), nonce="new")),
+    "scheduling.commands.reopen": (asks(SCHEDULE, arguments=named("off")),),
+    "scheduling.series.preview": (asks(SCHEDULE, arguments=reshaped()),),
+    "scheduling.series.save": (
+        asks(SCHEDULE, arguments=reshaped(seen=SeenVersions(), nonce="new")),
     ),
-    "meetings.reshaping.end": (
+    "scheduling.series.end": (
         asks(SCHEDULE, arguments=numbered("of_series", version=1, typed=WHY)),
     ),
-    "meetings.changing.decide": (
-        asks(SCHEDULE, arguments=numbered("on_holiday", choice=Choice.SKIP)),
+    "scheduling.commands.resolve_holiday": (
+        asks(SCHEDULE, arguments=numbered("on_holiday", choice=HolidayChoice.SKIP)),
     ),
-    "meetings.listing.listed": (
-        asks(READ, arguments=lambda _s, _w: {"which": Which.COMING}),
+    "meetings.queries.listed": (
+        asks(READ, arguments=lambda _s, _w: {"which": MeetingFilter.COMING}),
     ),
-    "meetings.listing.show": (asks(READ, arguments=named("planned")),),
+    "meetings.queries.show": (asks(READ, arguments=named("planned")),),
 }

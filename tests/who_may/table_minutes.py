@@ -2,16 +2,16 @@
 
 from datetime import timedelta
 
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
+from bot.domain.minutes import MinutesCoverage
+from bot.domain.minutes.drafts import NotesDraft
+from storage.group import clusters
+from templates.minutes.document import compose
+
 from who_may.asking import Case, Table, Theirs, asks
 from who_may.meeting_doings import a_draft
 from who_may.scene import TODAY
-
-from bot.domain.decisions import Choice, DecisionKind, Proposal
-from bot.domain.minutes import TakesIn
-from bot.domain.minutes_drafts import NotesDraft
-from bot.domain.permissions import Permission
-from storage import clusters
-from templates.minutes.document import compose
 
 RUN, NOTE = Permission.RUN_MEETING, Permission.TAKE_NOTES
 READ, WRITE = Permission.READ_MINUTES, Permission.WRITE_MINUTES
@@ -37,7 +37,7 @@ def a_note(s, who):
 
 def a_proposal(kind):
     def arguments(s, _):
-        proposal = Proposal(
+        proposal = DecisionProposal(
             text="We go on.", kind=kind, ends_on=TODAY + timedelta(days=3)
         )
         return {"nonce": "new", "proposal": proposal}
@@ -48,25 +48,25 @@ def a_proposal(kind):
 def votes(s, _):
     with s.database.read() as session:
         keys = [each.key for each in clusters.active(session, s.sig.id)]
-    return {"number": s.ids.decision_open, "typed": {Choice.FOR: keys}}
+    return {"number": s.ids.decision_open, "typed": {VoteChoice.FOR: keys}}
 
 
 def texts(revision):
-    return {"revision": revision, "body": "# Minutes", "takes_in": TakesIn()}
+    return {"revision": revision, "body": "# Minutes", "takes_in": MinutesCoverage()}
 
 
 STEP = "part of the steps of a meeting, which ask before"
 
 HOLDING: Table = {
-    "holding.material": (asks(READ, arguments=typed("circulated_meeting")),),
-    "holding.start": (asks(RUN, arguments=typed("to_start")),),
-    "holding.end": (asks(RUN, arguments=typed("running")),),
-    "holding.note_form": (asks(NOTE),),
-    "holding.note": (
+    "minutes.live.get_record": (asks(READ, arguments=typed("circulated_meeting")),),
+    "minutes.live.start": (asks(RUN, arguments=typed("to_start")),),
+    "minutes.live.end": (asks(RUN, arguments=typed("running")),),
+    "minutes.live.note_form": (asks(NOTE),),
+    "minutes.live.note": (
         asks(NOTE, arguments=lambda _s, _w: {"text": "Said", "source": "new"}),
     ),
-    "holding.note_to_change": (asks(NOTE, arguments=a_note),),
-    "holding.change_note": (
+    "minutes.live.note_to_change": (asks(NOTE, arguments=a_note),),
+    "minutes.live.change_note": (
         asks(NOTE, arguments=lambda s, w: a_note(s, w) | {"version": 1, "text": "No"}),
     ),
 }
@@ -84,10 +84,10 @@ DECIDING: Table = {
         ),
     ),
     "decisions.vote": (
-        asks(VOTE, arguments=named("decision_open", choice=Choice.FOR)),
+        asks(VOTE, arguments=named("decision_open", choice=VoteChoice.FOR)),
     ),
-    "decisions.to_enter": (asks(RECORD, arguments=named("decision_open")),),
-    "decisions.enter": (asks(RECORD, arguments=votes),),
+    "decisions.votes_form": (asks(RECORD, arguments=named("decision_open")),),
+    "decisions.enter_votes": (asks(RECORD, arguments=votes),),
     # Nobody has voted yet, so closing is possible only for what is closed already.
     "decisions.close": (asks(RULE, arguments=named("decision_first")),),
     "decisions.withdraw": (asks(RULE, arguments=named("decision_open")),),
@@ -101,7 +101,7 @@ DECIDING: Table = {
         ),
     ),
     "decisions.listed": (asks(READ_DECISIONS),),
-    "decisions.shown": (asks(READ_DECISIONS, arguments=named("decision_open")),),
+    "decisions.get_decision": (asks(READ_DECISIONS, arguments=named("decision_open")),),
 }
 WRITING_MINUTES: Table = {
     "minutes.to_edit": (asks(WRITE, arguments=named("circulated_meeting")),),
@@ -112,12 +112,12 @@ WRITING_MINUTES: Table = {
     "minutes.circulate": (
         asks(WRITE, arguments=named("circulated_meeting", **texts(2))),
     ),
-    "minutes.agree": (asks(READ, arguments=named("circulated_meeting")),),
+    "minutes.confirm": (asks(READ, arguments=named("circulated_meeting")),),
     "minutes.to_correct": (asks(READ, arguments=named("circulated_meeting")),),
-    "minutes.propose": (
+    "minutes.suggest_correction": (
         asks(READ, arguments=named("circulated_meeting", nonce="new", text="No")),
     ),
-    "minutes.settle": (
+    "minutes.resolve_correction": (
         asks(WRITE, arguments=lambda s, _: {"answer_id": s.ids.correction}),
     ),
     "minutes.approve": (
@@ -137,46 +137,50 @@ def other_meeting(s, _):
 
 NOTES: Table = {
     "minutes.waive": (asks(WRITE, arguments=named("circulated_meeting")),),
-    "notes.drafts.read": (
+    "minutes.notes.drafts.read": (
         asks(READ, arguments=lambda _s, _w: {"text": "Notes", "names": {}}),
     ),
-    "notes.drafts.keep": (
+    "minutes.notes.drafts.keep": (
         asks(
             READ,
             arguments=lambda _s, _w: {"draft": NotesDraft(token="new", held_on=TODAY)},
         ),
     ),
-    "notes.drafts.tick": (asks(WRITE, arguments=drafted(ticks={0: False})),),
-    "notes.drafts.choose_owner": (asks(WRITE, arguments=drafted(index=0, key="x")),),
-    "notes.drafts.correct": (
+    "minutes.notes.drafts.tick": (asks(WRITE, arguments=drafted(ticks={0: False})),),
+    "minutes.notes.drafts.choose_owner": (
+        asks(WRITE, arguments=drafted(index=0, key="x")),
+    ),
+    "minutes.notes.drafts.correct": (
         asks(WRITE, arguments=drafted(index=0, typed={"text": "Other"})),
     ),
-    "notes.drafts.change_meeting": (asks(WRITE, arguments=other_meeting),),
-    "notes.drafts.discard": (
+    "minutes.notes.drafts.change_meeting": (asks(WRITE, arguments=other_meeting),),
+    "minutes.notes.drafts.discard": (
         asks(
             READ, arguments=drafted(), shared="it deletes only the caller's own draft"
         ),
     ),
-    "notes.drafts.forward": (asks(READ, arguments=drafted()),),
-    "notes.drafts.owner_choices": (
+    "minutes.notes.drafts.forward": (asks(READ, arguments=drafted()),),
+    "minutes.notes.drafts.owner_choices": (
         asks(WRITE, arguments=lambda _s, _w: {"names": {}}),
     ),
-    "notes.offline.preview": (
+    "minutes.notes.offline.preview": (
         asks(
             WRITE,
             arguments=lambda _s, _w: {
                 "text": "Decision: yes",
                 "names": {},
-                "name": "notes.md",
+                "name": "minutes.notes.md",
                 "held": None,
             },
         ),
     ),
-    "notes.saving.save": (asks(WRITE, arguments=drafted(compose=compose)),),
-    "notes.threads.of_meeting": (asks(READ, arguments=named("circulated_meeting")),),
-    "notes.threads.keep": (
+    "minutes.notes.commands.save": (asks(WRITE, arguments=drafted(compose=compose)),),
+    "minutes.notes.threads.of_meeting": (
+        asks(READ, arguments=named("circulated_meeting")),
+    ),
+    "minutes.notes.threads.save_replies": (
         asks(WRITE, arguments=named("circulated_meeting", replies=())),
     ),
-    "owners.accounts": (Case(Theirs(words="who is in their group")),),
+    "group.owners.accounts": (Case(Theirs(words="who is in their group")),),
 }
 MINUTES: Table = HOLDING | DECIDING | WRITING_MINUTES | NOTES

@@ -1,13 +1,13 @@
 """What the use cases ask that are about pictures, tables, e-mail and one's own data."""
 
-from kept_tables import tables_of
+from bot.domain.common.permissions import Permission
+from bot.domain.imports.spreadsheets.columns import TableKind
+from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
+from bot.domain.practices import PracticeContent
+
+from support.sample_tables import tables_of
 from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import a_text
-
-from bot.domain.permissions import Permission
-from bot.domain.practices import PracticeContent
-from bot.domain.spreadsheets.columns import Kind
-from bot.domain.spreadsheets.plans import Plan, PlannedRow, PlannedTable
 
 MANAGE, DRAFT = Permission.MANAGE_MEMBERS, Permission.DRAFT_WHITEPAPER
 RIGHT = Everybody(words="their own data is theirs after their last day too")
@@ -42,7 +42,7 @@ def table(permission, kind, practice=None, **values):
         one = PlannedTable(
             kind=kind, is_guess=False, sheet="", columns=(), left=(), rows=(row,)
         )
-        return {"plan": Plan(tables=(one,))}
+        return {"plan": ImportPlan(tables=(one,))}
 
     return asks(permission, arguments=planned)
 
@@ -52,13 +52,15 @@ def for_cluster(scene, _):
 
 
 OWN: Table = {
-    "pictures.present": picture(),
-    "pictures.keep": picture(alt="A ward", content=b"picture"),
-    "pictures.remove": picture(),
-    "outlook.begin_page": (asks(Permission.CHANGE_GROUP),),
-    "outlook.own_page": (asks(Permission.CHANGE_GROUP),),
-    "outlook.free_channel": (Case(Theirs(words="the channel that they are in")),),
-    "table_plans.plan": (
+    "practices.images.current": picture(),
+    "practices.images.save": picture(alt="A ward", content=b"picture"),
+    "practices.images.remove": picture(),
+    "email.outlook.begin_page": (asks(Permission.CHANGE_GROUP),),
+    "email.outlook.own_page": (asks(Permission.CHANGE_GROUP),),
+    "group.setup.channels.free_channel": (
+        Case(Theirs(words="the channel that they are in")),
+    ),
+    "imports.table_plans.plan": (
         Case(
             Theirs(
                 words="it saves nothing, and refuses each row that they may not save"
@@ -70,23 +72,23 @@ OWN: Table = {
             ),
         ),
     ),
-    "spreadsheets.take": (
+    "imports.spreadsheets.apply_plan": (
         table(
             Permission.SUBMIT_PRACTICE,
-            Kind.PRACTICES,
+            TableKind.PRACTICES,
             PracticeContent(title="Ward"),
             cluster_id=None,
         ),
-        table(Permission.RECORD_ACTION, Kind.ACTIONS, title="Write"),
+        table(Permission.RECORD_ACTION, TableKind.ACTIONS, title="Write"),
         table(
             Permission.MANAGE_CLUSTERS,
-            Kind.MEMBERS,
+            TableKind.MEMBERS,
             name="Island Health",
             cluster={"name": "Island Health", "country": "MT"},
         ),
         table(
             Permission.SCHEDULE_MEETINGS,
-            Kind.DATES,
+            TableKind.DATES,
             title="Call",
             day="2027-03-15",
             time="10:00",
@@ -94,15 +96,17 @@ OWN: Table = {
             duration="60",
         ),
     ),
-    "practices.collecting.collect_for": (
+    "practices.imports.collect_for": (
         asks(Permission.ACCEPT_PRACTICE, arguments=for_cluster),
     ),
-    "mailboxes.shown": (Case(RIGHT),),
-    "mailboxes.ask_for": (Case(ADDRESS, given(address="own@example.org")),),
-    "mailboxes.agree": (Case(ADDRESS),),
-    "mailboxes.renew": (Case(RIGHT),),
-    "mailboxes.stop": own_or_other("who has no address in this group has none to stop"),
-    "mailboxes.invite": (
+    "email.subscriptions.subscriptions": (Case(RIGHT),),
+    "email.subscriptions.subscribe": (Case(ADDRESS, given(address="own@example.org")),),
+    "email.subscriptions.agree": (Case(ADDRESS),),
+    "email.subscriptions.renew": (Case(RIGHT),),
+    "email.subscriptions.stop": own_or_other(
+        "who has no address in this group has none to stop"
+    ),
+    "email.subscriptions.invite": (
         asks(
             MANAGE,
             arguments=given(
@@ -110,12 +114,12 @@ OWN: Table = {
             ),
         ),
     ),
-    "privacy.copy": (Case(RIGHT),),
-    "privacy.send_link": (Case(RIGHT),),
-    "privacy.choices": (Case(RIGHT),),
-    "privacy.choose": (Case(RIGHT, given(name="Office", said={})),),
-    "privacy.set_reminders": (Case(RIGHT, given(enabled=True)),),
-    "privacy.people": (asks(MANAGE),),
-    "privacy.preview": own_or_other(),
-    "privacy.erase": own_or_other(),
+    "overview.privacy.copy": (Case(RIGHT),),
+    "overview.privacy.send_link": (Case(RIGHT),),
+    "overview.privacy.choices": (Case(RIGHT),),
+    "overview.privacy.choose": (Case(RIGHT, given(name="Office", said={})),),
+    "overview.privacy.set_reminders": (Case(RIGHT, given(enabled=True)),),
+    "overview.privacy.people": (asks(MANAGE),),
+    "overview.privacy.preview": own_or_other(),
+    "overview.privacy.erase": own_or_other(),
 }

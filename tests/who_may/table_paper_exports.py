@@ -1,8 +1,8 @@
 """What the use cases ask that give an edition of the paper as a file."""
 
-from who_may.asking import Table, asks
+from bot.domain.common.permissions import Permission
 
-from bot.domain.permissions import Permission
+from who_may.asking import Table, asks
 
 PAPER_EXPORTS: Table = {
     "whitepaper.edition": (

@@ -1,9 +1,9 @@
 """What each use case asks that is about edited drafts of the paper."""
 
-from who_may.asking import Table, asks
+from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 
-from bot.domain.permissions import Permission
-from bot.domain.whitepaper.conflicts import Chosen, Pick
+from who_may.asking import Table, asks
 
 ACT = Permission.IMPORT_WHITEPAPER
 
@@ -17,12 +17,14 @@ def conflict(s, _):
 
 
 def chosen(s, _):
-    pick = Chosen(conflict_id=s.ids.conflict, pick=Pick.STORED, base_revision=0)
+    pick = ConflictResolution(
+        conflict_id=s.ids.conflict, pick=ConflictSide.STORED, base_revision=0
+    )
     return {"chosen": pick}
 
 
 PAPER_IMPORTS: Table = {
-    "whitepaper.importing.look": (
+    "whitepaper.imports.preview_import": (
         asks(
             ACT,
             arguments=lambda s, _: {
@@ -31,10 +33,10 @@ PAPER_IMPORTS: Table = {
             },
         ),
     ),
-    "whitepaper.importing.take": (asks(ACT, arguments=looked),),
-    "whitepaper.importing.discard": (asks(ACT, arguments=looked),),
-    "whitepaper.importing.keep_as_comments": (asks(ACT, arguments=looked),),
-    "whitepaper.importing.waiting": (asks(ACT),),
-    "whitepaper.importing.to_settle": (asks(ACT, arguments=conflict),),
-    "whitepaper.importing.settle": (asks(ACT, arguments=chosen),),
+    "whitepaper.imports.apply_import": (asks(ACT, arguments=looked),),
+    "whitepaper.imports.discard": (asks(ACT, arguments=looked),),
+    "whitepaper.imports.keep_as_comments": (asks(ACT, arguments=looked),),
+    "whitepaper.imports.list_conflicts": (asks(ACT),),
+    "whitepaper.imports.get_conflict": (asks(ACT, arguments=conflict),),
+    "whitepaper.imports.resolve_conflict": (asks(ACT, arguments=chosen),),
 }

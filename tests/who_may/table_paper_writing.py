@@ -1,10 +1,10 @@
 """What each use case asks that is about writing the paper: outline, texts, comments."""
 
-from who_may.asking import Case, Table, Theirs, asks
-
-from bot.domain.permissions import Permission
+from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import SectionState
-from bot.domain.whitepaper.outline import Template
+from bot.domain.whitepaper.outline import OutlineTemplate
+
+from who_may.asking import Case, Table, Theirs, asks
 
 READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
 OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
@@ -60,70 +60,76 @@ def theirs(arguments):
 WINDOW = {"nonce": "new", "typed": {"until": "2030-01-01"}}
 
 PAPER_WRITING: Table = {
-    "whitepaper.outlining.outline": (asks(READ),),
-    "whitepaper.outlining.card": (asks(READ, arguments=of("section_free")),),
-    "whitepaper.outlining.start": (
-        asks(OUTLINE, arguments=lambda *_: {"template": Template.SHORT}),
+    "whitepaper.outline.outline": (asks(READ),),
+    "whitepaper.outline.card": (asks(READ, arguments=of("section_free")),),
+    "whitepaper.outline.apply_template": (
+        asks(OUTLINE, arguments=lambda *_: {"template": OutlineTemplate.SHORT}),
     ),
-    "whitepaper.outlining.retitle": (
+    "whitepaper.outline.update_title": (
         asks(OUTLINE, arguments=lambda s, _: {"typed": {"title": s.say("A title")}}),
     ),
-    "whitepaper.outlining.move": (
+    "whitepaper.outline.move": (
         asks(OUTLINE, arguments=of("section_free", place=3, step=1)),
     ),
-    "whitepaper.outlining.remove": (asks(OUTLINE, arguments=of("section_free")),),
-    "whitepaper.outlining.put_back": (asks(OUTLINE, arguments=of("section_gone")),),
-    "whitepaper.outlining.additions": (asks(OUTLINE),),
-    "whitepaper.outlining.add": (
+    "whitepaper.outline.remove": (asks(OUTLINE, arguments=of("section_free")),),
+    "whitepaper.outline.restore_section": (
+        asks(OUTLINE, arguments=of("section_gone")),
+    ),
+    "whitepaper.outline.new_section_options": (asks(OUTLINE),),
+    "whitepaper.outline.add": (
         asks(
             OUTLINE,
             arguments=lambda *_: {"nonce": "new", "typed": {"title": "Ethics"}},
         ),
     ),
-    "whitepaper.outlining.settings": (asks(OUTLINE, arguments=of("section_free")),),
-    "whitepaper.outlining.change": (asks(OUTLINE, arguments=settings),),
-    "whitepaper.outlining.lock": (
+    "whitepaper.outline.settings": (asks(OUTLINE, arguments=of("section_free")),),
+    "whitepaper.outline.update_settings": (asks(OUTLINE, arguments=settings),),
+    "whitepaper.outline.lock": (
         asks(OUTLINE, arguments=of("section_free", locked=True)),
     ),
-    "whitepaper.outlining.step": (
+    "whitepaper.outline.change_state": (
         theirs(mine(revision=3, state=SectionState.IN_REVIEW)),
         asks(
             OUTLINE,
             arguments=of("section_free", revision=3, state=SectionState.AGREED),
         ),
     ),
-    "whitepaper.writing.to_edit": (theirs(my_name),),
-    "whitepaper.writing.save": (theirs(written),),
-    "whitepaper.writing.discard": (asks(WRITE, arguments=mine()),),
-    "whitepaper.writing.history": (asks(READ, arguments=named("section_free")),),
-    "whitepaper.writing.difference": (
+    "whitepaper.sections.section_for_editing": (theirs(my_name),),
+    "whitepaper.sections.save": (theirs(written),),
+    "whitepaper.sections.discard": (asks(WRITE, arguments=mine()),),
+    "whitepaper.sections.history": (asks(READ, arguments=named("section_free")),),
+    "whitepaper.sections.difference": (
         asks(READ, arguments=of("section_free", number=2)),
     ),
-    "whitepaper.writing.restore": (theirs(mine(number=2, base_revision=3)),),
-    "whitepaper.writing.text": (asks(READ, arguments=of("section_free")),),
-    "whitepaper.commenting.overview": (asks(READ),),
-    "whitepaper.commenting.board": (asks(READ, arguments=named("section_free")),),
-    "whitepaper.commenting.to_comment": (
+    "whitepaper.sections.restore": (theirs(mine(number=2, base_revision=3)),),
+    "whitepaper.sections.get_section": (asks(READ, arguments=of("section_free")),),
+    "whitepaper.comments.overview": (asks(READ),),
+    "whitepaper.comments.section_comments": (
+        asks(READ, arguments=named("section_free")),
+    ),
+    "whitepaper.comments.comment_form_data": (
         asks(COMMENT, arguments=named("section_free")),
     ),
-    "whitepaper.commenting.waiting": (
+    "whitepaper.comments.count_unanswered": (
         asks(READ, arguments=of("section_free"), shared=COUNT_ONLY),
     ),
-    "whitepaper.commenting.to_answer": (
+    "whitepaper.comments.reply_form_data": (
         asks(ANSWER, arguments=lambda s, _: {"comment_id": s.ids.comment}),
     ),
-    "whitepaper.commenting.comment": (
+    "whitepaper.comments.add_comment": (
         asks(
             COMMENT,
             arguments=of("section_free", nonce="new", typed={"text": "I agree."}),
         ),
     ),
-    "whitepaper.commenting.position": (asks(COMMENT, arguments=named("section_free")),),
-    "whitepaper.commenting.save_position": (asks(COMMENT, arguments=position),),
-    "whitepaper.commenting.answer": (asks(ANSWER, arguments=answered),),
-    "whitepaper.windows.to_open": (asks(OUTLINE),),
-    "whitepaper.windows.open_window": (asks(OUTLINE, arguments=lambda *_: WINDOW),),
-    "whitepaper.windows.end_window": (
+    "whitepaper.comments.position": (asks(COMMENT, arguments=named("section_free")),),
+    "whitepaper.comments.save_position": (asks(COMMENT, arguments=position),),
+    "whitepaper.comments.answer": (asks(ANSWER, arguments=answered),),
+    "whitepaper.comment_periods.commentable_sections": (asks(OUTLINE),),
+    "whitepaper.comment_periods.open_period": (
+        asks(OUTLINE, arguments=lambda *_: WINDOW),
+    ),
+    "whitepaper.comment_periods.end_period": (
         asks(OUTLINE, arguments=lambda s, _: {"window_id": s.ids.window}),
     ),
 }

@@ -1,9 +1,9 @@
 """What each use case asks that is about polls."""
 
+from bot.domain.common.permissions import Permission
+
 from who_may.asking import Table, asks
 from who_may.poll_doings import FORM
-
-from bot.domain.permissions import Permission
 
 ASK, ANSWER = Permission.POLL_DATES, Permission.ANSWER_POLL
 READ = Permission.READ_RSVP
@@ -32,11 +32,11 @@ def choice(s, _):
 
 
 POLLS: Table = {
-    "polls.blank": (asks(ASK),),
-    "polls.more": (asks(ASK, arguments=draft),),
+    "polls.form_defaults": (asks(ASK),),
+    "polls.add_slots": (asks(ASK, arguments=draft),),
     "polls.suggest": (asks(ASK, arguments=draft),),
     "polls.open_poll": (asks(ASK, arguments=form),),
-    "polls.sheet": (asks(ANSWER, arguments=poll("open")),),
+    "polls.voter_answers": (asks(ANSWER, arguments=poll("open")),),
     "polls.answer": (asks(ANSWER, arguments=answers),),
     "polls.listed": (asks(READ),),
     "polls.numbered": (
@@ -46,7 +46,7 @@ POLLS: Table = {
             shared="each group has a poll of this number",
         ),
     ),
-    "polls.shown": (asks(READ, arguments=poll("open")),),
+    "polls.get_poll": (asks(READ, arguments=poll("open")),),
     "polls.to_change": (asks(ASK, arguments=poll("open")),),
     "polls.close": (asks(ASK, arguments=poll("open")),),
     "polls.cancel": (asks(ASK, arguments=poll("open")),),

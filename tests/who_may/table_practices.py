@@ -2,17 +2,17 @@
 
 from dataclasses import replace
 
-from review_board import CHANGES, DECLARED
+from bot.domain.common.permissions import Permission
+from bot.domain.practices import ShortFormAnswers
+from bot.domain.practices.models import PracticeEvent
+from bot.domain.practices.offline_form import ParsedForm
+from bot.domain.practices.offline_form.answers import ParsedPractice
+from bot.domain.whitepaper import Edition
+from storage import practices as practice_rows
+
+from support.review_board import CHANGES, DECLARED
 from who_may.asking import Answers, Case, Helper, Sifts, Table, Theirs, asks
 from who_may.scene import TODAY, a_text
-
-from bot.domain.permissions import Permission
-from bot.domain.practices import Idea
-from bot.domain.practices.outside import Reading
-from bot.domain.practices.outside.answers import Outside
-from bot.domain.practices.practice import PracticeEvent
-from bot.domain.whitepaper import Edition
-from storage import practices as rows
 
 SUBMIT, READ = Permission.SUBMIT_PRACTICE, Permission.READ_PRACTICES
 ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
@@ -42,7 +42,9 @@ def value(key, **more):
 
     def arguments(s, _):
         with s.database.read() as session:
-            return {"practice": rows.by_id(session, getattr(s.ids, key))} | more
+            return {
+                "practice": practice_rows.by_id(session, getattr(s.ids, key))
+            } | more
 
     return arguments
 
@@ -57,7 +59,7 @@ def written(s, _):
 
 
 def read(s):
-    return Reading(digest="new", practices=[Outside(content=a_text(s))])
+    return ParsedForm(digest="new", practices=[ParsedPractice(content=a_text(s))])
 
 
 def sent(s, who):
@@ -65,7 +67,7 @@ def sent(s, who):
 
 
 def idea(s, _):
-    return {"idea": Idea(what=s.say("We call every patient"))}
+    return {"idea": ShortFormAnswers(what=s.say("We call every patient"))}
 
 
 def draft(s, who, practice_id):
@@ -104,122 +106,126 @@ READING: Table = {
     "exchange.practices_in": (
         asks(READ, arguments=lambda _s, _w: {"data": b'{"practices": []}'}),
     ),
-    "practices.reading.compare": (asks(READ, arguments=about("edited")),),
-    "practices.reading.version": (asks(READ, arguments=about("edited", number=1)),),
-    "practices.listing.export": (Case(SHOWS),),
-    "practices.listing.chosen": (Case(SHOWS, lambda _s, _w: {"filters": ""}),),
-    "practices.listing.suggested": (asks(READ),),
-    "practices.reading.read": (
+    "practices.queries.compare": (asks(READ, arguments=about("edited")),),
+    "practices.queries.version": (asks(READ, arguments=about("edited", number=1)),),
+    "practices.lists.export": (Case(SHOWS),),
+    "practices.lists.chosen": (Case(SHOWS, lambda _s, _w: {"filters": ""}),),
+    "practices.lists.suggested": (asks(READ),),
+    "practices.queries.read": (
         asks(READ, arguments=about("accepted")),
         Case(Theirs(words=OWN), own()),
     ),
-    "practices.reading.find": (
+    "practices.queries.find": (
         asks(READ, arguments=lambda s, _: {"number": s.ids.number_of[s.ids.accepted]}),
     ),
-    "practices.reading.mine": (Case(Theirs(words="what the caller wrote")),),
-    "practices.reading.listed": (Case(SHOWS),),
-    "practices.reading.may_read": (Case(Answers((READ,)), value("accepted")),),
-    "practices.reading.may_edit": (Case(Answers((ACCEPT,)), value("waiting")),),
-    "practices.reading.possible": (Case(Helper(words="tells which buttons to show")),),
-    "practices.reading.require_own": (
+    "practices.queries.mine": (Case(Theirs(words="what the caller wrote")),),
+    "practices.queries.listed": (Case(SHOWS),),
+    "practices.queries.may_read": (Case(Answers((READ,)), value("accepted")),),
+    "practices.queries.may_edit": (Case(Answers((ACCEPT,)), value("waiting")),),
+    "practices.queries.possible": (Case(Helper(words="tells which buttons to show")),),
+    "practices.queries.require_own": (
         Case(Helper(words="lets pass whose draft it is")),
     ),
-    "practices.reading.of_group": (
+    "practices.queries.of_group": (
         Case(Helper(words="lets pass what is of the group")),
     ),
-    "practices.reading.reach_of": (
+    "practices.queries.reach_of": (
         Case(Helper(words="tells which states the caller reads")),
     ),
-    "practices.telling.refresh": (asks(READ, arguments=value("accepted")),),
+    "practices.notifications.refresh": (asks(READ, arguments=value("accepted")),),
 }
 
 WRITING: Table = {
-    "practices.sharing.draft_from_text": (
+    "practices.short_form.draft_from_text": (
         asks(SUBMIT, arguments=lambda s, _: {"text": "new", "content": a_text(s)}),
     ),
-    "practices.sharing.complete": (
+    "practices.short_form.complete": (
         Case(MINE, lambda s, who: own_idea(revision=1)(s, who) | idea(s, who)),
     ),
-    "practices.questions.remind_author": (asks(ACCEPT, arguments=about("idea")),),
-    "practices.deciding.accept_all": (
+    "practices.follow_ups.remind_author": (asks(ACCEPT, arguments=about("idea")),),
+    "practices.decisions.accept_all": (
         asks(ACCEPT, arguments=lambda s, _: {"revisions": {s.ids.waiting: 1}}),
     ),
-    "reviews.has_reviewers": (Case(Theirs(words="a fact about one's own group")),),
-    "practices.collecting.take_in": (
+    "practices.reviews.has_reviewers": (
+        Case(Theirs(words="a fact about one's own group")),
+    ),
+    "practices.imports.import_form": (
         asks(SUBMIT, arguments=lambda s, _: {"reading": read(s)}),
     ),
-    "practices.deciding.moved_on": (
+    "practices.decisions.if_stale": (
         asks(REVIEW, arguments=about("accepted", event=PracticeEvent.TAKE_UP)),
     ),
-    "practices.deciding.accept": (asks(ACCEPT, arguments=about("waiting")),),
-    "practices.deciding.reject": (
+    "practices.decisions.accept": (asks(ACCEPT, arguments=about("waiting")),),
+    "practices.decisions.reject": (
         asks(REJECT, arguments=about("waiting", reason="Too early.")),
     ),
-    "practices.deciding.withdraw": (
+    "practices.decisions.withdraw": (
         asks(WITHDRAW, arguments=about("accepted")),
         Case(Theirs(words=OWN), own()),
     ),
-    "practices.deciding.discard": (
+    "practices.decisions.discard": (
         Case(
             Theirs(words="the caller's own draft"),
             lambda s, who: {"nonce": s.mine("draft", who)},
         ),
     ),
-    "practices.deciding.supersede": (asks(SUPERSEDE, arguments=supersession),),
-    "practices.editing.resume": (
+    "practices.decisions.supersede": (asks(SUPERSEDE, arguments=supersession),),
+    "practices.edits.resume": (
         asks(ACCEPT, arguments=about("edited")),
         Case(Theirs((SUBMIT,), words=OWN), own()),
     ),
-    "practices.editing.keep_edit": (
+    "practices.edits.keep_edit": (
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
         Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
     ),
-    "practices.editing.edit": (
+    "practices.edits.edit": (
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
         Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
     ),
-    "practices.writing.become_version": (
+    "practices.drafts.become_version": (
         asks(ACCEPT, arguments=lambda s, who: draft(s, who, s.ids.waiting)),
         Case(
             Theirs((SUBMIT,), words=OWN),
             lambda s, who: draft(s, who, s.mine("practice", who)),
         ),
     ),
-    "practices.writing.doubts": (
+    "practices.drafts.submission_warnings": (
         asks(SUBMIT, arguments=lambda s, who: written(s, who) | DECLARING),
     ),
-    "practices.writing.doubts_of_edit": (
+    "practices.drafts.edit_warnings": (
         asks(ACCEPT, arguments=about("waiting", change=shorter)),
         Case(Theirs((SUBMIT,), words=OWN), own(change=shorter)),
     ),
-    "practices.writing.doubts_of_idea": (asks(SUBMIT, arguments=idea),),
-    "practices.sharing.share": (
+    "practices.drafts.idea_warnings": (asks(SUBMIT, arguments=idea),),
+    "practices.short_form.share": (
         asks(SUBMIT, arguments=lambda s, who: idea(s, who) | {"nonce": "new"}),
     ),
-    "practices.questions.answer": (Case(MINE, own_idea(change=shorter)),),
-    "practices.questions.leave_open": (Case(MINE, own_idea(field="problem")),),
-    "practices.questions.next_of": (Case(MINE, own_idea()),),
-    "practices.questions.confirm": (Case(MINE, own_idea(revision=1, needed=1)),),
-    "practices.reading.require_possible": (
+    "practices.follow_ups.answer": (Case(MINE, own_idea(change=shorter)),),
+    "practices.follow_ups.leave_open": (Case(MINE, own_idea(field="problem")),),
+    "practices.follow_ups.next_of": (Case(MINE, own_idea()),),
+    "practices.follow_ups.confirm": (Case(MINE, own_idea(revision=1, needed=1)),),
+    "practices.queries.require_possible": (
         asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
     ),
-    "practices.reading.require_steppable": (
+    "practices.queries.require_event_permission": (
         asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
         asks(WITHDRAW, arguments=value("waiting", event=PracticeEvent.WITHDRAW)),
     ),
-    "practices.reading.require_editable": (asks(ACCEPT, arguments=value("waiting")),),
-    "practices.writing.choices": (asks(SUBMIT),),
-    "practices.writing.save_draft": (asks(SUBMIT, arguments=written),),
-    "practices.writing.submit": (asks(SUBMIT, arguments=sent),),
+    "practices.queries.require_editable": (asks(ACCEPT, arguments=value("waiting")),),
+    "practices.drafts.choices": (asks(SUBMIT),),
+    "practices.drafts.save_draft": (asks(SUBMIT, arguments=written),),
+    "practices.drafts.submit": (asks(SUBMIT, arguments=sent),),
 }
 
 REVIEWING: Table = {
-    "reviews.take_up": (asks(REVIEW, arguments=about("waiting")),),
-    "reviews.keep": (asks(REVIEW, arguments=reviewed()),),
-    "reviews.give": (asks(REVIEW, arguments=reviewed(needed=1)),),
-    "reviews.queue": (asks(REVIEW),),
-    "reviews.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
-    "reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
-    "whitepaper.material": (asks(DRAFT),),
-    "whitepaper.keep": (asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),),
+    "practices.reviews.take_up": (asks(REVIEW, arguments=about("waiting")),),
+    "practices.reviews.keep": (asks(REVIEW, arguments=reviewed()),),
+    "practices.reviews.give": (asks(REVIEW, arguments=reviewed(needed=1)),),
+    "practices.reviews.queue": (asks(REVIEW),),
+    "practices.reviews.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
+    "practices.reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
+    "whitepaper.load_snapshot": (asks(DRAFT),),
+    "whitepaper.save_edition": (
+        asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),
+    ),
 }

@@ -1,11 +1,11 @@
 """What each use case asks that is about recommendations."""
 
+from bot.domain.common.permissions import Permission
+from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations.rounds import ChairDecision, RoundReply, Stance
+
 from who_may import advice_doings
 from who_may.asking import Case, Sifts, Table, asks
-
-from bot.domain.permissions import Permission
-from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations.rounds import Answer, Ruling, Stance
 
 READ, PROPOSE = Permission.READ_WHITEPAPER, Permission.PROPOSE_RECOMMENDATION
 RULE, VOTE = Permission.RULE_RECOMMENDATIONS, Permission.VOTE
@@ -21,17 +21,17 @@ def a_form(s, _):
 
 
 RECOMMENDATIONS: Table = {
-    "recommendations.listed": (asks(READ),),
-    "recommendations.shown": (
+    "recommendations.list_recommendations": (asks(READ),),
+    "recommendations.get_recommendation": (
         asks(READ, arguments=lambda s, _: {"text": s.ids.advice}),
     ),
-    "recommendations.resting_on": (
+    "recommendations.citing_practice": (
         Case(
             Sifts((READ,), shows="Let vouchers cross", words="nothing for externals"),
             lambda s, _: {"practice": s.ids.number_of[s.ids.accepted]},
         ),
     ),
-    "recommendations.form": (asks(PROPOSE),),
+    "recommendations.form_options": (asks(PROPOSE),),
     "recommendations.propose": (asks(PROPOSE, arguments=a_form),),
     # Beyond the permission its author and editors are asked for.
     "recommendations.edit": (
@@ -47,18 +47,21 @@ RECOMMENDATIONS: Table = {
     "recommendations.rounds.open_round": (
         asks(RULE, arguments=named("advice", version=1, typed=advice_doings.until())),
     ),
-    "recommendations.rounds.say": (
+    "recommendations.rounds.record_reply": (
         asks(
-            VOTE, arguments=named("advice_asked", answer=Answer(stance=Stance.SUPPORT))
+            VOTE,
+            arguments=named("advice_asked", answer=RoundReply(stance=Stance.SUPPORT)),
         ),
     ),
-    "recommendations.rounds.end": (asks(RULE, arguments=named("advice_asked")),),
-    "recommendations.rounds.rule": (
+    "recommendations.rounds.close_round": (
+        asks(RULE, arguments=named("advice_asked")),
+    ),
+    "recommendations.rounds.decide_as_chair": (
         asks(
             RULE,
             arguments=named(
                 "advice",
-                ruling=Ruling(
+                ruling=ChairDecision(
                     status=RecommendationStatus.REJECTED, version=1, reason="So."
                 ),
             ),

@@ -7,15 +7,16 @@ place, or was given another one, has it with the next request.
 from dataclasses import replace
 
 import pytest
-from who_may.scene import EXPIRED, clock
 
-from bot.domain.errors import NotAllowedError, SetupNeededError
-from bot.domain.permissions import Role
-from bot.domain.sigs import Membership, Person, PersonState, Sig
-from bot.services import members
-from bot.services.members import AccountNews, Origin
-from storage import members as rows
-from storage import sigs
+from bot.domain.common.errors import NotAllowedError, SetupNeededError
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Membership, Person, PersonState, Sig
+from bot.services.group import members
+from bot.services.group.members import AccountEvent, Origin
+from storage.group import members as member_rows
+from storage.group import sigs
+
+from who_may.scene import EXPIRED, clock
 
 
 @pytest.fixture
@@ -61,14 +62,14 @@ def test_whoever_left_is_nobody(scene):
 def test_a_deactivated_or_erased_person_is_nobody(scene, state):
     with scene.database.begin() as session:
         chair = scene.callers["chair"].person
-        rows.save_person(session, replace(chair, state=state))
+        member_rows.save_person(session, replace(chair, state=state))
 
     assert find(scene, "chair") is None
 
 
 def test_an_account_that_was_deactivated_is_nobody_until_it_is_back(scene):
     for is_gone in (True, False):
-        news = AccountNews(
+        news = AccountEvent(
             team_id=scene.team,
             user_id=scene.account("editor"),
             is_deactivated=is_gone,
@@ -81,8 +82,8 @@ def test_an_account_that_was_deactivated_is_nobody_until_it_is_back(scene):
 def test_a_new_role_holds_with_the_next_request(scene):
     someone = scene.callers["secretariat"].person.id
     with scene.database.begin() as session:
-        place = rows.place(session, scene.sig.id, someone)
-        rows.set_membership(session, replace(place, role=Role.OBSERVER))
+        place = member_rows.any_membership(session, scene.sig.id, someone)
+        member_rows.set_membership(session, replace(place, role=Role.OBSERVER))
 
     assert find(scene, "secretariat").actor.role is Role.OBSERVER
 
@@ -91,7 +92,7 @@ def test_an_account_without_a_place_is_nobody(scene):
     assert find(scene, "unheard_of") is None
     with scene.database.begin() as session:
         guest = Person(team_id=scene.team, user_id=scene.account("visitor"))
-        rows.add_person(session, guest)
+        member_rows.add_person(session, guest)
 
     assert find(scene, "visitor") is None
 
@@ -119,7 +120,7 @@ def test_a_place_in_one_group_is_none_in_another(scene):
         other = sigs.add(session, Sig(name="Other", team_id=scene.team))
         person = scene.callers["observer"].person.id
         place = Membership(sig_id=other.id, person_id=person, role=Role.CHAIR)
-        rows.set_membership(session, place)
+        member_rows.set_membership(session, place)
 
     assert find(scene, "observer").actor.role is Role.OBSERVER
     assert find(scene, "observer", sig_id=other.id).actor.role is Role.CHAIR

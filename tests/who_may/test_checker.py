@@ -3,15 +3,16 @@
 import inspect
 
 import pytest
+
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.permissions import Permission, Role
+from bot.services.group import clusters
+from bot.services.group.members import require_access, require_permission
+from storage.common import audit
+
 from who_may import walking
 from who_may.asking import Answers, Case, Helper, Sifts, Step, Theirs, asks
 from who_may.scene import EXPIRED
-
-from bot.domain.errors import InvalidInputError, NotAllowedError
-from bot.domain.permissions import Permission, Role
-from bot.services import clusters
-from bot.services.members import require_access, require_permission
-from storage import trail
 
 MERGE = Permission.MERGE_CLUSTERS
 ROLES = (Role.CHAIR.value, Role.MEMBER.value)
@@ -19,7 +20,7 @@ ROLES = (Role.CHAIR.value, Role.MEMBER.value)
 
 def note(db, clock, caller):
     with db.begin() as session:
-        trail.record(
+        audit.record(
             session,
             caller.sig.id,
             caller.person.id,
@@ -148,8 +149,8 @@ def test_it_misses_what_the_table_does_not_speak_of():
 def test_it_finds_every_use_case_of_the_services():
     found = walking.use_cases()
 
-    assert found["clusters.add"] is clusters.add
-    assert "practices.writing.submit" in found  # in a module of a package
+    assert found["group.clusters.add"] is clusters.add
+    assert "practices.drafts.submit" in found  # in a module of a package
     assert not [name for name in found if "._" in name]
     for module in walking.modules():
         for name, function in walking.functions_in(module):

@@ -4,7 +4,7 @@ import json
 import os
 from pathlib import Path
 
-import queries
+from support import queries
 from who_may import walking
 from who_may.asking import Helper, Step
 from who_may.table import TABLE

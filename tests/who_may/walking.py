@@ -10,14 +10,15 @@ from pathlib import Path
 from types import ModuleType
 
 import sqlalchemy as sa
-from who_may.asking import Case, Helper, Step, Table
-from who_may.scene import Scene, clock
 
 from bot import services
-from bot.domain.errors import ConvenorError, NotAllowedError
-from bot.services.members import Caller
-from storage.database import Database
+from bot.domain.common.errors import ConvenorError, NotAllowedError
+from bot.services.group.members import Caller
+from storage.common.database import Database
 from storage.tables import metadata
+
+from who_may.asking import Case, Helper, Step, Table
+from who_may.scene import Scene, clock
 
 UseCase = Callable[..., object]
 _GIVEN = {"db", "clock", "caller", "session"}
@@ -32,7 +33,7 @@ def modules() -> list[ModuleType]:
 def functions_in(module: ModuleType) -> Iterator[tuple[str, UseCase]]:
     """Yield the public functions that a module defines, by a short name.
 
-    A module of a package says what the package is about ("practices.reading.read").
+    A module of a package says what the package is about ("practices.queries.read").
     """
     start = len(f"{services.__name__}.")
     for name, value in vars(module).items():

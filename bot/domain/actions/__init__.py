@@ -7,23 +7,23 @@ from datetime import date
 from enum import StrEnum
 from typing import Annotated
 
-from bot.domain.records import (
+from bot.domain.common.records import (
     KEY,
     PARTIES,
     PARTY,
     PERSON,
     SLUG,
-    Asks,
-    Choice,
-    Column,
     Day,
-    Line,
-    Named,
+    DbColumn,
+    EnumField,
+    FormOptions,
+    JsonKey,
+    LongText,
     Numbered,
-    Refers,
-    Words,
+    ReferenceField,
+    ShortText,
 )
-from bot.domain.references import Kind, label
+from bot.domain.common.references import RecordKind, label
 
 
 class ActionStatus(StrEnum):
@@ -41,9 +41,9 @@ FINISHED = frozenset({ActionStatus.DONE, ActionStatus.CANCELLED})
 ALL_CLUSTERS = "*"
 # The fields that link an action item to another record by its number.
 NUMBERED = {
-    "meeting": Kind.MEETING,
-    "decision": Kind.DECISION,
-    "practice": Kind.PRACTICE,
+    "meeting": RecordKind.MEETING,
+    "decision": RecordKind.DECISION,
+    "practice": RecordKind.PRACTICE,
 }
 
 
@@ -61,36 +61,42 @@ class ActionItem:
     """
 
     id: int = 0
-    number: Annotated[int, Numbered(Kind.ACTION)]
-    key: Annotated[str | None, KEY, Named("id")] = None
-    title: Annotated[str, Line(200), Asks(first=True)]
-    owner: Annotated[str | None, PARTY, Asks(first=True), Asks("cluster")] = None
-    co_owners: Annotated[tuple[str, ...], PARTIES, Asks()] = ()
-    meeting: Annotated[int | None, Refers(Kind.MEETING), Asks(says="{}")] = None
-    due_on: Annotated[date | None, Day(), Named("due"), Asks(first=True)] = None
-    status: Annotated[ActionStatus, Choice(ActionStatus)] = ActionStatus.OPEN
+    number: Annotated[int, Numbered(RecordKind.ACTION)]
+    key: Annotated[str | None, KEY, JsonKey("id")] = None
+    title: Annotated[str, ShortText(200), FormOptions(first=True)]
+    owner: Annotated[
+        str | None, PARTY, FormOptions(first=True), FormOptions("cluster")
+    ] = None
+    co_owners: Annotated[tuple[str, ...], PARTIES, FormOptions()] = ()
+    meeting: Annotated[
+        int | None, ReferenceField(RecordKind.MEETING), FormOptions(says="{}")
+    ] = None
+    due_on: Annotated[date | None, Day(), JsonKey("due"), FormOptions(first=True)] = (
+        None
+    )
+    status: Annotated[ActionStatus, EnumField(ActionStatus)] = ActionStatus.OPEN
     done_on: Annotated[date | None, Day()] = None
     priority: Annotated[str, SLUG] = "normal"
-    note: Annotated[str | None, Words(1000)] = None
-    evidence: Annotated[str | None, Words(300)] = None
-    detail: Annotated[str, Words(3000), Asks()] = ""
-    reason: Annotated[str, Words(300)] = ""
+    note: Annotated[str | None, LongText(1000)] = None
+    evidence: Annotated[str | None, LongText(300)] = None
+    detail: Annotated[str, LongText(3000), FormOptions()] = ""
+    reason: Annotated[str, LongText(300)] = ""
     snoozed_until: Annotated[date | None, Day()] = None
-    decision: Annotated[int | None, Refers(Kind.DECISION)] = None
-    practice: Annotated[int | None, Refers(Kind.PRACTICE)] = None
-    section: Annotated[str | None, Refers("section")] = None
-    agenda_item: Annotated[int | None, Column("agenda_item_id")] = None
-    permalink: Annotated[str, Line(1000)] = ""
+    decision: Annotated[int | None, ReferenceField(RecordKind.DECISION)] = None
+    practice: Annotated[int | None, ReferenceField(RecordKind.PRACTICE)] = None
+    section: Annotated[str | None, ReferenceField("section")] = None
+    agenda_item: Annotated[int | None, DbColumn("agenda_item_id")] = None
+    permalink: Annotated[str, ShortText(1000)] = ""
     said_by: Annotated[str | None, PERSON] = None
-    recorded_by: Annotated[int | None, Column("recorded_by_id")] = None
-    done_by: Annotated[int | None, Column("done_by_id")] = None
+    recorded_by: Annotated[int | None, DbColumn("recorded_by_id")] = None
+    done_by: Annotated[int | None, DbColumn("done_by_id")] = None
     carried: int = 0
     version: int = 1
 
     @property
     def ref(self) -> str:
         """The reference, for example ``A-13``."""
-        return label(Kind.ACTION, self.number)
+        return label(RecordKind.ACTION, self.number)
 
     @property
     def links(self) -> dict[str, str]:
@@ -133,13 +139,13 @@ class ActionItem:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shown:
+class ActionView:
     """An action item with its owners resolved for display.
 
     ``owner`` is a job title or name, or empty if unassigned. ``helpers`` are the
     co-owners' names and ``helper_user_ids`` their Slack ids, in the same order.
     ``people`` and ``clusters`` are the ids of the owner and co-owners, owner first. For
-    ``copies``, see ``folded``.
+    ``copies``, see ``collapse_copies``.
     """
 
     action: ActionItem
@@ -151,7 +157,7 @@ class Shown:
     helper_user_ids: tuple[str | None, ...] = ()
     people: tuple[int, ...] = ()
     clusters: tuple[int, ...] = ()
-    copies: tuple["Shown", ...] = ()
+    copies: tuple["ActionView", ...] = ()
 
     @property
     def is_cluster_owned(self) -> bool:
@@ -159,7 +165,9 @@ class Shown:
         return bool(self.action.owner and self.clusters and not self.people)
 
 
-def folded(actions: Iterable[Shown], among: Iterable[Shown]) -> tuple[Shown, ...]:
+def collapse_copies(
+    actions: Iterable[ActionView], among: Iterable[ActionView]
+) -> tuple[ActionView, ...]:
     """Collapse the per-cluster copies of an action into one entry.
 
     The entry is the first copy, with all its copies from ``among`` in ``copies``.
@@ -168,7 +176,7 @@ def folded(actions: Iterable[Shown], among: Iterable[Shown]) -> tuple[Shown, ...
     for each in among:
         if each.is_cluster_owned and each.action.status is not ActionStatus.CANCELLED:
             groups[each.action.title, each.action.meeting].append(each)
-    entries: dict[object, Shown] = {}
+    entries: dict[object, ActionView] = {}
     for each in actions:
         key = each.action.title, each.action.meeting
         copies = groups.get(key, [])

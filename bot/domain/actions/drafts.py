@@ -12,16 +12,29 @@ from datetime import UTC, date, datetime
 from enum import StrEnum
 from typing import Any
 
-from bot.domain import dates
-from bot.domain.actions import Shown
-from bot.domain.actions.states import Story
-from bot.domain.clusters import Cluster
-from bot.domain.dates import Ambiguous, Impossible, Now, Past, Reading, Understood
-from bot.domain.errors import InvalidInputError
+from bot.domain.actions import ActionView
+from bot.domain.actions.rules import ActionDetails
+from bot.domain.common import dates
+from bot.domain.common.dates import (
+    AmbiguousDate,
+    DateContext,
+    DateReading,
+    ExactDate,
+    InvalidDate,
+    PastDate,
+)
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.text import (
+    MENTION,
+    clean,
+    decode_slack,
+    normalise,
+    normalise_line,
+)
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.members import Member
+from bot.domain.group.owners import Owner, OwnerIndex, OwnerMatch
 from bot.domain.meetings import Meeting
-from bot.domain.members import Member
-from bot.domain.owners import Owner, OwnerIndex, OwnerMatch
-from bot.domain.text import MENTION, clean, decode_slack, normalise, normalise_line
 
 MAX_TITLE = 200
 MAX_DETAIL = 3000
@@ -49,7 +62,7 @@ _NO_TEXT = "This message has no text to turn into an action item."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Draft:
+class ActionDraft:
     """An action item that has not been saved yet.
 
     ``owner`` and ``co_owners`` are Slack user ids; ``cluster`` is the key of a cluster
@@ -71,13 +84,13 @@ class Draft:
     said_by: str | None = None
 
     @property
-    def belongs(self) -> bool:
+    def is_linked(self) -> bool:
         """Whether it is already linked to another record."""
         known = (self.meeting, self.decision, self.practice, self.agenda_item)
         return any(each is not None for each in (*known, self.section))
 
 
-class Concern(StrEnum):
+class AssigneeWarning(StrEnum):
     """A warning about an assignee, shown before the action is saved."""
 
     NOT_HERE = "not_here"
@@ -86,16 +99,16 @@ class Concern(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
+class ActionFormOptions:
     """A draft and the options for its modal."""
 
-    draft: Draft
+    draft: ActionDraft
     meetings: Sequence[Meeting] = ()
     clusters: Sequence[Cluster] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Proposal:
+class ActionProposal:
     """The interpretation of a typed line, shown for confirmation.
 
     ``draft`` has no date if ``when`` is ambiguous. ``whole`` is the title including the
@@ -104,29 +117,29 @@ class Proposal:
     no one.
     """
 
-    draft: Draft
+    draft: ActionDraft
     whole: str
     today: date
-    when: Reading | None = None
+    when: DateReading | None = None
     cluster: str = ""
     meeting: Meeting | None = None
-    concerns: Mapping[str, Concern] = field(default_factory=dict)
+    concerns: Mapping[str, AssigneeWarning] = field(default_factory=dict)
     unknown: str = ""
     is_sure: bool = True
     ambiguous: OwnerMatch | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Recorded:
+class SavedAction:
     """A saved action item. ``is_new`` is False if the request was a repeat."""
 
-    shown: Shown
+    shown: ActionView
     is_new: bool = True
     told: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Line:
+class ParsedActionLine:
     """A parsed line: the task and its owners, as Slack user ids or a cluster.
 
     ``unknown`` is an @name that matches no one; it stays in the title.
@@ -141,7 +154,7 @@ class Line:
     ambiguous: OwnerMatch | None = None
 
 
-def is_sentence(word: str, rest: str) -> bool:
+def starts_task(word: str, rest: str) -> bool:
     """Whether a subcommand word is being used as the first verb of a task.
 
     "start the survey" is a task; "start A-13" is a subcommand.
@@ -154,12 +167,12 @@ def is_sentence(word: str, rest: str) -> bool:
     return word in VERBS and bool(more.strip()) and not is_name
 
 
-def is_name(line: str) -> bool:
+def is_action_reference(line: str) -> bool:
     """Whether the line consists only of an action reference."""
     return bool(_REF.fullmatch(line.strip()))
 
 
-def accounts(typed: str) -> tuple[str, ...]:
+def mentioned_user_ids(typed: str) -> tuple[str, ...]:
     """Return the distinct Slack user ids mentioned in a line."""
     return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(typed)))
 
@@ -170,7 +183,7 @@ def read(
     clusters: Collection[Cluster] = (),
     members: Collection[Member] = (),
     names: Mapping[str, str],
-) -> Line:
+) -> ParsedActionLine:
     """Parse a typed line. ``names`` maps Slack user ids to display names."""
     typed = normalise(typed)
     who, rest = _leading(typed)
@@ -178,7 +191,7 @@ def read(
         first, *others = who
         unread = _NAME.match(rest)
         title = _text(rest[_end(_BETWEEN, rest) :], names)
-        return Line(
+        return ParsedActionLine(
             title=title,
             owner=first,
             co_owners=tuple(others),
@@ -214,13 +227,13 @@ def _text(typed: str, names: Mapping[str, str]) -> str:
     return normalise_line(decode_slack(MENTION.sub(named, typed)))
 
 
-def _by_name(text: str, group: OwnerIndex) -> Line:
+def _by_name(text: str, group: OwnerIndex) -> ParsedActionLine:
     """Parse any owners written by name at the start of the text."""
     bare = text[_end(_FOR, text) :]
     matches, rest = group.split_line(bare)
     if not matches:
         at = re.match(r"@(\S*[^\s:,;.])", bare)
-        return Line(title=text, unknown=at[1] if at else "")
+        return ParsedActionLine(title=text, unknown=at[1] if at else "")
     first, *others = matches
     title, owner = rest[_end(_BETWEEN, rest) :], first.owner
     helpers = tuple(account_of(each.owner) for each in others)
@@ -229,7 +242,7 @@ def _by_name(text: str, group: OwnerIndex) -> Line:
     ):  # only people can be co-owners, so keep the other names in the title
         names = ", ".join(each.written for each in others)
         title, helpers = f"{title} (with {names})", ()
-    return Line(
+    return ParsedActionLine(
         title=title,
         owner=account_of(owner),
         co_owners=helpers,
@@ -244,7 +257,7 @@ def account_of(owner: Owner | None) -> str:
     return (owner.person.user_id or "") if owner and owner.person else ""
 
 
-def day_meant(words: str, *, today: date, name: str) -> date | None:
+def parse_day(words: str, *, today: date, name: str) -> date | None:
     """Parse a date phrase, returning None for "no date" and the like.
 
     ``today`` is the writer's local date and ``name`` the field that errors refer to.
@@ -254,15 +267,15 @@ def day_meant(words: str, *, today: date, name: str) -> date | None:
     """
     if words.strip().lower() in NO_DAY:
         return None
-    now = dates.Now(day=today)
+    now = dates.DateContext(day=today)
     reading = dates.read(words, now)
-    if not isinstance(reading, dates.Understood):
+    if not isinstance(reading, dates.ExactDate):
         reading = dates.read(f"by {words}", now) or reading
-    if isinstance(reading, dates.Understood):
+    if isinstance(reading, dates.ExactDate):
         return reading.day
     words = words.strip()[:_LONGEST]
     why = (
-        dates.in_words(replace(reading, words=words))
+        dates.explain_reading(replace(reading, words=words))
         if reading
         else _UNKNOWN.format(words)
     )
@@ -270,7 +283,7 @@ def day_meant(words: str, *, today: date, name: str) -> date | None:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Said:
+class SourceMessage:
     """A Slack message that is being saved as an action item.
 
     ``line`` is its leading mentions and first line, in Slack markup. ``whole`` is its
@@ -286,41 +299,41 @@ class Said:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Dated:
+class ParsedDueDate:
     """The due date found in a line.
 
     ``was`` is the date meant when the line was written, if that has passed and the
     phrase was reinterpreted from today.
     """
 
-    found: dates.Found
+    found: dates.DueDateMatch
     was: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Collected:
+class MessageDraft:
     """A draft made from a message. ``known`` is the action already saved from it.
 
     ``until`` is the due date found, for the user to confirm. The draft only has a date
     if the phrase is unambiguous.
     """
 
-    draft: Draft
-    until: Dated
-    known: Story | None = None
+    draft: ActionDraft
+    until: ParsedDueDate
+    known: ActionDetails | None = None
 
 
 def mentioned(message: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the Slack user ids mentioned in a message, in order."""
-    return accounts(str(message.get("text") or ""))
+    return mentioned_user_ids(str(message.get("text") or ""))
 
 
-def said_in(
+def parse_message(
     message: Mapping[str, Any],
     *,
     names: Callable[[str], str | None],
     permalink: str = "",
-) -> Said:
+) -> SourceMessage:
     """Parse a Slack message. ``names`` looks up the display name of a user id.
 
     Raises:
@@ -333,7 +346,7 @@ def said_in(
     leading = _LEADING.match(raw)
     front, rest = (leading[0], raw[leading.end() :]) if leading else ("", raw)
     first = next((line for line in rest.splitlines() if line.strip()), "")
-    return Said(
+    return SourceMessage(
         line=f"{' '.join(front.split())} {first.strip()}".strip(),
         whole=normalise(decode_slack(raw)),
         written_at=datetime.fromtimestamp(float(message["ts"]), UTC),
@@ -343,7 +356,9 @@ def said_in(
     )
 
 
-def dated(title: str, *, written: Now, today: Now) -> Dated:
+def find_due_date(
+    title: str, *, written: DateContext, today: DateContext
+) -> ParsedDueDate:
     """Find a due date relative to when the line was written, or else to today.
 
     "By Friday" means the Friday after the line was written, unless that has passed, in
@@ -352,22 +367,22 @@ def dated(title: str, *, written: Now, today: Now) -> Dated:
     """
     first = dates.find(title, written)
     reading = first.reading
-    if reading is None or isinstance(reading, Impossible):
-        return Dated(found=first)
-    days = reading.days if isinstance(reading, Ambiguous) else (reading.day,)
+    if reading is None or isinstance(reading, InvalidDate):
+        return ParsedDueDate(found=first)
+    days = reading.days if isinstance(reading, AmbiguousDate) else (reading.day,)
     left = tuple(day for day in days if day >= today.day)
     if left:
-        if isinstance(reading, Ambiguous):
+        if isinstance(reading, AmbiguousDate):
             reading = replace(reading, days=left)
-        return Dated(found=replace(first, reading=reading))
+        return ParsedDueDate(found=replace(first, reading=reading))
     was, again = days[-1], dates.find(title, today)
-    over = Past(day=was, words=reading.words)
-    if not isinstance(again.reading, Understood):
-        return Dated(found=replace(first, reading=again.reading or over))
+    over = PastDate(day=was, words=reading.words)
+    if not isinstance(again.reading, ExactDate):
+        return ParsedDueDate(found=replace(first, reading=again.reading or over))
     day = again.reading.day
     if (day.month, day.day) == (was.month, was.day):
-        return Dated(found=replace(first, reading=replace(over, instead=day)))
-    return Dated(found=again, was=was)
+        return ParsedDueDate(found=replace(first, reading=replace(over, instead=day)))
+    return ParsedDueDate(found=again, was=was)
 
 
 def _token(match: re.Match[str], names: Callable[[str], str | None]) -> str:

@@ -6,24 +6,17 @@ Planning is idempotent: each message's key identifies its recipient and date.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
-from bot.domain.actions import ActionStatus, Shown
-from bot.domain.calls import Standing
-from bot.domain.externals import is_over
-from bot.domain.inbox import Inbox
-from bot.domain.meetings import Meeting
-from bot.domain.meetings.reminders import Due
-from bot.domain.members import Member, speaks_for_a_cluster
-from bot.domain.polls import Poll
-from bot.domain.practices import Practice
-from bot.domain.public_holidays import is_working_day
-from bot.domain.recommendations.rounds import Proposed
-from bot.domain.sigs import Sig, SigState
-from bot.domain.whitepaper import Section
+from bot.domain.actions import ActionStatus, ActionView
+from bot.domain.group.guests import has_expired
+from bot.domain.group.members import Member, can_represent_cluster
+from bot.domain.group.models import Sig, SigState
+from bot.domain.meetings.holidays import is_working_day
+from bot.domain.meetings.reminders import PlannedMessage
 
 # Statuses that get reminders. A blocked action is waiting for someone else.
 ACTIVE = frozenset({ActionStatus.OPEN, ActionStatus.IN_PROGRESS})
@@ -39,12 +32,12 @@ _DIGEST_DAYS = 2
 SHOWN = 10
 SHOWN_OTHERS = 5
 # Actions due later than this are only counted and do not trigger a digest.
-COMING = timedelta(days=28)
+DIGEST_HORIZON = timedelta(days=28)
 # The digest asks for an RSVP once the meeting is this close.
 MEETING_NEAR = timedelta(days=21)
 
 
-class Step(StrEnum):
+class ReminderStep(StrEnum):
     """Which of the two reminders it is."""
 
     SOON = "soon"
@@ -52,7 +45,7 @@ class Step(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Task:
+class ReminderTask:
     """The fields of an action item that the reminder planner needs, with row ids."""
 
     id: int
@@ -67,25 +60,25 @@ class Task:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Nudge:
+class ActionReminder:
     """The data for an action reminder. ``is_waiting`` is False once it is obsolete."""
 
     sig: Sig
-    shown: Shown
+    shown: ActionView
     today: date
     is_waiting: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Assigned:
+class NewAssignments:
     """The new actions of one person."""
 
     sig: Sig
-    actions: tuple[Shown, ...]
+    actions: tuple[ActionView, ...]
     today: date
 
 
-def owners(task: Task, members: Iterable[Member]) -> tuple[Member, ...]:
+def owners(task: ReminderTask, members: Iterable[Member]) -> tuple[Member, ...]:
     """Return who is reminded: the owner, or the owning cluster's representatives.
 
     Co-owners are not reminded.
@@ -93,12 +86,12 @@ def owners(task: Task, members: Iterable[Member]) -> tuple[Member, ...]:
     return tuple(each for each in members if owns(task, each))
 
 
-def owns(task: Task, member: Member) -> bool:
+def owns(task: ReminderTask, member: Member) -> bool:
     """Whether this person owns the action, directly or as a cluster representative."""
     if task.owner_person_id is not None:
         return task.owner_person_id == member.person.id
     cluster = member.place.cluster_id
-    is_representative = speaks_for_a_cluster(member.place.role)
+    is_representative = can_represent_cluster(member.place.role)
     return (
         is_representative and cluster is not None and cluster == task.owner_cluster_id
     )
@@ -110,26 +103,26 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     False if their account is deactivated, their guest access has expired or the group
     has lost its channel.
     """
-    is_there = member.is_in_slack and not is_over(member.place, day)
+    is_there = member.is_in_slack and not has_expired(member.place, day)
     return is_there and sig.state is SigState.ACTIVE
 
 
-def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:
+def reminders(task: ReminderTask, member: Member, sig: Sig) -> Iterator[PlannedMessage]:
     """Yield an owner's reminders for an action, earliest first.
 
     Each expires when quiet hours start on its day.
     """
     if task.status not in ACTIVE or not owns(task, member):
         return
-    for step, day in steps(task):
-        begin, end = _awake(day, sig, sig.clock_of(member.person.zone))
+    for step, day in reminder_days(task):
+        begin, end = _delivery_window(day, sig, sig.zone_for(member.person.zone))
         if is_reachable(member, sig, day):
             name = f"action:{task.id}:{step}:{day:%F}:{task.due_on:%F}"
             key = f"{name}:{member.person.id}"
-            yield Due(key=key, due_at=begin, not_after=end)
+            yield PlannedMessage(key=key, due_at=begin, not_after=end)
 
 
-def steps(task: Task) -> Iterator[tuple[Step, date]]:
+def reminder_days(task: ReminderTask) -> Iterator[tuple[ReminderStep, date]]:
     """Yield the days on which an action's reminders are sent, respecting its snooze."""
     if task.due_on is None:
         return
@@ -138,9 +131,9 @@ def steps(task: Task) -> Iterator[tuple[Step, date]]:
     # Only a snooze that ends on the weekend of the due date is reminded on a weekend.
     last = max(_weekday(task.due_on, -_DAY), wakes)
     if first < last:
-        yield Step.SOON, first
+        yield ReminderStep.SOON, first
     if last <= task.due_on:
-        yield Step.TODAY, last
+        yield ReminderStep.TODAY, last
 
 
 def _weekday(day: date, step: timedelta) -> date:
@@ -150,21 +143,21 @@ def _weekday(day: date, step: timedelta) -> date:
     return day
 
 
-def digest(member: Member, sig: Sig, now: datetime) -> Due | None:
+def digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | None:
     """Return a member's next weekly digest, which may be due now.
 
     The key contains the ISO 8601 week, so there is at most one a week in any time zone.
     After an outage it is sent late while still useful, but never at night.
     """
-    here = sig.clock_of(member.person.zone)
+    here = sig.zone_for(member.person.zone)
     today = now.astimezone(here).date()
     monday = today - today.weekday() * _DAY
     for week in (monday, monday + _WEEK):
         for number in range(_DIGEST_DAYS):
-            begin, end = _awake(week + number * _DAY, sig, here)
+            begin, end = _delivery_window(week + number * _DAY, sig, here)
             if now < end and is_reachable(member, sig, week):
                 key = digest_key(sig.id, member.person.id, week)
-                return Due(key=key, due_at=begin, not_after=end)
+                return PlannedMessage(key=key, due_at=begin, not_after=end)
     return None
 
 
@@ -175,7 +168,7 @@ def is_paused(
     if member.person.id not in paused:
         return False
     until = paused[member.person.id]
-    day = due_at.astimezone(sig.clock_of(member.person.zone)).date()
+    day = due_at.astimezone(sig.zone_for(member.person.zone)).date()
     return until is None or day < until
 
 
@@ -185,7 +178,7 @@ def digest_key(sig_id: int, person_id: int, day: date) -> str:
     return f"digest:{sig_id}:{year}-W{week:02}:{person_id}"
 
 
-def _awake(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
+def _delivery_window(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
     """Return the delivery window for a reminder on a day, in UTC.
 
     It opens at 9:00 or when quiet hours end, and closes when they start or at midnight.
@@ -202,40 +195,7 @@ def _awake(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Digest:
-    """The content of one person's weekly digest.
-
-    ``actions`` are the most urgent and ``more`` counts the rest. ``meeting`` is the
-    next meeting if they have not replied. ``rounds`` are recommendations and ``calls``
-    surveys that their cluster has not answered. ``sections`` are their unwritten white
-    paper sections. ``missed`` is a meeting that their cluster missed and whose minutes
-    were just posted. ``inbox`` holds pending decisions, for the chair and secretariat.
-    """
-
-    sig: Sig
-    today: date
-    actions: tuple[Shown, ...] = ()
-    more: int = 0
-    reviews: tuple[Practice, ...] = ()
-    polls: tuple[Poll, ...] = ()
-    rounds: tuple[Proposed, ...] = ()
-    calls: tuple[Standing, ...] = ()
-    meeting: Meeting | None = None
-    sections: tuple[Section, ...] = ()
-    missed: Meeting | None = None
-    inbox: Inbox = field(default_factory=Inbox)
-
-    @property
-    def is_empty(self) -> bool:
-        """Whether there is nothing to report."""
-        asked = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
-        return not (self.actions or any(asked)) and not (
-            self.meeting or self.missed or self.inbox
-        )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Setting:
+class DigestSetting:
     """A person's digest setting. ``until`` is the day a paused digest resumes."""
 
     sig: Sig
@@ -243,9 +203,9 @@ class Setting:
     until: date | None = None
 
 
-def to_do(
-    owned: Iterable[Task], today: date, *, from_meeting: int = 0
-) -> tuple[tuple[Task, ...], int]:
+def digest_actions(
+    owned: Iterable[ReminderTask], today: date, *, from_meeting: int = 0
+) -> tuple[tuple[ReminderTask, ...], int]:
     """Return the actions to show in a digest, and the number of others.
 
     Overdue actions come first, then upcoming, then undated ones. Blocked and snoozed
@@ -260,22 +220,9 @@ def to_do(
     near = [
         each
         for each in waiting
-        if (each.due_on or today) <= today + COMING or each.meeting_id == from_meeting
+        if (each.due_on or today) <= today + DIGEST_HORIZON
+        or each.meeting_id == from_meeting
     ]
     near.sort(key=lambda each: (each.due_on or date.max, each.number))
     shown = tuple(near[:SHOWN])
     return shown, len(waiting) - len(shown)
-
-
-def unwritten(owned: Iterable[Section], today: date) -> tuple[Section, ...]:
-    """Return the unwritten sections that are overdue or due soon, earliest first."""
-    due_soon = [
-        each
-        for each in owned
-        if each.is_unwritten
-        and not (each.locked or each.is_removed)
-        and (each.due_on or today) <= today + COMING
-    ]
-    return tuple(
-        sorted(due_soon, key=lambda each: (each.due_on or date.max, each.position))
-    )

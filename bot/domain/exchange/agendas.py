@@ -4,42 +4,56 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
-from bot.domain.exchange.fields import Fields
-from bot.domain.exchange.rules import taken
-from bot.domain.exchange.shapes import Json, checked, lay_out
+from bot.domain.common.json_fields import ObjectReader
+from bot.domain.common.records import (
+    PERSON,
+    DbColumn,
+    IntegerField,
+    JsonKey,
+    NestedRecord,
+    ReferenceField,
+)
+from bot.domain.common.references import RecordKind
+from bot.domain.common.schema import Json, field_order, validate_record
+from bot.domain.common.text import normalise_line
+from bot.domain.exchange.rules import copy_fields
 from bot.domain.meetings import AgendaItem, Decision
-from bot.domain.records import PERSON, Column, Count, Named, Record, Refers
-from bot.domain.references import Kind
-from bot.domain.text import normalise_line
 
 # An item's 1-based position on its meeting's agenda.
-POINT = Count(1, 100_000)
+AGENDA_POSITION = IntegerField(1, 100_000)
 # Fields that older files do not have.
 _NEWER = ("state", "network")
 # Fields of a stored item that an import never changes.
-_HELD = ("id", "version", "proposed_by", "carried_from_id", "proposer", "carried_from")
-Sign = tuple[str, int]
+_PRESERVED = (
+    "id",
+    "version",
+    "proposed_by",
+    "carried_from_id",
+    "proposer",
+    "carried_from",
+)
+ItemSignature = tuple[str, int]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FromPoint:
+class AgendaItemRef:
     """A reference to an agenda item of another meeting."""
 
-    meeting: Annotated[int, Refers(Kind.MEETING)]
-    point: Annotated[int, POINT]
+    meeting: Annotated[int, ReferenceField(RecordKind.MEETING)]
+    point: Annotated[int, AGENDA_POSITION]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PointRecord(AgendaItem):
+class AgendaItemRecord(AgendaItem):
     """An agenda item with its proposer and the item it was carried over from."""
 
     proposer: Annotated[
-        str | None, PERSON, Named("proposed_by"), Column("proposed_by")
+        str | None, PERSON, JsonKey("proposed_by"), DbColumn("proposed_by")
     ] = None
-    carried_from: Annotated[FromPoint | None, Record(FromPoint)] = None
+    carried_from: Annotated[AgendaItemRef | None, NestedRecord(AgendaItemRef)] = None
 
 
-lay_out(
+field_order(
     AgendaItem,
     "position kind title minutes presenter practice",
     position=0,
@@ -48,18 +62,20 @@ lay_out(
 )
 
 
-def note_point(
-    given: Fields, point: int | None, points: int, name: str = "point"
+def check_agenda_position(
+    given: ObjectReader, point: int | None, points: int, name: str = "point"
 ) -> None:
     """Record a problem if the position is beyond the end of the agenda."""
     if point is not None and point > points:
-        given.complain(name, f"There is no item {point} on this agenda.")
+        given.add_error(name, f"There is no item {point} on this agenda.")
 
 
-@checked.register
-def _from_point(value: FromPoint, given: Fields) -> FromPoint:
+@validate_record.register
+def _from_point(value: AgendaItemRef, given: ObjectReader) -> AgendaItemRef:
     if value.meeting:
-        note_point(given, value.point, given.scene.points.get(value.meeting, 0))
+        check_agenda_position(
+            given, value.point, given.scene.points.get(value.meeting, 0)
+        )
     return value
 
 
@@ -67,9 +83,9 @@ def filled_agenda(raw: Any, held: Sequence[Json]) -> Any:
     """Fill in fields missing from a file's agenda with those of the stored items."""
     if not isinstance(raw, list):
         return raw
-    matches = _pairs(
-        [_sign(item, place) for place, item in enumerate(raw, start=1)],
-        [_sign(item, place) for place, item in enumerate(held, start=1)],
+    matches = _match(
+        [_signature(item, place) for place, item in enumerate(raw, start=1)],
+        [_signature(item, place) for place, item in enumerate(held, start=1)],
     )
     return [
         item if at is None else item | _newer(held[at], item)
@@ -82,19 +98,21 @@ def _newer(held: Json, item: Json) -> Json:
 
 
 def completed_agenda(
-    new: Sequence[PointRecord], held: Sequence[PointRecord], decided: Sequence[Decision]
-) -> tuple[PointRecord, ...]:
+    new: Sequence[AgendaItemRecord],
+    held: Sequence[AgendaItemRecord],
+    decided: Sequence[Decision],
+) -> tuple[AgendaItemRecord, ...]:
     """Merge a file's agenda with the stored one.
 
     Stored items missing from the file are kept at the end if they were proposed or
     carried over in Slack, or have a decision.
     """
-    matches = _pairs(
+    matches = _match(
         [(item.title, item.position) for item in new],
         [(item.title, item.position) for item in held],
     )
     items = [
-        item if place is None else taken(item, held[place], *_HELD)
+        item if place is None else copy_fields(item, held[place], *_PRESERVED)
         for item, place in zip(new, matches, strict=True)
     ]
     about = {each.agenda_item_id for each in decided}
@@ -107,7 +125,7 @@ def completed_agenda(
     return tuple(items)
 
 
-def _sign(item: Any, place: int) -> Sign | None:
+def _signature(item: Any, place: int) -> ItemSignature | None:
     if not isinstance(item, dict):
         return None
     title, position = item.get("title"), item.get("position")
@@ -117,7 +135,9 @@ def _sign(item: Any, place: int) -> Sign | None:
     )
 
 
-def _pairs(new: Sequence[Sign | None], held: Sequence[Sign | None]) -> list[int | None]:
+def _match(
+    new: Sequence[ItemSignature | None], held: Sequence[ItemSignature | None]
+) -> list[int | None]:
     """Match each new item to the index of a stored one, by title or else position."""
     matches: list[int | None] = [None] * len(new)
     free = dict(enumerate(held))

@@ -4,40 +4,46 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
-from bot.domain.clusters import Cluster, Source, Theme
-from bot.domain.exchange.group import Member, SigRecord, Stakeholder, Titled
+from bot.domain.common.records import KEY, Numbered, declared_fields
+from bot.domain.common.references import RecordKind, label
+from bot.domain.common.schema import (
+    SCHEMA_VERSION,
+    Json,
+    RecordIds,
+    serialise,
+)
+from bot.domain.exchange.activities import (
+    ActionRecord,
+    RecommendationRecord,
+    SeriesRecord,
+    SurveyRecord,
+)
+from bot.domain.exchange.group import (
+    MemberRecord,
+    SigRecord,
+    StakeholderRecord,
+    TitledMemberRecord,
+)
 from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
 from bot.domain.exchange.paper import PaperRecord
 from bot.domain.exchange.practices import PracticeRecord
 from bot.domain.exchange.registers import NetworkRecord, OfferRecord
-from bot.domain.exchange.shapes import Json, Keys, written
-from bot.domain.exchange.work import (
-    ActionRecord,
-    CallRecord,
-    RecommendationRecord,
-    SeriesRecord,
-)
-from bot.domain.records import KEY, Numbered, declared
-from bot.domain.references import Kind, label
-from bot.domain.schemes import Scheme
-from bot.domain.successions import Succession
+from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import Cluster, FactSource, Theme
+from bot.domain.group.successions import Succession
 
-SCHEMA_VERSION = "1.0"
-# Register entries that a partial export refers to; imported only if the group lacks
-# them.
-REFERS_TO = "refers_to"
 SIG, PAPER, SERIES = "sig", "white_paper", "meeting_series"
 PEOPLE = ("roles", "external_stakeholders", "members")
 # A file's lists in order, with their record types.
 LISTS: Mapping[str, type[Any]] = {
-    "sources": Source,
+    "sources": FactSource,
     "themes": Theme,
     "networks": NetworkRecord,
     "clusters": Cluster,
     "successions": Succession,
-    "roles": Titled,
-    "external_stakeholders": Stakeholder,
-    "members": Member,
+    "roles": TitledMemberRecord,
+    "external_stakeholders": StakeholderRecord,
+    "members": MemberRecord,
     "practices": PracticeRecord,
     "meetings": MeetingRecord,
     SERIES: SeriesRecord,
@@ -45,27 +51,27 @@ LISTS: Mapping[str, type[Any]] = {
     "action_items": ActionRecord,
     "recommendations": RecommendationRecord,
     "offers": OfferRecord,
-    "funding_schemes": Scheme,
-    "calls": CallRecord,
+    "funding_schemes": FundingScheme,
+    "calls": SurveyRecord,
 }
 # The group and the paper are single objects, but a document stores them as lists too.
 PARTS: Mapping[str, type[Any]] = {SIG: SigRecord, **LISTS, PAPER: PaperRecord}
 # Written only when not empty; older files do not have these lists.
-_IF_ANY = {
+_OMITTED_IF_EMPTY = {
     *(SIG, PAPER, "successions", "members", SERIES, "decisions", "offers"),
     *("funding_schemes", "calls"),
 }
 NUMBERED = {
-    Kind.PRACTICE: "practices",
-    Kind.MEETING: "meetings",
-    Kind.ACTION: "action_items",
-    Kind.RECOMMENDATION: "recommendations",
+    RecordKind.PRACTICE: "practices",
+    RecordKind.MEETING: "meetings",
+    RecordKind.ACTION: "action_items",
+    RecordKind.RECOMMENDATION: "recommendations",
 }
 T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Entry(Generic[T]):
+class ExchangeEntry(Generic[T]):
     """A record together with the unrecognised keys from its file.
 
     ``extra`` mirrors the record's structure and is merged back in on export, so nothing
@@ -75,25 +81,25 @@ class Entry(Generic[T]):
     value: T
     extra: Mapping[str, Any] = field(default_factory=dict)
 
-    def written(self, keys: Keys) -> Json:
+    def written(self, keys: RecordIds) -> Json:
         """Serialise the entry to JSON values."""
         extra = dict(self.extra)
         if isinstance(self.value, PracticeRecord):
             # If omitted, attribution follows the consent; the file's value is stale.
             extra.pop("attribution", None)
-        result: Json = _merged(written(self.value, keys), extra)
+        result: Json = _merge_extra(serialise(self.value, keys), extra)
         return result
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Document:
+class ExchangeDocument:
     """A group and all its records.
 
     ``extra`` holds the file's unrecognised top-level keys. ``lists`` is keyed like
     ``PARTS``.
     """
 
-    lists: Mapping[str, tuple[Entry[Any], ...]] = field(default_factory=dict)
+    lists: Mapping[str, tuple[ExchangeEntry[Any], ...]] = field(default_factory=dict)
     extra: Mapping[str, Any] = field(default_factory=dict)
 
     def all(self, kind: type[T]) -> list[T]:
@@ -108,22 +114,22 @@ class Document:
         ]
         return {each.number: each for each in (*in_meetings, *self.all(DecisionRecord))}
 
-    def keys(self, kind: Kind) -> dict[int, str]:
+    def keys(self, kind: RecordKind) -> dict[int, str]:
         """Return the identifiers of one kind of record, by number."""
         records: Any = self.decisions().values()
-        if kind is not Kind.DECISION:
+        if kind is not RecordKind.DECISION:
             records = self.all(LISTS[NUMBERED[kind]])
         return {each.number: each.key or label(kind, each.number) for each in records}
 
-    def known(self, name: str) -> dict[Any, Entry[Any]]:
+    def known(self, name: str) -> dict[Any, ExchangeEntry[Any]]:
         """Return a list's entries by identity; people lists are searched together."""
         names = PEOPLE if name in PEOPLE else (name,)
         entries = (each for one in names for each in self.lists.get(one, ()))
         return {identity(each.value): each for each in entries}
 
     def paired(
-        self, name: str, group: "Document"
-    ) -> Iterator[tuple[Entry[Any], Entry[Any] | None]]:
+        self, name: str, group: "ExchangeDocument"
+    ) -> Iterator[tuple[ExchangeEntry[Any], ExchangeEntry[Any] | None]]:
         """Yield each entry of a list with the group's matching entry, if any."""
         stored = group.known(name)
         for each in self.lists.get(name, ()):
@@ -134,27 +140,27 @@ def identity(record: Any) -> Any:
     """Return the number or key that identifies a record within its group."""
     if isinstance(record, SigRecord | PaperRecord):
         return None
-    for each in declared(type(record)):
+    for each in declared_fields(type(record)):
         if isinstance(each.kind, Numbered) or each.kind == KEY:
             return getattr(record, each.attribute)
     raise LookupError(record)
 
 
-def keys_of(*documents: Document) -> dict[Kind, dict[int, str]]:
+def keys_of(*documents: ExchangeDocument) -> dict[RecordKind, dict[int, str]]:
     """Return the identifiers of numbered records; later documents take precedence."""
     return {
         kind: {n: key for each in documents for n, key in each.keys(kind).items()}
-        for kind in Kind
+        for kind in RecordKind
     }
 
 
-def write(document: Document) -> Json:
+def write(document: ExchangeDocument) -> Json:
     """Serialise a document to JSON values, including unrecognised keys."""
     keys = keys_of(document)
     file = {"schema_version": SCHEMA_VERSION, **document.extra}
     for name in PARTS:
         records = [each.written(keys) for each in document.lists.get(name, ())]
-        if records or name not in _IF_ANY:
+        if records or name not in _OMITTED_IF_EMPTY:
             file[name] = as_part(name, records)
     return file
 
@@ -175,7 +181,7 @@ def records_in(file: Json, name: str) -> list[Json]:
     return list(part) if name in LISTS else [part]
 
 
-def surplus(raw: Any, known: Any) -> Json:
+def unknown_keys(raw: Any, known: Any) -> Json:
     """Return what is in ``raw`` but not in ``known``, structured like ``raw``.
 
     Where both have a value, ``known`` wins. List elements are matched by ``id`` or
@@ -188,27 +194,31 @@ def surplus(raw: Any, known: Any) -> Json:
         for name, item in raw.items():
             if name not in known:
                 unknown[name] = storable(item)
-            elif inner := surplus(item, known[name]):
+            elif inner := unknown_keys(item, known[name]):
                 unknown[name] = inner
     elif isinstance(raw, list) and isinstance(known, list):
-        known_items = dict(_told_apart(known))
-        for name, item in _told_apart(raw):
-            if inner := surplus(item, known_items.get(name)):
+        known_items = dict(_keyed_items(known))
+        for name, item in _keyed_items(raw):
+            if inner := unknown_keys(item, known_items.get(name)):
                 unknown[storable(name)] = inner
     return unknown
 
 
-def _merged(known: Any, extra: Any) -> Any:
+def _merge_extra(known: Any, extra: Any) -> Any:
     """Return ``known`` with the unrecognised keys merged back in."""
     if extra and isinstance(known, dict):
-        merged = {name: _merged(item, extra.get(name)) for name, item in known.items()}
+        merged = {
+            name: _merge_extra(item, extra.get(name)) for name, item in known.items()
+        }
         return merged | extra | merged
     if extra and isinstance(known, list):
-        return [_merged(item, extra.get(name)) for name, item in _told_apart(known)]
+        return [
+            _merge_extra(item, extra.get(name)) for name, item in _keyed_items(known)
+        ]
     return known
 
 
-def _told_apart(items: list[Any]) -> Iterator[tuple[str, Any]]:
+def _keyed_items(items: list[Any]) -> Iterator[tuple[str, Any]]:
     for index, item in enumerate(items):
         fields = item if isinstance(item, dict) else {}
         by = next((e for e in ("id", "key") if isinstance(fields.get(e), str)), None)

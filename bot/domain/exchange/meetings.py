@@ -7,23 +7,46 @@ from itertools import combinations
 from typing import Annotated
 from zoneinfo import ZoneInfo
 
-from bot.domain.attendance import MOST_GUESTS
-from bot.domain.decisions import Choice as Vote
-from bot.domain.exchange.agendas import POINT, PointRecord, completed_agenda, note_point
-from bot.domain.exchange.fields import Fields
-from bot.domain.exchange.rules import (
-    Voice,
-    another,
-    completed,
-    followed,
-    in_order,
-    kept,
-    merged,
-    not_taken,
-    stays,
-    taken,
+from bot.domain.common.json_fields import ObjectReader
+from bot.domain.common.records import (
+    CLUSTER,
+    PERSON,
+    REVISION,
+    Day,
+    DbColumn,
+    EnumField,
+    Flag,
+    IntegerField,
+    JsonKey,
+    LongText,
+    NestedRecord,
+    NestedRecords,
+    ReferenceField,
+    ShortText,
+    Timestamp,
+    Verbatim,
 )
-from bot.domain.exchange.shapes import UNSAID, checked, lay_out
+from bot.domain.common.references import RecordKind
+from bot.domain.common.schema import MISSING_TIME, field_order, validate_record
+from bot.domain.exchange.agendas import (
+    AGENDA_POSITION,
+    AgendaItemRecord,
+    check_agenda_position,
+    completed_agenda,
+)
+from bot.domain.exchange.rules import (
+    SuccessorLookup,
+    conflict_warning,
+    copy_fields,
+    merge_parts,
+    merge_record,
+    merge_warnings,
+    redirect_record,
+    rejected_keys,
+    sorted_by,
+    status_kept_warning,
+)
+from bot.domain.group.models import DEFAULT_ZONE
 from bot.domain.meetings import (
     Attendance,
     Decision,
@@ -33,29 +56,11 @@ from bot.domain.meetings import (
     MinutesStatus,
     Votes,
 )
+from bot.domain.meetings.attendance import MAX_GUESTS
+from bot.domain.meetings.decisions import VoteChoice
 from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
-from bot.domain.records import (
-    CLUSTER,
-    PERSON,
-    REVISION,
-    Choice,
-    Column,
-    Count,
-    Day,
-    Flag,
-    Line,
-    Moment,
-    Named,
-    Record,
-    Records,
-    Refers,
-    Verbatim,
-    Words,
-)
-from bot.domain.references import Kind
-from bot.domain.sigs import DEFAULT_ZONE
 
-_SO_MANY = Count(0, 100_000)
+_RECORD_COUNT = IntegerField(0, 100_000)
 _PAST = len(MeetingStatus) - 2
 _STATUS = {status: min(at, _PAST) for at, status in enumerate(MeetingStatus)}
 _MINUTES = {status: at for at, status in enumerate(MinutesStatus)}
@@ -65,34 +70,34 @@ _MINUTES = {status: at for at, status in enumerate(MinutesStatus)}
 class NoteRecord:
     """A meeting note and its agenda item."""
 
-    position: Annotated[int, POINT]
-    point: Annotated[int | None, POINT] = None
-    text: Annotated[str, Words(MAX_NOTE, blank=True)]
+    position: Annotated[int, AGENDA_POSITION]
+    point: Annotated[int | None, AGENDA_POSITION] = None
+    text: Annotated[str, LongText(MAX_NOTE, blank=True)]
     author: Annotated[str | None, PERSON] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VersionRecord:
+class MinutesVersionRecord:
     """A version of the minutes, with counts of the records that it includes."""
 
     revision: Annotated[int, REVISION]
-    body: Annotated[str, Verbatim(MAX_BODY), Named("body_md")]
+    body: Annotated[str, Verbatim(MAX_BODY), JsonKey("body_md")]
     author: Annotated[str | None, PERSON] = None
-    reason: Annotated[str, Line(MAX_REASON)] = ""
-    at: Annotated[datetime, Moment(), Column("created_at")]
-    notes: Annotated[int, _SO_MANY] = 0
-    decisions: Annotated[int, _SO_MANY] = 0
-    actions: Annotated[int, _SO_MANY] = 0
+    reason: Annotated[str, ShortText(MAX_REASON)] = ""
+    at: Annotated[datetime, Timestamp(), DbColumn("created_at")]
+    notes: Annotated[int, _RECORD_COUNT] = 0
+    decisions: Annotated[int, _RECORD_COUNT] = 0
+    actions: Annotated[int, _RECORD_COUNT] = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AnswerRecord:
+class MinutesFeedbackRecord:
     """Feedback on circulated minutes. Empty text means that they look right."""
 
     revision: Annotated[int, REVISION]
     person: Annotated[str | None, PERSON] = None
-    text: Annotated[str, Words(MAX_CORRECTION)] = ""
-    is_settled: Annotated[bool, Flag(), Named("settled")] = False
+    text: Annotated[str, LongText(MAX_CORRECTION)] = ""
+    is_settled: Annotated[bool, Flag(), JsonKey("settled")] = False
 
     @property
     def name(self) -> str:
@@ -106,7 +111,7 @@ class ApprovalRecord:
 
     revision: Annotated[int, REVISION]
     approved_on: Annotated[date, Day()]
-    approved_in: Annotated[int | None, Refers(Kind.MEETING)] = None
+    approved_in: Annotated[int | None, ReferenceField(RecordKind.MEETING)] = None
     person: Annotated[str | None, PERSON] = None
 
 
@@ -115,19 +120,19 @@ class BallotRecord:
     """How one cluster voted."""
 
     cluster: Annotated[str, CLUSTER]
-    choice: Annotated[str, Choice(Vote)]
+    choice: Annotated[str, EnumField(VoteChoice)]
     person: Annotated[str | None, PERSON] = None
-    cast_at: Annotated[datetime, Moment(), Column("updated_at")]
+    cast_at: Annotated[datetime, Timestamp(), DbColumn("updated_at")]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionRecord(Decision):
     """A decision with its agenda item and votes."""
 
-    point: Annotated[int | None, POINT] = None
+    point: Annotated[int | None, AGENDA_POSITION] = None
     author: Annotated[str | None, PERSON] = None
     ballots: Annotated[
-        tuple[BallotRecord, ...], Records(BallotRecord, by="cluster")
+        tuple[BallotRecord, ...], NestedRecords(BallotRecord, by="cluster")
     ] = ()
 
 
@@ -135,68 +140,77 @@ class DecisionRecord(Decision):
 class MeetingRecord(Meeting):
     """A meeting with its notes, minutes, decisions and series."""
 
-    agenda: Annotated[tuple[PointRecord, ...], Records(PointRecord)] = ()
-    decisions: Annotated[tuple[DecisionRecord, ...], Records(DecisionRecord)] = ()
-    notes: Annotated[tuple[NoteRecord, ...], Records(NoteRecord, by="position")] = ()
-    minutes: Annotated[
-        tuple[VersionRecord, ...], Records(VersionRecord, by="revision")
+    agenda: Annotated[
+        tuple[AgendaItemRecord, ...], NestedRecords(AgendaItemRecord)
     ] = ()
-    answers: Annotated[tuple[AnswerRecord, ...], Records(AnswerRecord)] = ()
-    approval: Annotated[ApprovalRecord | None, Record(ApprovalRecord)] = None
-    series: Annotated[str | None, Refers("series")] = None
+    decisions: Annotated[tuple[DecisionRecord, ...], NestedRecords(DecisionRecord)] = ()
+    notes: Annotated[
+        tuple[NoteRecord, ...], NestedRecords(NoteRecord, by="position")
+    ] = ()
+    minutes: Annotated[
+        tuple[MinutesVersionRecord, ...],
+        NestedRecords(MinutesVersionRecord, by="revision"),
+    ] = ()
+    answers: Annotated[
+        tuple[MinutesFeedbackRecord, ...], NestedRecords(MinutesFeedbackRecord)
+    ] = ()
+    approval: Annotated[ApprovalRecord | None, NestedRecord(ApprovalRecord)] = None
+    series: Annotated[str | None, ReferenceField("series")] = None
 
 
-lay_out(Votes, in_favour=0, against=0, abstain=0)
-lay_out(Attendance, "present apologies absent external_present")
-lay_out(Decision, "id! number? text kind status votes supersedes", kind="consensus")
-lay_out(
+field_order(Votes, in_favour=0, against=0, abstain=0)
+field_order(Attendance, "present apologies absent external_present")
+field_order(Decision, "id! number? text kind status votes supersedes", kind="consensus")
+field_order(
     Meeting,
     "id! number title starts_local tz starts_utc duration_min mode status "
     "minutes_status agenda decisions attendance note moved_from",
     zone=DEFAULT_ZONE,
-    starts_at=UNSAID,
+    starts_at=MISSING_TIME,
     duration_minutes=90,
     mode="online",
     minutes_status=MinutesStatus.NONE,
 )
 
 
-@checked.register
-def _decision(decision: DecisionRecord, given: Fields) -> DecisionRecord:
+@validate_record.register
+def _decision(decision: DecisionRecord, given: ObjectReader) -> DecisionRecord:
     if not given.path:  # taken outside a meeting, so there is no agenda
-        note_point(given, decision.point, 0)
+        check_agenda_position(given, decision.point, 0)
     return decision
 
 
-@checked.register
-def _attendance(value: Attendance, given: Fields) -> Attendance:
+@validate_record.register
+def _attendance(value: Attendance, given: ObjectReader) -> Attendance:
     for one, other in combinations(("present", "apologies", "absent"), 2):
         for key in sorted({*getattr(value, one)} & {*getattr(value, other)}):
-            given.complain(other, f"{key} is also listed under {one}.")
+            given.add_error(other, f"{key} is also listed under {one}.")
     return value
 
 
-@checked.register
-def _meeting(meeting: MeetingRecord, given: Fields) -> MeetingRecord:
+@validate_record.register
+def _meeting(meeting: MeetingRecord, given: ObjectReader) -> MeetingRecord:
     starts_at = _start(meeting, given)
-    given.note_order(meeting, "began_at", "ended_at")
+    given.check_order(meeting, "began_at", "ended_at")
     points = len(meeting.agenda)
     for place, decision in enumerate(meeting.decisions):
-        note_point(given, decision.point, points, f"decisions[{place}].point")
+        check_agenda_position(
+            given, decision.point, points, f"decisions[{place}].point"
+        )
     for place, note in enumerate(meeting.notes):
-        note_point(given, note.point, points, f"notes[{place}].point")
+        check_agenda_position(given, note.point, points, f"notes[{place}].point")
     texts = {each.revision for each in meeting.minutes}
     if meeting.approval and meeting.approval.revision not in texts:
-        given.complain(
+        given.add_error(
             "approval.revision", "The minutes have no revision with this number."
         )
     turn = meeting.series, meeting.occurs_on
     if meeting.series and turn in given.scene.seen:
         reason = f"{meeting.series} already has a meeting on that day."
-        given.complain("occurs_on", reason)
+        given.add_error("occurs_on", reason)
     given.scene.seen.add(turn)
-    if len(meeting.guests) > MOST_GUESTS:
-        given.complain("guests", f"List no more than {MOST_GUESTS} guests.")
+    if len(meeting.guests) > MAX_GUESTS:
+        given.add_error("guests", f"List no more than {MAX_GUESTS} guests.")
     return replace(
         meeting,
         starts_at=starts_at,
@@ -208,42 +222,42 @@ def _meeting(meeting: MeetingRecord, given: Fields) -> MeetingRecord:
     )
 
 
-def _start(meeting: Meeting, given: Fields) -> datetime:
+def _start(meeting: Meeting, given: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
     is_sure = given.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
-    if given.says("starts_utc") and is_sure and meeting.starts_at != derived:
+    if given.has("starts_utc") and is_sure and meeting.starts_at != derived:
         reason = f"{local:%Y-%m-%dT%H:%M} in {zone} is {derived:%Y-%m-%dT%H:%MZ}."
-        given.complain("starts_utc", reason)
+        given.add_error("starts_utc", reason)
     return derived
 
 
-def _keeps(new: Decision, old: Decision) -> bool:
+def _is_decided_here(new: Decision, old: Decision) -> bool:
     """Whether a decision has been taken here but is still proposed in the file."""
     is_open = new.status is DecisionStatus.PROPOSED
     return is_open and old.status is not new.status and old.decided_on is not None
 
 
-@completed.register
+@merge_record.register
 def _completed_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
-    ballots = merged(new.ballots, old.ballots, "cluster")
+    ballots = merge_parts(new.ballots, old.ballots, "cluster")
     after = replace(new, point=old.point, author=old.author, ballots=ballots)
     names = ("status", "votes", "quorum_met", "decided_on")
-    return taken(after, old, *names) if _keeps(new, old) else after
+    return copy_fields(after, old, *names) if _is_decided_here(new, old) else after
 
 
-@kept.register
+@merge_warnings.register
 def _kept_decision(
     new: DecisionRecord, old: DecisionRecord, name: str
 ) -> Iterator[str]:
-    if _keeps(new, old):
-        yield stays(name, old.status, new.status)
+    if _is_decided_here(new, old):
+        yield status_kept_warning(name, old.status, new.status)
         return
     cast = {each.cluster: each.choice for each in old.ballots}
     for each in new.ballots:
         if cast.get(each.cluster, each.choice) != each.choice:
-            yield another(f"The vote of {each.cluster} on {name}")
+            yield conflict_warning(f"The vote of {each.cluster} on {name}")
 
 
 def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
@@ -255,7 +269,7 @@ def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
     )
 
 
-def _goes_on(new: MeetingRecord, old: MeetingRecord) -> bool:
+def _minutes_agree(new: MeetingRecord, old: MeetingRecord) -> bool:
     """Whether all minutes revisions in the file agree with the stored ones."""
     bodies = {each.revision: each.body for each in old.minutes}
     return all(
@@ -263,11 +277,13 @@ def _goes_on(new: MeetingRecord, old: MeetingRecord) -> bool:
     )
 
 
-@completed.register
+@merge_record.register
 def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
     keeps_status, keeps_minutes = _is_behind(new, old)
-    is_one = _goes_on(new, old)
-    minutes = merged(new.minutes, old.minutes, "revision") if is_one else old.minutes
+    is_one = _minutes_agree(new, old)
+    minutes = (
+        merge_parts(new.minutes, old.minutes, "revision") if is_one else old.minutes
+    )
     return replace(
         new,
         status=(old if keeps_status else new).status,
@@ -277,33 +293,33 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         sequence=max(new.sequence, old.sequence),
         occurs_on=old.occurs_on if old.series_id else new.occurs_on,
         agenda=completed_agenda(new.agenda, old.agenda, old.decisions),
-        notes=merged(new.notes, old.notes, "position"),
-        minutes=in_order(minutes, "revision"),
-        answers=merged(new.answers, old.answers, "name"),
+        notes=merge_parts(new.notes, old.notes, "position"),
+        minutes=sorted_by(minutes, "revision"),
+        answers=merge_parts(new.answers, old.answers, "name"),
         approval=old.approval or (new.approval if is_one else None),
         series=old.series or new.series,
     )
 
 
-@followed.register
-def _followed_meeting(meeting: MeetingRecord, voice: Voice) -> MeetingRecord:
+@redirect_record.register
+def _followed_meeting(meeting: MeetingRecord, voice: SuccessorLookup) -> MeetingRecord:
     if meeting.status in {MeetingStatus.HELD, MeetingStatus.CANCELLED}:
         return meeting
     points = (replace(p, presenter=voice(p.presenter)) for p in meeting.agenda)
     return replace(meeting, agenda=tuple(points))
 
 
-@kept.register
+@merge_warnings.register
 def _kept_meeting(new: MeetingRecord, old: MeetingRecord, name: str) -> Iterator[str]:
     keeps_status, keeps_minutes = _is_behind(new, old)
     if keeps_status:
-        yield stays(name, old.status, new.status)
+        yield status_kept_warning(name, old.status, new.status)
     if keeps_minutes:
         here, there = old.minutes_status.value, new.minutes_status.value
         yield (
             f"The minutes of {name} will stay {here}, although the file says {there}."
         )
-    if not _goes_on(new, old):
-        yield another(f"A version of the minutes of {name}")
-    for key in not_taken(new.notes, old.notes, "position"):
-        yield another(f"Note {key} of {name}")
+    if not _minutes_agree(new, old):
+        yield conflict_warning(f"A version of the minutes of {name}")
+    for key in rejected_keys(new.notes, old.notes, "position"):
+        yield conflict_warning(f"Note {key} of {name}")

@@ -5,17 +5,24 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
-from bot.domain.exchange.fields import Fields, short
-from bot.domain.exchange.rules import completed, filled, kept, stays
-from bot.domain.exchange.shapes import (
+from bot.domain.common.json_fields import ObjectReader, short_id
+from bot.domain.common.records import PERSON, JsonKey, NestedRecord, ShortText
+from bot.domain.common.schema import (
     Json,
-    checked,
-    doubt_unknown,
-    lay_out,
-    refuse_unknown,
-    shown,
-    value,
+    customise_export,
+    field_order,
+    read_field,
+    reject_unknown,
+    validate_record,
+    warn_unknown,
 )
+from bot.domain.exchange.rules import (
+    fill_empty,
+    merge_record,
+    merge_warnings,
+    status_kept_warning,
+)
+from bot.domain.group.models import DEFAULT_LICENCE
 from bot.domain.practices import (
     BEING_REVISED,
     Attribution,
@@ -29,14 +36,12 @@ from bot.domain.practices import (
     check_submission,
     tidy,
 )
-from bot.domain.records import PERSON, Line, Named, Record
-from bot.domain.sigs import DEFAULT_LICENCE
 
 _FINAL = {PracticeStatus.REJECTED, PracticeStatus.WITHDRAWN, PracticeStatus.SUPERSEDED}
 # Only practices that have not passed a review may be incomplete.
 _MAY_BE_INCOMPLETE = [PracticeStatus.IDEA, PracticeStatus.CHANGES_REQUESTED, *_FINAL]
 # Attributions, from least to most private.
-_CARE = (
+_BY_PRIVACY = (
     Attribution.NAME_AND_ORGANISATION,
     Attribution.ORGANISATION,
     Attribution.ANONYMOUS,
@@ -59,13 +64,13 @@ class PracticeRecord(Practice):
 
     author: Annotated[str | None, PERSON] = None
     accepted: Annotated[
-        PracticeContent | None, Record(PracticeContent), Named("accepted_text")
+        PracticeContent | None, NestedRecord(PracticeContent), JsonKey("accepted_text")
     ] = None
 
 
-lay_out(Funding, "total eu currency programme")
-lay_out(Provenance, "field? claim status source")
-lay_out(
+field_order(Funding, "total eu currency programme")
+field_order(Provenance, "field? claim status source")
+field_order(
     PracticeContent,
     "title title_original language summary problem description organisation country "
     "nuts nuts_name nuts_version scope type themes start end stakeholders "
@@ -73,14 +78,14 @@ lay_out(
     "transfer_readiness trl networks links visibility valid_as_of submitter_role "
     "funding stage? * attribution provenance",
 )
-lay_out(
+field_order(
     PublicationConsent,
     "publish attribution policy_version given_on",
     licence="",
     attribution=Attribution.ORGANISATION,
     policy_version="",
 )
-lay_out(
+field_order(
     Practice,
     "id! number? cluster * status! attribution licence consent? provenance author? "
     "submitted_at? accepted_at? label? ruling? reason? superseded_by? accepted_text? "
@@ -89,45 +94,45 @@ lay_out(
 )
 
 
-@checked.register
-def _content(content: PracticeContent, given: Fields) -> PracticeContent:
+@validate_record.register
+def _content(content: PracticeContent, given: ObjectReader) -> PracticeContent:
     """Validate a practice's content by the same rules as the form."""
     content = tidy(content)
     is_lenient = given.raw.get("status") in _MAY_BE_INCOMPLETE
     errors = (check_limits if is_lenient else check_submission)(content)
     if not content.title:
         errors |= {"title": "Please enter a title."}
-    given.complain_of(errors)
+    given.add_errors(errors)
     return content
 
 
-@checked.register
-def _consent(consent: PublicationConsent, given: Fields) -> PublicationConsent:
-    refuse_unknown(given, PublicationConsent)
+@validate_record.register
+def _consent(consent: PublicationConsent, given: ObjectReader) -> PublicationConsent:
+    reject_unknown(given, PublicationConsent)
     return consent
 
 
-@checked.register
-def _practice(practice: PracticeRecord, given: Fields) -> PracticeRecord:
+@validate_record.register
+def _practice(practice: PracticeRecord, given: ObjectReader) -> PracticeRecord:
     if practice.status is PracticeStatus.DRAFT:
-        given.complain_of({"status": "Drafts are private and cannot be imported."})
-    licence = value(given, "licence", Line(40), DEFAULT_LICENCE)
+        given.add_errors({"status": "Drafts are private and cannot be imported."})
+    licence = read_field(given, "licence", ShortText(40), DEFAULT_LICENCE)
     consent, content = practice.consent, practice.content
     if consent is not None:
         consent = replace(consent, licence=licence)
-        if not given.says("attribution"):
+        if not given.has("attribution"):
             content = replace(content, attribution=consent.attribution)
-    name = short(given.identifier)
-    doubt_unknown(given, PracticeRecord, name, "licence")
-    if practice.accepted and (text := given.inner("accepted_text")):
-        doubt_unknown(text, PracticeContent, name)
+    name = short_id(given.identifier)
+    warn_unknown(given, PracticeRecord, name, "licence")
+    if practice.accepted and (text := given.child("accepted_text")):
+        warn_unknown(text, PracticeContent, name)
     held = given.scene.known[MADE_HERE].get(given.identifier)
     if held and _is_another(practice, held):
         number = practice.number
         reason = (
             f"The number {number} is already used by another practice in this group."
         )
-        given.complain("", reason)
+        given.add_error("", reason)
     return replace(practice, consent=consent, content=content)
 
 
@@ -137,7 +142,7 @@ def _is_another(new: PracticeRecord, held: PracticeRecord) -> bool:
     return None not in {new.author, held.author} and new.author != held.author
 
 
-@shown.register
+@customise_export.register
 def _shown_practice(practice: Practice, said: Json) -> Json:
     consent = practice.consent
     # If omitted, the attribution defaults to that of the consent.
@@ -152,15 +157,15 @@ def _keeps_status(new: PracticeRecord, old: PracticeRecord) -> bool:
     return old.status in _FINAL and new.status is not old.status
 
 
-@kept.register
+@merge_warnings.register
 def _kept_practice(
     new: PracticeRecord, old: PracticeRecord, name: str
 ) -> Iterator[str]:
     if _keeps_status(new, old):
-        yield stays(name, old.status.word, new.status.word)
+        yield status_kept_warning(name, old.status.word, new.status.word)
 
 
-@completed.register
+@merge_record.register
 def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
     is_kept = _keeps_status(new, old)
     status = old.status if is_kept else new.status
@@ -169,22 +174,24 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
         accepted = accepted or old.accepted
     # The later consent wins; on the same day, the more restrictive one does.
     consents = filter(None, (new.consent, old.consent))
-    consent = max(consents, key=lambda each: (_day(each), _care(each)), default=None)
+    consent = max(
+        consents, key=lambda each: (_day(each), _restrictiveness(each)), default=None
+    )
     after = replace(new, status=status, consent=consent, accepted=accepted)
-    after = filled(after, old, *_FILLED)
+    after = fill_empty(after, old, *_FILLED)
     is_newer = consent and (not old.consent or _day(consent) > _day(old.consent))
-    return after if is_newer else _named_as_before(after, old)
+    return after if is_newer else _keep_attribution(after, old)
 
 
-def _named_as_before(record: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
+def _keep_attribution(record: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
     """Return the record with an attribution at least as private as the stored one."""
     held = old.content.attribution
     if record.consent == old.consent:
-        held = max(held, record.content.attribution, key=_CARE.index)
+        held = max(held, record.content.attribution, key=_BY_PRIVACY.index)
     accepted = record.accepted
     if accepted:
         least = (old.accepted or old.content).attribution
-        most = max(least, accepted.attribution, key=_CARE.index)
+        most = max(least, accepted.attribution, key=_BY_PRIVACY.index)
         accepted = replace(accepted, attribution=most)
     content = replace(record.content, attribution=held)
     return replace(record, content=content, accepted=accepted)
@@ -194,6 +201,6 @@ def _day(consent: PublicationConsent) -> date:
     return max(consent.given_on, consent.withdrawn_on or consent.given_on)
 
 
-def _care(consent: PublicationConsent) -> tuple[bool, bool, int]:
+def _restrictiveness(consent: PublicationConsent) -> tuple[bool, bool, int]:
     is_withdrawn = consent.withdrawn_on is not None
-    return is_withdrawn, not consent.publish, _CARE.index(consent.attribution)
+    return is_withdrawn, not consent.publish, _BY_PRIVACY.index(consent.attribution)

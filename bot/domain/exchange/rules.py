@@ -11,7 +11,7 @@ from functools import singledispatch
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bot.domain.records import PERSON, declared
+from bot.domain.common.records import PERSON, declared_fields
 
 if TYPE_CHECKING:
     from _typeshed import DataclassInstance
@@ -19,68 +19,68 @@ if TYPE_CHECKING:
 P = TypeVar("P")
 R = TypeVar("R", bound="DataclassInstance")
 # Maps a person or cluster to its current successor.
-Voice = Callable[[str | None], Any]
+SuccessorLookup = Callable[[str | None], Any]
 
 
 @singledispatch
-def completed(new: Any, _old: Any) -> Any:
+def merge_record(new: Any, _old: Any) -> Any:
     """Return the result of merging the imported ``new`` into the stored ``old``."""
     return new
 
 
 @singledispatch
-def kept(_new: Any, _old: Any, _name: str) -> Iterator[str]:
+def merge_warnings(_new: Any, _old: Any, _name: str) -> Iterator[str]:
     """Yield warnings about what was not imported for the record with this id."""
     return iter(())
 
 
 @singledispatch
-def followed(record: Any, _voice: Voice) -> Any:
+def redirect_record(record: Any, _voice: SuccessorLookup) -> Any:
     """Return a record with former clusters' open items moved to successors."""
     return record
 
 
-def taken(record: R, of: Any, *names: str) -> R:
+def copy_fields(record: R, of: Any, *names: str) -> R:
     """Return a copy of ``record`` with the named fields taken from ``of``."""
     return replace(record, **{name: getattr(of, name) for name in names})
 
 
-def filled(new: R, old: R, *names: str) -> R:
+def fill_empty(new: R, old: R, *names: str) -> R:
     """Return ``new`` with the named fields taken from ``old`` where they are empty."""
-    return taken(new, old, *(name for name in names if not getattr(new, name)))
+    return copy_fields(new, old, *(name for name in names if not getattr(new, name)))
 
 
-def stays(name: str, here: str, there: str) -> str:
+def status_kept_warning(name: str, here: str, there: str) -> str:
     """Return the warning that a stored status was kept."""
     here, there = here.replace("_", " "), there.replace("_", " ")
     return f"{name} remains {here}, although the file says {there}."
 
 
-def another(what: str) -> str:
+def conflict_warning(what: str) -> str:
     """Return the warning that a conflicting value was not imported."""
     return f"{what} differs from the version in the file, which wasn't imported."
 
 
-def merged(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
+def merge_parts(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
     """Return the existing parts unchanged, followed by the new ones."""
-    existing = named(old, by)
-    return tuple((existing | named(new, by) | existing).values())
+    existing = index_by(old, by)
+    return tuple((existing | index_by(new, by) | existing).values())
 
 
-def not_taken(new: Iterable[P], after: Iterable[P], by: str) -> Iterator[Hashable]:
+def rejected_keys(new: Iterable[P], after: Iterable[P], by: str) -> Iterator[Hashable]:
     """Yield the keys of imported parts that differ from the merged result."""
-    result = named(after, by)
-    for key, each in named(new, by).items():
-        if key in result and _nameless(each) != _nameless(result[key]):
+    result = index_by(after, by)
+    for key, each in index_by(new, by).items():
+        if key in result and _without_people(each) != _without_people(result[key]):
             yield key
 
 
-def in_order(parts: Iterable[P], *by: str) -> tuple[P, ...]:
+def sorted_by(parts: Iterable[P], *by: str) -> tuple[P, ...]:
     """Sort parts by the given fields."""
     return tuple(sorted(parts, key=attrgetter(*by)))
 
 
-def named(parts: Iterable[P], by: str) -> dict[Hashable, P]:
+def index_by(parts: Iterable[P], by: str) -> dict[Hashable, P]:
     """Index parts by a field; repeated values get a suffix such as " (2)"."""
     seen: Counter[Hashable] = Counter()
     indexed: dict[Hashable, P] = {}
@@ -91,7 +91,9 @@ def named(parts: Iterable[P], by: str) -> dict[Hashable, P]:
     return indexed
 
 
-def _nameless(part: Any) -> Any:
+def _without_people(part: Any) -> Any:
     """Clear a part's person fields, since exports omit people who have left."""
-    people = [each.attribute for each in declared(type(part)) if each.kind == PERSON]
+    people = [
+        each.attribute for each in declared_fields(type(part)) if each.kind == PERSON
+    ]
     return replace(part, **dict.fromkeys(people))

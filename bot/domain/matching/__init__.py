@@ -16,20 +16,20 @@ from typing import Annotated
 
 from dateutil.relativedelta import relativedelta
 
-from bot.domain.errors import InvalidTransitionError
-from bot.domain.records import (
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.records import (
     KEY,
-    Asks,
-    Choice,
-    Column,
     Day,
+    DbColumn,
+    EnumField,
     Flag,
-    Named,
-    Refers,
-    Words,
+    FormOptions,
+    JsonKey,
+    LongText,
+    ReferenceField,
 )
-from bot.domain.references import Kind
-from bot.domain.text import normalise
+from bot.domain.common.references import RecordKind
+from bot.domain.common.text import normalise
 
 MAX_TEXT = 300
 DEFAULT_MONTHS = 6
@@ -50,7 +50,7 @@ class OfferState(StrEnum):
     CLOSED = "closed"
 
 
-class Shown(StrEnum):
+class OfferFilter(StrEnum):
     """The filter of the list of offers and requests."""
 
     OURS = "ours"
@@ -70,26 +70,28 @@ class Offer:
 
     id: int = 0
     sig_id: int
-    nonce: Annotated[str, KEY, Named("id")] = ""
-    kind: Annotated[OfferKind, Choice(OfferKind), Asks(first=True)]
+    nonce: Annotated[str, KEY, JsonKey("id")] = ""
+    kind: Annotated[OfferKind, EnumField(OfferKind), FormOptions(first=True)]
     cluster_id: int
     cluster_name: str = ""
     person_id: int | None = None
-    theme: Annotated[str | None, Refers("theme"), Asks(first=True)] = None
+    theme: Annotated[str | None, ReferenceField("theme"), FormOptions(first=True)] = (
+        None
+    )
     theme_label: str = ""
     practice_id: int | None = None
     practice_number: Annotated[
         int | None,
-        Refers(Kind.PRACTICE),
-        Named("practice"),
-        Column("practice_id"),
-        Asks("practice", says="{}"),
+        ReferenceField(RecordKind.PRACTICE),
+        JsonKey("practice"),
+        DbColumn("practice_id"),
+        FormOptions("practice", says="{}"),
     ] = None
-    text: Annotated[str, Words(), Asks(first=True)]
-    until: Annotated[date, Day(), Asks(says="until {}")]
+    text: Annotated[str, LongText(), FormOptions(first=True)]
+    until: Annotated[date, Day(), FormOptions(says="until {}")]
     stated_on: Annotated[date, Day()]
-    may_print: Annotated[bool, Flag(), Asks("print")] = False
-    state: Annotated[OfferState, Choice(OfferState)] = OfferState.OPEN
+    may_print: Annotated[bool, Flag(), FormOptions("print")] = False
+    state: Annotated[OfferState, EnumField(OfferState)] = OfferState.OPEN
     version: int = 1
 
     def is_open(self, day: date) -> bool:
@@ -103,7 +105,7 @@ class Offer:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Statement:
+class OfferInput:
     """The values of the offer form; any of them may be missing."""
 
     kind: OfferKind | None = None
@@ -136,8 +138,8 @@ def latest_until(day: date) -> date:
     return day + relativedelta(months=MOST_MONTHS)
 
 
-def check_statement(
-    statement: Statement, *, day: date, themes: Collection[str]
+def check_offer_input(
+    statement: OfferInput, *, day: date, themes: Collection[str]
 ) -> dict[str, str]:
     """Validate the form; return errors by field.
 
@@ -167,7 +169,7 @@ def check_statement(
     return problems
 
 
-class Standing(StrEnum):
+class IntroductionStatus(StrEnum):
     """The status of an introduction, as one of the two people sees it."""
 
     ASKED = "asked"
@@ -261,7 +263,7 @@ class Introduction:
 
     def standing(
         self, side: OfferKind, *, is_open: bool, is_reachable: bool
-    ) -> Standing:
+    ) -> IntroductionStatus:
         """Return the status as one side sees it.
 
         ``is_open`` says that the request and the offer are both open, and
@@ -269,16 +271,24 @@ class Introduction:
         """
         own, other = self.answer_of(side), self.answer_of(other_side(side))
         if self.is_agreed:
-            return Standing.INTRODUCED if is_reachable else Standing.GONE
+            return (
+                IntroductionStatus.INTRODUCED
+                if is_reachable
+                else IntroductionStatus.GONE
+            )
         if self.is_settled:
-            return Standing.NOT_NOW if own and not other else Standing.OVER
+            return (
+                IntroductionStatus.NOT_NOW
+                if own and not other
+                else IntroductionStatus.OVER
+            )
         if not is_open:
-            return Standing.CLOSED
+            return IntroductionStatus.CLOSED
         if not is_reachable:
-            return Standing.GONE
+            return IntroductionStatus.GONE
         if own is None:
-            return Standing.ASKED
-        return Standing.WAITING if own else Standing.DECLINED
+            return IntroductionStatus.ASKED
+        return IntroductionStatus.WAITING if own else IntroductionStatus.DECLINED
 
 
 def other_side(side: OfferKind) -> OfferKind:

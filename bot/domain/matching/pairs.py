@@ -8,22 +8,22 @@ from functools import lru_cache
 
 from anyascii import anyascii
 
-from bot.domain.clusters import OrganisationStatus
-from bot.domain.matching import Introduction, Offer, OfferKind, Standing
-from bot.domain.successions import reached
+from bot.domain.group.clusters import OrganisationStatus
+from bot.domain.group.successions import transitive_closure
+from bot.domain.matching import Introduction, IntroductionStatus, Offer, OfferKind
 
 # Cluster id -> its current successors; an unlisted cluster represents itself.
-Holders = Mapping[int, frozenset[int]]
+ClusterSuccessors = Mapping[int, frozenset[int]]
 
 # The similarity, from 0 to 100, at which texts with different themes match. In a trial
 # with typical sentences, "A hospital that tries our remote ECG service" and "Test beds
 # for remote monitoring in two hospitals" scored 59, the lowest of ten related pairs.
 # Unrelated sentences scored 40 on average and 56 at most, because token_set_ratio also
 # counts shared letters.
-ENOUGH_IN_COMMON = 58
+MIN_SIMILARITY = 58
 _WORD = re.compile(r"[a-z0-9]{2,}")
 # Stop words, including those common to all offers and requests.
-_EMPTY_WORDS = frozenset(
+_STOP_WORDS = frozenset(
     _WORD.findall(
         "about also an and any are as at be by can care cluster clusters companies "
         "company find for from has have health help in into is it its like look "
@@ -35,7 +35,7 @@ _EMPTY_WORDS = frozenset(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Pair:
+class OfferPair:
     """A matching request and offer from two clusters, with their similarity."""
 
     need: Offer
@@ -46,7 +46,7 @@ class Pair:
 
 def holders(
     statuses: Mapping[int, OrganisationStatus], parts: Iterable[tuple[int, int]]
-) -> Holders:
+) -> ClusterSuccessors:
     """Return the current successors of each cluster.
 
     ``parts`` are pairs of predecessor and successor. A cluster merged without a known
@@ -59,16 +59,17 @@ def holders(
     gone = {e for e in statuses if statuses[e] is OrganisationStatus.DISSOLVED}
     gone |= successors.keys()
     return {
-        e: reached({e}, lambda one: successors.get(one, ())) - gone for e in statuses
+        e: transitive_closure({e}, lambda one: successors.get(one, ())) - gone
+        for e in statuses
     }
 
 
-def held_by(cluster_id: int, known: Holders) -> frozenset[int]:
+def held_by(cluster_id: int, known: ClusterSuccessors) -> frozenset[int]:
     """Return the clusters that currently represent this one."""
     return known.get(cluster_id, frozenset({cluster_id}))
 
 
-def is_within_one(one: Offer, other: Offer, known: Holders) -> bool:
+def is_same_party(one: Offer, other: Offer, known: ClusterSuccessors) -> bool:
     """Return whether both come from one person or cluster, allowing for mergers."""
     if one.cluster_id == other.cluster_id:
         return True
@@ -77,36 +78,40 @@ def is_within_one(one: Offer, other: Offer, known: Holders) -> bool:
     return bool(held_by(one.cluster_id, known) & held_by(other.cluster_id, known))
 
 
-def fit(one: Offer, other: Offer, *, day: date, known: Holders) -> Pair | None:
+def match_pair(
+    one: Offer, other: Offer, *, day: date, known: ClusterSuccessors
+) -> OfferPair | None:
     """Return the two as a pair, in either order, or None if they do not match."""
     if {one.kind, other.kind} != {OfferKind.NEED, OfferKind.OFFER}:
         return None
     need, offer = (one, other) if one.kind is OfferKind.NEED else (other, one)
     if not all(_is_alive(each, day, known) for each in (need, offer)):
         return None
-    if is_within_one(need, offer, known):
+    if is_same_party(need, offer, known):
         return None
     is_same_theme = need.theme is not None and need.theme == offer.theme
-    score = in_common(need.text, offer.text)
-    if not is_same_theme and score < ENOUGH_IN_COMMON:
+    score = text_similarity(need.text, offer.text)
+    if not is_same_theme and score < MIN_SIMILARITY:
         return None
-    return Pair(need=need, offer=offer, is_same_theme=is_same_theme, score=score)
+    return OfferPair(need=need, offer=offer, is_same_theme=is_same_theme, score=score)
 
 
 def pairs(
-    statements: Iterable[Offer], *, day: date, known: Holders
-) -> tuple[Pair, ...]:
+    statements: Iterable[Offer], *, day: date, known: ClusterSuccessors
+) -> tuple[OfferPair, ...]:
     """Return all matches: same theme first, then by similarity, then newest."""
     alive = [each for each in statements if _is_alive(each, day, known)]
     needs = [each for each in alive if each.kind is OfferKind.NEED]
     offers = [each for each in alive if each.kind is OfferKind.OFFER]
     matches = (
-        fit(need, offer, day=day, known=known) for need in needs for offer in offers
+        match_pair(need, offer, day=day, known=known)
+        for need in needs
+        for offer in offers
     )
     return tuple(sorted((pair for pair in matches if pair), key=_rank))
 
 
-def in_common(one: str, other: str) -> int:
+def text_similarity(one: str, other: str) -> int:
     """Return the similarity of two texts, from 0 to 100.
 
     token_set_ratio ignores order and repetition and tolerates endings (robot, robots);
@@ -119,22 +124,22 @@ def in_common(one: str, other: str) -> int:
 
 @lru_cache(maxsize=2000)
 def _words(text: str) -> str:
-    words = set(_WORD.findall(anyascii(text).casefold())) - _EMPTY_WORDS
+    words = set(_WORD.findall(anyascii(text).casefold())) - _STOP_WORDS
     return " ".join(sorted(words))
 
 
-def _is_alive(offer: Offer, day: date, known: Holders) -> bool:
+def _is_alive(offer: Offer, day: date, known: ClusterSuccessors) -> bool:
     return offer.is_open(day) and bool(held_by(offer.cluster_id, known))
 
 
-def _rank(pair: Pair) -> tuple[bool, int, int, int, int]:
+def _rank(pair: OfferPair) -> tuple[bool, int, int, int, int]:
     newest = max(pair.need.stated_on, pair.offer.stated_on).toordinal()
     ids = pair.need.id, pair.offer.id
     return (not pair.is_same_theme, -pair.score, -newest, -max(ids), min(ids))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Listed:
+class OfferListEntry:
     """An entry in the list, and what the reader may do with it."""
 
     offer: Offer
@@ -144,27 +149,27 @@ class Listed:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Match:
+class OfferMatch:
     """A matching pair; ``can_ask`` says that its contacts have not been asked yet."""
 
-    pair: Pair
+    pair: OfferPair
     introduction: Introduction | None
     can_ask: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Request:
+class IntroductionRequest:
     """An introduction as one of the two people sees it, without the other's name."""
 
     introduction: Introduction
     side: OfferKind
     own: Offer
     other: Offer
-    standing: Standing
+    standing: IntroductionStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Together:
+class AgreedIntroduction:
     """The Slack ids of two people who agreed, with their request and offer."""
 
     need: Offer
@@ -174,7 +179,7 @@ class Together:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Direct:
+class DirectIntroduction:
     """The data for one side's message when no group direct message can be opened.
 
     ``other_user`` is None if the other person has since left; ``is_doubtful`` says that

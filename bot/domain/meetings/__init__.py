@@ -5,36 +5,37 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import Annotated
 
-from bot.domain.records import (
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.records import (
     KEY,
     PARTY,
     SLUG,
-    Address,
-    Asks,
-    Choice,
-    Code,
-    Count,
     Day,
+    EnumField,
     Flag,
-    Line,
-    Lines,
-    Moment,
-    Named,
+    FormOptions,
+    IntegerField,
+    JsonKey,
+    LabelledEnum,
+    LongText,
+    NestedRecord,
+    NestedRecords,
     Numbered,
-    Record,
-    Records,
-    Refers,
-    RefersAll,
+    PatternText,
+    ReferenceField,
+    ReferenceList,
+    ShortText,
+    TextList,
+    Timestamp,
+    UrlField,
     WallTime,
-    Worded,
-    Words,
     Zone,
 )
-from bot.domain.references import Kind, label
+from bot.domain.common.references import RecordKind, label
 
 _DAY = 24 * 60  # minutes
-_VOTES = Count(0, 1000)
-_UID = Code(
+_VOTES = IntegerField(0, 1000)
+_UID = PatternText(
     r"[!-~]{1,255}", "Use up to 255 letters, digits and symbols, without spaces."
 )
 
@@ -50,7 +51,7 @@ class MeetingStatus(StrEnum):
 
 
 # The statuses of a meeting that has not started or been cancelled.
-COMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
+UPCOMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
 
 
 class MinutesStatus(StrEnum):
@@ -62,7 +63,7 @@ class MinutesStatus(StrEnum):
     APPROVED = "approved"
 
 
-class AgendaState(Worded):
+class AgendaState(LabelledEnum):
     """The state of an agenda item. Its label completes "it is ..."."""
 
     PROPOSED = "proposed", "proposed"
@@ -100,16 +101,18 @@ class AgendaItem:
     """
 
     id: int = 0
-    position: Annotated[int, Count(1, 1000), Asks("place", first=True)]
-    kind: Annotated[str, SLUG, Asks(says="{}")]
-    title: Annotated[str, Line(120), Asks(first=True)]
-    minutes: Annotated[int, Count(0, _DAY), Asks(first=True)]
+    position: Annotated[int, IntegerField(1, 1000), FormOptions("place", first=True)]
+    kind: Annotated[str, SLUG, FormOptions(says="{}")]
+    title: Annotated[str, ShortText(120), FormOptions(first=True)]
+    minutes: Annotated[int, IntegerField(0, _DAY), FormOptions(first=True)]
     presenter: Annotated[
-        str | None, PARTY, Asks("person", first=True), Asks("cluster")
+        str | None, PARTY, FormOptions("person", first=True), FormOptions("cluster")
     ] = None
-    practice: Annotated[int | None, Refers(Kind.PRACTICE), Asks()] = None
-    network: Annotated[str | None, Refers("network"), Asks()] = None
-    state: Annotated[AgendaState, Choice(AgendaState), Asks(first=True)] = (
+    practice: Annotated[
+        int | None, ReferenceField(RecordKind.PRACTICE), FormOptions()
+    ] = None
+    network: Annotated[str | None, ReferenceField("network"), FormOptions()] = None
+    state: Annotated[AgendaState, EnumField(AgendaState), FormOptions(first=True)] = (
         AgendaState.ACCEPTED
     )
     proposed_by: int | None = None
@@ -121,7 +124,7 @@ class AgendaItem:
 class Votes:
     """Vote totals, with one vote per cluster."""
 
-    in_favour: Annotated[int, _VOTES, Named("for_")]
+    in_favour: Annotated[int, _VOTES, JsonKey("for_")]
     against: Annotated[int, _VOTES]
     abstain: Annotated[int, _VOTES]
 
@@ -135,37 +138,41 @@ class Decision:
     """
 
     id: int = 0
-    number: Annotated[int, Numbered(Kind.DECISION)]
-    key: Annotated[str | None, KEY, Named("id")] = None
-    text: Annotated[str, Words(2000), Asks(first=True)]
-    kind: Annotated[str, SLUG, Asks(first=True)]
-    status: Annotated[DecisionStatus, Choice(DecisionStatus)]
-    votes: Annotated[Votes | None, Record(Votes)] = None
+    number: Annotated[int, Numbered(RecordKind.DECISION)]
+    key: Annotated[str | None, KEY, JsonKey("id")] = None
+    text: Annotated[str, LongText(2000), FormOptions(first=True)]
+    kind: Annotated[str, SLUG, FormOptions(first=True)]
+    status: Annotated[DecisionStatus, EnumField(DecisionStatus)]
+    votes: Annotated[Votes | None, NestedRecord(Votes)] = None
     supersedes: Annotated[
-        int | None, Refers(Kind.DECISION), Asks(says="supersedes {}")
+        int | None,
+        ReferenceField(RecordKind.DECISION),
+        FormOptions(says="supersedes {}"),
     ] = None
-    dissent: Annotated[str, Words(2000), Asks()] = ""
+    dissent: Annotated[str, LongText(2000), FormOptions()] = ""
     decided_on: Annotated[date | None, Day()] = None
-    due_at: Annotated[datetime | None, Moment(), Asks("ends_on")] = None
+    due_at: Annotated[datetime | None, Timestamp(), FormOptions("ends_on")] = None
     quorum_met: Annotated[bool | None, Flag()] = None
-    agenda_item_id: Annotated[int | None, Asks("item", says="agenda item: {}")] = None
+    agenda_item_id: Annotated[
+        int | None, FormOptions("item", says="agenda item: {}")
+    ] = None
     author_id: int | None = None
     version: int = 1
 
     @property
     def ref(self) -> str:
         """The reference, for example ``D-5``."""
-        return label(Kind.DECISION, self.number)
+        return label(RecordKind.DECISION, self.number)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attendance:
     """Attendance as cluster keys, plus the person keys of invited guests."""
 
-    present: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
-    apologies: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
-    absent: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
-    external_present: Annotated[tuple[str, ...], RefersAll("person")] = ()
+    present: Annotated[tuple[str, ...], ReferenceList("cluster")] = ()
+    apologies: Annotated[tuple[str, ...], ReferenceList("cluster")] = ()
+    absent: Annotated[tuple[str, ...], ReferenceList("cluster")] = ()
+    external_present: Annotated[tuple[str, ...], ReferenceList("person")] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -180,40 +187,43 @@ class Meeting:
     """
 
     id: int = 0
-    number: Annotated[int, Numbered(Kind.MEETING)]
-    key: Annotated[str | None, KEY, Named("id")] = None
-    title: Annotated[str, Line(150), Asks(first=True)]
+    number: Annotated[int, Numbered(RecordKind.MEETING)]
+    key: Annotated[str | None, KEY, JsonKey("id")] = None
+    title: Annotated[str, ShortText(150), FormOptions(first=True)]
     starts_local: Annotated[
-        datetime, WallTime(), Asks("day", first=True), Asks("time", first=True)
+        datetime,
+        WallTime(),
+        FormOptions("day", first=True),
+        FormOptions("time", first=True),
     ]
-    zone: Annotated[str, Zone(), Named("tz"), Asks(again=True, says="{} time")]
-    starts_at: Annotated[datetime, Moment(), Named("starts_utc")]
+    zone: Annotated[str, Zone(), JsonKey("tz"), FormOptions(again=True, says="{} time")]
+    starts_at: Annotated[datetime, Timestamp(), JsonKey("starts_utc")]
     duration_minutes: Annotated[
         int,
-        Count(1, _DAY),
-        Named("duration_min"),
-        Asks("duration", again=True, says="{} minutes"),
+        IntegerField(1, _DAY),
+        JsonKey("duration_min"),
+        FormOptions("duration", again=True, says="{} minutes"),
     ]
-    mode: Annotated[str, SLUG, Asks(again=True, says="{}")]
-    status: Annotated[MeetingStatus, Choice(MeetingStatus)]
-    minutes_status: Annotated[MinutesStatus, Choice(MinutesStatus)]
-    agenda: Annotated[tuple[AgendaItem, ...], Records(AgendaItem)] = ()
-    decisions: Annotated[tuple[Decision, ...], Records(Decision)] = ()
-    attendance: Annotated[Attendance, Record(Attendance)] = field(
+    mode: Annotated[str, SLUG, FormOptions(again=True, says="{}")]
+    status: Annotated[MeetingStatus, EnumField(MeetingStatus)]
+    minutes_status: Annotated[MinutesStatus, EnumField(MinutesStatus)]
+    agenda: Annotated[tuple[AgendaItem, ...], NestedRecords(AgendaItem)] = ()
+    decisions: Annotated[tuple[Decision, ...], NestedRecords(Decision)] = ()
+    attendance: Annotated[Attendance, NestedRecord(Attendance)] = field(
         default_factory=Attendance
     )
-    note: Annotated[str | None, Words(1000)] = None
+    note: Annotated[str | None, LongText(1000)] = None
     moved_from: Annotated[date | None, Day()] = None
     series_id: int | None = None
     occurs_on: Annotated[date | None, Day()] = None
     uid: Annotated[str | None, _UID] = None
-    sequence: Annotated[int, Count()] = 0
-    join_url: Annotated[str, Address(), Asks(first=True, again=True)] = ""
-    place: Annotated[str, Line(200), Asks(again=True, says="{}")] = ""
-    cancelled_reason: Annotated[str, Line(300)] = ""
-    began_at: Annotated[datetime | None, Moment()] = None
-    ended_at: Annotated[datetime | None, Moment()] = None
-    guests: Annotated[tuple[str, ...], Lines(120)] = ()
+    sequence: Annotated[int, IntegerField()] = 0
+    join_url: Annotated[str, UrlField(), FormOptions(first=True, again=True)] = ""
+    place: Annotated[str, ShortText(200), FormOptions(again=True, says="{}")] = ""
+    cancelled_reason: Annotated[str, ShortText(300)] = ""
+    began_at: Annotated[datetime | None, Timestamp()] = None
+    ended_at: Annotated[datetime | None, Timestamp()] = None
+    guests: Annotated[tuple[str, ...], TextList(120)] = ()
     thread_channel_id: str | None = None
     thread_ts: str | None = None
     minutes_waived: bool = False
@@ -225,9 +235,9 @@ class Meeting:
         return self.starts_at + timedelta(minutes=self.duration_minutes)
 
     @property
-    def is_coming(self) -> bool:
+    def is_upcoming(self) -> bool:
         """Whether it has been neither started nor cancelled."""
-        return self.status in COMING
+        return self.status in UPCOMING
 
     @property
     def is_cancelled(self) -> bool:
@@ -242,7 +252,7 @@ class Meeting:
 
     def at(self, now: datetime) -> "Meeting":
         """Return a copy with the status implied by the clock, if no one started it."""
-        if not self.is_coming or now < self.starts_at:
+        if not self.is_upcoming or now < self.starts_at:
             return self
         if now < self.ends_at:
             return replace(self, status=MeetingStatus.IN_PROGRESS)
@@ -255,4 +265,19 @@ class Meeting:
     @property
     def ref(self) -> str:
         """The reference, for example ``M-4``."""
-        return label(Kind.MEETING, self.number)
+        return label(RecordKind.MEETING, self.number)
+
+
+STARTED = {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
+
+
+def require_agenda_item(meeting: Meeting | None, item_id: int | None) -> None:
+    """Check that an optional agenda item belongs to the meeting.
+
+    Raises:
+        InvalidInputError: The meeting has no such item.
+    """
+    item_ids = {each.id for each in meeting.agenda} if meeting else set()
+    if item_id is not None and item_id not in item_ids:
+        message = "This item is no longer on the agenda. Please select another."
+        raise InvalidInputError({"item": message})

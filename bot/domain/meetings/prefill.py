@@ -3,8 +3,8 @@
 import re
 from datetime import date, timedelta
 
-from bot.domain.dates.clocks import day_and_time
-from bot.domain.meetings.schedules import DURATION, TITLE_LIMIT, Repeats
+from bot.domain.common.dates.times import day_and_time
+from bot.domain.meetings.planning import DURATION, TITLE_LIMIT, Repeats
 
 _MINUTES = re.compile(r",? ?\b(\d{1,3}) ?min\w*$")
 _SERIES = re.compile(r"every (?:(other|last|[1-4])(?:st|nd|rd|th)? )?(\w+day)\b")

@@ -9,31 +9,31 @@ from typing import Annotated
 
 from dateutil.relativedelta import relativedelta, weekday
 
-from bot.domain import public_holidays
-from bot.domain.meetings.reminders import LADDER
-from bot.domain.public_holidays import Holiday
-from bot.domain.records import (
+from bot.domain.common.records import (
     SLUG,
-    Address,
-    Asks,
-    Choice,
-    Clock,
-    Count,
-    Counts,
     Day,
-    Line,
-    Lines,
-    Named,
-    Worded,
+    EnumField,
+    FormOptions,
+    IntegerField,
+    IntegerList,
+    JsonKey,
+    LabelledEnum,
+    ShortText,
+    TextList,
+    TimeOfDay,
+    UrlField,
     Zone,
 )
-from bot.domain.zones import Moment, resolve
+from bot.domain.common.zones import ZonedTime, resolve
+from bot.domain.meetings import holidays as holiday_rules
+from bot.domain.meetings.holidays import Holiday
+from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
 
 # How far to search when a rule never yields a meeting (always a holiday, say).
 _HORIZON = relativedelta(years=30)
 _DAYS_OF_WEEK = 7
 # How many meetings of a series are created in advance by default.
-USUAL_AHEAD = 3
+DEFAULT_AHEAD = 3
 # The earliest reminder is four weeks before a meeting, in minutes.
 _LONGEST = 28 * 24 * 60
 
@@ -46,7 +46,7 @@ class Cadence(StrEnum):
     WEEKS = "weeks"
 
 
-class OnHoliday(Worded):
+class OnHoliday(LabelledEnum):
     """What happens to a meeting that falls on a public holiday."""
 
     SKIP = "skip", "Skip that meeting"
@@ -54,7 +54,7 @@ class OnHoliday(Worded):
     ASK = "ask", "Ask me each time"
 
 
-class Fate(StrEnum):
+class OccurrenceOutcome(StrEnum):
     """The outcome of one occurrence of a rule."""
 
     MEETS = "meets"
@@ -79,32 +79,38 @@ class Series:
     """
 
     id: int = 0
-    title: Annotated[str, Line(150, blank=True)]
-    cadence: Annotated[Cadence, Choice(Cadence), Asks("repeats", first=True)]
-    every: Annotated[int, Count(1, 52), Asks()] = 1
-    weekday: Annotated[int | None, Count(0, 6)] = None
-    nth: Annotated[int | None, Count(1, 5, also=-1)] = None
-    month_day: Annotated[int | None, Count(1, 31)] = None
+    title: Annotated[str, ShortText(150, blank=True)]
+    cadence: Annotated[Cadence, EnumField(Cadence), FormOptions("repeats", first=True)]
+    every: Annotated[int, IntegerField(1, 52), FormOptions()] = 1
+    weekday: Annotated[int | None, IntegerField(0, 6)] = None
+    nth: Annotated[int | None, IntegerField(1, 5, also=-1)] = None
+    month_day: Annotated[int | None, IntegerField(1, 31)] = None
     starts_on: Annotated[date, Day()]
-    ends_on: Annotated[date | None, Day(), Asks(says="until {}")] = None
-    local_time: Annotated[time, Clock()]
-    zone: Annotated[str, Zone(), Named("tz")]
-    duration_minutes: Annotated[int, Count(1, 24 * 60), Named("duration_min")]
+    ends_on: Annotated[date | None, Day(), FormOptions(says="until {}")] = None
+    local_time: Annotated[time, TimeOfDay()]
+    zone: Annotated[str, Zone(), JsonKey("tz")]
+    duration_minutes: Annotated[int, IntegerField(1, 24 * 60), JsonKey("duration_min")]
     mode: Annotated[str, SLUG] = "online"
-    join_url: Annotated[str, Address()] = ""
-    place: Annotated[str, Line(200)] = ""
+    join_url: Annotated[str, UrlField()] = ""
+    place: Annotated[str, ShortText(200)] = ""
     skip_months: Annotated[
-        tuple[int, ...], Counts(1, 12), Asks(again=True, says="except in {}")
+        tuple[int, ...],
+        IntegerList(1, 12),
+        FormOptions(again=True, says="except in {}"),
     ] = ()
     holiday_countries: Annotated[
-        tuple[str, ...], Lines(), Asks(again=True, says="avoids public holidays in {}")
+        tuple[str, ...],
+        TextList(),
+        FormOptions(again=True, says="avoids public holidays in {}"),
     ] = ()
-    on_holiday: Annotated[OnHoliday, Choice(OnHoliday), Asks(again=True)] = (
+    on_holiday: Annotated[OnHoliday, EnumField(OnHoliday), FormOptions(again=True)] = (
         OnHoliday.SKIP
     )
-    ahead: Annotated[int, Count(1, 12)] = USUAL_AHEAD
+    ahead: Annotated[int, IntegerField(1, 12)] = DEFAULT_AHEAD
     reminder_minutes: Annotated[
-        tuple[int, ...] | None, Counts(0, _LONGEST), Asks("reminders", again=True)
+        tuple[int, ...] | None,
+        IntegerList(0, _LONGEST),
+        FormOptions("reminders", again=True),
     ] = None
     replaces_id: int | None = None
     regions: tuple[str, ...] = ()
@@ -113,16 +119,20 @@ class Series:
     @property
     def holiday_places(self) -> tuple[str, ...]:
         """The countries and regions whose public holidays apply."""
-        return public_holidays.places(self.holiday_countries, self.regions)
+        return holiday_rules.places(self.holiday_countries, self.regions)
 
     @property
-    def ladder(self) -> tuple[int, ...]:
+    def lead_times(self) -> tuple[int, ...]:
         """The lead times of the channel reminders, in minutes."""
-        return LADDER if self.reminder_minutes is None else self.reminder_minutes
+        return (
+            DEFAULT_LEAD_TIMES
+            if self.reminder_minutes is None
+            else self.reminder_minutes
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Turn:
+class Occurrence:
     """One occurrence of a rule: a meeting, or the reason there is none.
 
     ``occurs_on`` is the rule's date and identifies the occurrence even if the meeting
@@ -131,13 +141,13 @@ class Turn:
     """
 
     occurs_on: date
-    fate: Fate
-    moment: Moment | None = None
+    fate: OccurrenceOutcome
+    moment: ZonedTime | None = None
     wall: datetime | None = None
     holidays: tuple[Holiday, ...] = ()
 
 
-def turns(series: Series, *, since: date | None = None) -> Iterator[Turn]:
+def occurrences(series: Series, *, since: date | None = None) -> Iterator[Occurrence]:
     """Yield the occurrences from a date onwards, in order, including skipped ones.
 
     A month without the date (the 31st, 29 February, a fifth Friday) has no meeting. A
@@ -151,10 +161,10 @@ def turns(series: Series, *, since: date | None = None) -> Iterator[Turn]:
     until = min(max(series.starts_on, since) + _HORIZON, series.ends_on or date.max)
     for day, exists in _days(series, until):
         if day >= since:
-            yield _turn(series, day, exists=exists)
+            yield _occurrence(series, day, exists=exists)
 
 
-def meetings(series: Series, *, after: datetime) -> Iterator[Turn]:
+def meetings(series: Series, *, after: datetime) -> Iterator[Occurrence]:
     """Yield the occurrences whose meeting starts after an instant.
 
     Raises:
@@ -162,12 +172,14 @@ def meetings(series: Series, *, after: datetime) -> Iterator[Turn]:
     """
     # Holidays can postpone a meeting by several days.
     since = after.date() - timedelta(days=31)
-    for turn in turns(series, since=since):
+    for turn in occurrences(series, since=since):
         if turn.moment is not None and turn.moment.starts_at > after:
             yield turn
 
 
-def preview(series: Series, *, after: datetime, count: int = 6) -> tuple[Turn, ...]:
+def preview(
+    series: Series, *, after: datetime, count: int = 6
+) -> tuple[Occurrence, ...]:
     """Return the next meetings and the skipped occurrences between them.
 
     Raises:
@@ -176,12 +188,14 @@ def preview(series: Series, *, after: datetime, count: int = 6) -> tuple[Turn, .
     chosen = tuple(islice(meetings(series, after=after), count))
     if not chosen:
         return ()
-    between = turns(replace(series, ends_on=chosen[-1].occurs_on), since=after.date())
+    between = occurrences(
+        replace(series, ends_on=chosen[-1].occurs_on), since=after.date()
+    )
     left_out = [turn for turn in between if turn.moment is None]
     return tuple(sorted((*chosen, *left_out), key=lambda turn: turn.occurs_on))
 
 
-def on_day(series: Series, day: date, *, is_last: bool = False) -> Series:
+def starting_on(series: Series, day: date, *, is_last: bool = False) -> Series:
     """Start the series on a date and derive its rule from that date.
 
     Depending on the cadence, 13 April 2021 means second Tuesdays, the 13th or Tuesdays.
@@ -197,7 +211,7 @@ def on_day(series: Series, day: date, *, is_last: bool = False) -> Series:
     )
 
 
-def from_the_first(series: Series, *, before: int, after: datetime) -> Series:
+def start_earlier(series: Series, *, before: int, after: datetime) -> Series:
     """Start the series ``before`` meetings earlier, in step with the entered date.
 
     The entered date is that of a later meeting, and the earlier meetings follow the
@@ -215,23 +229,27 @@ def from_the_first(series: Series, *, before: int, after: datetime) -> Series:
     return shifted
 
 
-def _turn(series: Series, day: date, *, exists: bool) -> Turn:
+def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
     if not exists:
-        return Turn(occurs_on=day, fate=Fate.NO_SUCH_DAY)
+        return Occurrence(occurs_on=day, fate=OccurrenceOutcome.NO_SUCH_DAY)
     if day.month in series.skip_months:
-        return Turn(occurs_on=day, fate=Fate.SKIPPED_MONTH)
-    holidays = public_holidays.on(day, series.holiday_places)
-    on, fate = day, Fate.ASKS if holidays else Fate.MEETS
+        return Occurrence(occurs_on=day, fate=OccurrenceOutcome.SKIPPED_MONTH)
+    holidays = holiday_rules.on(day, series.holiday_places)
+    on, fate = day, OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
     if holidays and series.on_holiday is not OnHoliday.ASK:
-        on = public_holidays.next_working_day(day, series.holiday_places)
-        fate = Fate.MEETS_LATER
+        on = holiday_rules.next_working_day(day, series.holiday_places)
+        fate = OccurrenceOutcome.MEETS_LATER
         reached = sum(exists for _, exists in _days(replace(series, starts_on=day), on))
         fits = reached == 1 and on.month not in series.skip_months
         if series.on_holiday is OnHoliday.SKIP or not fits:
-            return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=holidays)
+            return Occurrence(
+                occurs_on=day, fate=OccurrenceOutcome.HOLIDAY, holidays=holidays
+            )
     wall = datetime.combine(on, series.local_time)
     moment = resolve(wall, series.zone)
-    return Turn(occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=holidays)
+    return Occurrence(
+        occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=holidays
+    )
 
 
 def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:

@@ -10,15 +10,15 @@ from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
 
-from bot.domain.meetings import COMING, Meeting, MeetingStatus, MinutesStatus
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.quorum import Forecast
-from bot.domain.sigs import Sig
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.group.models import Sig
+from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings.quorum import AttendanceForecast
 
 _DAY = 24 * 60
 # Ask for RSVPs and agenda items two weeks before, post the agenda five days before,
 # then remind a day and 15 minutes before.
-LADDER = (14 * _DAY, 5 * _DAY, _DAY, 15)
+DEFAULT_LEAD_TIMES = (14 * _DAY, 5 * _DAY, _DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
 # How long the Home tab flags missing minutes.
@@ -32,7 +32,7 @@ _SATURDAY = 5
 _WITHOUT_MINUTES = {MinutesStatus.NONE, MinutesStatus.DRAFT}
 
 
-class Rung(StrEnum):
+class ReminderStage(StrEnum):
     """The purpose of a reminder, which depends on its lead time."""
 
     CALL = "call"
@@ -42,7 +42,7 @@ class Rung(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Occasion:
+class ReminderMeeting:
     """The fields of a meeting that the planner needs. ``ladder`` holds lead times."""
 
     id: int
@@ -51,7 +51,7 @@ class Occasion:
     ends_at: datetime
     status: MeetingStatus
     minutes_status: MinutesStatus
-    ladder: tuple[int, ...] = LADDER
+    ladder: tuple[int, ...] = DEFAULT_LEAD_TIMES
     minutes_waived: bool = False
     mode: str = ""
     join_url: str = ""
@@ -59,7 +59,7 @@ class Occasion:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Due:
+class PlannedMessage:
     """A planned message: its key, when it is due and when it expires."""
 
     key: str
@@ -68,9 +68,9 @@ class Due:
 
     def message(
         self, kind: MessageKind, sig: Sig, about: int, to: str | None
-    ) -> Message:
+    ) -> OutboxMessage:
         """Return the outbox message about a record for a channel or person."""
-        return Message(
+        return OutboxMessage(
             key=self.key,
             kind=kind,
             sig_id=sig.id,
@@ -82,18 +82,18 @@ class Due:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reminder:
+class MeetingReminder:
     """The data for a meeting reminder. ``note`` warns of a clock change, if any."""
 
     meeting: Meeting
     minutes: int
     note: str = ""
-    forecast: Forecast = field(default_factory=Forecast)
+    forecast: AttendanceForecast = field(default_factory=AttendanceForecast)
 
     @property
-    def rung(self) -> Rung:
+    def stage(self) -> ReminderStage:
         """The reminder's purpose."""
-        return rung(self.minutes)
+        return reminder_stage(self.minutes)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -110,29 +110,29 @@ class MissingMinutes:
         return self.step >= len(_NOTES_REMINDERS)
 
 
-def rung(minutes: int) -> Rung:
+def reminder_stage(minutes: int) -> ReminderStage:
     """Return the purpose of a reminder with this lead time in minutes."""
-    if minutes > LADDER[1]:
-        return Rung.CALL
-    if minutes > LADDER[2]:
-        return Rung.AGENDA
-    return Rung.SOON if minutes >= _TWO_HOURS else Rung.NOW
+    if minutes > DEFAULT_LEAD_TIMES[1]:
+        return ReminderStage.CALL
+    if minutes > DEFAULT_LEAD_TIMES[2]:
+        return ReminderStage.AGENDA
+    return ReminderStage.SOON if minutes >= _TWO_HOURS else ReminderStage.NOW
 
 
-def reminders(occasion: Occasion) -> Iterator[Due]:
+def reminders(occasion: ReminderMeeting) -> Iterator[PlannedMessage]:
     """Yield a meeting's reminders, earliest first.
 
     Each expires when the next is due, and the last when the meeting starts.
     """
     # Keep the reminders of a meeting that passed during an outage, to log them as
     # missed.
-    if occasion.status not in COMING and occasion.ended_at != occasion.ends_at:
+    if occasion.status not in UPCOMING and occasion.ended_at != occasion.ends_at:
         return
     steps = sorted({each for each in occasion.ladder if each > 0}, reverse=True)
     times = [occasion.starts_at - timedelta(minutes=each) for each in (*steps, 0)]
     for minutes, (due, end) in zip(steps, pairwise(times), strict=True):
         key = reminder_key(occasion.id, minutes, occasion.starts_at)
-        yield Due(key=key, due_at=due, not_after=end)
+        yield PlannedMessage(key=key, due_at=due, not_after=end)
 
 
 def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:
@@ -140,17 +140,19 @@ def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:
     return f"meeting:{meeting_id}:reminder:{minutes}:{starts_at.astimezone(UTC):%FT%RZ}"
 
 
-def minutes_of(key: str, meeting: Meeting) -> int | None:
+def lead_time_of(key: str, meeting: Meeting) -> int | None:
     """Return a reminder's lead time, or None if the meeting's start has changed.
 
     This keeps a reminder from announcing an outdated time.
     """
     minutes = int(key.split(":", 4)[3])
     same = reminder_key(meeting.id, minutes, meeting.starts_at) == key
-    return minutes if same and (meeting.is_coming or meeting.is_assumed_held) else None
+    return (
+        minutes if same and (meeting.is_upcoming or meeting.is_assumed_held) else None
+    )
 
 
-def lacks_minutes(meeting: Meeting | Occasion) -> bool:
+def lacks_minutes(meeting: Meeting | ReminderMeeting) -> bool:
     """Whether minutes are expected of a meeting and have not been posted."""
     is_needed = meeting.status is not MeetingStatus.CANCELLED
     is_needed = is_needed and not meeting.minutes_waived
@@ -158,8 +160,8 @@ def lacks_minutes(meeting: Meeting | Occasion) -> bool:
 
 
 def notes_requests(
-    meeting: Meeting | Occasion, sig: Sig, *, reader_id: int, zone: str | None
-) -> Iterator[Due]:
+    meeting: Meeting | ReminderMeeting, sig: Sig, *, reader_id: int, zone: str | None
+) -> Iterator[PlannedMessage]:
     """Yield the request for notes at the end of a meeting, then its two reminders.
 
     Each expires when the next is due, so only one is sent after an outage.
@@ -171,24 +173,24 @@ def notes_requests(
     times = (sig.when_awake(end, zone), *later, end + _NOTES_EXPIRE)
     for step, (due, until) in enumerate(pairwise(times)):
         key = f"meeting:{meeting.id}:notes:{int(end.timestamp())}:{step}:{reader_id}"
-        yield Due(key=key, due_at=due, not_after=until)
+        yield PlannedMessage(key=key, due_at=due, not_after=until)
 
 
 def link_warning(
-    meeting: Occasion, sig: Sig, *, reader_id: int, zone: str | None
-) -> Due:
+    meeting: ReminderMeeting, sig: Sig, *, reader_id: int, zone: str | None
+) -> PlannedMessage:
     """Plan the warning to a chair that an online meeting has no join link."""
     start = meeting.starts_at
     key = f"meeting:{meeting.id}:link:{int(start.timestamp())}:{reader_id}"
     due = _working_morning(sig, zone, start - _LINK_WARNING, -1)
-    return Due(key=key, due_at=due, not_after=start)
+    return PlannedMessage(key=key, due_at=due, not_after=start)
 
 
 def _working_morning(
     sig: Sig, zone: str | None, moment: datetime, step: int
 ) -> datetime:
     """Return that day's morning; from a weekend, go ``step`` days at a time."""
-    clock = sig.clock_of(zone)
+    clock = sig.zone_for(zone)
     day = moment.astimezone(clock).date()
     while day.weekday() >= _SATURDAY:
         day += timedelta(days=step)

@@ -3,15 +3,15 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from bot.domain.common.records import LabelledEnum
+from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
-from bot.domain.meetings.recurrence import Series, Turn
-from bot.domain.public_holidays import Holiday
-from bot.domain.quorum import Forecast
-from bot.domain.records import Worded
-from bot.domain.sigs import Sig
+from bot.domain.meetings.holidays import Holiday
+from bot.domain.meetings.quorum import AttendanceForecast
+from bot.domain.meetings.recurrence import Occurrence, Series
 
 
-class Which(Worded):
+class MeetingFilter(LabelledEnum):
     """Which meetings a list shows."""
 
     COMING = "coming", "Upcoming"
@@ -19,7 +19,7 @@ class Which(Worded):
     CANCELLED = "cancelled", "Cancelled"
 
 
-class Choice(Worded):
+class HolidayChoice(LabelledEnum):
     """The chair's choice for a meeting that falls on a public holiday."""
 
     KEEP = "keep", "Keep the date"
@@ -28,28 +28,28 @@ class Choice(Worded):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Listed:
+class MeetingList:
     """A list of meetings, nearest to now first."""
 
-    which: Which
+    which: MeetingFilter
     meetings: tuple[Meeting, ...]
     may_schedule: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shown:
+class MeetingView:
     """The data for a meeting's card."""
 
     meeting: Meeting
     series: Series | None = None
-    forecast: Forecast = field(default_factory=Forecast)
+    forecast: AttendanceForecast = field(default_factory=AttendanceForecast)
     may_change: bool = False
     is_over: bool = False
     sig_id: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Scheduled:
+class ScheduledMeetings:
     """The newly scheduled meetings and their series."""
 
     meetings: tuple[Meeting, ...]
@@ -58,7 +58,7 @@ class Scheduled:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Changed:
+class MeetingChange:
     """The result of changing a meeting.
 
     ``is_stale`` means that someone else edited it after the modal was opened, so
@@ -74,7 +74,7 @@ class Changed:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Versions:
+class SeenVersions:
     """The versions of a meeting and its series when a modal was opened."""
 
     meeting: int = 1
@@ -82,7 +82,7 @@ class Versions:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reshaping:
+class SeriesChange:
     """The effect of changing a series, as a preview or after saving.
 
     ``placed`` pairs each meeting of the old rule, in order, with its occurrence in the
@@ -93,19 +93,19 @@ class Reshaping:
     """
 
     series: Series
-    turns: tuple[Turn, ...] = ()
-    placed: tuple[tuple[Meeting, Turn | None], ...] = ()
+    turns: tuple[Occurrence, ...] = ()
+    placed: tuple[tuple[Meeting, Occurrence | None], ...] = ()
     people: Mapping[str, int] = field(default_factory=dict)
-    seen: Versions = Versions()
+    seen: SeenVersions = SeenVersions()
     is_stale: bool = False
 
     @property
     def kept(self) -> list[Meeting]:
         """The unchanged meetings: individually rescheduled, cancelled or held."""
-        return [e for e, _ in self.placed if e.moved_from or not e.is_coming]
+        return [e for e, _ in self.placed if e.moved_from or not e.is_upcoming]
 
     @property
-    def moved(self) -> list[tuple[Meeting, Turn]]:
+    def moved(self) -> list[tuple[Meeting, Occurrence]]:
         """The meetings that follow the new rule, each with its occurrence."""
         return [(e, turn) for e, turn in self.placed if turn and e not in self.kept]
 
@@ -116,7 +116,7 @@ class Reshaping:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SeriesNews:
+class SeriesAnnouncement:
     """The data for an announcement about a series.
 
     ``meetings`` are upcoming, and ``called_off`` were cancelled by ending the series.

@@ -20,12 +20,12 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Annotated
 
-from bot.domain.records import Asks, Worded
-from bot.domain.successions import Lineage
-from bot.domain.zones import Shift, resolve
+from bot.domain.common.records import FormOptions, LabelledEnum
+from bot.domain.common.zones import ClockShift, resolve
+from bot.domain.group.successions import Lineage
 
 
-class PollAnswer(Worded):
+class PollAnswer(LabelledEnum):
     """An answer for one slot, from best to worst."""
 
     YES = "yes", "Yes"
@@ -34,7 +34,7 @@ class PollAnswer(Worded):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Count:
+class SlotCount:
     """The keys of the clusters that gave each answer for one slot."""
 
     slot_id: int
@@ -45,21 +45,21 @@ class Count:
     no: frozenset[str] = frozenset()
 
     @property
-    def can_come(self) -> int:
+    def available(self) -> int:
         """The number of clusters that could attend."""
         return len(self.yes) + len(self.if_need_be)
 
     @property
     def rank(self) -> tuple[int, int, datetime, int]:
         """The sort key, best first. It is unique within a poll."""
-        return -self.can_come, -len(self.yes), self.starts_at, self.position
+        return -self.available, -len(self.yes), self.starts_at, self.position
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tally:
+class PollTally:
     """The counts in slot order. ``seats`` holds the keys of all voting clusters."""
 
-    counts: tuple[Count, ...] = ()
+    counts: tuple[SlotCount, ...] = ()
     seats: frozenset[str] = frozenset()
     answered: frozenset[str] = frozenset()
 
@@ -69,12 +69,12 @@ class Tally:
         return self.seats - self.answered
 
     @property
-    def ranked(self) -> tuple[Count, ...]:
+    def ranked(self) -> tuple[SlotCount, ...]:
         """The counts with the winner first."""
         return tuple(sorted(self.counts, key=lambda each: each.rank))
 
 
-class PollState(Worded):
+class PollState(LabelledEnum):
     """The state of a poll. ``decided`` means that a meeting was scheduled."""
 
     OPEN = "open", "Open"
@@ -103,16 +103,16 @@ class Poll:
 
     id: int = 0
     number: int
-    title: Annotated[str, Asks(first=True)]
-    zone: Annotated[str, Asks(again=True, says="{} time")]
-    duration_minutes: Annotated[int, Asks("minutes", again=True, says="{}")]
-    mode: Annotated[str, Asks(again=True, says="{}")]
-    join_url: Annotated[str, Asks(again=True, says="{}")] = ""
-    place: Annotated[str, Asks(again=True, says="{}")] = ""
+    title: Annotated[str, FormOptions(first=True)]
+    zone: Annotated[str, FormOptions(again=True, says="{} time")]
+    duration_minutes: Annotated[int, FormOptions("minutes", again=True, says="{}")]
+    mode: Annotated[str, FormOptions(again=True, says="{}")]
+    join_url: Annotated[str, FormOptions(again=True, says="{}")] = ""
+    place: Annotated[str, FormOptions(again=True, says="{}")] = ""
     deadline_at: Annotated[
         datetime,
-        Asks("deadline_day", says="voting closes {}"),
-        Asks("deadline_time", says="{}"),
+        FormOptions("deadline_day", says="voting closes {}"),
+        FormOptions("deadline_time", says="{}"),
     ]
     state: PollState = PollState.OPEN
     author_id: int | None = None
@@ -157,7 +157,7 @@ class Poll:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Ballot:
+class PollVote:
     """One person's answer for one slot. Clusters are given by key.
 
     ``cluster`` is the one they voted for. ``speaks_for`` is the one they represent now,
@@ -172,7 +172,7 @@ class Ballot:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Board:
+class PollView:
     """A poll with its tally, for display.
 
     ``names`` maps cluster keys to names, and ``zones`` counts eligible voters by time
@@ -182,7 +182,7 @@ class Board:
 
     sig_id: int
     poll: Poll
-    tally: Tally
+    tally: PollTally
     names: Mapping[str, str]
     zones: Mapping[str, int]
     as_of: datetime
@@ -192,7 +192,7 @@ class Board:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Sheet:
+class VoterAnswers:
     """A poll with one person's answers, by slot id.
 
     ``is_saved`` is False if a submission was rejected because the times had changed.
@@ -205,11 +205,11 @@ class Sheet:
 
 def tally(
     slots: Iterable[Slot],
-    ballots: Iterable[Ballot],
+    ballots: Iterable[PollVote],
     *,
     clusters: Collection[str],
     lineage: Lineage,
-) -> Tally:
+) -> PollTally:
     """Count the ballots; ``clusters`` are the keys of the group's active ones."""
     seats = lineage.voices(clusters)
     best: dict[tuple[int, str], PollAnswer] = {}
@@ -218,25 +218,25 @@ def tally(
         if voice in seats and each.cluster and voice == lineage.voice(each.cluster):
             best.setdefault((each.slot_id, voice), each.answer)
 
-    def count(slot: Slot) -> Count:
+    def count(slot: Slot) -> SlotCount:
         said = {
             answer.value: frozenset(
                 e for e in seats if best.get((slot.id, e)) == answer
             )
             for answer in PollAnswer
         }
-        return Count(
+        return SlotCount(
             slot_id=slot.id, position=slot.position, starts_at=slot.starts_at, **said
         )
 
     answered = frozenset(voice for _, voice in best)
-    return Tally(counts=tuple(map(count, slots)), seats=seats, answered=answered)
+    return PollTally(counts=tuple(map(count, slots)), seats=seats, answered=answered)
 
 
-def instant(local: datetime, zone: str) -> datetime | None:
+def to_utc(local: datetime, zone: str) -> datetime | None:
     """Convert a local time to UTC, or return None if a clock change skips it.
 
     A repeated hour means its first occurrence, as in RFC 5545, 3.3.5.
     """
     moment = resolve(local, zone)
-    return None if moment.shift is Shift.GAP else moment.starts_at
+    return None if moment.shift is ClockShift.GAP else moment.starts_at

@@ -1,31 +1,29 @@
 """Practices: their content, validation and workflow."""
 
-from bot.domain.practices.checks import (
-    LIMITS,
-    REQUIRED,
-    Declaration,
-    check_limits,
-    check_submission,
-    is_slack_message,
-    tidy,
-)
 from bot.domain.practices.choices import (
     TARGET_GROUPS,
     Attribution,
     EvidenceLevel,
+    GeographicScope,
+    PracticeStage,
     PracticeType,
-    Scope,
-    Stage,
     TransferReadiness,
     TwinningRole,
     Visibility,
 )
-from bot.domain.practices.practice import (
+from bot.domain.practices.content import (
+    FOLLOW_UP_FIELDS,
+    FORMATTABLE,
+    Funding,
+    PracticeContent,
+    Provenance,
+)
+from bot.domain.practices.models import (
     BEING_REVISED,
     IN_REVIEW,
     STATUS_WORDS,
-    Label,
     Practice,
+    PracticeLabel,
     PracticeStatus,
     PublicationConsent,
 )
@@ -37,11 +35,13 @@ from bot.domain.practices.reviews import (
     Verdict,
     remarks_of,
 )
-from bot.domain.practices.short_form import Idea
-from bot.domain.practices.values import (
-    ASKED_LATER,
-    FORMATTABLE,
-    Funding,
-    PracticeContent,
-    Provenance,
+from bot.domain.practices.short_form import ShortFormAnswers
+from bot.domain.practices.validation import (
+    LIMITS,
+    REQUIRED,
+    Declaration,
+    check_limits,
+    check_submission,
+    is_slack_message,
+    tidy,
 )

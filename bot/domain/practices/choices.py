@@ -1,9 +1,9 @@
 """The options of a practice's fields, with their labels."""
 
-from bot.domain.records import Worded
+from bot.domain.common.records import LabelledEnum
 
 
-class Stage(Worded):
+class PracticeStage(LabelledEnum):
     """The practice's stage of implementation."""
 
     PILOT = "pilot", "Pilot"
@@ -12,7 +12,7 @@ class Stage(Worded):
     STOPPED = "stopped", "Stopped"
 
 
-class EvidenceLevel(Worded):
+class EvidenceLevel(LabelledEnum):
     """The strength of the evidence, weakest first."""
 
     NONE = "none", "No evidence yet"
@@ -24,7 +24,7 @@ class EvidenceLevel(Worded):
     PEER_REVIEWED = "peer_reviewed", "Peer-reviewed study"
 
 
-class TransferReadiness(Worded):
+class TransferReadiness(LabelledEnum):
     """How ready the practice is for others to adopt."""
 
     PILOT = "pilot", "Still a pilot"
@@ -33,14 +33,14 @@ class TransferReadiness(Worded):
     ADAPTED_ELSEWHERE = "adapted_elsewhere", "Already adapted elsewhere"
 
 
-class Visibility(Worded):
+class Visibility(LabelledEnum):
     """Who may read a practice: the group only, or the public."""
 
     SIG_ONLY = "sig_only", "Members of this group only"
     PUBLIC = "public", "Anyone: it may appear in the white paper"
 
 
-class Attribution(Worded):
+class Attribution(LabelledEnum):
     """Who the paper credits as the source."""
 
     ORGANISATION = "organisation", "My organisation only"
@@ -48,7 +48,7 @@ class Attribution(Worded):
     ANONYMOUS = "anonymous", "No one (the lead organisation is still named)"
 
 
-class TwinningRole(Worded):
+class TwinningRole(LabelledEnum):
     """Whether the practice offers experience to others, seeks theirs, or both."""
 
     OFFERS = "offers", "Offering experience to others"
@@ -56,7 +56,7 @@ class TwinningRole(Worded):
     BOTH = "both", "Both"
 
 
-class Scope(Worded):
+class GeographicScope(LabelledEnum):
     """The practice's geographical scope."""
 
     LOCAL = "local", "Local"
@@ -66,7 +66,7 @@ class Scope(Worded):
     EU = "eu", "European"
 
 
-class PracticeType(Worded):
+class PracticeType(LabelledEnum):
     POLICY = "policy", "Policy"
     SERVICE = "service", "Service"
     INFRASTRUCTURE = "infrastructure", "Infrastructure"

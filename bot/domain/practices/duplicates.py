@@ -7,8 +7,8 @@ triggers a question; the author decides.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from bot.domain.practices.values import PracticeContent
-from bot.domain.words import joined_words_of
+from bot.domain.common.words import joined_words_of
+from bot.domain.practices.content import PracticeContent
 
 # Title and summary carry most weight. Organisation and country alone prove nothing,
 # because one hospital can have many practices.
@@ -36,7 +36,7 @@ class Gist(NamedTuple):
     country: str
 
 
-class Likeness(NamedTuple):
+class Similarity(NamedTuple):
     """How similar a revision of another practice is, from 0 to 100."""
 
     practice_id: int
@@ -72,9 +72,9 @@ def folded(gist: Gist) -> Gist:
     )
 
 
-def most_alike(
+def most_similar(
     mine: Gist, others: Iterable[Gist], limit: int = 3
-) -> tuple[Likeness, ...]:
+) -> tuple[Similarity, ...]:
     """Return the closest matches to ``mine``; all arguments must be ``folded``."""
     candidates = list(others)
     if not candidates:
@@ -83,7 +83,7 @@ def most_alike(
     titles = _alike_titles(mine, (own, original))
     texts = _alike(mine.summary, summaries, _OTHER_HALF)
     scored = (
-        Likeness(
+        Similarity(
             *candidates[at][:2],
             _score(mine, candidates[at], title=titles.get(at), summary=texts.get(at)),
         )

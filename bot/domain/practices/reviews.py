@@ -9,18 +9,18 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.errors import InvalidInputError, NotAllowedError
-from bot.domain.permissions import LEADERS, Role
-from bot.domain.practices.checks import check_length
-from bot.domain.practices.practice import Label, Practice
-from bot.domain.practices.values import STEP_1_FIELDS, STEP_2_FIELDS
-from bot.domain.records import Worded
-from bot.domain.text import normalise
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.permissions import LEADERS, Role
+from bot.domain.common.records import LabelledEnum
+from bot.domain.common.text import normalise
+from bot.domain.practices.content import STEP_1_FIELDS, STEP_2_FIELDS
+from bot.domain.practices.models import Practice, PracticeLabel
+from bot.domain.practices.validation import check_length
 
 DEFAULT_REVIEWS = 2
 MAX_REMARK = 300
 MAX_COMMENT = 1000
-NUDGE_DAYS = (7, 21)
+REMINDER_DAYS = (7, 21)
 # The fields that a reviewer can request changes to, in the form's order.
 REMARKABLE = tuple(
     name
@@ -29,7 +29,7 @@ REMARKABLE = tuple(
 )
 
 
-class Criterion(Worded):
+class Criterion(LabelledEnum):
     """A review criterion, phrased as a question."""
 
     RELEVANCE = "relevance", "Is it relevant to other regions?"
@@ -44,7 +44,7 @@ class Criterion(Worded):
     PARTICIPATION = "participation", "Did the people affected have a say?"
 
 
-class Answer(Worded):
+class CriterionAnswer(LabelledEnum):
     """A reviewer's answer to one criterion."""
 
     YES = "yes", "Yes"
@@ -52,7 +52,7 @@ class Answer(Worded):
     NO = "no", "No"
 
 
-class Verdict(Worded):
+class Verdict(LabelledEnum):
     """A reviewer's recommendation."""
 
     ACCEPT = "accept", "Accept"
@@ -75,7 +75,7 @@ class ReviewState(StrEnum):
     CLOSED = "closed"
 
 
-class Outcome(StrEnum):
+class ReviewOutcome(StrEnum):
     """The outcome of the verdicts so far."""
 
     WAIT = "wait"
@@ -93,9 +93,9 @@ class Opinion:
     reviewer's confirmation that no patient can be identified.
     """
 
-    answers: Mapping[Criterion, Answer] = field(default_factory=dict)
+    answers: Mapping[Criterion, CriterionAnswer] = field(default_factory=dict)
     verdict: Verdict | None = None
-    label: Label | None = None
+    label: PracticeLabel | None = None
     names_no_patient: bool = False
     remarks: Mapping[str, str] = field(default_factory=dict)
     comment: str = ""
@@ -128,7 +128,7 @@ class Review:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Candidate:
+class ReviewerCandidate:
     """A possible reviewer, with their workload."""
 
     person_id: int
@@ -141,23 +141,23 @@ class Candidate:
     last_asked_at: datetime | None = None
 
 
-def choose(
-    candidates: Iterable[Candidate],
+def choose_reviewers(
+    candidates: Iterable[ReviewerCandidate],
     practice: Practice,
     *,
     taken: Collection[int],
     count: int,
     with_leaders: bool = False,
-) -> tuple[Candidate, ...]:
+) -> tuple[ReviewerCandidate, ...]:
     """Choose reviewers in rotation, least busy first and one per cluster.
 
     Excludes the practice's own cluster and those in ``taken``. Leaders can decide alone
     anyway, so they are chosen last, and only ``with_leaders``.
     """
     used = {practice.cluster_id, *taken}
-    chosen: list[Candidate] = []
+    chosen: list[ReviewerCandidate] = []
     able = [each for each in candidates if with_leaders or each.role not in LEADERS]
-    for each in sorted(able, key=_turn):
+    for each in sorted(able, key=_rotation_key):
         if len(chosen) == count:
             break
         is_reachable = each.user_id is not None and each.cluster_id is not None
@@ -168,13 +168,13 @@ def choose(
     return tuple(chosen)
 
 
-def _turn(each: Candidate) -> tuple[bool, int, int, float, int]:
+def _rotation_key(each: ReviewerCandidate) -> tuple[bool, int, int, float, int]:
     last = each.last_asked_at.timestamp() if each.last_asked_at else 0.0
     is_leader = each.role in LEADERS
     return is_leader, each.open_reviews, each.all_reviews, last, each.person_id
 
 
-def is_independent(each: Candidate, practice: Practice) -> bool:
+def is_independent(each: ReviewerCandidate, practice: Practice) -> bool:
     """Return whether a candidate is neither the author nor from the same cluster."""
     is_near = each.cluster_id is not None and each.cluster_id == practice.cluster_id
     return each.person_id != practice.author_id and not is_near
@@ -202,7 +202,7 @@ def require_independent(
         raise NotAllowedError(message)
 
 
-def outcome(reviews: Iterable[Review], *, needed: int) -> Outcome:
+def outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
     """Return the outcome of the verdicts on one revision.
 
     A request for changes takes effect at once. If reviewers disagree, the referee
@@ -211,22 +211,22 @@ def outcome(reviews: Iterable[Review], *, needed: int) -> Outcome:
     submitted = [each for each in reviews if each.verdict is not None]
     verdicts = [each.verdict for each in submitted]
     if Verdict.CHANGES in verdicts:
-        return Outcome.CHANGES
+        return ReviewOutcome.CHANGES
     for each in submitted:
         if each.kind is ReviewKind.REFEREE:
             is_for = each.verdict is Verdict.ACCEPT
-            return Outcome.ACCEPT if is_for else Outcome.ADVISE_AGAINST
+            return ReviewOutcome.ACCEPT if is_for else ReviewOutcome.ADVISE_AGAINST
     accepts, declines = verdicts.count(Verdict.ACCEPT), verdicts.count(Verdict.DECLINE)
     if accepts and declines:
-        return Outcome.ASK_REFEREE
+        return ReviewOutcome.ASK_REFEREE
     if accepts >= needed:
-        return Outcome.ACCEPT
-    return Outcome.ADVISE_AGAINST if declines >= needed else Outcome.WAIT
+        return ReviewOutcome.ACCEPT
+    return ReviewOutcome.ADVISE_AGAINST if declines >= needed else ReviewOutcome.WAIT
 
 
-def label_of(reviews: Iterable[Review]) -> Label | None:
+def label_of(reviews: Iterable[Review]) -> PracticeLabel | None:
     """Return the reviewers' label, taking the more cautious one if they differ."""
-    order = list(Label)
+    order = list(PracticeLabel)
     accepting = [each for each in reviews if each.verdict is Verdict.ACCEPT]
     referees = [each for each in accepting if each.kind is ReviewKind.REFEREE]
     labels = [each.opinion.label for each in referees or accepting]
@@ -292,14 +292,14 @@ def check_opinion(opinion: Opinion) -> dict[str, str]:
     return problems
 
 
-def parse_label(typed: str) -> Label | None:
+def parse_label(typed: str) -> PracticeLabel | None:
     """Parse an acceptance label; empty text means no label.
 
     Raises:
         InvalidInputError: There is no such label.
     """
     words = typed.casefold().replace("_", " ").replace("-", " ").split()
-    for label in Label:
+    for label in PracticeLabel:
         if words and words[0] == label.partition("_")[0]:
             return label
     if words:

@@ -4,17 +4,17 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from bot.domain.countries import COUNTRIES
-from bot.domain.practices.checks import LIMITS
+from bot.domain.common.countries import COUNTRIES
 from bot.domain.practices.choices import Visibility
-from bot.domain.practices.practice import GONE, Practice, PracticeStatus
+from bot.domain.practices.models import REMOVED, Practice, PracticeStatus
 from bot.domain.practices.texts import readable_text
+from bot.domain.practices.validation import LIMITS
 
-RETIRED = frozenset({*GONE, PracticeStatus.SUPERSEDED})
-State = tuple[PracticeStatus, Visibility]
+RETIRED = frozenset({*REMOVED, PracticeStatus.SUPERSEDED})
+PracticeState = tuple[PracticeStatus, Visibility]
 
 
-class Labels(NamedTuple):
+class PracticeLabels(NamedTuple):
     """The display names of themes and networks, by slug."""
 
     themes: Mapping[str, str]
@@ -22,12 +22,12 @@ class Labels(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reach:
+class ReadableStates:
     """The states in which a user may read their own and other people's practices."""
 
     person_id: int
-    own: frozenset[State]
-    others: frozenset[State]
+    own: frozenset[PracticeState]
+    others: frozenset[PracticeState]
 
     def __contains__(self, practice: Practice) -> bool:
         states = self.own if practice.author_id == self.person_id else self.others
@@ -44,7 +44,7 @@ _OF_THE_AUTHOR = ("interest_disclosure", "submitter_role")
 _TEXTS = (*_FIRST, *(each for each in LIMITS if each not in _FIRST + _OF_THE_AUTHOR))
 
 
-def passages(practice: Practice, labels: Labels) -> Iterator[tuple[str, str]]:
+def passages(practice: Practice, labels: PracticeLabels) -> Iterator[tuple[str, str]]:
     """Yield the name and text of each searchable field; none is about the author."""
     content = practice.content
     # The form fills in the cluster's name as the organisation.

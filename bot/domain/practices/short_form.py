@@ -3,24 +3,24 @@
 import re
 from dataclasses import dataclass, replace
 
-from bot.domain import country_names
-from bot.domain.countries import COUNTRIES
-from bot.domain.practices.checks import (
-    LIMITS,
-    Declaration,
-    check_submission,
-    missing_fields,
-    with_region,
-)
+from bot.domain.common import country_names
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.rich_text import RichDocument, to_plain_text
+from bot.domain.common.text import normalise, normalise_line, shortened
+from bot.domain.practices.content import FIELDS, PracticeContent
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
     readable_text,
     with_document,
 )
-from bot.domain.practices.values import FIELDS, PracticeContent
-from bot.domain.rich_text import Document, readable
-from bot.domain.text import normalise, normalise_line, shortened
+from bot.domain.practices.validation import (
+    LIMITS,
+    Declaration,
+    check_submission,
+    missing_fields,
+    with_region,
+)
 
 # Maps each field to the short form's input that holds it.
 _INPUTS = {"description": "what", "country": "where", "evidence": "result"}
@@ -36,7 +36,7 @@ _HEADING_WORDS = 8
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Idea:
+class ShortFormAnswers:
     """The answers in the short form. Only ``what`` is needed to share an idea.
 
     ``document`` is ``what`` with its formatting; ``may_print`` is the ticked box.
@@ -47,15 +47,15 @@ class Idea:
     where: str = ""
     result: str = ""
     may_print: bool = False
-    document: Document | None = None
+    document: RichDocument | None = None
 
     @classmethod
-    def of(cls, content: PracticeContent) -> "Idea":
+    def of(cls, content: PracticeContent) -> "ShortFormAnswers":
         """Return the answers that prefill the form for this content."""
         document = document_of(content, "description")
         return cls(
             title="" if needs_title(content) else content.title,
-            what=readable(document),
+            what=to_plain_text(document),
             where=place_of(content),
             result=readable_text(content, "evidence"),
             document=document,
@@ -134,7 +134,7 @@ def is_ready_to_print(content: PracticeContent) -> bool:
 def place_of(content: PracticeContent) -> str:
     """Return the place and the country as one line: "Tartu, Estonia"."""
     place, country = content.nuts_name or "", COUNTRIES.get(content.country or "", "")
-    if content.country in country_names.meant(place):
+    if content.country in country_names.find_codes(place):
         return place
     return ", ".join(filter(None, (place, country)))
 
@@ -159,9 +159,9 @@ def _with_place(content: PracticeContent, where: str) -> PracticeContent:
     """
     if not where or where == place_of(content):
         return content
-    country = next(iter(country_names.meant(where)), content.country)
+    country = next(iter(country_names.find_codes(where)), content.country)
     place, _, last = where.rpartition(",")
-    if not country_names.is_one(last.strip()):
+    if not country_names.is_country(last.strip()):
         place = where
     name = shortened(place.strip(), FIELDS["nuts_name"].kind.limit)
     return replace(with_region(content, None), country=country, nuts_name=name or None)

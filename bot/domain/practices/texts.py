@@ -11,32 +11,32 @@ from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from enum import StrEnum
 
-from bot.domain.practices.values import FORMATTABLE, PracticeContent
-from bot.domain.rich_text import (
-    Block,
+from bot.domain.common.rich_text import (
     BlockKind,
-    Document,
-    Span,
+    RichBlock,
+    RichDocument,
+    TextSpan,
     from_markdown,
-    readable,
     tidy,
     to_markdown,
+    to_plain_text,
 )
+from bot.domain.practices.content import FORMATTABLE, PracticeContent
 
 
-def plain_document(text: str) -> Document:
+def plain_document(text: str) -> RichDocument:
     """Return plain text as a document; blank lines separate paragraphs."""
-    return tidy([Block(spans=(Span(text),))])
+    return tidy([RichBlock(spans=(TextSpan(text),))])
 
 
-def document_of(content: PracticeContent, name: str) -> Document:
+def document_of(content: PracticeContent, name: str) -> RichDocument:
     """Return a text field as a document, whether it is formatted or not."""
     text = getattr(content, name)
     return from_markdown(text) if name in content.formatted else plain_document(text)
 
 
 def with_document(
-    content: PracticeContent, name: str, document: Document
+    content: PracticeContent, name: str, document: RichDocument
 ) -> PracticeContent:
     """Set a text field from a document, as Markdown only if it has formatting.
 
@@ -47,7 +47,7 @@ def with_document(
     # Slack's editor turns URLs into links even in text that was not touched.
     is_bare = name not in content.formatted and _has_no_style(document)
     is_same = _text(before) == _text(document) if is_bare else before == document
-    return content if is_same else _written(content, name, document)
+    return content if is_same else _with_text(content, name, document)
 
 
 def tidy_formatted(content: PracticeContent) -> PracticeContent:
@@ -57,18 +57,18 @@ def tidy_formatted(content: PracticeContent) -> PracticeContent:
     known = [name for name in FORMATTABLE if name in content.formatted]
     content = replace(content, formatted=tuple(known))
     for name in known:
-        content = _written(content, name, from_markdown(getattr(content, name)))
+        content = _with_text(content, name, from_markdown(getattr(content, name)))
     return content
 
 
 def readable_text(content: PracticeContent, name: str) -> str:
     """Return a text field without Markdown syntax."""
     text: str = getattr(content, name) or ""
-    return readable(from_markdown(text)) if name in content.formatted else text
+    return to_plain_text(from_markdown(text)) if name in content.formatted else text
 
 
-def _written(
-    content: PracticeContent, name: str, document: Document
+def _with_text(
+    content: PracticeContent, name: str, document: RichDocument
 ) -> PracticeContent:
     """Store a document in a field; styles that Markdown cannot express are lost."""
     text, formatted = _text(document), {*content.formatted} - {name}
@@ -80,20 +80,21 @@ def _written(
     return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]
 
 
-def _is_plain(document: Document) -> bool:
+def _is_plain(document: RichDocument) -> bool:
     is_linked = any(span.url for block in document for span in block.spans)
     return _has_no_style(document) and not is_linked
 
 
-def _has_no_style(document: Document) -> bool:
+def _has_no_style(document: RichDocument) -> bool:
     """Return whether a document has only plain paragraphs and bare URLs."""
     spans = (span for block in document for span in block.spans)
     return all(block.kind is BlockKind.PARAGRAPH for block in document) and all(
-        each in {Span(each.text), Span(each.text, url=each.text)} for each in spans
+        each in {TextSpan(each.text), TextSpan(each.text, url=each.text)}
+        for each in spans
     )
 
 
-def _text(document: Document) -> str:
+def _text(document: RichDocument) -> str:
     return "\n\n".join(block.text for block in document)
 
 
@@ -104,7 +105,7 @@ _SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
 _PAIRS = 100_000
 
 
-class PieceKind(StrEnum):
+class DiffKind(StrEnum):
     """Whether a part of a diff is unchanged, removed or added."""
 
     SAME = "same"
@@ -113,32 +114,32 @@ class PieceKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class DiffPiece:
     """A run of unchanged, removed or added words."""
 
-    kind: PieceKind
+    kind: DiffKind
     text: str
 
 
-def differences(before: str, after: str) -> tuple[Piece, ...]:
+def differences(before: str, after: str) -> tuple[DiffPiece, ...]:
     """Return the diff in reading order, with removals before additions.
 
     The unchanged and removed pieces make up ``before``; the unchanged and added ones
     make up ``after``.
     """
-    old, new = _cut(before, after)
+    old, new = _tokenise(before, after)
     matcher = SequenceMatcher(None, old, new, autojunk=False)
     pieces = []
     for tag, i1, i2, j1, j2 in matcher.get_opcodes():
         if tag == "equal":
-            pieces.append(Piece(PieceKind.SAME, "".join(old[i1:i2])))
+            pieces.append(DiffPiece(DiffKind.SAME, "".join(old[i1:i2])))
             continue
-        pieces.append(Piece(PieceKind.REMOVED, "".join(old[i1:i2])))
-        pieces.append(Piece(PieceKind.ADDED, "".join(new[j1:j2])))
+        pieces.append(DiffPiece(DiffKind.REMOVED, "".join(old[i1:i2])))
+        pieces.append(DiffPiece(DiffKind.ADDED, "".join(new[j1:j2])))
     return tuple(piece for piece in pieces if piece.text)
 
 
-def _cut(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
+def _tokenise(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
     """Split both texts into words, or more coarsely if that would be too slow."""
     for pattern in (_WORD, _SENTENCE):
         old, new = pattern.findall(before), pattern.findall(after)

@@ -5,25 +5,25 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Annotated, NamedTuple
 
-from bot.domain.clusters import Theme
-from bot.domain.practices import Provenance
-from bot.domain.records import (
+from bot.domain.common.records import (
     KEY,
     SLUG,
-    Asks,
-    Choice,
-    Choices,
-    Label,
-    Line,
-    Named,
+    EnumField,
+    FieldLabel,
+    FormOptions,
+    JsonKey,
+    LongText,
+    MultiChoiceField,
+    NestedRecords,
     Numbered,
-    Records,
-    Refers,
-    RefersAll,
-    Words,
-    declared,
+    ReferenceField,
+    ReferenceList,
+    ShortText,
+    declared_fields,
 )
-from bot.domain.references import Kind, label
+from bot.domain.common.references import RecordKind, label
+from bot.domain.group.clusters import Theme
+from bot.domain.practices import Provenance
 
 # In the order in which the paper groups them.
 ADDRESSEES = (
@@ -63,40 +63,46 @@ class Recommendation:
     last round.
     """
 
-    number: Annotated[int, Numbered(Kind.RECOMMENDATION)]
-    key: Annotated[str | None, KEY, Named("id")] = None
-    title: Annotated[str, Line(200), Label("Short title", _TITLE)]
-    statement: Annotated[str, Words(3000), Label("What should be done?", _EXAMPLE)]
-    rationale: Annotated[str, Words(3000), Label("Rationale"), Asks(first=True)]
-    addressees: Annotated[tuple[str, ...], Choices(ADDRESSEES), Asks(first=True)] = ()
+    number: Annotated[int, Numbered(RecordKind.RECOMMENDATION)]
+    key: Annotated[str | None, KEY, JsonKey("id")] = None
+    title: Annotated[str, ShortText(200), FieldLabel("Short title", _TITLE)]
+    statement: Annotated[
+        str, LongText(3000), FieldLabel("What should be done?", _EXAMPLE)
+    ]
+    rationale: Annotated[
+        str, LongText(3000), FieldLabel("Rationale"), FormOptions(first=True)
+    ]
+    addressees: Annotated[
+        tuple[str, ...], MultiChoiceField(ADDRESSEES), FormOptions(first=True)
+    ] = ()
     evidence: Annotated[
         tuple[int, ...],
-        RefersAll(Kind.PRACTICE),
-        Named("evidence_practices"),
-        Asks(first=True),
+        ReferenceList(RecordKind.PRACTICE),
+        JsonKey("evidence_practices"),
+        FormOptions(first=True),
     ] = ()
-    themes: Annotated[tuple[str, ...], RefersAll("theme"), Asks()] = ()
-    horizon: Annotated[str | None, SLUG, Label("Time frame")] = None
-    status: Annotated[RecommendationStatus, Choice(RecommendationStatus)] = (
+    themes: Annotated[tuple[str, ...], ReferenceList("theme"), FormOptions()] = ()
+    horizon: Annotated[str | None, SLUG, FieldLabel("Time frame")] = None
+    status: Annotated[RecommendationStatus, EnumField(RecommendationStatus)] = (
         RecommendationStatus.PROPOSED
     )
-    decision: Annotated[int | None, Refers(Kind.DECISION)] = None
-    dissent: Annotated[str | None, Words()] = None
-    provenance: Annotated[tuple[Provenance, ...], Records(Provenance)] = ()
+    decision: Annotated[int | None, ReferenceField(RecordKind.DECISION)] = None
+    dissent: Annotated[str | None, LongText()] = None
+    provenance: Annotated[tuple[Provenance, ...], NestedRecords(Provenance)] = ()
     endorsed_by: tuple[str, ...] = ()
 
     @property
     def ref(self) -> str:
         """The reference, for example ``R-3``."""
-        return label(Kind.RECOMMENDATION, self.number)
+        return label(RecordKind.RECOMMENDATION, self.number)
 
 
-class Offered(NamedTuple):
+class RecommendationOptions(NamedTuple):
     """The modal's options: themes, and practice titles by reference."""
 
     themes: Sequence[Theme]
     practices: Mapping[str, str]
 
 
-FIELDS = {each.attribute: each for each in declared(Recommendation)}
+FIELDS = {each.attribute: each for each in declared_fields(Recommendation)}
 BLANK = Recommendation(number=0, title="", statement="", rationale="")

@@ -15,17 +15,17 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Annotated
 
+from bot.domain.common.records import IntegerField, LabelledEnum, Timestamp
+from bot.domain.common.text import digest
+from bot.domain.group.successions import Lineage
 from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.records import Count, Moment, Worded
-from bot.domain.successions import Lineage
-from bot.domain.text import digest
 
 REASON_LIMIT = 1000
 REMINDER = timedelta(days=2)
 OPEN = {RecommendationStatus.PROPOSED, RecommendationStatus.DISCUSSED}
 
 
-class Stance(Worded):
+class Stance(LabelledEnum):
     """A cluster's reply to a recommendation, from most to least favourable."""
 
     SUPPORT = "support", "Support"
@@ -34,7 +34,7 @@ class Stance(Worded):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Position:
+class ClusterStance:
     """A cluster's latest reply, by cluster key; an objection has a reason.
 
     ``is_printed`` means the cluster wants its objection included in the paper.
@@ -51,10 +51,10 @@ class Position:
 class Round:
     """A consultation round; ``ended_at`` is when it was tallied."""
 
-    number: Annotated[int, Count(1, 10_000)]
-    opened_at: Annotated[datetime, Moment()]
-    closes_at: Annotated[datetime, Moment()]
-    ended_at: Annotated[datetime | None, Moment()] = None
+    number: Annotated[int, IntegerField(1, 10_000)]
+    opened_at: Annotated[datetime, Timestamp()]
+    closes_at: Annotated[datetime, Timestamp()]
+    ended_at: Annotated[datetime | None, Timestamp()] = None
 
     @property
     def is_open(self) -> bool:
@@ -63,7 +63,7 @@ class Round:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Proposed:
+class RecommendationRecord:
     """A stored recommendation, with the ``positions`` from its last round.
 
     ``other`` is the number of the recommendation it was merged into or superseded by.
@@ -76,7 +76,7 @@ class Proposed:
     author_id: int | None = None
     author_cluster_id: int | None = None
     round: Round | None = None
-    positions: tuple[Position, ...] = ()
+    positions: tuple[ClusterStance, ...] = ()
     other: int | None = None
     reason: str = ""
 
@@ -100,7 +100,7 @@ class Proposed:
         """Whether a consultation is in progress."""
         return self.round is not None and self.round.is_open
 
-    def takes(self, now: datetime) -> bool:
+    def accepts_replies(self, now: datetime) -> bool:
         """Whether clusters can still reply."""
         return (
             self.round is not None and self.round.is_open and now < self.round.closes_at
@@ -108,16 +108,16 @@ class Proposed:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tally:
+class RoundTally:
     """A round's positions by stance; ``silent`` clusters count as agreeing."""
 
-    support: tuple[Position, ...] = ()
-    live_with: tuple[Position, ...] = ()
-    against: tuple[Position, ...] = ()
+    support: tuple[ClusterStance, ...] = ()
+    live_with: tuple[ClusterStance, ...] = ()
+    against: tuple[ClusterStance, ...] = ()
     silent: tuple[str, ...] = ()
 
     @property
-    def said(self) -> tuple[Position, ...]:
+    def said(self) -> tuple[ClusterStance, ...]:
         """All replies, one per voting cluster."""
         return (*self.support, *self.live_with, *self.against)
 
@@ -138,18 +138,18 @@ class Tally:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Standing:
+class RecommendationView:
     """A recommendation and its tally, as seen by one reader.
 
     ``mine`` is the position of the reader's cluster. ``meeting`` is the number of the
     meeting that adopted it. Individual positions are shown only to the group.
     """
 
-    proposed: Proposed
-    tally: Tally
+    proposed: RecommendationRecord
+    tally: RoundTally
     names: dict[str, str] = field(default_factory=dict)
     author: str = ""
-    mine: Position | None = None
+    mine: ClusterStance | None = None
     meeting: int | None = None
     may_edit: bool = False
     may_rule: bool = False
@@ -157,7 +157,7 @@ class Standing:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answer:
+class RoundReply:
     """A reply on behalf of a cluster; ``seen`` fingerprints the version replied to."""
 
     stance: Stance
@@ -167,7 +167,7 @@ class Answer:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Ruling:
+class ChairDecision:
     """The chair's decision; ``other`` is the number of the replacement, if any.
 
     ``version`` and ``seen`` identify the recommendation as the chair saw it.
@@ -180,7 +180,7 @@ class Ruling:
     seen: str = ""
 
 
-class Facet(Worded):
+class Facet(LabelledEnum):
     """A part of a recommendation that may have changed since a user saw it."""
 
     TITLE = "title", "its title"
@@ -195,19 +195,21 @@ class Facet(Worded):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outcome:
+class RecommendationResult:
     """The result of a command; ``standing`` is the recommendation's current state.
 
     If ``is_done`` is false, the recommendation had changed and nothing was saved.
     ``changed`` then lists the differences, where known.
     """
 
-    standing: Standing
+    standing: RecommendationView
     is_done: bool = True
     changed: tuple[Facet, ...] = ()
 
 
-def count(proposed: Proposed, voices: Iterable[str], lineage: Lineage) -> Tally:
+def tally_round(
+    proposed: RecommendationRecord, voices: Iterable[str], lineage: Lineage
+) -> RoundTally:
     """Tally the last round; ``voices`` are the keys of today's voting clusters.
 
     The order of the positions does not matter.
@@ -217,32 +219,38 @@ def count(proposed: Proposed, voices: Iterable[str], lineage: Lineage) -> Tally:
     if proposed.round and (ended := proposed.round.ended_at):
         successions = (each for each in lineage.successions if each.made_at <= ended)
         lineage_then = Lineage(tuple(successions), lineage.names)
-    by_voter: defaultdict[str, list[Position]] = defaultdict(list)
+    by_voter: defaultdict[str, list[ClusterStance]] = defaultdict(list)
     for cluster, position in latest.items():
-        for voter in _speakers(cluster, lineage_then):
+        for voter in _current_voters(cluster, lineage_then):
             by_voter[voter].append(position)
     positions = [
-        replace(_standing(by_voter[e], lineage_then), cluster=e)
+        replace(_effective_position(by_voter[e], lineage_then), cluster=e)
         for e in sorted(by_voter)
     ]
     support, live_with, against = (
         tuple(each for each in positions if each.stance is stance) for stance in Stance
     )
-    replied = {voter for cluster in latest for voter in _speakers(cluster, lineage)}
+    replied = {
+        voter for cluster in latest for voter in _current_voters(cluster, lineage)
+    }
     silent = tuple(sorted(set(voices) - replied))
-    return Tally(support=support, live_with=live_with, against=against, silent=silent)
+    return RoundTally(
+        support=support, live_with=live_with, against=against, silent=silent
+    )
 
 
-def _speakers(key: str, lineage: Lineage) -> frozenset[str]:
+def _current_voters(key: str, lineage: Lineage) -> frozenset[str]:
     """Return the clusters that now vote for this one: several after a split."""
     voter = lineage.voice(key)
     if voter is not None:
         return frozenset({voter})
-    after = (_speakers(each, lineage) for each in lineage.followers(key))
+    after = (_current_voters(each, lineage) for each in lineage.followers(key))
     return frozenset().union(*after)
 
 
-def _standing(positions: Sequence[Position], lineage: Lineage) -> Position:
+def _effective_position(
+    positions: Sequence[ClusterStance], lineage: Lineage
+) -> ClusterStance:
     """Return the position that counts among those of a cluster and its predecessors."""
     current = [
         each
@@ -252,7 +260,9 @@ def _standing(positions: Sequence[Position], lineage: Lineage) -> Position:
     return max(current, key=lambda each: ([*Stance].index(each.stance), each.said_at))
 
 
-def _is_replaced(position: Position, other: Position, lineage: Lineage) -> bool:
+def _is_replaced(
+    position: ClusterStance, other: ClusterStance, lineage: Lineage
+) -> bool:
     """Whether a successor of the cluster has replied since."""
     change = lineage.end_of(position.cluster)
     if change is None or other.cluster not in lineage.followers(position.cluster):
@@ -261,21 +271,21 @@ def _is_replaced(position: Position, other: Position, lineage: Lineage) -> bool:
 
 
 # The facets that clusters reply to. Status and round may change in the meantime.
-WORDS = frozenset(Facet) - {Facet.STATUS, Facet.ROUND}
+CONTENT_FACETS = frozenset(Facet) - {Facet.STATUS, Facet.ROUND}
 _LENGTH = 6
 
 
-def mark(proposed: Proposed) -> str:
+def fingerprint(proposed: RecommendationRecord) -> str:
     """Return a fingerprint of a recommendation, with one hash per facet."""
-    return "".join(_signs(proposed).values())
+    return "".join(_facet_hashes(proposed).values())
 
 
-def changed_since(proposed: Proposed, seen: str) -> tuple[Facet, ...]:
+def changed_since(proposed: RecommendationRecord, seen: str) -> tuple[Facet, ...]:
     """Return the facets that have changed since the fingerprint ``seen``.
 
     A malformed fingerprint yields no facets.
     """
-    current = _signs(proposed)
+    current = _facet_hashes(proposed)
     before = [seen[at : at + _LENGTH] for at in range(0, len(seen), _LENGTH)]
     if len(before) != len(current):
         return ()
@@ -284,9 +294,9 @@ def changed_since(proposed: Proposed, seen: str) -> tuple[Facet, ...]:
     )
 
 
-def _signs(proposed: Proposed) -> dict[Facet, str]:
+def _facet_hashes(proposed: RecommendationRecord) -> dict[Facet, str]:
     value, consultation = proposed.recommendation, proposed.round
-    parts: dict[Facet, object] = {each: getattr(value, each) for each in WORDS}
+    parts: dict[Facet, object] = {each: getattr(value, each) for each in CONTENT_FACETS}
     parts[Facet.STATUS] = value.status.value
     parts[Facet.ROUND] = (
         (consultation.number, consultation.is_open) if consultation else None

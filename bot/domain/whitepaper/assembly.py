@@ -7,57 +7,57 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import chain
 
-from bot.domain.clusters import OrganisationStatus, Source
+from bot.domain.group.clusters import FactSource, OrganisationStatus
 from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import MeetingStatus
 from bot.domain.practices import Practice, Provenance, is_slack_message
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
-from bot.domain.whitepaper import group, outline
-from bot.domain.whitepaper.coverage import missing
+from bot.domain.whitepaper import group_records, outline
+from bot.domain.whitepaper.coverage import find_gaps
 from bot.domain.whitepaper.document import (
     AddresseeGroup,
-    Advice,
     CaseBox,
-    Counts,
+    CoverageRow,
+    CoverageTable,
     DecisionEntry,
     Document,
     OfferEntry,
-    Overview,
-    OverviewRow,
+    PaperCounts,
+    PrintedRecommendation,
     Reference,
     ThemeGroup,
 )
+from bot.domain.whitepaper.models import Section, SectionMode, Snapshot
 from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.selection import (
-    cluster_remark,
+    as_printed,
     contributors,
+    count_excluded,
     distinct,
+    former_cluster_note,
     is_accepted,
     printable,
     submitted_by,
-    with_remarks,
-    withheld,
 )
-from bot.domain.whitepaper.values import Section, SectionMode, Snapshot
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
 _LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
-_NOBODY = ""
+_NO_ADDRESSEE = ""
 
 
 def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return the paper's content as of the date printed on it."""
     snapshot, paper = _until(snapshot, as_of), snapshot.paper
     printed = printable(snapshot.practices, paper.licence)
-    named = [*with_remarks(snapshot, printed)]
+    named = [*as_printed(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
     shown = {"P": numbers, "R": {item.number for item in snapshot.adopted}}
-    numbering = Numbering({source.key: source for source in snapshot.sources})
+    numbering = ReferenceNumbering({source.key: source for source in snapshot.sources})
     groups = theme_groups(snapshot, named, numbering)
-    decisions = group.decision_log(snapshot, shown)
+    decisions = group_records.decision_log(snapshot, shown)
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
-    clusters = group.cluster_profiles(snapshot, printed)
+    clusters = group_records.cluster_profiles(snapshot, printed)
     sections = with_annex(_sections(snapshot), "offers", "offers and requests", offers)
     is_default = outline.has_default_title(paper, snapshot.group_name)
     document = Document(
@@ -76,21 +76,21 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         themes=groups,
         register=_in_order(each.boxes for each in groups),
         addressees=addressee_groups(snapshot, numbers, decisions, numbering),
-        networks=group.network_entries(snapshot, printed),
+        networks=group_records.network_entries(snapshot, printed),
         contributors=contributors(snapshot, named),
-        meetings=tuple(group.meeting_log(snapshot, decisions, shown)),
+        meetings=tuple(group_records.meeting_log(snapshot, decisions, shown)),
         decisions=decisions,
         references=numbering.references(),
-        former_clusters=group.former_clusters(snapshot, printed),
+        former_clusters=group_records.former_clusters(snapshot, printed),
         offers=offers,
         schemes=snapshot.schemes,
-        contributions=group.contributions(snapshot, clusters),
-        credits=group.credit_entries(snapshot, clusters),
+        contributions=group_records.contributions(snapshot, clusters),
+        credits=group_records.credit_entries(snapshot, clusters),
         contact=paper.contact or "",
-        chair=group.chairing_cluster(snapshot),
+        chair=group_records.chairing_cluster(snapshot),
         has_default_title=is_default,
     )
-    return replace(document, missing=missing(document, snapshot.adopted))
+    return replace(document, missing=find_gaps(document, snapshot.adopted))
 
 
 def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
@@ -125,11 +125,11 @@ def _counts(
     groups: Sequence[ThemeGroup],
     printed: Sequence[Practice],
     decisions: int,
-) -> Counts:
+) -> PaperCounts:
     submitted = [practice for practice in snapshot.practices if practice.number]
     dates = [meeting.starts_local.date() for meeting in snapshot.held]
     in_meetings = sum(len(meeting.decisions) for meeting in snapshot.meetings)
-    return Counts(
+    return PaperCounts(
         clusters=len(snapshot.current),
         cluster_countries=len(distinct(each.country for each in snapshot.current)),
         externals=len(snapshot.externals),
@@ -140,7 +140,7 @@ def _counts(
         practices=len(printed),
         practices_submitted=len(submitted),
         practices_accepted=sum(map(is_accepted, submitted)),
-        withheld=withheld(submitted, printed),
+        withheld=count_excluded(submitted, printed),
         recommendations=len(snapshot.adopted),
         recommendations_open=sum(e.status in OPEN for e in snapshot.recommendations),
         decisions=decisions,
@@ -152,10 +152,10 @@ def _counts(
 
 
 @dataclass(slots=True)
-class Numbering:
+class ReferenceNumbering:
     """Numbers each link and source once, in order of first citation."""
 
-    sources: Mapping[str, Source]
+    sources: Mapping[str, FactSource]
     # The number and the citing records, by link or source.
     cited: dict[tuple[str, str], tuple[int, set[str]]] = field(default_factory=dict)
 
@@ -189,7 +189,7 @@ def _by_number(ref: str) -> tuple[str, int]:
 
 
 def theme_groups(
-    snapshot: Snapshot, printed: Iterable[Practice], numbering: Numbering
+    snapshot: Snapshot, printed: Iterable[Practice], numbering: ReferenceNumbering
 ) -> tuple[ThemeGroup, ...]:
     """Group practices under their first known theme; other themes cross-refer."""
     themes = {e.slug: e for e in sorted(snapshot.themes, key=lambda e: e.position)}
@@ -211,7 +211,7 @@ def theme_groups(
             networks=tuple(names[slug] for slug in content.networks if slug in names),
             submitted_by=submitted_by(practice),
             references=numbering.cite(practice.ref, content.links, content.provenance),
-            cluster=cluster_remark(practice, snapshot),
+            cluster=former_cluster_note(practice, snapshot),
             label=practice.label,
             carries=tuple(citing[number]),
             accepted_at=practice.accepted_at,
@@ -238,39 +238,39 @@ def _in_order(groups: Iterable[Iterable[CaseBox]]) -> tuple[CaseBox, ...]:
     return tuple(sorted(chain(*groups), key=lambda box: box.number))
 
 
-def overview(groups: Sequence[ThemeGroup]) -> Overview:
+def overview(groups: Sequence[ThemeGroup]) -> CoverageTable:
     """Count practices by theme and country, including themes with none."""
     codes_by_theme = [
         [box.content.country for box in e.boxes + e.elsewhere] for e in groups
     ]
     countries = distinct(chain(*codes_by_theme))
     rows = (
-        OverviewRow(
+        CoverageRow(
             theme=each.theme, cells=tuple(map(codes.count, countries)), total=len(codes)
         )
         for each, codes in zip(groups, codes_by_theme, strict=True)
         if each.theme
     )
-    return Overview(countries=countries, rows=tuple(rows))
+    return CoverageTable(countries=countries, rows=tuple(rows))
 
 
 def addressee_groups(
     snapshot: Snapshot,
     printed: set[int],
     decisions: Iterable[DecisionEntry],
-    numbering: Numbering,
+    numbering: ReferenceNumbering,
 ) -> tuple[AddresseeGroup, ...]:
     """Group recommendations under their first addressee; others cross-refer."""
-    items = [(item, item.addressees or (_NOBODY,)) for item in snapshot.adopted]
+    items = [(item, item.addressees or (_NO_ADDRESSEE,)) for item in snapshot.adopted]
     named = {slug for _, slugs in items for slug in slugs}
     order = [e for e in ADDRESSEES if e in named] + sorted(named - set(ADDRESSEES))
     meetings = {entry.decision.number: entry.meeting for entry in decisions}
     names = {each.key: each.name for each in snapshot.clusters}
-    by_number: dict[int, Advice] = {}
+    by_number: dict[int, PrintedRecommendation] = {}
 
-    def advice(item: Recommendation) -> Advice:
+    def advice(item: Recommendation) -> PrintedRecommendation:
         reason = item.rationale if is_answer(item.rationale) else ""
-        by_number[item.number] = Advice(
+        by_number[item.number] = PrintedRecommendation(
             recommendation=replace(item, rationale=reason),
             evidence=tuple(sorted(printed.intersection(item.evidence))),
             decision=item.decision if item.decision in meetings else None,

@@ -11,7 +11,7 @@ from enum import StrEnum
 from html import unescape
 
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split
-from bot.domain.whitepaper.values import THEME_PREFIX
+from bot.domain.whitepaper.models import THEME_PREFIX
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
 # These contain the edition number and date, so they always differ.
@@ -19,7 +19,7 @@ _STAMPED = {"title-page", "sec-colophon"}
 # Adding or removing a reference renumbers all later ones.
 _CITED = re.compile(r"\[\d+\]\(#ref-\d+\)")
 # Report a new recommendation once, not again for each practice that it cites.
-_CARRIES = re.compile(
+_RELATED_RECOMMENDATIONS = re.compile(
     r"^\*\*(?:Related recommendations?|Recommendations that rest on it):\*\* .*\n*",
     re.MULTILINE,
 )
@@ -48,7 +48,7 @@ class PartKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Part:
+class EditionPart:
     """The text under one heading, or one hand-written region."""
 
     id: str
@@ -73,10 +73,10 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Change:
+class PartChange:
     """A changed part; without ``before`` it is new."""
 
-    part: Part
+    part: EditionPart
     before: str = ""
     after: str = ""
 
@@ -86,20 +86,20 @@ class Change:
         return not self.before
 
     @property
-    def is_gone(self) -> bool:
+    def is_removed(self) -> bool:
         """Whether the part is missing from the newer edition."""
         return not self.after
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Changes:
+class EditionDiff:
     """The changes from edition ``old`` to ``new``, in document order."""
 
     old: str
     new: str
-    changes: tuple[Change, ...] = ()
+    changes: tuple[PartChange, ...] = ()
 
-    def of(self, *kinds: PartKind) -> tuple[Change, ...]:
+    def of(self, *kinds: PartKind) -> tuple[PartChange, ...]:
         """Return the changes of parts of these kinds."""
         return tuple(each for each in self.changes if each.part.kind in kinds)
 
@@ -110,12 +110,12 @@ class Changes:
         written = self.of(PartKind.WRITTEN)
         lists = {
             "New": [each for each in numbered if each.is_new],
-            "Removed": [each for each in numbered if each.is_gone],
+            "Removed": [each for each in numbered if each.is_removed],
             "Updated": [
-                each for each in numbered if not each.is_new and not each.is_gone
+                each for each in numbered if not each.is_new and not each.is_removed
             ],
-            "Edited": [each for each in written if not each.is_gone],
-            "Text removed": [each for each in written if each.is_gone],
+            "Edited": [each for each in written if not each.is_removed],
+            "Text removed": [each for each in written if each.is_removed],
         }
         sentences = [
             f"{word}: {_listed(changes)}." for word, changes in lists.items() if changes
@@ -127,34 +127,36 @@ class Changes:
         return "No changes."
 
 
-def between(old: str, new: str, *, names: tuple[str, str] = ("", "")) -> Changes:
+def compare_editions(
+    old: str, new: str, *, names: tuple[str, str] = ("", "")
+) -> EditionDiff:
     """Compare the Markdown of two editions."""
     before, after = parts(old), parts(new)
     changes = []
     for part in _in_order(before, after):
         was, now = (e[part.id].text if part.id in e else "" for e in (before, after))
-        if part.id not in _STAMPED and _compared(was) != _compared(now):
-            changes.append(Change(part=part, before=was, after=now))
-    return Changes(old=names[0], new=names[1], changes=tuple(changes))
+        if part.id not in _STAMPED and _comparable(was) != _comparable(now):
+            changes.append(PartChange(part=part, before=was, after=now))
+    return EditionDiff(old=names[0], new=names[1], changes=tuple(changes))
 
 
-def _compared(text: str) -> str:
+def _comparable(text: str) -> str:
     for former, label in _FORMER_LABELS.items():
         text = text.replace(former, label)
-    return _CARRIES.sub("", _CITED.sub("[cited]", text)).strip()
+    return _RELATED_RECOMMENDATIONS.sub("", _CITED.sub("[cited]", text)).strip()
 
 
-def parts(markdown: str) -> dict[str, Part]:
+def parts(markdown: str) -> dict[str, EditionPart]:
     """Return an edition's parts by id, in document order."""
-    by_id: dict[str, Part] = {}
-    section = above = Part(id="top", title="", text="")
+    by_id: dict[str, EditionPart] = {}
+    section = above = EditionPart(id="top", title="", text="")
     for piece in split(FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
             # Default text derives from the records, whose changes are listed anyway.
             text = "" if piece.sha == short_sha("") else piece.body.strip()
             title = above.title if piece.key.startswith(THEME_PREFIX) else section.title
-            by_id[key] = Part(id=key, title=title, text=text)
+            by_id[key] = EditionPart(id=key, title=title, text=text)
             continue
         for part in _below_headings(piece, above):
             existing = by_id.get(part.id)
@@ -170,20 +172,22 @@ def parts(markdown: str) -> dict[str, Part]:
     return by_id
 
 
-def _below_headings(text: str, above: Part) -> Iterator[Part]:
+def _below_headings(text: str, above: EditionPart) -> Iterator[EditionPart]:
     """Yield the text under each heading, starting with the rest of ``above``."""
     heading, lines = above, list[str]()
     for line in text.split("\n"):
         if match := _HEADING.match(line):
             yield replace(heading, text="\n".join(lines).strip("\n"))
             title = unescape(match["title"])  # as it was typed
-            heading, lines = Part(id=match["id"], title=title, text=""), [title]
+            heading, lines = EditionPart(id=match["id"], title=title, text=""), [title]
         else:
             lines.append(line)
     yield replace(heading, text="\n".join(lines).strip("\n"))
 
 
-def _in_order(before: Mapping[str, Part], after: Mapping[str, Part]) -> list[Part]:
+def _in_order(
+    before: Mapping[str, EditionPart], after: Mapping[str, EditionPart]
+) -> list[EditionPart]:
     """Return all parts in the newer order, with removed ones near their old place."""
     order = list(after)
     previous: str | None = None
@@ -194,7 +198,7 @@ def _in_order(before: Mapping[str, Part], after: Mapping[str, Part]) -> list[Par
     return [after.get(key) or before[key] for key in order]
 
 
-def _listed(changes: Sequence[Change]) -> str:
+def _listed(changes: Sequence[PartChange]) -> str:
     names = [each.part.name for each in changes[:_NAMED]]
     if more := len(changes) - len(names):
         names.append(f"{more} more")

@@ -17,7 +17,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Self
 
-from bot.domain.whitepaper.sections import Kept
+from bot.domain.whitepaper.sections import StoredSection
 
 COMMENT_LIMIT = 3000
 ANSWER_LIMIT = 500
@@ -43,7 +43,7 @@ class CommentState(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Window:
+class CommentPeriod:
     """A comment period for the sections with these keys, or for all if none."""
 
     id: int = 0
@@ -99,9 +99,9 @@ class Comment:
         return replace(self, is_late=is_late, state=state)
 
 
-def window_for(
-    windows: Iterable[Window], key: str, now: datetime
-) -> tuple[Window | None, bool]:
+def period_for(
+    windows: Iterable[CommentPeriod], key: str, now: datetime
+) -> tuple[CommentPeriod | None, bool]:
     """Return the period that a new comment belongs to, and whether it is late.
 
     If there has been no period, comments are never late.
@@ -115,13 +115,15 @@ def window_for(
     return newest, not newest.is_open(now)
 
 
-def position_nonce(section_id: int, cluster_id: int, window: Window | None) -> str:
+def position_nonce(
+    section_id: int, cluster_id: int, window: CommentPeriod | None
+) -> str:
     """Return the key that allows one position per cluster, section and period."""
     return f"position:{section_id}:{cluster_id}:{window.id if window else 0}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Said:
+class CommentView:
     """A comment as seen by one reader, with a label for its author.
 
     ``is_mine``: the reader wrote it. ``is_ours``: it is from the reader's cluster.
@@ -136,7 +138,7 @@ class Said:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answered:
+class CommentReplyNotice:
     """The data for notifying a comment's author of the reply."""
 
     comment: Comment
@@ -145,25 +147,25 @@ class Answered:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Opened:
+class CommentPeriodNotice:
     """The data for announcing a comment period, with its sections' titles."""
 
-    window: Window
+    window: CommentPeriod
     titles: tuple[str, ...]
     zone: str
     comments: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Board:
+class SectionComments:
     """The comments on a section that the reader may see, and their permissions.
 
     ``is_late`` means new comments are too late for this edition.
     """
 
-    kept: Kept
-    said: tuple[Said, ...]
-    window: Window | None
+    kept: StoredSection
+    said: tuple[CommentView, ...]
+    window: CommentPeriod | None
     is_late: bool
     may_comment: bool
     may_answer: bool
@@ -171,24 +173,24 @@ class Board:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Overview:
+class CommentsOverview:
     """The total and unanswered comment counts of each section."""
 
-    sections: tuple[tuple[Kept, int, int], ...]
-    windows: tuple[Window, ...]
+    sections: tuple[tuple[StoredSection, int, int], ...]
+    windows: tuple[CommentPeriod, ...]
     may_open: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Position:
+class PositionView:
     """A cluster's position on a section, and its members' comments.
 
     ``refused`` is a version that was not saved because a colleague saved first.
     """
 
-    kept: Kept
+    kept: StoredSection
     cluster: str
     comment: Comment
-    colleagues: tuple[Said, ...]
+    colleagues: tuple[CommentView, ...]
     is_late: bool
     refused: Comment | None = None

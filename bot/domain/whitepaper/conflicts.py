@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Annotated
 
-from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.records import Column, Records
-from bot.domain.text import digest, normalise
+from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.records import DbColumn, NestedRecords
+from bot.domain.common.text import digest, normalise
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
 from bot.domain.whitepaper.losses import Loss
-from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
-from bot.domain.whitepaper.sections import Kept
+from bot.domain.whitepaper.reimport import GeneratedEdit, MergeOutcome, PaperImportPlan
+from bot.domain.whitepaper.sections import StoredSection
 
 _WOULD_BE_LOST = (
     "You've edited the text below, and those changes would be lost. Select “My own "
@@ -50,7 +50,7 @@ class PaperImport:
     text: str
     preview: str
     state: ImportState = ImportState.PENDING
-    notes: Annotated[tuple[GeneratedEdit, ...], Records(GeneratedEdit)] = ()
+    notes: Annotated[tuple[GeneratedEdit, ...], NestedRecords(GeneratedEdit)] = ()
 
 
 def as_note(loss: Loss) -> GeneratedEdit:
@@ -58,7 +58,9 @@ def as_note(loss: Loss) -> GeneratedEdit:
     return GeneratedEdit(section="", said=loss.kind, before=loss.text)
 
 
-def parted(notes: Sequence[GeneratedEdit]) -> tuple[list[GeneratedEdit], list[Loss]]:
+def split_notes(
+    notes: Sequence[GeneratedEdit],
+) -> tuple[list[GeneratedEdit], list[Loss]]:
     """Split stored notes into real notes and losses."""
     losses = [Loss(each.said, each.before) for each in notes if not each.section]
     return [each for each in notes if each.section], losses
@@ -74,9 +76,9 @@ class Conflict:
 
     id: int
     section_id: int | None
-    key: Annotated[str, Column("section_key")]
+    key: Annotated[str, DbColumn("section_key")]
     title: str
-    fate: Fate
+    fate: MergeOutcome
     base: str
     current: str
     edited: str
@@ -99,11 +101,11 @@ class Conflict:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Choice:
+class ConflictView:
     """A conflict and its section as it is now, or None if that was removed."""
 
     conflict: Conflict
-    kept: Kept | None
+    kept: StoredSection | None
     is_settled: bool = False
 
     @property
@@ -117,7 +119,7 @@ class Choice:
         return self.kept.body if self.kept else self.conflict.current
 
 
-class Pick(StrEnum):
+class ConflictSide(StrEnum):
     """The version chosen to resolve a conflict."""
 
     STORED = "stored"
@@ -126,32 +128,35 @@ class Pick(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Chosen:
+class ConflictResolution:
     """A user's resolution of a conflict, based on ``base_revision``.
 
     ``body`` is the content of the field for their own text.
     """
 
     conflict_id: int
-    pick: Pick
+    pick: ConflictSide
     base_revision: int
     body: str = ""
 
-    def text_of(self, choice: Choice) -> str:
+    def text_of(self, choice: ConflictView) -> str:
         """Return the chosen text.
 
         Raises:
             InvalidInputError: The user wrote their own text but selected another, so
                 theirs would be lost.
         """
-        texts = {Pick.STORED: choice.current, Pick.FROM_FILE: choice.conflict.edited}
+        texts = {
+            ConflictSide.STORED: choice.current,
+            ConflictSide.FROM_FILE: choice.conflict.edited,
+        }
         is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
         if is_own and self.pick in texts:
             raise InvalidInputError({"choice": _WOULD_BE_LOST})
         return texts.get(self.pick, self.body)
 
 
-def preview_of(plan: Plan) -> str:
+def plan_hash(plan: PaperImportPlan) -> str:
     """Return a hash of a plan, to detect whether a preview is still accurate."""
     parts = [
         f"{edit.key} {edit.fate} {len(edit.result)} {edit.result} {edit.edited}"
@@ -165,16 +170,16 @@ def preview_of(plan: Plan) -> str:
 
 # More than this in one file suggests a search and replace, which belongs in the
 # records.
-MOST_REMARKS = 50
+MAX_IMPORTED_COMMENTS = 50
 _RECORD = re.compile(r"[PRDM]-\d+")
 _CUT = "\n… (see the file for the full text)"
 
 
-def remark(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
+def comment_for_edit(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
     """Return the comment text and the suggested wording for an edit."""
     if edit.said:
         about = f"\nAbout: {edit.before}" if edit.before else ""
-        return _fitting(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{about}"), ""
+        return _truncate(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{about}"), ""
     name = edit.anchor.upper()
     about = f", {name}" if _RECORD.fullmatch(name) else ""
     line = f", line {edit.line}" if edit.line else ""
@@ -185,7 +190,7 @@ def remark(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
         head += " Deleted text:"
     elif edit.before.strip():
         head += " Original text:"
-    return _fitting(f"{head}\n{edit.before}"), _fitting(edit.after)
+    return _truncate(f"{head}\n{edit.before}"), _truncate(edit.after)
 
 
 def nonce(edit: GeneratedEdit, *, version: str) -> str:
@@ -195,7 +200,7 @@ def nonce(edit: GeneratedEdit, *, version: str) -> str:
     return f"edit:{digest(repr(tuple(parts)))}"
 
 
-def _fitting(text: str) -> str:
+def _truncate(text: str) -> str:
     text = normalise(text)
     if len(text) <= COMMENT_LIMIT:
         return text

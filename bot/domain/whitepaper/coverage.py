@@ -7,17 +7,17 @@ from datetime import date
 
 from dateutil.relativedelta import relativedelta
 
-from bot.domain.dates import first_day
-from bot.domain.permissions import Permission
-from bot.domain.pictures import PASTED
+from bot.domain.common.dates import first_day
+from bot.domain.common.permissions import Permission
+from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.checks import Finding
-from bot.domain.whitepaper.document import CaseBox, Counts, Document, Gap, GapKind
-from bot.domain.whitepaper.editions import OWN_PICTURES
-from bot.domain.whitepaper.roundtrip import UNPLACED
-from bot.domain.whitepaper.sections import Kept
+from bot.domain.whitepaper.checks import EditorFinding
+from bot.domain.whitepaper.document import CaseBox, Document, Gap, GapKind, PaperCounts
+from bot.domain.whitepaper.editions import CHART_FILES
+from bot.domain.whitepaper.models import Edition, Section, SectionState
+from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.sections import StoredSection
 from bot.domain.whitepaper.selection import distinct
-from bot.domain.whitepaper.values import Edition, Section, SectionState
 
 _TO_WRITE = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
 
@@ -34,14 +34,14 @@ class Readiness:
     today: date
     version: str
     newest: Edition | None
-    sections: tuple[Kept, ...]
+    sections: tuple[StoredSection, ...]
     gaps: tuple[Gap, ...]
     practices: int
     conflicts: int
     comments: int
     allowed: frozenset[Permission]
     to_write: tuple[str, ...]
-    findings: tuple[Finding, ...] = ()
+    findings: tuple[EditorFinding, ...] = ()
     sig_id: int = 0
 
     @property
@@ -55,7 +55,7 @@ class Readiness:
         )
 
     @property
-    def not_agreed(self) -> tuple[Kept, ...]:
+    def not_agreed(self) -> tuple[StoredSection, ...]:
         """The written sections that the group has not agreed yet."""
         return tuple(
             each
@@ -74,36 +74,36 @@ class Readiness:
         """Whether conflicts, unplaced text or having no practices block publishing."""
         return bool(self.conflicts) or self.unplaced or not self.practices
 
-    def is_overdue(self, kept: Kept) -> bool:
+    def is_overdue(self, kept: StoredSection) -> bool:
         """Whether a section is overdue."""
         return kept.section.is_overdue(self.today)
 
 
 # The evidence that a recommendation should have.
-FEWEST_PRACTICES = 2
-FEWEST_COUNTRIES = 2
+MIN_PRACTICES = 2
+MIN_COUNTRIES = 2
 # A practice's information counts as outdated after this many years.
-YEARS_OF_FACTS = 2
+MAX_AGE_YEARS = 2
 # The sections without which practices or recommendations would not be printed.
 _NEEDED = ("practices", "recommendations")
 
 
-def missing(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...]:
+def find_gaps(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...]:
     """Return all gaps, most urgent first.
 
     Items with the same problem are combined into one gap.
     """
     empty = (each.theme.label for each in paper.themes if each.theme and each.is_gap)
-    limit = paper.as_of - relativedelta(years=YEARS_OF_FACTS)
+    limit = paper.as_of - relativedelta(years=MAX_AGE_YEARS)
     old = (box.ref for box in paper.register if _is_old(box, limit))
     # Without any recommendations, this would list every practice.
     never = (box.ref for box in paper.register if advice and not box.carries)
     gaps = [
-        *_of_sections(paper.sections, paper.counts),
-        *_named(GapKind.THEME_EMPTY, empty),
-        *_of_advice(advice, {box.number: box for box in paper.register}),
-        *_named(GapKind.OLD_FACTS, old, count=YEARS_OF_FACTS),
-        *_named(GapKind.NEVER_CITED, never),
+        *_section_gaps(paper.sections, paper.counts),
+        *_combined_gap(GapKind.THEME_EMPTY, empty),
+        *_recommendation_gaps(advice, {box.number: box for box in paper.register}),
+        *_combined_gap(GapKind.OLD_FACTS, old, count=MAX_AGE_YEARS),
+        *_combined_gap(GapKind.NEVER_CITED, never),
     ]
     for reason, number in paper.counts.withheld:
         gaps.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
@@ -111,17 +111,19 @@ def missing(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...
     return tuple(sorted(gaps, key=lambda gap: order.index(gap.kind)))
 
 
-def has_unplaced(sections: Iterable[Kept]) -> bool:
+def has_unplaced(sections: Iterable[StoredSection]) -> bool:
     """Whether imported text still needs to be moved into a section."""
     return any(each.section.key == UNPLACED and each.body.strip() for each in sections)
 
 
-def _named(kind: GapKind, names: Iterable[str], *, count: int = 0) -> Iterator[Gap]:
+def _combined_gap(
+    kind: GapKind, names: Iterable[str], *, count: int = 0
+) -> Iterator[Gap]:
     if items := tuple(names):
         yield Gap(kind=kind, names=items, count=count)
 
 
-def _of_sections(sections: tuple[Section, ...], counts: Counts) -> Iterator[Gap]:
+def _section_gaps(sections: tuple[Section, ...], counts: PaperCounts) -> Iterator[Gap]:
     keys = {section.key for section in sections}
     for key in _NEEDED:
         if key not in keys:
@@ -136,11 +138,11 @@ def _of_sections(sections: tuple[Section, ...], counts: Counts) -> Iterator[Gap]
                 detail=section.owner_name or "",
                 due_on=section.due_on,
             )
-        yield from structure_remarks(section)
+        yield from structure_warnings(section)
         yield from _contradictions(section.title, section.body or "", counts)
 
 
-def _of_advice(
+def _recommendation_gaps(
     advice: Sequence[Recommendation], boxes: Mapping[int, CaseBox]
 ) -> Iterator[Gap]:
     none, few, narrow = [], [], []
@@ -148,16 +150,18 @@ def _of_advice(
         evidence = [boxes[number] for number in set(item.evidence) if number in boxes]
         if not evidence:
             none.append(item.ref)
-        elif len(evidence) < FEWEST_PRACTICES:
+        elif len(evidence) < MIN_PRACTICES:
             few.append(item.ref)
-        elif len(distinct(box.content.country for box in evidence)) < FEWEST_COUNTRIES:
+        elif len(distinct(box.content.country for box in evidence)) < MIN_COUNTRIES:
             narrow.append(item.ref)
         if unprinted := len(set(item.evidence)) - len(evidence):
             yield Gap(kind=GapKind.EVIDENCE_WITHHELD, subject=item.ref, count=unprinted)
-    yield from _named(GapKind.NO_EVIDENCE, none)
-    yield from _named(GapKind.FEW_PRACTICES, few, count=FEWEST_PRACTICES)
-    yield from _named(GapKind.FEW_COUNTRIES, narrow, count=FEWEST_COUNTRIES)
-    yield from _named(GapKind.NO_ADDRESSEE, (e.ref for e in advice if not e.addressees))
+    yield from _combined_gap(GapKind.NO_EVIDENCE, none)
+    yield from _combined_gap(GapKind.FEW_PRACTICES, few, count=MIN_PRACTICES)
+    yield from _combined_gap(GapKind.FEW_COUNTRIES, narrow, count=MIN_COUNTRIES)
+    yield from _combined_gap(
+        GapKind.NO_ADDRESSEE, (e.ref for e in advice if not e.addressees)
+    )
 
 
 def _is_old(box: CaseBox, limit: date) -> bool:
@@ -202,7 +206,7 @@ _CLAIM = (
 _SMALLEST_CLAIM = 3
 
 
-def structure_remarks(section: Section) -> Iterator[Gap]:
+def structure_warnings(section: Section) -> Iterator[Gap]:
     """Yield warnings about headings, code fences and images that will not render well.
 
     Hand-written text is never rewritten, only warned about.
@@ -224,7 +228,7 @@ def structure_remarks(section: Section) -> Iterator[Gap]:
     linked = tuple(
         match["words"] or match["source"] or "?"
         for match in _PICTURE.finditer(body)
-        if match["source"] not in OWN_PICTURES
+        if match["source"] not in CHART_FILES
         and not PASTED.fullmatch(match["source"] or "")
     )
     if linked:
@@ -242,7 +246,7 @@ def _fence_after(line: str, fence: str | None) -> str | None:
     return None if closes else fence
 
 
-def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:
+def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]:
     actual = {
         "times": counts.meetings_held,
         "meetings": counts.meetings_held,

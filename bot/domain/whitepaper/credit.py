@@ -7,11 +7,11 @@ person needs their consent. See https://credit.niso.org.
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from bot.domain.permissions import Role
-from bot.domain.records import Worded
+from bot.domain.common.permissions import Role
+from bot.domain.common.records import LabelledEnum
 
 
-class CreditRole(Worded):
+class CreditRole(LabelledEnum):
     """The fourteen roles, in the standard's order and spelling."""
 
     CONCEPTUALIZATION = "conceptualization", "Conceptualization"
@@ -31,8 +31,10 @@ class CreditRole(Worded):
 
 
 # Submitting a practice means having selected and researched it.
-OF_A_PRACTICE = frozenset({CreditRole.CONCEPTUALIZATION, CreditRole.INVESTIGATION})
-_OF_A_PLACE = {
+PRACTICE_AUTHOR_ROLES = frozenset(
+    {CreditRole.CONCEPTUALIZATION, CreditRole.INVESTIGATION}
+)
+_BY_GROUP_ROLE = {
     Role.CHAIR: CreditRole.SUPERVISION,
     Role.VICE_CHAIR: CreditRole.SUPERVISION,
     Role.SECRETARIAT: CreditRole.PROJECT_ADMINISTRATION,
@@ -70,10 +72,10 @@ class Contributor:
             CreditRole.PROJECT_ADMINISTRATION: self.has_kept_minutes,
         }
         roles = {role for role, is_theirs in activity.items() if is_theirs}
-        if self.role in _OF_A_PLACE:
-            roles.add(_OF_A_PLACE[self.role])
+        if self.role in _BY_GROUP_ROLE:
+            roles.add(_BY_GROUP_ROLE[self.role])
         if not self.practices.isdisjoint(traced):
-            roles |= OF_A_PRACTICE
+            roles |= PRACTICE_AUTHOR_ROLES
         return frozenset(roles)
 
     def roles(self, traced: Collection[int]) -> frozenset[CreditRole]:
@@ -81,13 +83,13 @@ class Contributor:
         return self.counted(traced) if self.corrected is None else self.corrected
 
 
-def in_order(roles: Collection[str]) -> tuple[CreditRole, ...]:
+def sort_roles(roles: Collection[str]) -> tuple[CreditRole, ...]:
     """Sort roles into the standard's order."""
     return tuple(role for role in CreditRole if role in roles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Crediting:
+class ContributorRoles:
     """One person's derived and effective roles.
 
     ``refused`` is a selection that was not saved because someone else saved first.

@@ -9,24 +9,24 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.domain.clusters import Cluster, Network, Theme
+from bot.domain.common.records import LabelledEnum
+from bot.domain.common.references import RecordKind, label
+from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import Cluster, Network, Theme
 from bot.domain.matching import OfferKind
 from bot.domain.meetings import Decision, Meeting
-from bot.domain.practices import Label, PracticeContent
+from bot.domain.practices import PracticeContent, PracticeLabel
 from bot.domain.practices.texts import readable_text
 from bot.domain.recommendations import Recommendation
-from bot.domain.records import Worded
-from bot.domain.references import Kind, label
-from bot.domain.schemes import Scheme
 from bot.domain.whitepaper.credit import CreditRole
+from bot.domain.whitepaper.models import Section, SectionMode
 from bot.domain.whitepaper.prose import is_covered
-from bot.domain.whitepaper.values import Section, SectionMode
 
 # In a longer description a result is easy to miss, so it is worth repeating.
 _SHORT_DESCRIPTION = 1000
 
 
-class Withheld(Worded):
+class ExclusionReason(LabelledEnum):
     """Why a practice is not printed, in reporting order."""
 
     IN_REVIEW = "in_review", "still under review"
@@ -38,7 +38,7 @@ class Withheld(Worded):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Counts:
+class PaperCounts:
     """The paper's statistics; ``withheld`` holds a count for each reason.
 
     ``practices`` and ``countries`` refer to printed practices, ``recommendations`` to
@@ -56,7 +56,7 @@ class Counts:
     practices: int
     practices_submitted: int
     practices_accepted: int
-    withheld: tuple[tuple[Withheld, int], ...]
+    withheld: tuple[tuple[ExclusionReason, int], ...]
     recommendations: int
     recommendations_open: int
     decisions: int
@@ -88,14 +88,14 @@ class CaseBox:
     submitted_by: tuple[str, ...]
     references: tuple[int, ...]
     cluster: str = ""
-    label: Label | None = None
+    label: PracticeLabel | None = None
     carries: tuple[Recommendation, ...] = ()
     accepted_at: datetime | None = None
 
     @property
     def ref(self) -> str:
         """The reference, for example ``P-7``."""
-        return label(Kind.PRACTICE, self.number)
+        return label(RecordKind.PRACTICE, self.number)
 
     @property
     def repeats_result(self) -> bool:
@@ -124,7 +124,7 @@ class ThemeGroup:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OverviewRow:
+class CoverageRow:
     """One theme's printed practices, per country and in total."""
 
     theme: Theme
@@ -133,11 +133,11 @@ class OverviewRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Overview:
+class CoverageTable:
     """A table of themes by country (ISO 3166-1 codes, in alphabetical order)."""
 
     countries: tuple[str, ...]
-    rows: tuple[OverviewRow, ...]
+    rows: tuple[CoverageRow, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -179,7 +179,7 @@ class FormerCluster:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Advice:
+class PrintedRecommendation:
     """An adopted recommendation with the printed practices that support it.
 
     ``decision`` and ``meeting`` are the numbers of the decision that adopted it, if
@@ -204,8 +204,8 @@ class AddresseeGroup:
     """Recommendations to one addressee; ``elsewhere`` appear under an earlier one."""
 
     addressee: str
-    advice: tuple[Advice, ...]
-    elsewhere: tuple[Advice, ...] = ()
+    advice: tuple[PrintedRecommendation, ...]
+    elsewhere: tuple[PrintedRecommendation, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -343,8 +343,8 @@ class Document:
     status: str
     as_of: date
     sections: tuple[Section, ...]
-    counts: Counts
-    overview: Overview
+    counts: PaperCounts
+    overview: CoverageTable
     clusters: tuple[ClusterProfile, ...]
     themes: tuple[ThemeGroup, ...]
     register: tuple[CaseBox, ...]
@@ -357,7 +357,7 @@ class Document:
     missing: tuple[Gap, ...] = ()
     former_clusters: tuple[FormerCluster, ...] = ()
     offers: tuple[OfferEntry, ...] = ()
-    schemes: tuple[Scheme, ...] = ()
+    schemes: tuple[FundingScheme, ...] = ()
     contributions: tuple[Contribution, ...] = ()
     credits: tuple[CreditEntry, ...] = ()
     contact: str = ""

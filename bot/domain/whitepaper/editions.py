@@ -6,14 +6,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.records import Worded
-from bot.domain.text import normalise_line
-from bot.domain.whitepaper.document import Advice, CaseBox, Document
-from bot.domain.whitepaper.values import Edition, EditionState, Section
+from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.records import LabelledEnum
+from bot.domain.common.text import normalise_line
+from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
+from bot.domain.whitepaper.models import Edition, EditionState, Section
 
 # The file names of the generated charts.
-OWN_PICTURES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
+CHART_FILES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
 
 
 SNAPSHOT_DIGITS = 16
@@ -59,7 +59,7 @@ def stamp(
     return Stamp(version=version, as_of=as_of, history=history, snapshot=snapshot)
 
 
-def before(editions: Sequence[Edition], version: str) -> tuple[Edition, ...]:
+def editions_before(editions: Sequence[Edition], version: str) -> tuple[Edition, ...]:
     """Return the editions that precede this version."""
     return tuple(each for each in editions if _rank(each.version) < _rank(version))
 
@@ -78,7 +78,7 @@ def next_version(version: str) -> str:
     return f"{match[1]}.{int(match[2]) + 1}"
 
 
-class Format(Worded):
+class ExportFormat(LabelledEnum):
     """An export format; the value is what users type."""
 
     MARKDOWN = "md", "Markdown"
@@ -88,16 +88,16 @@ class Format(Worded):
     CANVAS = "canvas", "a canvas"
 
 
-_FORMATS = {str(each): each for each in Format} | {
-    "markdown": Format.MARKDOWN,
-    "htm": Format.HTML,
-    "web": Format.HTML,
-    "word": Format.DOCX,
-    "doc": Format.DOCX,
+_FORMATS = {str(each): each for each in ExportFormat} | {
+    "markdown": ExportFormat.MARKDOWN,
+    "htm": ExportFormat.HTML,
+    "web": ExportFormat.HTML,
+    "word": ExportFormat.DOCX,
+    "doc": ExportFormat.DOCX,
 }
 
 
-def read_request(text: str) -> tuple[Format, str]:
+def parse_export_request(text: str) -> tuple[ExportFormat, str]:
     """Parse `pdf`, `pdf 0.3` or `0.3 as pdf` into a format and optional edition.
 
     Raises:
@@ -111,8 +111,9 @@ def read_request(text: str) -> tuple[Format, str]:
     others = [e.removeprefix("v") for e in words if e.removeprefix(".") not in _FORMATS]
     if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _LONGEST_VERSION:
         message = (
-            f"Please choose one format ({', '.join(Format)}), and add the edition if "
-            "you don't want the latest. For example: /whitepaper export pdf 0.3"
+            f"Please choose one format ({', '.join(ExportFormat)}), and add the "
+            "edition if you don't want the latest. For example: /whitepaper export "
+            "pdf 0.3"
         )
         raise InvalidInputError({"form": message})
     return forms[0], "".join(others)
@@ -142,12 +143,12 @@ def require_withdrawable(edition: Edition) -> None:
 
 
 # More practices would make a position paper too long.
-MOST_LISTED = 36
+MAX_LISTED = 36
 _MESSAGES = ("executive_summary", "key_issues")
 _PRACTICE = re.compile(r"\bp-?0*(\d{1,9})\b", re.IGNORECASE)
 
 
-class Publication(Worded):
+class PublicationKind(LabelledEnum):
     """The kinds of publication; the value is what users type."""
 
     REPORT = "report", "White paper"
@@ -156,36 +157,40 @@ class Publication(Worded):
     SLIDES = "slides", "Slides"
 
 
-_ALSO = {
-    "short": Publication.POSITION,
-    "brochure": Publication.BOOKLET,
-    "pptx": Publication.SLIDES,
-    "powerpoint": Publication.SLIDES,
-    **{str(each): each for each in Publication},
+_PUBLICATION_ALIASES = {
+    "short": PublicationKind.POSITION,
+    "brochure": PublicationKind.BOOKLET,
+    "pptx": PublicationKind.SLIDES,
+    "powerpoint": PublicationKind.SLIDES,
+    **{str(each): each for each in PublicationKind},
 }
 
 
-def asked_for(text: str) -> tuple[Publication, tuple[int, ...]]:
+def parse_publication(text: str) -> tuple[PublicationKind, tuple[int, ...]]:
     """Parse `booklet` or `slides P-7` into a publication and practice numbers."""
-    named = (_ALSO[word] for word in text.lower().split() if word in _ALSO)
-    return next(named, Publication.REPORT), tuple(map(int, _PRACTICE.findall(text)))
+    named = (
+        _PUBLICATION_ALIASES[word]
+        for word in text.lower().split()
+        if word in _PUBLICATION_ALIASES
+    )
+    return next(named, PublicationKind.REPORT), tuple(map(int, _PRACTICE.findall(text)))
 
 
-def messages(paper: Document) -> Sequence[Section]:
+def key_message_sections(paper: Document) -> Sequence[Section]:
     """Return the sections that hold the group's key messages, if written."""
     return [each for each in paper.sections if each.key in _MESSAGES and each.has_words]
 
 
-def advice(paper: Document) -> Sequence[Advice]:
+def sorted_recommendations(paper: Document) -> Sequence[PrintedRecommendation]:
     """Return the recommendations by number."""
     items = (each for group in paper.addressees for each in group.advice)
     return sorted(items, key=lambda each: each.recommendation.number)
 
 
-def listed(paper: Document) -> frozenset[int]:
+def position_paper_practices(paper: Document) -> frozenset[int]:
     """Select the practices for a position paper, most cited first."""
     ranked = sorted(paper.register, key=lambda box: -len(box.carries))
-    return frozenset(box.number for box in ranked[:MOST_LISTED])
+    return frozenset(box.number for box in ranked[:MAX_LISTED])
 
 
 def by_country(paper: Document) -> Mapping[str, Sequence[CaseBox]]:

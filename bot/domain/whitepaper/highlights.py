@@ -53,20 +53,22 @@ _TOPICS = {
 _RECURRING = 2
 
 
-class Result(NamedTuple):
+class QuotedResult(NamedTuple):
     """A result in its contributor's own words."""
 
     box: CaseBox
     quote: str
 
 
-def ranked_results(boxes: Sequence[CaseBox]) -> list[Result]:
+def ranked_results(boxes: Sequence[CaseBox]) -> list[QuotedResult]:
     """Return the results that contain figures, best supported first."""
-    results = [Result(box, quote) for box in boxes if (quote := _quote(box))]
+    results = [QuotedResult(box, quote) for box in boxes if (quote := _quote(box))]
     return sorted(results, key=_strength, reverse=True)
 
 
-def strongest(ranked: Sequence[Result], *, language: str, most: int) -> list[Result]:
+def strongest(
+    ranked: Sequence[QuotedResult], *, language: str, most: int
+) -> list[QuotedResult]:
     """Return the top results in the paper's language, spread across countries."""
     firsts = {each.box.content.country: each for each in reversed(ranked)}
     spread = sorted(ranked, key=lambda e: firsts[e.box.content.country] is not e)
@@ -100,7 +102,7 @@ def _is_quotable(text: str) -> bool:
     )
 
 
-def _strength(result: Result) -> tuple[bool, int, int, int]:
+def _strength(result: QuotedResult) -> tuple[bool, int, int, int]:
     box, level = result.box, result.box.content.evidence_level
     rank = _LEVELS[level or EvidenceLevel.DESCRIPTIVE]
     return (
@@ -122,7 +124,7 @@ def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
     return sorted(recurring, key=lambda each: -each[1])
 
 
-def lead(box: CaseBox) -> str:
+def lead_sentence(box: CaseBox) -> str:
     """Return a practice's summary, or else the first sentence of its description."""
     if box.content.summary:
         return box.content.summary

@@ -7,18 +7,18 @@ from dataclasses import asdict, dataclass, replace
 from itertools import islice, pairwise
 from typing import Self
 
-from bot.domain import names
+from bot.domain.common import names
 from bot.domain.whitepaper.losses import Loss, LossKind
-from bot.domain.whitepaper.outline import KNOWN, new_key
-from bot.domain.whitepaper.roundtrip import (
+from bot.domain.whitepaper.models import TITLE_PAGE, Paper, Section, SectionMode
+from bot.domain.whitepaper.outline import STANDARD_SECTIONS, new_key
+from bot.domain.whitepaper.reimport import (
     UNPLACED,
     BodyEdit,
-    Fate,
     GeneratedEdit,
-    Plan,
+    MergeOutcome,
+    PaperImportPlan,
 )
 from bot.domain.whitepaper.sections import TITLE_LIMIT
-from bot.domain.whitepaper.values import TITLE_PAGE, Paper, Section, SectionMode
 
 _STORED = '{"chapters": '
 _ANNEX = re.compile(
@@ -42,7 +42,7 @@ _SYNONYMS = {
 }
 _HEADING = re.compile(r"^#{1,3} [\d. ]{0,8}(?P<title>.{1,60})$", re.MULTILINE)
 # A project description also has a summary and an introduction, but not these.
-_TELLING = {"foreword", "recommendations", "outlook", "annex_glossary"}
+_DISTINCTIVE_KEYS = {"foreword", "recommendations", "outlook", "annex_glossary"}
 # New sections go after these, unless the file orders them differently.
 _OPENING = {TITLE_PAGE, "colophon", "foreword", "executive_summary", "introduction"}
 
@@ -83,7 +83,9 @@ def looks_like_a_paper(text: str) -> bool:
     """Whether a text's Markdown headings look like the chapters of a paper."""
     titles = (each["title"] for each in islice(_HEADING.finditer(text), 200))
     keys = {_standard_key(each) for each in titles} - {None}
-    return len(keys) > 1 + ("recommendations" not in keys) and bool(keys & _TELLING)
+    return len(keys) > 1 + ("recommendations" not in keys) and bool(
+        keys & _DISTINCTIVE_KEYS
+    )
 
 
 def plan_chapters(
@@ -92,7 +94,7 @@ def plan_chapters(
     notes: Sequence[GeneratedEdit] = (),
     *,
     has_title: bool,
-) -> Plan:
+) -> PaperImportPlan:
     """Plan the import of a manuscript, without overwriting any text.
 
     ``paper`` includes its removed sections. ``has_title`` means its title is not the
@@ -100,20 +102,22 @@ def plan_chapters(
     """
     by_key = {each.key: each for each in paper.sections}
     present = [each for each in paper.sections if not each.is_removed]
-    chapters = [_beside_locked(each, present) for each in manuscript.chapters]
+    chapters = [_rename_if_locked(each, present) for each in manuscript.chapters]
     placed = _matches(chapters, present)
     for at, chapter in enumerate(chapters):
         if at not in placed:
             placed[at] = _new_section(chapter, by_key, [e.key for e in placed.values()])
     edits = [_edit(chapter, placed[at], present) for at, chapter in enumerate(chapters)]
-    bodies = tuple(e for e in edits if e.is_new or not _has(e.current, e.edited))
+    bodies = tuple(
+        e for e in edits if e.is_new or not _ends_with_chapter(e.current, e.edited)
+    )
     filled = {each.key for each in bodies if each.fate.is_clean}
     unplaced_text = by_key[UNPLACED].body or "" if UNPLACED in by_key else ""
     title = "" if has_title or manuscript.title == paper.title else manuscript.title
     subtitle = "" if paper.subtitle else manuscript.subtitle
     used = {paper.title, paper.subtitle, title, subtitle}
     unused = [e for e in (manuscript.title, manuscript.subtitle) if e not in used]
-    return Plan(
+    return PaperImportPlan(
         version="",
         bodies=bodies,
         generated=tuple(_placed_note(each, chapters, placed) for each in notes),
@@ -130,15 +134,19 @@ def plan_chapters(
     )
 
 
-def _has(text: str, chapter: str) -> bool:
+def _ends_with_chapter(text: str, chapter: str) -> bool:
     """Whether a section's text already ends with the chapter."""
     return not chapter or f"\n\n{text.strip()}".endswith(f"\n\n{chapter.strip()}")
 
 
-def _beside_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
+def _rename_if_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
     """Rename a chapter whose section is locked, so that it gets a new section."""
     section = _matches([chapter], sections).get(0)
-    if section is None or not section.locked or _has(section.body or "", chapter.body):
+    if (
+        section is None
+        or not section.locked
+        or _ends_with_chapter(section.body or "", chapter.body)
+    ):
         return chapter
     return replace(chapter, title=f"{chapter.title} (imported)"[:TITLE_LIMIT])
 
@@ -154,7 +162,8 @@ def _matches(
     for key_of in (
         lambda title: next((k for k, e in free.items() if e.title == title), None),
         lambda title: names.same_as(
-            _bare(title), ((_bare(e.title), e.key) for e in free.values())
+            _without_annex_prefix(title),
+            ((_without_annex_prefix(e.title), e.key) for e in free.values()),
         ),
         _standard_key,
     ):
@@ -164,7 +173,7 @@ def _matches(
     return matched
 
 
-def _bare(title: str) -> str:
+def _without_annex_prefix(title: str) -> str:
     return title[match.end() :] if (match := _ANNEX.match(title)) else title
 
 
@@ -172,8 +181,8 @@ def _standard_key(title: str) -> str | None:
     titles = [
         (each, key) for key, all_ in _SYNONYMS.items() for each in all_.split(", ")
     ]
-    titles += [(section.title, key) for key, section in KNOWN.items()]
-    return names.same_as(_bare(title), titles)
+    titles += [(section.title, key) for key, section in STANDARD_SECTIONS.items()]
+    return names.same_as(_without_annex_prefix(title), titles)
 
 
 def _new_section(
@@ -183,8 +192,15 @@ def _new_section(
     key = _standard_key(chapter.title) or ""
     old = held.get(key)
     is_used = key in taken or (old and (old.has_words or old.locked))
-    if key not in KNOWN or not KNOWN[key].is_protected or is_used:
-        key, old = new_key(chapter.title, [*held, *KNOWN, *taken, UNPLACED]), None
+    if (
+        key not in STANDARD_SECTIONS
+        or not STANDARD_SECTIONS[key].is_protected
+        or is_used
+    ):
+        key, old = (
+            new_key(chapter.title, [*held, *STANDARD_SECTIONS, *taken, UNPLACED]),
+            None,
+        )
     new = Section(
         key=key, title=chapter.title, position=0, mode=SectionMode.HANDWRITTEN
     )
@@ -194,8 +210,12 @@ def _new_section(
 def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> BodyEdit:
     """Append a chapter to its section, or flag a conflict if it is another version."""
     current = section.body or ""
-    fate = Fate.CHANGED if _can_follow(current, chapter.body) else Fate.CONFLICT
-    fate = Fate.LOCKED if section.locked else fate
+    fate = (
+        MergeOutcome.CHANGED
+        if _can_append(current, chapter.body)
+        else MergeOutcome.CONFLICT
+    )
+    fate = MergeOutcome.LOCKED if section.locked else fate
     both = (
         f"{current.rstrip()}\n\n{chapter.body}" if section.has_words else chapter.body
     )
@@ -213,7 +233,7 @@ def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> Bod
     )
 
 
-def _can_follow(text: str, chapter: str) -> bool:
+def _can_append(text: str, chapter: str) -> bool:
     """Whether two texts are distinct and share no footnote or link label."""
     old, new = ({*pairwise(each.casefold().split())} for each in (text, chapter))
     is_version = len(old & new) > _SAME_PHRASES * min(len(old), len(new))

@@ -17,10 +17,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from bot.domain.encodings import text_of
-from bot.domain.errors import ImportRejectedError, InvalidInputError
-from bot.domain.text import digest
-from bot.domain.whitepaper.values import Section
+from bot.domain.common.encodings import decode_unambiguous
+from bot.domain.common.errors import ImportRejectedError, InvalidInputError
+from bot.domain.common.text import digest
+from bot.domain.whitepaper.models import Section
 
 _SHOWN_DIGITS = 8
 KEY = r"[A-Za-z0-9][A-Za-z0-9_.-]*"
@@ -64,14 +64,14 @@ def short_sha(body: str) -> str:
     return digest(body)[:_SHOWN_DIGITS]
 
 
-def protect(section: Section) -> str:
+def with_section_markers(section: Section) -> str:
     """Return the section's body between its markers."""
     body = section.body or ""
     key, revision = section.key, section.revision
     return Region(key=key, revision=revision, sha=short_sha(body), body=body).marked
 
 
-def holds_marker(body: str) -> bool:
+def contains_marker(body: str) -> bool:
     """Whether a body contains a line that would be mistaken for a marker."""
     return _MARKER.search(body) is not None
 
@@ -123,7 +123,7 @@ _END = re.compile(rf"end\s+(?P<key>{KEY})")
 _FRONT = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
 
 
-class Text(NamedTuple):
+class OutsideText(NamedTuple):
     """Text outside the regions, starting at ``line`` of the file."""
 
     line: int
@@ -131,16 +131,16 @@ class Text(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Incoming:
+class EditedDraft:
     """A parsed draft; ``texts`` come before, between and after the ``bodies``."""
 
     version: str
     snapshot: str
-    texts: tuple[Text, ...]
+    texts: tuple[OutsideText, ...]
     bodies: tuple[Region, ...]
 
 
-class _Marker(NamedTuple):
+class _SectionMarker(NamedTuple):
     """A marker at offset ``start``; the next line begins at ``after``."""
 
     said: str
@@ -149,7 +149,7 @@ class _Marker(NamedTuple):
     line: int
 
 
-def decoded(data: bytes) -> str:
+def decode_draft(data: bytes) -> str:
     """Decode a file and normalise its line endings.
 
     Raises:
@@ -157,11 +157,13 @@ def decoded(data: bytes) -> str:
     """
     require_size(len(data))
     try:
-        text = text_of(data, "Please upload a Word (.docx) or Markdown (UTF-8) file.")
+        text = decode_unambiguous(
+            data, "Please upload a Word (.docx) or Markdown (UTF-8) file."
+        )
     except InvalidInputError as error:
-        raise rejected(str(error)) from None
+        raise import_error(str(error)) from None
     if "\0" in text:
-        raise rejected(
+        raise import_error(
             "It isn't a text file. Please upload a Word (.docx) or Markdown (.md) file."
         )
     return text
@@ -175,10 +177,12 @@ def require_size(size: int) -> None:
     """
     if size > MAX_BYTES:
         size_mb, limit_mb = math.ceil(size / 100_000) / 10, MAX_BYTES // 1_000_000
-        raise rejected(f"The file is {size_mb:g} MB, and the limit is {limit_mb} MB.")
+        raise import_error(
+            f"The file is {size_mb:g} MB, and the limit is {limit_mb} MB."
+        )
 
 
-def rejected(*problems: str) -> ImportRejectedError:
+def import_error(*problems: str) -> ImportRejectedError:
     """Return the error that rejects a whole file, with the reasons."""
     shown = problems[:_MOST_PROBLEMS]
     if more := len(problems) - len(shown):
@@ -191,32 +195,32 @@ def looks_like_a_draft(data: bytes) -> bool:
     return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
 
 
-def read(data: bytes) -> Incoming:
+def read(data: bytes) -> EditedDraft:
     """Parse an edited draft.
 
     Raises:
         ImportRejectedError: A marker is missing, duplicated, altered or misplaced. Each
             reason names the line.
     """
-    text = decoded(data)
+    text = decode_draft(data)
     front = FRONT_MATTER.match(text.lstrip("\n"))
     facts = dict(_FRONT.findall(front["facts"])) if front else {}
     texts, bodies, at, line = [], [], 0, 1
     for begin, match, end in _pairs(_markers(text)):
-        texts.append(Text(line, text[at : begin.start]))
+        texts.append(OutsideText(line, text[at : begin.start]))
         # Exclude the line breaks next to the markers.
         stop = max(begin.after, text.rfind("\n", begin.after, end.start))
         bodies.append(region_of(match, text[begin.after : stop], begin.line))
         at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
-    return Incoming(
+    return EditedDraft(
         version=facts.get("version", ""),
         snapshot=facts.get("snapshot", ""),
-        texts=(*texts, Text(line, text[at:])),
+        texts=(*texts, OutsideText(line, text[at:])),
         bodies=tuple(bodies),
     )
 
 
-def _markers(text: str) -> list[_Marker]:
+def _markers(text: str) -> list[_SectionMarker]:
     complete = {match.start(): match for match in _ANY_MARKER.finditer(text)}
     problems, markers, line, seen = [], [], 1, 0
     for opened in _OPENED.finditer(text):
@@ -230,16 +234,20 @@ def _markers(text: str) -> list[_Marker]:
         before = text[text.rfind("\n", 0, start) + 1 : start]
         if before.strip() or text[match.end() : after].strip():
             problems.append(f"Line {line}: a marker must be on a line of its own.")
-        markers.append(_Marker(" ".join(match["said"].split()), start, after, line))
+        markers.append(
+            _SectionMarker(" ".join(match["said"].split()), start, after, line)
+        )
     if problems:
-        raise rejected(*problems)
+        raise import_error(*problems)
     return markers
 
 
-def _pairs(markers: Sequence[_Marker]) -> list[tuple[_Marker, re.Match[str], _Marker]]:
+def _pairs(
+    markers: Sequence[_SectionMarker],
+) -> list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]:
     """Pair each begin marker with its end marker, or report all errors."""
-    problems, pairs = [], list[tuple[_Marker, re.Match[str], _Marker]]()
-    opened: tuple[_Marker, re.Match[str]] | None = None
+    problems, pairs = [], list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]()
+    opened: tuple[_SectionMarker, re.Match[str]] | None = None
     for marker in markers:
         begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
         where, content = f"Line {marker.line}:", f"“{marker.said[:60]}”"
@@ -264,13 +272,13 @@ def _pairs(markers: Sequence[_Marker]) -> list[tuple[_Marker, re.Match[str], _Ma
         problems.append(
             "It has no section markers (<!-- sig:begin ...). Is it the right file?"
         )
-    problems += _doubled((content["key"], begin.line) for begin, content, _ in pairs)
+    problems += _duplicates((content["key"], begin.line) for begin, content, _ in pairs)
     if problems:
-        raise rejected(*problems)
+        raise import_error(*problems)
     return pairs
 
 
-def _doubled(begins: Iterable[tuple[str, int]]) -> Iterator[str]:
+def _duplicates(begins: Iterable[tuple[str, int]]) -> Iterator[str]:
     first: dict[str, int] = {}
     for key, line in begins:
         if first.setdefault(key, line) != line:

@@ -18,27 +18,27 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
 
-from bot.domain import names
-from bot.domain.errors import (
+from bot.domain.common import names
+from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
     NotFoundError,
     StaleVersionError,
 )
-from bot.domain.permissions import EDITORS, Actor
-from bot.domain.records import Column
-from bot.domain.whitepaper.aligning import Piece
+from bot.domain.common.permissions import EDITORS, Actor
+from bot.domain.common.records import DbColumn
+from bot.domain.whitepaper.diff import DiffSegment
 from bot.domain.whitepaper.document import Gap
-from bot.domain.whitepaper.markers import holds_marker
-from bot.domain.whitepaper.values import Section, SectionMode, SectionState
+from bot.domain.whitepaper.markers import contains_marker
+from bot.domain.whitepaper.models import Section, SectionMode, SectionState
 
 # Slack's limit for an input field; longer texts are edited as a file.
 FORM_LIMIT = 3000
 REASON_LIMIT = 200
 TITLE_LIMIT = 150
-MARKED = "One line looks like a section marker (<!-- sig:…). Please change it."
+CONTAINS_MARKER = "One line looks like a section marker (<!-- sig:…). Please change it."
 _UNSTORABLE = "The text contains a character that can't be saved. Please remove it."
-_OUT = "has been removed from the paper. {} with /whitepaper outline."
+_REMOVED = "has been removed from the paper. {} with /whitepaper outline."
 _LOCKED = "is locked, so nothing was changed. {} with /whitepaper outline."
 _GENERATED = (
     "is filled in automatically from the group's records. Edit the records, or {} the "
@@ -63,7 +63,7 @@ class StaleTextError(StaleVersionError):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Kept:
+class StoredSection:
     """A stored section, with the data that only its editors need.
 
     ``has_lost_owner`` means its owner has left the group. ``version`` counts changes to
@@ -105,15 +105,15 @@ class Revision:
     """A version of a section's text, byte for byte, with the reason for the change."""
 
     section_id: int
-    number: Annotated[int, Column("revision")]
+    number: Annotated[int, DbColumn("revision")]
     body: str
     author_id: int | None = None
     reason: str = ""
-    written_at: Annotated[datetime, Column("created_at")]
+    written_at: Annotated[datetime, DbColumn("created_at")]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Unsaved:
+class UnsavedText:
     """A text that could not be saved, kept until its author saves or discards it."""
 
     body: str
@@ -121,7 +121,7 @@ class Unsaved:
     base_revision: int
 
 
-def may_write(actor: Actor, kept: Kept) -> bool:
+def may_write(actor: Actor, kept: StoredSection) -> bool:
     """Whether the person may write this section: an editor, or its owner."""
     return actor.role in EDITORS or kept.is_owned_by(actor)
 
@@ -140,7 +140,7 @@ def first_state(body: str | None) -> SectionState:
     return state_after(SectionState.EMPTY, body or "")
 
 
-def next_states(kept: Kept) -> tuple[SectionState, ...]:
+def next_states(kept: StoredSection) -> tuple[SectionState, ...]:
     """Return the states that a section can be moved to.
 
     An empty section cannot be agreed, unless it is generated.
@@ -151,7 +151,7 @@ def next_states(kept: Kept) -> tuple[SectionState, ...]:
     return _NEXT[state]
 
 
-def require_step(kept: Kept, state: SectionState) -> None:
+def require_transition(kept: StoredSection, state: SectionState) -> None:
     """Check that a state transition is allowed.
 
     Raises:
@@ -183,7 +183,7 @@ def require_writable(section: Section, *, leads: bool = False) -> None:
     """
     problem = None
     if section.is_removed:
-        problem = _OUT.format(
+        problem = _REMOVED.format(
             "You can restore it" if leads else "The chair can restore it"
         )
     elif section.locked:
@@ -204,11 +204,11 @@ def require_storable(body: str) -> None:
     """
     if not is_storable(body):
         raise InvalidInputError({"body": _UNSTORABLE})
-    if holds_marker(body):
-        raise InvalidInputError({"body": MARKED})
+    if contains_marker(body):
+        raise InvalidInputError({"body": CONTAINS_MARKER})
 
 
-def named(typed: str, sections: Sequence[Kept]) -> Kept:
+def find_section(typed: str, sections: Sequence[StoredSection]) -> StoredSection:
     """Find a section by key, position or title.
 
     Raises:
@@ -231,7 +231,7 @@ def named(typed: str, sections: Sequence[Kept]) -> Kept:
     if matches:
         return matches[0]
     by_name = dict(candidates)
-    close = [*dict.fromkeys(by_name[name] for name in names.close(query, by_name))]
+    close = [*dict.fromkeys(by_name[name] for name in names.similar(query, by_name))]
     hint = (
         f"Did you mean {_listed(close)}?"
         if close
@@ -240,52 +240,52 @@ def named(typed: str, sections: Sequence[Kept]) -> Kept:
     raise NotFoundError(f"There's no section called “{query}”. {hint}")
 
 
-def _listed(sections: Sequence[Kept]) -> str:
+def _listed(sections: Sequence[StoredSection]) -> str:
     shown = sections[:5]
     return ", ".join(f"{each.section.title} ({each.section.key})" for each in shown)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Editing:
+class SectionEditView:
     """A section to edit, with any unsaved text of the user's."""
 
-    kept: Kept
-    unsaved: Unsaved | None = None
+    kept: StoredSection
+    unsaved: UnsavedText | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Saved:
+class SectionSaveResult:
     """The result of saving a text; ``refused`` is set if a newer one existed.
 
     ``was_agreed`` means the previous text had been agreed. ``remarks`` are warnings for
     the editor.
     """
 
-    kept: Kept
-    refused: Unsaved | None = None
+    kept: StoredSection
+    refused: UnsavedText | None = None
     was_agreed: bool = False
     remarks: tuple[Gap, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class History:
+class SectionHistory:
     """A section with its revisions, newest first, and their authors by role.
 
     ``unsaved`` is the reader's own unsaved text.
     """
 
-    kept: Kept
+    kept: StoredSection
     owner: str
     revisions: tuple[Revision, ...]
     authors: Mapping[int, str]
     may_write: bool
-    unsaved: Unsaved | None = None
+    unsaved: UnsavedText | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Difference:
+class RevisionDiff:
     """The diff between a revision and the previous one."""
 
-    kept: Kept
+    kept: StoredSection
     revision: Revision
-    pieces: tuple[Piece, ...]
+    pieces: tuple[DiffSegment, ...]

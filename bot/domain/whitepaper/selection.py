@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bot.domain.clusters import Cluster
+from bot.domain.group.clusters import Cluster
 from bot.domain.practices import (
     Attribution,
     Practice,
@@ -13,10 +13,10 @@ from bot.domain.practices import (
     PracticeStatus,
     Visibility,
 )
-from bot.domain.practices.practice import DECIDED
-from bot.domain.whitepaper.document import Contributors, Organisation, Withheld
+from bot.domain.practices.models import DECIDED
+from bot.domain.whitepaper.document import Contributors, ExclusionReason, Organisation
+from bot.domain.whitepaper.models import Snapshot
 from bot.domain.whitepaper.prose import is_answer, repeats
-from bot.domain.whitepaper.values import Snapshot
 
 _FREE_TEXTS = (
     *("summary", "problem", "description", "organisation", "stakeholders"),
@@ -24,9 +24,9 @@ _FREE_TEXTS = (
     *("interest_disclosure", "title_original", "nuts_name"),
 )
 _REASONS = {
-    PracticeStatus.REJECTED: Withheld.REJECTED,
-    PracticeStatus.WITHDRAWN: Withheld.WITHDRAWN,
-    PracticeStatus.SUPERSEDED: Withheld.SUPERSEDED,
+    PracticeStatus.REJECTED: ExclusionReason.REJECTED,
+    PracticeStatus.WITHDRAWN: ExclusionReason.WITHDRAWN,
+    PracticeStatus.SUPERSEDED: ExclusionReason.SUPERSEDED,
 }
 
 
@@ -45,21 +45,23 @@ def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ..
     return tuple(sorted(chosen, key=lambda each: each.number or 0))
 
 
-def withheld(
+def count_excluded(
     practices: Iterable[Practice], printed: Collection[Practice]
-) -> tuple[tuple[Withheld, int], ...]:
+) -> tuple[tuple[ExclusionReason, int], ...]:
     """Count the unprinted practices by reason, without identifying them."""
     shown = {item.number for item in printed}
     numbers = Counter(_reason(item) for item in practices if item.number not in shown)
-    return tuple((reason, numbers[reason]) for reason in Withheld if numbers[reason])
+    return tuple(
+        (reason, numbers[reason]) for reason in ExclusionReason if numbers[reason]
+    )
 
 
-def _reason(practice: Practice) -> Withheld:
+def _reason(practice: Practice) -> ExclusionReason:
     if not is_accepted(practice):
-        return _REASONS.get(practice.status, Withheld.IN_REVIEW)
+        return _REASONS.get(practice.status, ExclusionReason.IN_REVIEW)
     if practice.content.visibility is Visibility.SIG_ONLY:
-        return Withheld.GROUP_ONLY
-    return Withheld.NO_CONSENT
+        return ExclusionReason.GROUP_ONLY
+    return ExclusionReason.NO_CONSENT
 
 
 def attribution(practice: Practice) -> Attribution:
@@ -157,7 +159,7 @@ def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
     return next(matches, None)
 
 
-def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:
+def as_printed(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:
     """Yield practices as printed, noting any merger after the organisation's name.
 
     This applies only if the organisation is a former cluster; other text is the
@@ -180,7 +182,7 @@ def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Pr
         yield practice if is_same else replace(practice, content=content)
 
 
-def cluster_remark(practice: Practice, snapshot: Snapshot) -> str:
+def former_cluster_note(practice: Practice, snapshot: Snapshot) -> str:
     """Return a practice's former cluster with a note on its successor.
 
     Return nothing if the cluster still exists or the organisation names the successor.

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.whitepaper.aligning import paired
+from bot.domain.whitepaper.diff import pair_paragraphs
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
@@ -14,7 +14,7 @@ _SENTENCE = 20  # letters
 _HEADINGS_KEPT, _ASSEMBLED_KEPT = 0.5, 0.25
 
 
-def recognised(text: str, drafts: Iterable[str]) -> str | None:
+def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     """Return the draft that a text derives from, if any; ``drafts`` are oldest first.
 
     The text must have most of the draft's headings, and enough of its generated text to
@@ -29,7 +29,7 @@ def recognised(text: str, drafts: Iterable[str]) -> str | None:
         assembled = {
             key for key in map(_key, generated) if len(key) >= _SENTENCE
         } - headings
-        draft_keys = {_key(block) for _, block in _owned(split(draft))}
+        draft_keys = {_key(block) for _, block in _blocks_by_part(split(draft))}
         similarity = len(draft_keys & text_keys) / max(len(draft_keys | text_keys), 1)
         if (
             similarity > highest
@@ -40,13 +40,13 @@ def recognised(text: str, drafts: Iterable[str]) -> str | None:
     return best
 
 
-def with_markers(text: str, draft: str) -> str:
+def restore_markers(text: str, draft: str) -> str:
     """Restore the markers of ``draft`` in an edited copy that has lost them."""
     parts, new = split(draft), _blocks(text)
-    old = [*_owned(parts)]
+    old = [*_blocks_by_part(parts)]
     keys = [_key(block) for _, block in old], [*map(_key, new)]
     blocks_by_part, at, new_at = [list[str]() for _ in parts], 0, 0
-    for span in (*paired(*keys), None):
+    for span in (*pair_paragraphs(*keys), None):
         same = range(at, span.start if span else len(old))
         for (part, original), edited in zip(
             old[same.start : same.stop], new[new_at:], strict=False
@@ -64,11 +64,11 @@ def with_markers(text: str, draft: str) -> str:
             blocks_by_part[part] += new[span.new_start : span.new_end]
             at, new_at = span.end, span.new_end
     front = FRONT_MATTER.match(draft)
-    written = map(_written, parts, blocks_by_part)
+    written = map(_render_part, parts, blocks_by_part)
     return "\n\n".join([front[0].rstrip() if front else "", *written]) + "\n"
 
 
-def _written(part: str | Region, blocks: Sequence[str]) -> str:
+def _render_part(part: str | Region, blocks: Sequence[str]) -> str:
     text = "\n\n".join(blocks)
     if isinstance(part, str):
         return text
@@ -76,7 +76,7 @@ def _written(part: str | Region, blocks: Sequence[str]) -> str:
     return (part if is_same else replace(part, body=text)).marked
 
 
-def _owned(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
+def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
     """Yield each block of a draft with the index of its part."""
     for at, part in enumerate(parts):
         text = part.body if isinstance(part, Region) else part

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.playground.api import chat, conversations, files, oauth, views
+from bot.playground.context import SimulatorContext
 from bot.playground.methods import METHODS, Args, SlackError
-from bot.playground.records import Json
-from bot.playground.site import Site
+from bot.playground.models import Json
 
 _KINDS = ("channels", "groups", "im", "mpim")
 _APP_LEVEL = "apps.connections.open"
-_DOES: Mapping[str, Callable[[Site, Args], Json]] = {
+_HANDLERS: Mapping[str, Callable[[SimulatorContext, Args], Json]] = {
     _APP_LEVEL: oauth.open_connection,
     "auth.test": oauth.auth_test,
     "canvases.access.set": files.set_access,
@@ -37,7 +37,7 @@ _DOES: Mapping[str, Callable[[Site, Args], Json]] = {
 }
 
 
-def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
+def call(site: SimulatorContext, name: str, *, token: str | None, args: Args) -> Json:
     """Run an API method, checking method, token, scope and arguments as Slack does.
 
     Raises:
@@ -56,10 +56,10 @@ def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
     site.require(*_scopes(site, method.scope, args))
     args.require(*method.needs)
     with site.workspace.look():
-        return {"ok": True, **_DOES[name](site, args)}
+        return {"ok": True, **_HANDLERS[name](site, args)}
 
 
-def _scopes(site: Site, scope: str, args: Args) -> Sequence[str]:
+def _scopes(site: SimulatorContext, scope: str, args: Args) -> Sequence[str]:
     """Return the accepted scopes; for an unknown channel, those of any type."""
     if "*" not in scope:
         return [scope] if scope else []

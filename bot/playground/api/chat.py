@@ -1,12 +1,12 @@
 """Web API: the chat.* methods and response URLs."""
 
-from bot.playground import checks
+from bot.playground import validation as playground_validation
+from bot.playground.context import SimulatorContext
 from bot.playground.methods import Args, SlackError
-from bot.playground.records import Channel, Json, Message
-from bot.playground.site import Site
+from bot.playground.models import Channel, Json, SlackMessage
 from bot.playground.workspace import direct_id
 
-_ANSWER = ("text", "blocks", "attachments", "markdown_text")
+_RESPONSE_FIELDS = ("text", "blocks", "attachments", "markdown_text")
 _STRUCTURES = {
     "blocks": "invalid_blocks_format",
     "attachments": "invalid_attachments",
@@ -14,7 +14,7 @@ _STRUCTURES = {
 }
 
 
-def post_message(site: Site, args: Args) -> Json:
+def post_message(site: SimulatorContext, args: Args) -> Json:
     """Post to a channel, or to a user's direct message by user id."""
     channel = _writable(site, args.text("channel"))
     content = _content(args)
@@ -24,16 +24,16 @@ def post_message(site: Site, args: Args) -> Json:
         client_msg_id=args.get("client_msg_id"),
         **content,
     )
-    return _shown(message) | _warnings(content)
+    return _message_response(message) | _warnings(content)
 
 
-def post_ephemeral(site: Site, args: Args) -> Json:
+def post_ephemeral(site: SimulatorContext, args: Args) -> Json:
     """Post an ephemeral message."""
     channel = find_channel(site, args.text("channel"))
     user = args.text("user")
     if channel.archived:
         raise SlackError("is_archived")
-    need_inside(site, channel)
+    require_membership(site, channel)
     if user not in site.workspace.users or user not in channel.members:
         raise SlackError("user_not_in_channel")
     content = _content(args)
@@ -47,7 +47,7 @@ def post_ephemeral(site: Site, args: Args) -> Json:
     return {"message_ts": message.ts, **_warnings(content)}
 
 
-def update(site: Site, args: Args) -> Json:
+def update(site: SimulatorContext, args: Args) -> Json:
     """Update one of the bot's own messages."""
     channel = find_channel(site, args.text("channel"))
     message = _message(channel, args.text("ts"))
@@ -58,10 +58,10 @@ def update(site: Site, args: Args) -> Json:
     content = _content(args, is_change=True)
     # Omitted fields are kept; only an empty list removes blocks.
     site.workspace.edit(message, **content)
-    return _shown(message) | {"text": message.text}
+    return _message_response(message) | {"text": message.text}
 
 
-def delete(site: Site, args: Args) -> Json:
+def delete(site: SimulatorContext, args: Args) -> Json:
     """Delete one of the bot's own messages."""
     channel = find_channel(site, args.text("channel"))
     message = _message(channel, args.text("ts"))
@@ -71,7 +71,7 @@ def delete(site: Site, args: Args) -> Json:
     return {"channel": channel.id, "ts": message.ts}
 
 
-def get_permalink(site: Site, args: Args) -> Json:
+def get_permalink(site: SimulatorContext, args: Args) -> Json:
     """Return a message's permalink."""
     channel = find_channel(site, args.text("channel"))
     ts = _message(channel, args.text("message_ts")).ts
@@ -79,7 +79,7 @@ def get_permalink(site: Site, args: Args) -> Json:
     return {"channel": channel.id, "permalink": link}
 
 
-def find_channel(site: Site, given: str) -> Channel:
+def find_channel(site: SimulatorContext, given: str) -> Channel:
     """Return a channel that is visible to the bot.
 
     Raises:
@@ -92,13 +92,13 @@ def find_channel(site: Site, given: str) -> Channel:
     return channel
 
 
-def need_inside(site: Site, channel: Channel) -> None:
+def require_membership(site: SimulatorContext, channel: Channel) -> None:
     """Raise `not_in_channel` unless the bot is a member."""
     if site.workspace.bot.id not in channel.members:
         raise SlackError("not_in_channel")
 
 
-def _writable(site: Site, target: str) -> Channel:
+def _writable(site: SimulatorContext, target: str) -> Channel:
     """Resolve a channel id, #name or user id to a channel that the bot can post in."""
     if target.startswith(("U", "W")):
         if not _is_reachable(site, target):
@@ -111,7 +111,7 @@ def _writable(site: Site, target: str) -> Channel:
     if channel.archived:
         raise SlackError("is_archived")
     if "chat:write.public" not in site.installation.scopes:
-        need_inside(site, channel)
+        require_membership(site, channel)
     return channel
 
 
@@ -121,12 +121,12 @@ def _content(args: Args, *, is_change: bool = False) -> Json:
     for name, error in _STRUCTURES.items():
         if name in args:
             content[name] = args.json(name, error=error)
-    checks.check_message(content, is_change=is_change)
+    playground_validation.check_message(content, is_change=is_change)
     markdown = content.pop("markdown_text", "")
     return content | {"text": markdown} if markdown else content
 
 
-def _is_reachable(site: Site, user_id: str) -> bool:
+def _is_reachable(site: SimulatorContext, user_id: str) -> bool:
     user = site.workspace.users.get(user_id)
     if user is None or user.deleted or user.is_stranger or user.is_bot:
         return False
@@ -149,13 +149,13 @@ def _thread(channel: Channel, args: Args) -> str | None:
     return parent.thread_ts or parent.ts
 
 
-def _message(channel: Channel, ts: str) -> Message:
+def _message(channel: Channel, ts: str) -> SlackMessage:
     if ts not in channel.messages:
         raise SlackError("message_not_found")
     return channel.messages[ts]
 
 
-def _shown(message: Message) -> Json:
+def _message_response(message: SlackMessage) -> Json:
     body = message.to_json(full_metadata=True)
     return {"channel": message.channel, "ts": message.ts, "message": body}
 
@@ -167,7 +167,7 @@ def _warnings(content: Json) -> Json:
     return {"warning": name, "response_metadata": {"warnings": [name]}}
 
 
-def use_response_url(site: Site, key: str, body: Json) -> None:
+def use_response_url(site: SimulatorContext, key: str, body: Json) -> None:
     """Handle a POST to a response URL.
 
     https://docs.slack.dev/interactivity/handling-user-interaction#message_responses
@@ -183,12 +183,19 @@ def use_response_url(site: Site, key: str, body: Json) -> None:
     if site.workspace.now() > url.expires:
         raise SlackError("expired_url")
     url.uses_left -= 1
-    show_answer(site, body, channel=url.channel, user=url.user, original=url.original)
+    apply_response(
+        site, body, channel=url.channel, user=url.user, original=url.original
+    )
 
 
-def show_answer(
-    site: Site, body: Json, *, channel: str, user: str, original: str | None = None
-) -> Message | None:
+def apply_response(
+    site: SimulatorContext,
+    body: Json,
+    *,
+    channel: str,
+    user: str,
+    original: str | None = None,
+) -> SlackMessage | None:
     """Post, replace or delete a message for a response; ephemeral by default.
 
     Raises:
@@ -200,8 +207,10 @@ def show_answer(
         if before is not None:
             space.remove(before)
         return None
-    content = {name: body[name] for name in _ANSWER if body.get(name) is not None}
-    checks.check_message(content)
+    content = {
+        name: body[name] for name in _RESPONSE_FIELDS if body.get(name) is not None
+    }
+    playground_validation.check_message(content)
     content.setdefault("text", content.pop("markdown_text", ""))
     if body.get("replace_original") and before is not None:
         space.edit(before, **{"blocks": [], "attachments": []} | content)

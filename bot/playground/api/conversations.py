@@ -8,12 +8,12 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import TypeVar
 
-from bot.playground.api.chat import find_channel, need_inside
+from bot.playground.api.chat import find_channel, require_membership
+from bot.playground.context import SimulatorContext
 from bot.playground.methods import Args, SlackError
-from bot.playground.records import Channel, Json, Message
-from bot.playground.site import Site
+from bot.playground.models import Channel, Json, SlackMessage
 
-_MOST_PEOPLE = 8  # per group message, excluding the app
+_MAX_GROUP_SIZE = 8  # per group message, excluding the app
 Item = TypeVar("Item")
 
 
@@ -34,30 +34,30 @@ def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
     return list(items[start:end]), cursor if end < len(items) else ""
 
 
-def info(site: Site, args: Args) -> Json:
+def info(site: SimulatorContext, args: Args) -> Json:
     """Return one channel."""
     channel = find_channel(site, args.text("channel"))
-    return {"channel": _shown(site, channel)}
+    return {"channel": _channel_json(site, channel)}
 
 
-def members(site: Site, args: Args) -> Json:
+def members(site: SimulatorContext, args: Args) -> Json:
     """Return the ids of a channel's members."""
     member_ids, cursor = page(find_channel(site, args.text("channel")).members, args)
     return {"members": member_ids, "response_metadata": {"next_cursor": cursor}}
 
 
-def history(site: Site, args: Args) -> Json:
+def history(site: SimulatorContext, args: Args) -> Json:
     """Return a channel's messages, newest first, without thread replies."""
     channel = find_channel(site, args.text("channel"))
-    need_inside(site, channel)
+    require_membership(site, channel)
     own = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
     return _messages(channel, _between(own[::-1], args), args)
 
 
-def replies(site: Site, args: Args) -> Json:
+def replies(site: SimulatorContext, args: Args) -> Json:
     """Return a thread, starting with its parent."""
     channel = find_channel(site, args.text("channel"))
-    need_inside(site, channel)
+    require_membership(site, channel)
     parent = channel.messages.get(args.text("ts"))
     if parent is None:
         raise SlackError("thread_not_found")
@@ -65,7 +65,7 @@ def replies(site: Site, args: Args) -> Json:
     return _messages(channel, [parent, *_between(answers, args)], args)
 
 
-def open_direct(site: Site, args: Args) -> Json:
+def open_direct(site: SimulatorContext, args: Args) -> Json:
     """Open a direct or group message, or return the existing one.
 
     https://docs.slack.dev/reference/methods/conversations.open
@@ -74,11 +74,13 @@ def open_direct(site: Site, args: Args) -> Json:
         channel = _opened(site, args.text("channel"))
     else:
         channel = _opened_for(site, args)
-    body = _shown(site, channel) if args.flag("return_im") else {"id": channel.id}
+    body = (
+        _channel_json(site, channel) if args.flag("return_im") else {"id": channel.id}
+    )
     return {"channel": body}
 
 
-def _opened(site: Site, channel_id: str) -> Channel:
+def _opened(site: SimulatorContext, channel_id: str) -> Channel:
     channel = site.workspace.channels.get(channel_id)
     if channel is not None and channel.kind not in {"im", "mpim"}:
         raise SlackError("method_not_supported_for_channel_type")
@@ -86,21 +88,21 @@ def _opened(site: Site, channel_id: str) -> Channel:
     return find_channel(site, channel_id)
 
 
-def _opened_for(site: Site, args: Args) -> Channel:
+def _opened_for(site: SimulatorContext, args: Args) -> Channel:
     users = list(dict.fromkeys(filter(None, args.text("users").split(","))))
     site.require("mpim:write" if len(users) > 1 else "im:write")
     if not users:
         raise SlackError("users_list_not_supplied")
-    if len(users) > _MOST_PEOPLE:
+    if len(users) > _MAX_GROUP_SIZE:
         raise SlackError("too_many_users")
     for user_id in users:
-        _need_reachable(site, user_id)
+        _require_reachable(site, user_id)
     if len(users) == 1:
         return site.workspace.direct_channel(users[0])
     return site.workspace.group_channel(users)
 
 
-def _need_reachable(site: Site, user_id: str) -> None:
+def _require_reachable(site: SimulatorContext, user_id: str) -> None:
     user = site.workspace.users.get(user_id)
     if user is None or user.is_stranger:
         raise SlackError("user_not_found")
@@ -110,7 +112,7 @@ def _need_reachable(site: Site, user_id: str) -> None:
         raise SlackError("user_disabled")
 
 
-def _between(messages: list[Message], args: Args) -> list[Message]:
+def _between(messages: list[SlackMessage], args: Args) -> list[SlackMessage]:
     oldest = _moment(args, "oldest", "0")
     latest = _moment(args, "latest", "99999999999")
     if args.flag("inclusive"):
@@ -125,7 +127,7 @@ def _moment(args: Args, name: str, default: str) -> float:
         raise SlackError(f"invalid_ts_{name}") from None
 
 
-def _messages(channel: Channel, messages: list[Message], args: Args) -> Json:
+def _messages(channel: Channel, messages: list[SlackMessage], args: Args) -> Json:
     selected, cursor = page(messages, args)
     full_metadata = args.flag("include_all_metadata")
     counts = Counter(m.thread_ts for m in channel.messages.values())
@@ -134,19 +136,19 @@ def _messages(channel: Channel, messages: list[Message], args: Args) -> Json:
     return {"messages": bodies, "has_more": bool(cursor), **more}
 
 
-def _with_replies(message: Message, count: int, *, whole: bool) -> Json:
+def _with_replies(message: SlackMessage, count: int, *, whole: bool) -> Json:
     body = message.to_json(full_metadata=whole)
     if count and message.thread_ts in (None, message.ts):
         body |= {"thread_ts": message.ts, "reply_count": count}
     return body
 
 
-def _shown(site: Site, channel: Channel) -> Json:
+def _channel_json(site: SimulatorContext, channel: Channel) -> Json:
     space = site.workspace
     return channel.to_json(member=space.bot.id, team=space.team_id)
 
 
-def user_info(site: Site, args: Args) -> Json:
+def user_info(site: SimulatorContext, args: Args) -> Json:
     """Return one user."""
     user = site.workspace.users.get(args["user"])
     if user is None:

@@ -7,16 +7,17 @@ https://docs.slack.dev/surfaces/canvases
 import re
 from typing import Any
 
-from bot.playground import checks, schema
-from bot.playground.api.chat import find_channel, need_inside
+from bot.playground import schema
+from bot.playground import validation as playground_validation
+from bot.playground.api.chat import find_channel, require_membership
+from bot.playground.context import PendingUpload, SimulatorContext
 from bot.playground.methods import Args, SlackError
-from bot.playground.records import Channel, File, Json
-from bot.playground.site import Site, Upload
+from bot.playground.models import Channel, Json, SlackFile
 
-_CHANNELS, _FILES = 100, 10
+_MAX_CHANNELS, _MAX_FILES = 100, 10
 
 
-def get_upload_url(site: Site, args: Args) -> Json:
+def get_upload_url(site: SimulatorContext, args: Args) -> Json:
     """Issue an upload URL for one file."""
     name = args.text("filename")
     try:
@@ -26,18 +27,20 @@ def get_upload_url(site: Site, args: Args) -> Json:
     if length <= 0:
         raise SlackError("missing_argument")
     file = site.workspace.new_file(name, site.workspace.bot.id)
-    site.uploads[file.id] = Upload(file=file, length=length)
+    site.uploads[file.id] = PendingUpload(file=file, length=length)
     url = f"{site.workspace.base_url}/upload/v1/{file.id}"
     return {"upload_url": url, "file_id": file.id}
 
 
-def complete_upload(site: Site, args: Args) -> Json:
+def complete_upload(site: SimulatorContext, args: Args) -> Json:
     """Finalise and share uploaded files; each can be completed only once."""
     wanted = args.json("files")
     if not isinstance(wanted, list) or not wanted:
         raise SlackError("invalid_arguments", "missing required field: files")
-    if len(wanted) > _FILES:
-        raise SlackError("invalid_arguments", f"no more than {_FILES} files at once")
+    if len(wanted) > _MAX_FILES:
+        raise SlackError(
+            "invalid_arguments", f"no more than {_MAX_FILES} files at once"
+        )
     files = [_uploaded(site, item) for item in wanted]
     channels = [_shareable(site, target) for target in _targets(args)]
     thread_ts = args.get("thread_ts")
@@ -54,7 +57,7 @@ def complete_upload(site: Site, args: Args) -> Json:
     return {"files": [file.to_json() for file in files]}
 
 
-def info(site: Site, args: Args) -> Json:
+def info(site: SimulatorContext, args: Args) -> Json:
     """Return one file."""
     file = site.workspace.files.get(args.text("file"))
     if file is None:
@@ -62,7 +65,9 @@ def info(site: Site, args: Args) -> Json:
     return {"file": file.to_json(), "comments": [], "response_metadata": {}}
 
 
-def share(site: Site, files: list[File], channel: Channel, **message: Any) -> None:
+def share(
+    site: SimulatorContext, files: list[SlackFile], channel: Channel, **message: Any
+) -> None:
     """Share files in a channel as one message."""
     posted = site.workspace.post(channel, files=files, **message)
     kind = "public" if channel.kind == "channels" else "private"
@@ -82,11 +87,11 @@ def _comment(args: Args) -> Json:
     if args.text("initial_comment") or "blocks" not in args:
         return {"text": args.text("initial_comment")}
     blocks = args.json("blocks", error="invalid_blocks_format")
-    checks.check_blocks(blocks)
+    playground_validation.check_blocks(blocks)
     return {"blocks": blocks}
 
 
-def _uploaded(site: Site, item: object) -> File:
+def _uploaded(site: SimulatorContext, item: object) -> SlackFile:
     file_id = item.get("id") if isinstance(item, dict) else None
     upload = site.uploads.get(str(file_id))
     if upload is None or not upload.received:
@@ -98,16 +103,16 @@ def _targets(args: Args) -> list[str]:
     listed = args.ids("channels")
     if args.get("channel_id"):
         listed.append(args.text("channel_id"))
-    if len(listed) > _CHANNELS:
+    if len(listed) > _MAX_CHANNELS:
         raise SlackError("channels_limit_exceeded")
     return listed
 
 
-def _shareable(site: Site, target: str) -> Channel:
+def _shareable(site: SimulatorContext, target: str) -> Channel:
     if target.startswith("U") and target in site.workspace.users:
         return site.workspace.direct_channel(target)
     channel = find_channel(site, target)
-    need_inside(site, channel)
+    require_membership(site, channel)
     if channel.archived:
         raise SlackError("is_archived")
     return channel
@@ -119,7 +124,7 @@ _AT_SECTION = {"insert_after", "insert_before", "delete"}
 _WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename", "replace"}
 
 
-def create(site: Site, args: Args) -> Json:
+def create(site: SimulatorContext, args: Args) -> Json:
     """Create a canvas owned by the bot, which is private until access is granted."""
     channel = args.get("channel_id")
     if channel is not None:
@@ -127,21 +132,21 @@ def create(site: Site, args: Args) -> Json:
             raise SlackError("free_team_canvas_tab_already_exists")
     elif site.workspace.is_free:
         raise SlackError("free_teams_cannot_create_standalone_canvases")
-    return {"canvas_id": _new(site, args, channel)}
+    return {"canvas_id": _create_canvas(site, args, channel)}
 
 
-def create_in_channel(site: Site, args: Args) -> Json:
+def create_in_channel(site: SimulatorContext, args: Args) -> Json:
     """Create a channel's canvas; each channel can have only one."""
     channel = find_channel(site, args.text("channel_id"))
     if channel.canvas is not None:
         raise SlackError("channel_canvas_already_exists")
-    need_inside(site, channel)
+    require_membership(site, channel)
     with site.workspace.change():
-        channel.canvas = _new(site, args, channel.id)
+        channel.canvas = _create_canvas(site, args, channel.id)
     return {"canvas_id": channel.canvas}
 
 
-def edit(site: Site, args: Args) -> Json:
+def edit(site: SimulatorContext, args: Args) -> Json:
     """Edit a canvas; each call takes exactly one operation."""
     canvas = _canvas(site, args)
     changes = args.json("changes")
@@ -164,7 +169,7 @@ def edit(site: Site, args: Args) -> Json:
     return {}
 
 
-def set_access(site: Site, args: Args) -> Json:
+def set_access(site: SimulatorContext, args: Args) -> Json:
     """Grant canvas access to channels or to users, but not both."""
     canvas = _canvas(site, args)
     level = args.text("access_level")
@@ -180,7 +185,7 @@ def set_access(site: Site, args: Args) -> Json:
     return {}
 
 
-def _new(site: Site, args: Args, channel: str | None) -> str:
+def _create_canvas(site: SimulatorContext, args: Args, channel: str | None) -> str:
     document = args.json("document_content")
     text = ""
     if document is not None:
@@ -192,7 +197,7 @@ def _new(site: Site, args: Args, channel: str | None) -> str:
     return id_
 
 
-def _canvas(site: Site, args: Args) -> Json:
+def _canvas(site: SimulatorContext, args: Args) -> Json:
     canvas = site.workspace.canvases.get(args.text("canvas_id"))
     if canvas is None:
         raise SlackError("canvas_not_found")

@@ -8,14 +8,14 @@ import base64
 import secrets
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
+from bot.playground.context import SimulatorContext
 from bot.playground.methods import Args, SlackError
-from bot.playground.records import Json
-from bot.playground.site import Site
+from bot.playground.models import Json
 
-_SECONDS = 12 * 3600
+_TOKEN_LIFETIME = 12 * 3600
 
 
-def allow(site: Site, address: str) -> str:
+def allow(site: SimulatorContext, address: str) -> str:
     """Simulate clicking Allow on the consent page, and return the redirect URL."""
     app, query = site.installation, dict(parse_qsl(urlsplit(address).query))
     if query["client_id"] != app.client_id:
@@ -26,7 +26,7 @@ def allow(site: Site, address: str) -> str:
     return f"{query['redirect_uri']}?{back}"
 
 
-def access(site: Site, credentials: str | None, args: Args) -> Json:
+def access(site: SimulatorContext, credentials: str | None, args: Args) -> Json:
     """Exchange a single-use code or refresh token for tokens."""
     app, space = site.installation, site.workspace
     client_id, _, secret = base64.b64decode(credentials or "").decode().partition(":")
@@ -46,12 +46,17 @@ def access(site: Site, credentials: str | None, args: Args) -> Json:
             f"xoxe.{app.bot_token}",
             f"xoxe-1-{secrets.token_hex()}",
         )
-        app.expiries[app.bot_token], app.grants[refresh] = space.now() + _SECONDS, ""
-        answer |= {"refresh_token": refresh, "expires_in": _SECONDS}
+        app.expiries[app.bot_token], app.grants[refresh] = (
+            space.now() + _TOKEN_LIFETIME,
+            "",
+        )
+        answer |= {"refresh_token": refresh, "expires_in": _TOKEN_LIFETIME}
     return answer | {"access_token": app.bot_token, "bot_user_id": space.bot.id}
 
 
-def check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
+def check_token(
+    site: SimulatorContext, token: str | None, *, is_app_level: bool
+) -> None:
     """Reject a token that is missing, of the wrong type, revoked or expired."""
     if not token:
         raise SlackError("not_authed")
@@ -69,7 +74,7 @@ def check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
         raise SlackError("token_expired")
 
 
-def auth_test(site: Site, _args: Args) -> Json:
+def auth_test(site: SimulatorContext, _args: Args) -> Json:
     """Return the identity behind the token."""
     space = site.workspace
     return {
@@ -83,6 +88,6 @@ def auth_test(site: Site, _args: Args) -> Json:
     }
 
 
-def open_connection(site: Site, _args: Args) -> Json:
+def open_connection(site: SimulatorContext, _args: Args) -> Json:
     """Issue a single-use WebSocket URL."""
     return {"url": site.sockets.open_ticket()}

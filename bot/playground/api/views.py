@@ -3,15 +3,15 @@
 https://docs.slack.dev/surfaces/modals#handling_submissions
 """
 
-from bot.playground import checks
+from bot.playground import validation as playground_validation
+from bot.playground.context import SimulatorContext
 from bot.playground.methods import Args, SlackError
-from bot.playground.records import Json, View
-from bot.playground.site import Site
+from bot.playground.models import Json, SlackView
 
-_STACK = 3  # maximum depth of the modal stack
+_MAX_STACK_DEPTH = 3  # maximum depth of the modal stack
 
 
-def open_view(site: Site, args: Args) -> Json:
+def open_view(site: SimulatorContext, args: Args) -> Json:
     """Open a modal for the user that a trigger id belongs to."""
     body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
@@ -20,23 +20,23 @@ def open_view(site: Site, args: Args) -> Json:
         # As on mobile, the call succeeds but no modal appears
         # (https://github.com/slackapi/bolt-python/issues/481).
         site.complaints.append("views.open: the trigger belongs to a submitted modal")
-        return _shown(site, view)
+        return _view_response(site, view)
     with site.workspace.change():
         site.workspace.stack(trigger.user)[:] = [view]
-    return _shown(site, view)
+    return _view_response(site, view)
 
 
-def push(site: Site, args: Args) -> Json:
+def push(site: SimulatorContext, args: Args) -> Json:
     """Push a modal onto the stack that the trigger id came from."""
     body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     stack = site.workspace.stack(trigger.user)
     if not stack or stack[0].root_view_id != trigger.root_view_id:
         raise SlackError("not_found")
-    return _shown(site, _push_on(site, stack, body))
+    return _view_response(site, _push_on(site, stack, body))
 
 
-def update(site: Site, args: Args) -> Json:
+def update(site: SimulatorContext, args: Args) -> Json:
     """Update an open modal."""
     view = site.workspace.find_view(
         view_id=args.text("view_id"), external_id=args.text("external_id")
@@ -48,10 +48,10 @@ def update(site: Site, args: Args) -> Json:
     body = _view(site, args, kind=view.body["type"], instead_of=view)
     _compare_hash(view, args)
     site.workspace.show(view, body)
-    return _shown(site, view)
+    return _view_response(site, view)
 
 
-def publish(site: Site, args: Args) -> Json:
+def publish(site: SimulatorContext, args: Args) -> Json:
     """Publish a user's Home tab."""
     user = args.text("user_id")
     if not site.installation.home_tab:
@@ -66,10 +66,12 @@ def publish(site: Site, args: Args) -> Json:
             home = site.workspace.homes[user] = site.workspace.new_view(user, body)
         else:
             site.workspace.show(home, body)
-    return _shown(site, home)
+    return _view_response(site, home)
 
 
-def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
+def apply_response_action(
+    site: SimulatorContext, view: SlackView, answer: Json
+) -> dict[str, str]:
     """Apply a submission's `response_action`, and return the errors to display.
 
     Raises:
@@ -84,17 +86,19 @@ def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
         with site.workspace.change():
             site.workspace.stack(view.user).clear()
     elif action == "update":
-        checks.check_view(answer.get("view"), kind="modal")
+        playground_validation.check_view(answer.get("view"), kind="modal")
         site.workspace.show(view, answer["view"])
     elif action == "push":
-        checks.check_view(answer.get("view"), kind="modal")
+        playground_validation.check_view(answer.get("view"), kind="modal")
         _push_on(site, site.workspace.stack(view.user), answer["view"])
     else:
         raise SlackError("invalid_arguments", f"no `response_action` in {answer}")
     return {}
 
 
-def _show_errors(site: Site, view: View, errors: object) -> dict[str, str]:
+def _show_errors(
+    site: SimulatorContext, view: SlackView, errors: object
+) -> dict[str, str]:
     inputs = {b["block_id"] for b in view.body["blocks"] if b["type"] == "input"}
     if not isinstance(errors, dict) or not errors:
         raise SlackError("invalid_arguments", "`errors` must name a block")
@@ -108,8 +112,8 @@ def _show_errors(site: Site, view: View, errors: object) -> dict[str, str]:
     return dict(errors)
 
 
-def _push_on(site: Site, stack: list[View], body: Json) -> View:
-    if len(stack) >= _STACK:
+def _push_on(site: SimulatorContext, stack: list[SlackView], body: Json) -> SlackView:
+    if len(stack) >= _MAX_STACK_DEPTH:
         raise SlackError("push_limit_reached")
     view = site.workspace.new_view(stack[-1].user, body, under=stack[-1])
     with site.workspace.change():
@@ -117,9 +121,15 @@ def _push_on(site: Site, stack: list[View], body: Json) -> View:
     return view
 
 
-def _view(site: Site, args: Args, *, kind: str, instead_of: View | None = None) -> Json:
+def _view(
+    site: SimulatorContext,
+    args: Args,
+    *,
+    kind: str,
+    instead_of: SlackView | None = None,
+) -> Json:
     body: Json = args.json("view")
-    checks.check_view(body, kind=kind)
+    playground_validation.check_view(body, kind=kind)
     external_id = body.get("external_id")
     taken = external_id and site.workspace.find_view(external_id=external_id)
     if taken and taken is not instead_of:
@@ -127,10 +137,10 @@ def _view(site: Site, args: Args, *, kind: str, instead_of: View | None = None) 
     return body
 
 
-def _compare_hash(view: View | None, args: Args) -> None:
+def _compare_hash(view: SlackView | None, args: Args) -> None:
     if args.get("hash") and (view is None or args["hash"] != view.hash):
         raise SlackError("hash_conflict")
 
 
-def _shown(site: Site, view: View) -> Json:
+def _view_response(site: SimulatorContext, view: SlackView) -> Json:
     return {"view": site.workspace.view_json(view)}

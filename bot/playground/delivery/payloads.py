@@ -5,12 +5,14 @@ https://docs.slack.dev/reference/interaction-payloads
 
 from collections.abc import Iterator
 
-from bot.playground.records import Channel, Json, Message, User, View
+from bot.playground.context import SimulatorContext
+from bot.playground.models import Channel, Json, SlackMessage, SlackView, User
 from bot.playground.schema import SLOTS
-from bot.playground.site import Site
 
 
-def command(site: Site, user: User, channel: Channel, *, name: str, text: str) -> Json:
+def command(
+    site: SimulatorContext, user: User, channel: Channel, *, name: str, text: str
+) -> Json:
     """Return a slash command's form data."""
     grid = site.workspace.enterprise_id
     return ({"enterprise_id": grid} if grid else {}) | {
@@ -30,7 +32,9 @@ def command(site: Site, user: User, channel: Channel, *, name: str, text: str) -
     }
 
 
-def message_action(site: Site, user: User, message: Message, action: Json) -> Json:
+def message_action(
+    site: SimulatorContext, user: User, message: SlackMessage, action: Json
+) -> Json:
     """Return `block_actions` for an element in a message."""
     container = _container(message)
     if message.thread_ts:
@@ -43,7 +47,9 @@ def message_action(site: Site, user: User, message: Message, action: Json) -> Js
     return payload
 
 
-def view_action(site: Site, user: User, view: View, action: Json) -> Json:
+def view_action(
+    site: SimulatorContext, user: User, view: SlackView, action: Json
+) -> Json:
     """Return `block_actions` for an element in a modal or Home tab."""
     modal = view.body["type"] == "modal"
     root = view.root_view_id if modal else None
@@ -55,7 +61,7 @@ def view_action(site: Site, user: User, view: View, action: Json) -> Json:
     }
 
 
-def view_submission(site: Site, user: User, view: View) -> Json:
+def view_submission(site: SimulatorContext, user: User, view: SlackView) -> Json:
     """Return `view_submission`."""
     return _interaction(site, user, "view_submission") | {
         "trigger_id": site.triggers.issue(user.id, view.root_view_id, submitted=True),
@@ -64,7 +70,9 @@ def view_submission(site: Site, user: User, view: View) -> Json:
     }
 
 
-def view_closed(site: Site, user: User, view: View, *, is_cleared: bool) -> Json:
+def view_closed(
+    site: SimulatorContext, user: User, view: SlackView, *, is_cleared: bool
+) -> Json:
     """Return `view_closed`."""
     return _interaction(site, user, "view_closed") | {
         "view": _view(site, user, view),
@@ -73,18 +81,23 @@ def view_closed(site: Site, user: User, view: View, *, is_cleared: bool) -> Json
 
 
 def suggestion(
-    site: Site, user: User, where: View | Message, *, ids: tuple[str, str], value: str
+    site: SimulatorContext,
+    user: User,
+    where: SlackView | SlackMessage,
+    *,
+    ids: tuple[str, str],
+    value: str,
 ) -> Json:
     """Return `block_suggestion`, the request for a menu's options."""
     payload = _interaction(site, user, "block_suggestion")
     payload |= {"block_id": ids[0], "action_id": ids[1], "value": value}
-    if isinstance(where, View):
+    if isinstance(where, SlackView):
         container = {"type": "view", "view_id": where.id}
         return payload | {"container": container, "view": _view(site, user, where)}
     return payload | {"container": _container(where), "message": where.to_json()}
 
 
-def shortcut(site: Site, user: User, callback_id: str) -> Json:
+def shortcut(site: SimulatorContext, user: User, callback_id: str) -> Json:
     """Return a global shortcut."""
     return _interaction(site, user, "shortcut") | {
         "action_ts": site.workspace.new_ts(),
@@ -94,7 +107,7 @@ def shortcut(site: Site, user: User, callback_id: str) -> Json:
 
 
 def message_shortcut(
-    site: Site, user: User, message: Message, callback_id: str
+    site: SimulatorContext, user: User, message: SlackMessage, callback_id: str
 ) -> Json:
     """Return a message shortcut."""
     team = {"team": site.workspace.users[message.user].team_id}
@@ -108,7 +121,11 @@ def message_shortcut(
 
 
 def _at_message(
-    site: Site, user: User, message: Message, *, original: str | None = None
+    site: SimulatorContext,
+    user: User,
+    message: SlackMessage,
+    *,
+    original: str | None = None,
 ) -> Json:
     channel = site.workspace.channels[message.channel]
     return {
@@ -118,7 +135,7 @@ def _at_message(
     }
 
 
-def _container(message: Message) -> Json:
+def _container(message: SlackMessage) -> Json:
     return {
         "type": "message",
         "message_ts": message.ts,
@@ -127,7 +144,7 @@ def _container(message: Message) -> Json:
     }
 
 
-def _interaction(site: Site, user: User, kind: str) -> Json:
+def _interaction(site: SimulatorContext, user: User, kind: str) -> Json:
     grid = site.workspace.enterprise_id
     return {
         "type": kind,
@@ -145,7 +162,7 @@ def _interaction(site: Site, user: User, kind: str) -> Json:
     }
 
 
-def _view(site: Site, user: User, view: View) -> Json:
+def _view(site: SimulatorContext, user: User, view: SlackView) -> Json:
     body = site.workspace.view_json(view)
     # A modal shown to a user of another workspace belongs to that workspace;
     # `app_installed_team_id` remains the app's.
@@ -153,7 +170,9 @@ def _view(site: Site, user: User, view: View) -> Json:
     return body
 
 
-def _response_urls(site: Site, user: User, view: View) -> Iterator[Json]:
+def _response_urls(
+    site: SimulatorContext, user: User, view: SlackView
+) -> Iterator[Json]:
     for block in view.body["blocks"]:
         element = block.get("element") or {}
         if not element.get("response_url_enabled"):

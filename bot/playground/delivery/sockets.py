@@ -10,21 +10,23 @@ import secrets
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
-from bot.playground.delivery.courier import CONNECTION, EVENT, Delivery
+from bot.playground.delivery.dispatcher import CONNECTION, EVENT, DeliveryAttempt
 from bot.playground.faults import Faults
-from bot.playground.records import Json
-from bot.playground.wire import Wire
-from bot.playground.workspace import Workspace
+from bot.playground.models import Json
+from bot.playground.transport import LoopbackServer
+from bot.playground.workspace import SimulatedWorkspace
 
-CONNECTIONS = 10  # the maximum across all of an app's processes
+MAX_CONNECTIONS = 10  # the maximum across all of an app's processes
 CONNECTION_SECONDS = 18_060
 NORMAL, GOING_AWAY = 1000, 1001
 
 
-class Sockets:
+class SocketModeTransport:
     """The bot's Socket Mode connections; each payload goes to one of them."""
 
-    def __init__(self, wire: Wire, space: Workspace, faults: Faults) -> None:
+    def __init__(
+        self, wire: LoopbackServer, space: SimulatedWorkspace, faults: Faults
+    ) -> None:
         self.lines: list[WebSocket] = []
         self._faults = faults
         self._wire = wire
@@ -53,7 +55,7 @@ class Sockets:
             await websocket.close()  # before accepting: HTTP 403
             return
         await websocket.accept()
-        if len(self.lines) >= CONNECTIONS:
+        if len(self.lines) >= MAX_CONNECTIONS:
             await self._say_disconnect(websocket, "too_many_websockets")
             await websocket.close(NORMAL)
             return
@@ -89,7 +91,7 @@ class Sockets:
 
     # Delivering
 
-    async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
+    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Send an envelope over one connection and wait for its ack."""
         if not self.lines:
             delivery.fail(CONNECTION)
@@ -104,7 +106,7 @@ class Sockets:
             self._waiting.pop(delivery.id).set_result(CONNECTION)
         await delivery.expect(response, timeout)
 
-    def _envelope(self, delivery: Delivery) -> Json:
+    def _envelope(self, delivery: DeliveryAttempt) -> Json:
         envelope: Json = {
             "envelope_id": delivery.id,
             "type": delivery.kind,

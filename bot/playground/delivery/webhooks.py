@@ -13,31 +13,31 @@ from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlencode, urlsplit
 
-from bot.playground.delivery.courier import (
+from bot.playground.context import AppInstallation
+from bot.playground.delivery.dispatcher import (
     COMMAND,
     CONNECTION,
     EVENT,
     HTTP_ERROR,
-    Delivery,
+    DeliveryAttempt,
 )
-from bot.playground.records import Json
-from bot.playground.site import Installation
-from bot.playground.wire import Wire
+from bot.playground.models import Json
+from bot.playground.transport import LoopbackServer
 
 # How long to keep waiting, to distinguish a late response from none.
-_PATIENCE = 30.0
+_RESPONSE_TIMEOUT = 30.0
 
 
 @dataclass(frozen=True, slots=True)
-class Webhooks:
+class HttpTransport:
     """Posts every payload to the bot's request URL."""
 
     url: str
-    wire: Wire
-    app: Installation
+    wire: LoopbackServer
+    app: AppInstallation
     now: Callable[[], float]
 
-    async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
+    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Post a payload and wait for the response."""
         loop = asyncio.get_running_loop()
         posting = loop.run_in_executor(self.wire.pool, self._post, delivery)
@@ -46,16 +46,18 @@ class Webhooks:
     def is_answering(self) -> bool:
         """Send a `url_verification` challenge and check that the bot echoes it."""
         payload = {"type": "url_verification", "challenge": "playground-challenge"}
-        answer = self._post(Delivery(kind=EVENT, payload=payload))
+        answer = self._post(DeliveryAttempt(kind=EVENT, payload=payload))
         return payload["challenge"] in str(answer)
 
-    def _post(self, delivery: Delivery) -> Json | str:
+    def _post(self, delivery: DeliveryAttempt) -> Json | str:
         """Return the bot's response, or Slack's failure reason."""
         text, headers = _encoded(delivery)
         body, target = text.encode(), urlsplit(self.url)
         headers |= self._signed(body)
         try:
-            with closing(HTTPConnection(target.netloc, timeout=_PATIENCE)) as bot:
+            with closing(
+                HTTPConnection(target.netloc, timeout=_RESPONSE_TIMEOUT)
+            ) as bot:
                 bot.request("POST", target.path or "/", body, headers)
                 reply = bot.getresponse()
                 response_body = reply.read().decode(errors="replace")
@@ -63,7 +65,11 @@ class Webhooks:
             return CONNECTION
         if delivery.state == "pending":
             delivery.retry_unwanted = reply.getheader("x-slack-no-retry") == "1"
-        return _answer(response_body) if reply.status == HTTPStatus.OK else HTTP_ERROR
+        return (
+            _parse_response(response_body)
+            if reply.status == HTTPStatus.OK
+            else HTTP_ERROR
+        )
 
     def _signed(self, body: bytes) -> dict[str, str]:
         timestamp = str(int(self.now()))
@@ -75,7 +81,7 @@ class Webhooks:
         }
 
 
-def _answer(body: str) -> Json:
+def _parse_response(body: str) -> Json:
     """Parse a response body; plain text becomes a message's text."""
     with suppress(ValueError):
         if isinstance(parsed := json.loads(body), dict):
@@ -83,7 +89,7 @@ def _answer(body: str) -> Json:
     return {"text": body} if body.strip() else {}
 
 
-def _encoded(delivery: Delivery) -> tuple[str, dict[str, str]]:
+def _encoded(delivery: DeliveryAttempt) -> tuple[str, dict[str, str]]:
     headers = {"User-Agent": "Slackbot 1.0 (+https://api.slack.com/robots)"}
     if delivery.kind == EVENT:
         headers["Content-Type"] = "application/json"

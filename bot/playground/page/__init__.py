@@ -23,17 +23,17 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from bot.playground.page.acts import Act, MalformedError, do
-from bot.playground.page.screen import Screen, entrance, is_real
-from bot.playground.people import CannotError, Person
-from bot.playground.records import Json
+from bot.playground.models import Json
+from bot.playground.page.actions import MalformedError, PageAction, perform
+from bot.playground.page.screen import UserScreen, is_selectable, start_page
+from bot.playground.people import ClientRefusalError, SimulatedUser
 from bot.playground.server import Playground
 
 Endpoint = Callable[[Request], Awaitable[Response]]
 
-LARGEST_BODY = 30_000_000  # bytes; a file of about 20 MB in base64
-_HERE = {"127.0.0.1", "localhost", "::1"}
-_SAFE = {"GET", "HEAD"}
+MAX_BODY_BYTES = 30_000_000  # bytes; a file of about 20 MB in base64
+_LOOPBACK_HOSTS = {"127.0.0.1", "localhost", "::1"}
+_SAFE_METHODS = {"GET", "HEAD"}
 _HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
@@ -46,13 +46,13 @@ _HEADERS = {
     "Referrer-Policy": "no-referrer",
     "X-Content-Type-Options": "nosniff",
 }
-_LAST = 100  # messages shown by default
+_DEFAULT_MESSAGE_COUNT = 100  # messages shown by default
 WAIT_SECONDS = 25.0  # long-poll timeout
 # Each long poll occupies a thread, which a change wakes immediately. Waits are short
 # because the thread stays occupied until its wait ends, even if the browser has left.
-_NAP_SECONDS = 0.5
+_POLL_SECONDS = 0.5
 _WAITING_THREADS = 64
-_KINDS = {
+_MEDIA_TYPES = {
     ".html": "text/html",
     ".css": "text/css",
     ".js": "text/javascript",
@@ -79,20 +79,20 @@ def _guarded(answer: Endpoint) -> Endpoint:
 
 def _check(request: Request) -> None:
     host = request.headers.get("host", "")
-    if _name(host) not in _HERE:
+    if _name(host) not in _LOOPBACK_HOSTS:
         reason = "This page is only available at a local address."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
     if request.url.path != "/" and _is_foreign(request, host):
         reason = "Cross-origin requests aren't allowed."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
-    if request.method in _SAFE:
+    if request.method in _SAFE_METHODS:
         return
     kind = request.headers.get("content-type", "").partition(";")[0].strip()
     if kind != "application/json":
         reason = "Only JSON is accepted."
         raise HTTPException(HTTPStatus.UNSUPPORTED_MEDIA_TYPE, reason)
     length = request.headers.get("content-length", "")
-    if not length.isdecimal() or int(length) > LARGEST_BODY:
+    if not length.isdecimal() or int(length) > MAX_BODY_BYTES:
         raise HTTPException(
             HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "The request is too large."
         )
@@ -107,7 +107,7 @@ def _name(host: str) -> str | None:
 
 def _is_foreign(request: Request, host: str) -> bool:
     origin = request.headers.get("origin")
-    if origin is None and request.method not in _SAFE:
+    if origin is None and request.method not in _SAFE_METHODS:
         return True  # browsers always send Origin with a POST
     fetched = request.headers.get("sec-fetch-site", "same-origin")
     is_own = origin in (None, f"http://{host}")
@@ -121,7 +121,9 @@ def routes(slack: Playground, *, manifest: Json | None = None) -> list[Route]:
     shortcuts and whether there is a Home tab. Without one, the page knows only the
     commands that are registered or have been used.
     """
-    page = _Page(slack, None if manifest is None else manifest.get("features") or {})
+    page = _PageEndpoints(
+        slack, None if manifest is None else manifest.get("features") or {}
+    )
     return [
         Route("/", _guarded(page.static)),
         Route("/play/state", _guarded(page.state)),
@@ -131,13 +133,13 @@ def routes(slack: Playground, *, manifest: Json | None = None) -> list[Route]:
     ]
 
 
-class _Page:
+class _PageEndpoints:
     """The page's endpoints, shared by all users; each request names its user."""
 
     def __init__(self, slack: Playground, features: Json | None) -> None:
         self._slack = slack
         self._features = features
-        self._files = {p.name: p for p in _FOLDER.iterdir() if p.suffix in _KINDS}
+        self._files = {p.name: p for p in _FOLDER.iterdir() if p.suffix in _MEDIA_TYPES}
         # A separate limiter, so that long polls cannot starve actions of threads.
         self._waiting = anyio.CapacityLimiter(_WAITING_THREADS)
 
@@ -145,9 +147,9 @@ class _Page:
         """Serve a static file."""
         path = self._files.get(request.path_params.get("name", "index.html"))
         if path is None:
-            raise _gone("page")
+            raise _not_found("page")
         data = await run_in_threadpool(path.read_bytes)
-        return Response(data, media_type=_KINDS[path.suffix])
+        return Response(data, media_type=_MEDIA_TYPES[path.suffix])
 
     async def state(self, request: Request) -> Response:
         """Long-poll until the screen differs from the one that the page has."""
@@ -155,7 +157,7 @@ class _Page:
         end = time.monotonic() + WAIT_SECONDS
         screen = await run_in_threadpool(self._look, request)
         async with anyio.create_task_group() as waiting:
-            waiting.start_soon(_end_when_gone, request, waiting.cancel_scope)
+            waiting.start_soon(_cancel_on_disconnect, request, waiting.cancel_scope)
             while screen["digest"] == last_digest and time.monotonic() < end:
                 screen = await self._nap(request, screen)
             waiting.cancel_scope.cancel()
@@ -177,10 +179,10 @@ class _Page:
         person = self._acting(request)
         file = self._slack.workspace.files.get(request.path_params["file"])
         if file is None:
-            raise _gone("file")
+            raise _not_found("file")
         try:
             data = await run_in_threadpool(person.download, file)
-        except CannotError as error:
+        except ClientRefusalError as error:
             return PlainTextResponse(str(error), HTTPStatus.FORBIDDEN)
         # Never rendered in this origin, whatever it contains; the name follows RFC
         # 6266.
@@ -196,7 +198,7 @@ class _Page:
         now = await to_thread.run_sync(
             self._slack.workspace.wait_for_change,
             version,
-            _NAP_SECONDS,
+            _POLL_SECONDS,
             abandon_on_cancel=True,
             limiter=self._waiting,
         )
@@ -207,14 +209,14 @@ class _Page:
     def _look(self, request: Request) -> Json:
         # Read the version first, so that a concurrent change triggers another poll.
         version = self._slack.workspace.version
-        query, screen = request.query_params, entrance(self._slack)
+        query, screen = request.query_params, start_page(self._slack)
         last = query.get("last", "")[:5]
         # The URL may be from an earlier demo; then the user picker is shown.
         with suppress(HTTPException):
             person, place = self._acting(request), query.get("place", "")
-            screen |= Screen(self._slack, self._features, person, place).shown(
+            screen |= UserScreen(self._slack, self._features, person, place).shown(
                 thread=query.get("thread", ""),
-                last=int(last) if last.isdecimal() else _LAST,
+                last=int(last) if last.isdecimal() else _DEFAULT_MESSAGE_COUNT,
             )
         encoded = json.dumps(screen, sort_keys=True).encode()
         digest = hashlib.sha256(encoded).hexdigest()[:16]
@@ -222,23 +224,23 @@ class _Page:
 
     def _act(self, request: Request, body: Json) -> Json:
         person, place = self._acting(request), request.query_params.get("place", "")
-        act = Act(self._slack, self._features, person, place, body)
-        outcome = do(act, request.path_params["verb"])
+        act = PageAction(self._slack, self._features, person, place, body)
+        outcome = perform(act, request.path_params["verb"])
         return {"outcome": outcome, "state": self._look(request)}
 
-    def _acting(self, request: Request) -> Person:
+    def _acting(self, request: Request) -> SimulatedUser:
         user = self._slack.workspace.users.get(request.query_params.get("me", ""))
-        if user is None or not is_real(user):
-            raise _gone("person")
+        if user is None or not is_selectable(user):
+            raise _not_found("person")
         return self._slack.person(user.id)
 
 
-async def _end_when_gone(request: Request, waiting: anyio.CancelScope) -> None:
+async def _cancel_on_disconnect(request: Request, waiting: anyio.CancelScope) -> None:
     """Cancel the wait when the browser disconnects or the server stops."""
     while (await request.receive())["type"] != "http.disconnect":
         pass
     waiting.cancel()
 
 
-def _gone(what: str) -> HTTPException:
+def _not_found(what: str) -> HTTPException:
     return HTTPException(HTTPStatus.NOT_FOUND, f"That {what} doesn't exist.")

@@ -6,11 +6,11 @@ https://docs.slack.dev/reference/block-kit/blocks
 import json
 from collections.abc import Callable, Iterable
 
+from bot.playground.models import Json
 from bot.playground.page import fields, text
-from bot.playground.page.reader import Reader
-from bot.playground.page.surface import Entry, Surface
+from bot.playground.page.context import RenderContext
+from bot.playground.page.surface import Surface, SurfaceElement
 from bot.playground.page.text import Child, Tree, button, el, icon, paragraph, plain
-from bot.playground.records import Json
 from bot.playground.schema import SLOTS
 
 
@@ -19,14 +19,16 @@ def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
     return [_block(block, surface) for block in blocks]
 
 
-def home(view: Json, reader: Reader) -> Json:
+def home(view: Json, reader: RenderContext) -> Json:
     """Render a Home tab."""
     surface = Surface(prefix=view["id"], reader=reader, values=view["state"]["values"])
     drawn = el("div", draw(view["blocks"], surface), data_target=_target(view))
     return {"id": view["id"], "tree": drawn}
 
 
-def modal(view: Json, reader: Reader, *, errors: dict[str, str], depth: int) -> Json:
+def modal(
+    view: Json, reader: RenderContext, *, errors: dict[str, str], depth: int
+) -> Json:
     """Render the top modal of a stack that is `depth` deep."""
     surface = Surface(
         prefix=view["id"], reader=reader, values=view["state"]["values"], errors=errors
@@ -39,11 +41,13 @@ def modal(view: Json, reader: Reader, *, errors: dict[str, str], depth: int) -> 
         el("header", title, cross),
         el("div", draw(view["blocks"], surface), class_="body"),
         el("p", class_="error", id="modal-trouble", role="alert"),
-        _foot(view),
+        _footer(view),
         novalidate=True,
         data_target=_target(view),
     )
-    entries = (Entry(b, b.get("element") or {}, surface) for b in view["blocks"])
+    entries = (
+        SurfaceElement(b, b.get("element") or {}, surface) for b in view["blocks"]
+    )
     focus = next((e.id for e in entries if e.element.get("focus_on_load")), "")
     return {"id": view["id"], "tree": drawn, "focus": focus}
 
@@ -52,7 +56,7 @@ def _target(view: Json) -> str:
     return json.dumps({"view": view["id"]})
 
 
-def _foot(view: Json) -> Tree:
+def _footer(view: Json) -> Tree:
     submit = plain(view["submit"])
     words = plain(view["close"]) or ("Cancel" if submit else "Close")
     act = json.dumps({"verb": "close", "all": False})
@@ -80,15 +84,15 @@ def _unknown(kind: str) -> Tree:
     return el("p", message, class_="unknown")
 
 
-def _words(text_object: Json, surface: Surface) -> Tree:
+def _text_paragraph(text_object: Json, surface: Surface) -> Tree:
     return paragraph(text.text(text_object, surface.reader))
 
 
 def _section(block: Json, surface: Surface) -> Child:
-    columns = [_words(part, surface) for part in block.get("fields") or ()]
+    columns = [_text_paragraph(part, surface) for part in block.get("fields") or ()]
     fields_ = el("div", *columns, class_="columns") if columns else None
     text_object = block.get("text")
-    own = _words(text_object, surface) if text_object else None
+    own = _text_paragraph(text_object, surface) if text_object else None
     parts: list[Tree] = [el("div", own, fields_, class_="words")]
     if accessory := block.get("accessory"):
         parts.append(el("div", _control(block, accessory, surface), class_="accessory"))
@@ -97,17 +101,19 @@ def _section(block: Json, surface: Surface) -> Child:
 
 def _context(block: Json, surface: Surface) -> Child:
     return [
-        _picture(part) if part["type"] == "image" else _words(part, surface)
+        _image_placeholder(part)
+        if part["type"] == "image"
+        else _text_paragraph(part, surface)
         for part in block["elements"]
     ]
 
 
 def _image(block: Json, surface: Surface) -> Child:
-    title = [_words(block["title"], surface)] if block.get("title") else []
-    return [*title, _picture(block)]
+    title = [_text_paragraph(block["title"], surface)] if block.get("title") else []
+    return [*title, _image_placeholder(block)]
 
 
-def _picture(image: Json) -> Tree:
+def _image_placeholder(image: Json) -> Tree:
     # Images are hosted by third parties, so only their alt text is shown.
     alt = image["alt_text"]
     return el("span", f"Image: {alt}", class_="picture", role="img", aria_label=alt)
@@ -138,7 +144,7 @@ def _input(block: Json, surface: Surface) -> Child:
     element = block["element"]
     if element["type"] not in SLOTS:
         return _unknown(element["type"])
-    entry = Entry(block, element, surface)
+    entry = SurfaceElement(block, element, surface)
     optional = el("span", " (optional)", class_="quiet")
     name = plain(block["label"]), optional if block.get("optional") else None
     hint, error = block.get("hint"), entry.error
@@ -160,8 +166,8 @@ def _input(block: Json, surface: Surface) -> Child:
 def _control(block: Json, element: Json, surface: Surface) -> Tree:
     """Render an element of a section or actions block."""
     if element["type"] == "image":
-        return _picture(element)
-    entry = Entry(block, element, surface)
+        return _image_placeholder(element)
+    entry = SurfaceElement(block, element, surface)
     if pressed := _PRESSED.get(entry.kind):
         return pressed(entry)
     if entry.kind not in SLOTS:
@@ -172,7 +178,7 @@ def _control(block: Json, element: Json, surface: Surface) -> Tree:
     return el("div", fields.draw(entry), class_="control")
 
 
-def _button(entry: Entry) -> Tree:
+def _button(entry: SurfaceElement) -> Tree:
     element = entry.element
     url = element.get("url")
     words = plain(element["text"])
@@ -189,7 +195,7 @@ def _button(entry: Entry) -> Tree:
     return node._replace(attributes=node.attributes | more.attributes)
 
 
-def _overflow(entry: Entry) -> Tree:
+def _overflow(entry: SurfaceElement) -> Tree:
     ask = fields.confirmation(entry)
     entries = [
         button(plain(o["text"]), entry.act("press", value=o["value"]), data_confirm=ask)
@@ -209,6 +215,6 @@ _BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
     "rich_text": lambda block, on: paragraph(text.rich_text(block, on.reader)),
     "image": _image,
     "markdown": lambda block, _on: paragraph(block["text"]),
-    "alert": lambda block, on: _words(block["text"], on),
+    "alert": lambda block, on: _text_paragraph(block["text"], on),
     "table": _table,
 }

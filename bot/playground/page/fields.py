@@ -6,16 +6,16 @@ from collections.abc import Callable, Iterable
 from datetime import datetime, tzinfo
 from typing import Any, NamedTuple
 
-from bot.playground.page.surface import Attributes, Entry
+from bot.playground.models import Json
+from bot.playground.page.surface import Attributes, SurfaceElement
 from bot.playground.page.text import Child, Tree, button, el, icon, plain, text
-from bot.playground.people import CannotError, typing
-from bot.playground.records import Json
+from bot.playground.people import ClientRefusalError, typing
 from bot.playground.schema import TYPED, choices
 
-_FEW = 8  # longer lists get a search box
+_SEARCH_THRESHOLD = 8  # longer lists get a search box
 _FILES = 10  # default max_files of a file_input
 _QUERY = 3  # default min_query_length of an external menu
-_BY_PLACE = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
+_INDEXED_TYPES = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
 # A native number input would silently discard invalid text.
 _INPUTS = {"email_text_input": "email", "url_text_input": "url"}
 _PICKERS = {
@@ -25,7 +25,7 @@ _PICKERS = {
 }
 
 
-class Option(NamedTuple):
+class ControlOption(NamedTuple):
     """A selectable option; `raw` is the value that the browser sends."""
 
     raw: str
@@ -35,13 +35,15 @@ class Option(NamedTuple):
     more: Child = None
 
 
-Groups = list[tuple[str, list[Option]]]  # options by heading, which may be empty
+ControlGroups = list[
+    tuple[str, list[ControlOption]]
+]  # options by heading, which may be empty
 
 
-def draw(entry: Entry) -> list[Tree]:
+def draw(entry: SurfaceElement) -> list[Tree]:
     """Render a form element's control, without its label."""
     menu = _checklist if entry.kind.startswith("multi_") else _select
-    return list(_DRAWN.get(entry.kind, menu)(entry))
+    return list(_RENDERERS.get(entry.kind, menu)(entry))
 
 
 def is_group(kind: str) -> bool:
@@ -50,7 +52,7 @@ def is_group(kind: str) -> bool:
     return several or kind in {"radio_buttons", "checkboxes"}
 
 
-def given(element: Json, raw: Any, *, zone: tzinfo) -> Any:
+def parse_value(element: Json, raw: Any, *, zone: tzinfo) -> Any:
     """Convert the browser's `raw` value into the value that the user enters.
 
     Static options arrive as list indices, and date-times in the user's time zone.
@@ -60,24 +62,24 @@ def given(element: Json, raw: Any, *, zone: tzinfo) -> Any:
     if raw in (None, "", []):
         return None
     if isinstance(raw, list):
-        return [given(element, item, zone=zone) for item in raw]
-    if isinstance(raw, str) and kind in _BY_PLACE:
+        return [parse_value(element, item, zone=zone) for item in raw]
+    if isinstance(raw, str) and kind in _INDEXED_TYPES:
         options = choices(element)
         if not raw.isdecimal() or int(raw) >= len(options):
-            raise CannotError("that option doesn't exist")
+            raise ClientRefusalError("that option doesn't exist")
         return options[int(raw)]
     if isinstance(raw, str) and kind == "datetimepicker":
         try:
             return int(datetime.fromisoformat(raw).replace(tzinfo=zone).timestamp())
         except ValueError:
-            raise CannotError("that isn't a valid date and time") from None
+            raise ClientRefusalError("that isn't a valid date and time") from None
     return raw
 
 
 # Text
 
 
-def _typed(entry: Entry) -> Iterable[Tree]:
+def _text_input(entry: SurfaceElement) -> Iterable[Tree]:
     longest = entry.element.get("max_length")
     value = entry.value or ""
     counter = f"{entry.id}:count" if longest else None
@@ -103,7 +105,7 @@ def _typed(entry: Entry) -> Iterable[Tree]:
         yield el("span", f"{length}/{longest}", id=counter, class_="counter")
 
 
-def _typing(entry: Entry) -> str | None:
+def _typing(entry: SurfaceElement) -> str | None:
     if not entry.live:
         return None
     config = entry.element.get("dispatch_action_config") or {}
@@ -111,30 +113,30 @@ def _typing(entry: Entry) -> str | None:
     return "character" if "on_character_entered" in when else "enter"
 
 
-def _rich_text(entry: Entry) -> Iterable[Tree]:
-    text = typing.shown(entry.value) or None
+def _rich_text(entry: SurfaceElement) -> Iterable[Tree]:
+    text = typing.to_markup(entry.value) or None
     return [el("textarea", text, rows=4, dir="auto", **entry.alone())]
 
 
 # Menus, dates and times
 
 
-def _select(entry: Entry) -> Iterable[Tree]:
+def _select(entry: SurfaceElement) -> Iterable[Tree]:
     parts = [el("option", _placeholder(entry) or "Choose an option", value="")]
-    for label, options in _offered(entry):
+    for label, options in _option_groups(entry):
         nodes = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
         parts += [el("optgroup", nodes, label=label)] if label else nodes
     yield el("select", parts, **entry.alone(), **_live(entry))
 
 
-def _picker(entry: Entry) -> Iterable[Tree]:
+def _picker(entry: SurfaceElement) -> Iterable[Tree]:
     value, kind = entry.value, _PICKERS[entry.kind]
     if value is not None and kind == "datetime-local":
         value = f"{entry.surface.reader.moment(value):%Y-%m-%dT%H:%M}"
     yield el("input", type=kind, value=value, **entry.alone(), **_live(entry))
 
 
-def _live(entry: Entry) -> Attributes:
+def _live(entry: SurfaceElement) -> Attributes:
     return {
         "data_live": "change" if entry.live else None,
         "data_confirm": confirmation(entry),
@@ -144,10 +146,10 @@ def _live(entry: Entry) -> Attributes:
 # Multi-selects, checkboxes and radio buttons
 
 
-def _ticks(entry: Entry) -> Iterable[Tree]:
+def _checkboxes(entry: SurfaceElement) -> Iterable[Tree]:
     places = itertools.count()
 
-    def tick(option: Option) -> Tree:
+    def tick(option: ControlOption) -> Tree:
         box = el(
             "input",
             type="radio" if entry.kind == "radio_buttons" else "checkbox",
@@ -162,7 +164,7 @@ def _ticks(entry: Entry) -> Iterable[Tree]:
         words = el("span", option.shown or option.label, more)
         return el("label", box, words, class_="tick")
 
-    for label, options in _offered(entry):
+    for label, options in _option_groups(entry):
         rows = [tick(option) for option in options]
         if label:
             heading = el("p", label, class_="group")
@@ -170,31 +172,42 @@ def _ticks(entry: Entry) -> Iterable[Tree]:
         yield from rows
 
 
-def _checklist(entry: Entry) -> Iterable[Tree]:
-    is_long = sum(len(options) for _label, options in _offered(entry)) > _FEW
+def _checklist(entry: SurfaceElement) -> Iterable[Tree]:
+    is_long = (
+        sum(len(options) for _label, options in _option_groups(entry))
+        > _SEARCH_THRESHOLD
+    )
     label = f"Search in {entry.name}"
     search = el("input", type="search", aria_label=label, placeholder="Search")
     yield el(
         "details",
         el("summary", id=entry.id, aria_describedby=entry.described),
-        el("div", search if is_long else None, _ticks(entry), class_="ticks"),
+        el("div", search if is_long else None, _checkboxes(entry), class_="ticks"),
         class_="checklist",
         data_most=entry.element.get("max_selected_items"),
         data_nothing=_placeholder(entry) or "Choose options",
     )
 
 
-def _offered(entry: Entry) -> Groups:
+def _option_groups(entry: SurfaceElement) -> ControlGroups:
     """Return the users, channels or consecutively indexed options on offer."""
     element, reader = entry.element, entry.surface.reader
-    if entry.kind not in _BY_PLACE:
+    if entry.kind not in _INDEXED_TYPES:
         by_type = {"users": reader.people, "channels": reader.channels}
         names = by_type.get(entry.kind.split("_")[-2], reader.places)
-        return [("", [Option(i, name, i in entry.chosen) for i, name in names.items()])]
+        return [
+            (
+                "",
+                [
+                    ControlOption(i, name, i in entry.chosen)
+                    for i, name in names.items()
+                ],
+            )
+        ]
     indices = itertools.count()
 
-    def option(given: Json) -> Option:
-        return Option(
+    def option(given: Json) -> ControlOption:
+        return ControlOption(
             raw=str(next(indices)),
             label=str(given["text"]["text"]),
             chosen=given in entry.chosen,
@@ -212,7 +225,7 @@ def _offered(entry: Entry) -> Groups:
 # External menus and files
 
 
-def _external(entry: Entry) -> Iterable[Tree]:
+def _external(entry: SurfaceElement) -> Iterable[Tree]:
     least = entry.element.get("min_query_length", _QUERY)
     many = entry.kind.startswith("multi_")
     yield _chosen(
@@ -233,7 +246,7 @@ def _external(entry: Entry) -> Iterable[Tree]:
     yield el("div", id=f"{entry.id}:results", class_="results")
 
 
-def suggestions(entry: Entry, options: list[Json]) -> list[Tree]:
+def suggestions(entry: SurfaceElement, options: list[Json]) -> list[Tree]:
     """Render the bot's suggestions as buttons."""
     key = "add" if entry.kind.startswith("multi_") else "value"
     ask = confirmation(entry)
@@ -243,7 +256,7 @@ def suggestions(entry: Entry, options: list[Json]) -> list[Tree]:
     ]
 
 
-def changed(entry: Entry, body: Json) -> Any:
+def changed(entry: SurfaceElement, body: Json) -> Any:
     """Apply an add or remove click to the current selection.
 
     Sending only the change makes two quick clicks both count, even from a stale page.
@@ -255,7 +268,7 @@ def changed(entry: Entry, body: Json) -> Any:
     return [*rest, option] if "add" in body else rest
 
 
-def _files(entry: Entry) -> Iterable[Tree]:
+def _files(entry: SurfaceElement) -> Iterable[Tree]:
     kept = [{"id": file["id"]} for file in entry.chosen]
     kinds = entry.element.get("filetypes") or ()
     yield el(
@@ -286,7 +299,7 @@ def _chosen(things: Iterable[tuple[str, str]]) -> Tree:
 # Shared helpers
 
 
-def confirmation(entry: Entry) -> str | None:
+def confirmation(entry: SurfaceElement) -> str | None:
     """Return an element's confirmation dialog as JSON, if it has one."""
     confirm = entry.element.get("confirm")
     if not confirm:
@@ -311,18 +324,18 @@ def confirmation(entry: Entry) -> str | None:
     return json.dumps(form)
 
 
-def _placeholder(entry: Entry) -> str | None:
+def _placeholder(entry: SurfaceElement) -> str | None:
     return plain(entry.element.get("placeholder")) or None
 
 
 # All other types are rendered as menus.
-_DRAWN: dict[str, Callable[[Entry], Iterable[Tree]]] = {
-    **dict.fromkeys(TYPED, _typed),
+_RENDERERS: dict[str, Callable[[SurfaceElement], Iterable[Tree]]] = {
+    **dict.fromkeys(TYPED, _text_input),
     **dict.fromkeys(_PICKERS, _picker),
     "rich_text_input": _rich_text,
     "external_select": _external,
     "multi_external_select": _external,
-    "radio_buttons": _ticks,
-    "checkboxes": _ticks,
+    "radio_buttons": _checkboxes,
+    "checkboxes": _checkboxes,
     "file_input": _files,
 }

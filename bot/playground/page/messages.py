@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from pathlib import PurePath
 from urllib.parse import quote
 
-from bot.playground.page import blocks, reader
-from bot.playground.page.reader import Reader
+from bot.playground.models import Json, SlackFile, SlackMessage
+from bot.playground.page import blocks, context
+from bot.playground.page.context import RenderContext
 from bot.playground.page.surface import Surface
 from bot.playground.page.text import Tree, button, el, link, mrkdwn, paragraph
-from bot.playground.people import Person
-from bot.playground.records import File, Json, Message
+from bot.playground.people import SimulatedUser
 
 # The sender of command failure notices; not a workspace account.
 SLACKBOT = "USLACKBOT"
@@ -22,15 +22,15 @@ _KILO, _MEGA = 1_000, 1_000_000
 
 
 @dataclass(frozen=True, slots=True)
-class Drawing:
+class ConversationRenderer:
     """Renders one user's messages in a conversation, with their shortcuts."""
 
-    person: Person
-    reader: Reader
+    person: SimulatedUser
+    reader: RenderContext
     place: str
     shortcuts: list[Json]
 
-    def items(self, messages: list[Message], *, last: int) -> list[Json]:
+    def items(self, messages: list[SlackMessage], *, last: int) -> list[Json]:
         """Render a channel's latest messages, grouped by day and without replies."""
         # A reply whose parent is not visible is shown at the top level.
         timestamps = {message.ts for message in messages}
@@ -45,18 +45,18 @@ class Drawing:
             rendered += [self._message(m, replies=replies[m.ts]) for m in group]
         return rendered
 
-    def thread(self, messages: list[Message], ts: str) -> list[Json]:
+    def thread(self, messages: list[SlackMessage], ts: str) -> list[Json]:
         """Render a message and its replies; empty if the message is missing."""
         thread = [m for m in messages if ts in (m.ts, m.thread_ts)]
         if not thread or thread[0].ts != ts:
             return []
         return [self._message(message, in_thread=True) for message in thread]
 
-    def _day(self, message: Message) -> str:
-        return reader.day(self.reader.moment(float(message.ts)))
+    def _day(self, message: SlackMessage) -> str:
+        return context.day(self.reader.moment(float(message.ts)))
 
     def _message(
-        self, message: Message, *, replies: int = 0, in_thread: bool = False
+        self, message: SlackMessage, *, replies: int = 0, in_thread: bool = False
     ) -> Json:
         name = self.reader.names.get(message.user, "Someone")
         sent_at = self.reader.moment(float(message.ts))
@@ -85,7 +85,7 @@ class Drawing:
         )
         return _item(message.ts, article)
 
-    def _content(self, message: Message, letter: str) -> Iterator[Tree]:
+    def _content(self, message: SlackMessage, letter: str) -> Iterator[Tree]:
         surface = Surface(
             prefix=letter + message.ts,
             reader=self.reader,
@@ -107,7 +107,7 @@ class Drawing:
         words = paragraph(blocks.draw(part.get("blocks") or (), surface) or body)
         return el("div", headline if title else None, words, class_="attachment")
 
-    def _file(self, file: File) -> Tree:
+    def _file(self, file: SlackFile) -> Tree:
         href = f"/play/file/{quote(file.id)}?me={quote(self.person.id)}"
         name = file.title or file.name
         about = f" {_kind(file.name)}{_size(len(file.data))} · Download"
@@ -115,16 +115,16 @@ class Drawing:
         named = el("bdi", name)
         return el("a", named, size, class_="file", href=href, download=file.name)
 
-    def _thread_of(self, message: Message) -> str:
+    def _thread_of(self, message: SlackMessage) -> str:
         thread = message.thread_ts or message.ts
         return f"#/{quote(self.person.id)}/{quote(self.place)}/{quote(thread)}"
 
-    def _count(self, message: Message, replies: int) -> Tree:
+    def _count(self, message: SlackMessage, replies: int) -> Tree:
         words = "1 reply" if replies == 1 else f"{replies} replies"
         href = self._thread_of(message)
         return el("a", words, class_="replies", id=f"replies:{message.ts}", href=href)
 
-    def _menu(self, message: Message, label: str) -> Tree | None:
+    def _menu(self, message: SlackMessage, label: str) -> Tree | None:
         if message.ephemeral:
             return None
         entries = [el("a", "Reply in thread", href=self._thread_of(message))]

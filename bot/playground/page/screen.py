@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.playground.delivery.courier import COMMAND
+from bot.playground.delivery.dispatcher import COMMAND
+from bot.playground.models import Channel, Json, User
 from bot.playground.page import blocks
-from bot.playground.page.messages import SLACKBOT, Drawing
-from bot.playground.page.reader import Reader, day, zone_named
-from bot.playground.people import Person
-from bot.playground.records import Channel, Json, User
+from bot.playground.page.context import RenderContext, day, zone_named
+from bot.playground.page.messages import SLACKBOT, ConversationRenderer
+from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
 from bot.playground.workspace import direct_id
 
@@ -16,7 +16,7 @@ DIRECT, HOME = "direct", "home"  # locations that are not channels
 
 
 @dataclass(frozen=True)
-class Screen:
+class UserScreen:
     """A snapshot of the workspace as one user sees it from one location.
 
     ``features`` comes from the app's manifest, or is None if that is unknown
@@ -25,7 +25,7 @@ class Screen:
 
     slack: Playground
     features: Json | None
-    person: Person
+    person: SimulatedUser
     place: str
 
     def shown(self, *, thread: str, last: int) -> Json:
@@ -33,14 +33,16 @@ class Screen:
         person, direct = self.person, _direct(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
-        drawing = Drawing(person, self.reader, self.place, self._shortcuts("message"))
+        drawing = ConversationRenderer(
+            person, self.reader, self.place, self._shortcuts("message")
+        )
         tab = person.home if self.place == HOME else None
         # The first message creates the direct message channel.
         has_direct = direct or not person.is_outsider
         latest = _latest(self.slack, person.id, direct)
         today = day(self.reader.moment(self.reader.now))
         return {
-            "me": _somebody(self.slack, person.user),
+            "me": _user_summary(self.slack, person.user),
             "channels": [self._channel(channel) for channel in person.channels()],
             "today": today
             if self.slack.next_day
@@ -69,16 +71,16 @@ class Screen:
             ]
 
     @cached_property
-    def reader(self) -> Reader:
+    def reader(self) -> RenderContext:
         """The user's rendering context."""
         space, users = self.slack.workspace, _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
         places = {id_: f"#{name}" for id_, name in channels.items()}
         if direct := _direct(self.slack, self.person.id):
             places[direct.id] = space.bot.real_name
-        return Reader(
+        return RenderContext(
             names={user.id: _name(user) for user in users} | {SLACKBOT: "Slackbot"},
-            people={user.id: _name(user) for user in users if is_real(user)},
+            people={user.id: _name(user) for user in users if is_selectable(user)},
             apps=(space.bot.id, SLACKBOT),
             channels=channels,
             places=places,
@@ -145,13 +147,15 @@ class Screen:
         }
 
 
-def entrance(slack: Playground) -> Json:
+def start_page(slack: Playground) -> Json:
     """Return the state of the start page: the list of users to choose from."""
-    people = [_somebody(slack, user) for user in _users(slack) if is_real(user)]
+    people = [
+        _user_summary(slack, user) for user in _users(slack) if is_selectable(user)
+    ]
     return {"bot": slack.workspace.bot.real_name, "people": people, "me": None}
 
 
-def is_real(user: User) -> bool:
+def is_selectable(user: User) -> bool:
     """Return whether a user can be selected: not a bot and not deactivated."""
     return not user.is_bot and not user.deleted
 
@@ -165,7 +169,7 @@ def _name(user: User) -> str:
     return user.real_name or user.name
 
 
-def _somebody(slack: Playground, user: User) -> Json:
+def _user_summary(slack: Playground, user: User) -> Json:
     latest = _latest(slack, user.id, _direct(slack, user.id))
     kind = _kind(slack, user)
     return {"id": user.id, "name": _name(user), "kind": kind, "latest": latest}

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote
 
-from bot.playground.page.reader import Reader
-from bot.playground.page.text import plain, text, words
-from bot.playground.records import Json
+from bot.playground.models import Json
+from bot.playground.page.context import RenderContext
+from bot.playground.page.text import plain, text, text_content
 from bot.playground.schema import SLOTS
 
 Attributes = dict[str, str | int | bool | None]
@@ -19,13 +19,13 @@ class Surface:
     """A message, modal or Home tab, with its values and errors."""
 
     prefix: str  # keeps DOM ids unique
-    reader: Reader
+    reader: RenderContext
     values: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)
     errors: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class SurfaceElement:
     """One interactive element."""
 
     block: Json
@@ -80,7 +80,7 @@ class Entry:
         return (
             plain(self.block.get("label"))
             or plain(self.element.get("placeholder"))
-            or words(text(self.block.get("text"), self.surface.reader))
+            or text_content(text(self.block.get("text"), self.surface.reader))
             or "Select"
         )
 

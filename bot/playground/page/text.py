@@ -10,8 +10,8 @@ import re
 from collections.abc import Callable, Iterable
 from typing import NamedTuple, Union
 
-from bot.playground.page.reader import Reader
-from bot.playground.records import Json
+from bot.playground.models import Json
+from bot.playground.page.context import RenderContext
 
 EMOJI = {
     "+1": "👍",
@@ -88,7 +88,7 @@ EMOJI = {
 }
 
 
-class Element(NamedTuple):
+class DomElement(NamedTuple):
     """A DOM element, serialised as a three-item JSON array."""
 
     tag: str
@@ -96,11 +96,11 @@ class Element(NamedTuple):
     children: list["Tree"]
 
 
-Tree = Union[str, Element]  # noqa: UP007 - `|` does not allow forward references
+Tree = Union[str, DomElement]  # noqa: UP007 - `|` does not allow forward references
 Child = Tree | Iterable[Tree] | None
 
 
-def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Element:
+def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> DomElement:
     """Build an element, omitting children and attributes that are None or False.
 
     `_` in an attribute name becomes `-`. A trailing one is dropped, as in `class_` and
@@ -111,28 +111,28 @@ def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Ele
         for name, value in attributes.items()
         if value is not None and value is not False
     }
-    nested = ([c] if isinstance(c, str | Element) else c or () for c in children)
-    return Element(tag, normalised, list(itertools.chain.from_iterable(nested)))
+    nested = ([c] if isinstance(c, str | DomElement) else c or () for c in children)
+    return DomElement(tag, normalised, list(itertools.chain.from_iterable(nested)))
 
 
-def icon(symbol: str) -> Element:
+def icon(symbol: str) -> DomElement:
     """Return a decorative icon, hidden from screen readers."""
     return el("span", symbol, aria_hidden="true")
 
 
-def button(label: Child, act: str, **attributes: str | None) -> Element:
+def button(label: Child, act: str, **attributes: str | None) -> DomElement:
     """Return a button that makes the page send `act`."""
     return el("button", label, type="button", data_act=act, **attributes)
 
 
-def paragraph(shown: Child) -> Element:
+def paragraph(shown: Child) -> DomElement:
     """Wrap user text so that it follows its own writing direction."""
     return el("div", shown, class_="text", dir="auto")
 
 
-def words(trees: Iterable[Tree]) -> str:
+def text_content(trees: Iterable[Tree]) -> str:
     """Return the text content of element trees."""
-    return "".join(t if isinstance(t, str) else words(t.children) for t in trees)
+    return "".join(t if isinstance(t, str) else text_content(t.children) for t in trees)
 
 
 _PRE = re.compile(r"```\n?([\s\S]+?)```\n?")
@@ -148,9 +148,9 @@ _INLINE = re.compile(
 _EMOJI_CODE = re.compile(r":([a-z0-9_+-]+):")
 _ENTITY = re.compile(r"&(?:amp|lt|gt);")
 _CHARACTERS = {"&amp;": "&", "&lt;": "<", "&gt;": ">"}
-_DEEPEST = 3  # there are only three styles; deeper nesting is abuse
+_MAX_STYLE_DEPTH = 3  # there are only three styles; deeper nesting is abuse
 _STYLES = {"*": "strong", "_": "em", "~": "s"}
-_LINKED = ("http://", "https://", "mailto:", "tel:")
+_LINK_SCHEMES = ("http://", "https://", "mailto:", "tel:")
 _BROADCASTS = {"!here", "!channel", "!everyone"}
 
 
@@ -161,7 +161,7 @@ def plain(text: Json | None) -> str:
     return str(text["text"]) if text.get("emoji") is False else with_emoji(text["text"])
 
 
-def text(given: Json | None, reader: Reader) -> list[Tree]:
+def text(given: Json | None, reader: RenderContext) -> list[Tree]:
     """Render a mrkdwn or plain_text object."""
     if given is None:
         return []
@@ -170,7 +170,7 @@ def text(given: Json | None, reader: Reader) -> list[Tree]:
     return [plain(given)]
 
 
-def mrkdwn(source: str, reader: Reader) -> list[Tree]:
+def mrkdwn(source: str, reader: RenderContext) -> list[Tree]:
     """Render mrkdwn."""
     nodes: list[Tree] = []
     for index, part in enumerate(_PRE.split(source)):
@@ -183,14 +183,14 @@ def with_emoji(source: str) -> str:
     return _EMOJI_CODE.sub(lambda found: EMOJI.get(found[1], found[0]), source)
 
 
-def link(url: str, *shown: Tree) -> Element:
+def link(url: str, *shown: Tree) -> DomElement:
     """Return a link that opens in a new tab, or plain text for an unsafe URL."""
-    if not url.lower().startswith(_LINKED):
+    if not url.lower().startswith(_LINK_SCHEMES):
         return el("span", *shown)
     return el("a", *shown, href=url, target="_blank", rel="noopener noreferrer")
 
 
-def rich_text(block: Json, reader: Reader) -> list[Tree]:
+def rich_text(block: Json, reader: RenderContext) -> list[Tree]:
     """Render a rich_text block.
 
     https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
@@ -203,7 +203,7 @@ def _decoded(source: str) -> str:
     return _ENTITY.sub(lambda entity: _CHARACTERS[entity[0]], source)
 
 
-def _lines(source: str, reader: Reader) -> Iterable[Tree]:
+def _lines(source: str, reader: RenderContext) -> Iterable[Tree]:
     lines = source.split("\n")
     for quoted, run in itertools.groupby(lines, lambda line: bool(_QUOTE.match(line))):
         if quoted:
@@ -213,7 +213,7 @@ def _lines(source: str, reader: Reader) -> Iterable[Tree]:
             yield from _inline("\n".join(run), reader)
 
 
-def _inline(source: str, reader: Reader, depth: int = 0) -> list[Tree]:
+def _inline(source: str, reader: RenderContext, depth: int = 0) -> list[Tree]:
     nodes: list[Tree] = []
     end = 0
     for match in _INLINE.finditer(source):
@@ -222,12 +222,12 @@ def _inline(source: str, reader: Reader, depth: int = 0) -> list[Tree]:
     return [tree for tree in [*nodes, _decoded(source[end:])] if tree != ""]
 
 
-def _piece(match: re.Match[str], reader: Reader, depth: int) -> Tree:
+def _piece(match: re.Match[str], reader: RenderContext, depth: int) -> Tree:
     if match["code"]:
         return el("code", _decoded(match["code"]))
     if match["reference"]:
-        return _referred(match["reference"], reader)
-    if match["sign"] and depth < _DEEPEST:
+        return _reference(match["reference"], reader)
+    if match["sign"] and depth < _MAX_STYLE_DEPTH:
         styled = _inline(match["styled"], reader, depth + 1)
         return el(_STYLES[match["sign"]], styled)
     if match["url"]:
@@ -236,18 +236,18 @@ def _piece(match: re.Match[str], reader: Reader, depth: int) -> Tree:
     return EMOJI.get(match["emoji"] or "", _decoded(match[0]))
 
 
-def _referred(body: str, reader: Reader) -> Tree:
+def _reference(body: str, reader: RenderContext) -> Tree:
     target, _, label = body.partition("|")
     target, label = _decoded(target), _decoded(label)
     if target.startswith("!date^"):
         stamp, form, url = [*target.split("^")[1:], "", "", ""][:3]
         return _date(stamp, form, url=url, fallback=label, reader=reader)
-    if target.lower().startswith(_LINKED):
+    if target.lower().startswith(_LINK_SCHEMES):
         return link(target, label or re.sub("^(mailto|tel):", "", target))
     return _mentioned(target, label, reader) or f"<{_decoded(body)}>"
 
 
-def _mentioned(target: str, label: str, reader: Reader) -> Tree | None:
+def _mentioned(target: str, label: str, reader: RenderContext) -> Tree | None:
     if target.startswith(("@U", "@W")):
         return _mention("@", reader.names.get(target[1:]) or label or "somebody")
     if target.startswith(("#C", "#G", "#D")):
@@ -263,7 +263,9 @@ def _mention(sign: str, name: str) -> Tree:
     return el("bdi", sign, name, class_="mention")
 
 
-def _date(stamp: str, form: str, *, url: str, fallback: str, reader: Reader) -> Tree:
+def _date(
+    stamp: str, form: str, *, url: str, fallback: str, reader: RenderContext
+) -> Tree:
     try:
         formatted = reader.date(float(stamp), form)
         exact = reader.moment(float(stamp)).isoformat()
@@ -280,13 +282,13 @@ _TAGS = {
     "code": "code",
     "underline": "u",
 }
-_PIECES: dict[str, Callable[[Json, Reader], Tree]] = {
+_PIECES: dict[str, Callable[[Json, RenderContext], Tree]] = {
     "text": lambda piece, _reader: piece["text"],
     "link": lambda piece, _reader: link(
         piece["url"], piece.get("text") or piece["url"]
     ),
-    "user": lambda piece, reader: _referred(f"@{piece['user_id']}", reader),
-    "channel": lambda piece, reader: _referred(f"#{piece['channel_id']}", reader),
+    "user": lambda piece, reader: _reference(f"@{piece['user_id']}", reader),
+    "channel": lambda piece, reader: _reference(f"#{piece['channel_id']}", reader),
     "usergroup": lambda _piece, _reader: _mention("@", "group"),
     "broadcast": lambda piece, _reader: _mention("@", piece["range"]),
     "emoji": lambda piece, _reader: with_emoji(f":{piece['name']}:"),
@@ -301,7 +303,7 @@ _PIECES: dict[str, Callable[[Json, Reader], Tree]] = {
 }
 
 
-def _rich_part(part: Json, reader: Reader) -> Tree:
+def _rich_part(part: Json, reader: RenderContext) -> Tree:
     kind = part["type"]
     if kind == "rich_text_list":
         items = [el("li", _rich(item["elements"], reader)) for item in part["elements"]]
@@ -312,7 +314,7 @@ def _rich_part(part: Json, reader: Reader) -> Tree:
     return el(tags.get(kind, "div"), _rich(part["elements"], reader))
 
 
-def _rich(pieces: list[Json], reader: Reader) -> Iterable[Tree]:
+def _rich(pieces: list[Json], reader: RenderContext) -> Iterable[Tree]:
     for piece in pieces:
         draw = _PIECES.get(piece["type"])
         node = draw(piece, reader) if draw else str(piece.get("text", ""))

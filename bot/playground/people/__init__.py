@@ -2,23 +2,23 @@
 
 import uuid
 
-from bot.playground.api.chat import show_answer
+from bot.playground.api.chat import apply_response
 from bot.playground.api.files import share
+from bot.playground.context import CHANNEL_TYPES
 from bot.playground.delivery import payloads
-from bot.playground.delivery.courier import COMMAND, Delivery
+from bot.playground.delivery.dispatcher import COMMAND, DeliveryAttempt
 from bot.playground.methods import SlackError
-from bot.playground.people.hands import Hands
-from bot.playground.people.outcome import CannotError, Outcome, outcome
+from bot.playground.models import Channel, Json, SlackFile, SlackMessage
+from bot.playground.people.interactions import Interactor
+from bot.playground.people.outcome import ActionOutcome, ClientRefusalError, outcome
 from bot.playground.people.typing import encoded, rich_text, with_tables
-from bot.playground.records import Channel, File, Json, Message
-from bot.playground.site import CHANNEL_TYPES
 
-__all__ = ["CannotError", "Outcome", "Person"]
+__all__ = ["ActionOutcome", "ClientRefusalError", "SimulatedUser"]
 
-_ANSWER = {"text", "blocks", "attachments", "delete_original"}
+_RESPONSE_FIELDS = {"text", "blocks", "attachments", "delete_original"}
 
 
-class Person(Hands):
+class SimulatedUser(Interactor):
     """A simulated user with a Slack client."""
 
     def command(
@@ -28,7 +28,7 @@ class Person(Hands):
         *,
         channel: str | None = None,
         pasted: bool = False,
-    ) -> Outcome:
+    ) -> ActionOutcome:
         """Run a slash command; `@name` and `#channel` become references.
 
         With `pasted`, spaces become no-break spaces, as in Slack's editor.
@@ -36,7 +36,7 @@ class Person(Hands):
         text = text.replace(" ", "\u00a0") if pasted else text
         if not self._is_offered(name, self._site.installation.commands):
             reason = f"{name} is not a valid command."
-            return Outcome(ok=False, error="unknown_command", text=reason)
+            return ActionOutcome(ok=False, error="unknown_command", text=reason)
         conversation = self._place(channel)
         if self._site.installation.escapes_commands:
             text = encoded(self._space, text, labels=True)
@@ -47,33 +47,37 @@ class Person(Hands):
         if not delivery.acked:
             result = outcome(delivery)
             message = f"{name} failed with the error “{result.error}”"
-            return Outcome(ok=False, error=result.error, text=message)
+            return ActionOutcome(ok=False, error=result.error, text=message)
         return self._show(delivery, conversation)
 
-    def shortcut(self, callback_id: str) -> Outcome:
+    def shortcut(self, callback_id: str) -> ActionOutcome:
         """Run a global shortcut."""
         self._refuse_shortcut(callback_id)
         return self._interact(payloads.shortcut(self._site, self.user, callback_id))
 
-    def message_shortcut(self, callback_id: str, channel: str, ts: str) -> Outcome:
+    def message_shortcut(
+        self, callback_id: str, channel: str, ts: str
+    ) -> ActionOutcome:
         """Run a message shortcut."""
         self._refuse_shortcut(callback_id)
         message = self._message(self._place(channel).id, ts)
         if message.ephemeral:
-            raise CannotError("ephemeral messages have no shortcuts")
+            raise ClientRefusalError("ephemeral messages have no shortcuts")
         return self._interact(
             payloads.message_shortcut(self._site, self.user, message, callback_id)
         )
 
-    def open_home(self) -> Outcome:
+    def open_home(self) -> ActionOutcome:
         """Open the app's Home tab."""
         return self._open_app("home")
 
-    def open_messages_tab(self) -> Outcome:
+    def open_messages_tab(self) -> ActionOutcome:
         """Open the app's Messages tab."""
         return self._open_app("messages")
 
-    def say(self, channel: str, text: str, *, thread_ts: str | None = None) -> Message:
+    def say(
+        self, channel: str, text: str, *, thread_ts: str | None = None
+    ) -> SlackMessage:
         """Send a message; `@name`, `#channel` and links work as in Slack.
 
         Lines with tabs are treated as pasted spreadsheet cells and become a table.
@@ -100,7 +104,7 @@ class Person(Hands):
         *,
         comment: str = "",
         thread_ts: str | None = None,
-    ) -> File:
+    ) -> SlackFile:
         """Share a file in a channel, a thread or a direct message with the app."""
         conversation = self._writable(channel)
         file = self.new_file(filename, data)
@@ -114,7 +118,7 @@ class Person(Hands):
         )
         return file
 
-    def new_file(self, filename: str, data: bytes) -> File:
+    def new_file(self, filename: str, data: bytes) -> SlackFile:
         """Upload a file for use in a form's file input."""
         file = self._space.new_file(filename, self.id)
         file.data, file.created = data, int(self._space.now())
@@ -130,17 +134,17 @@ class Person(Hands):
     def leave(self, channel: str) -> None:
         self._await(self._site.move(self.id, self._place(channel), is_joining=False))
 
-    def _show(self, delivery: Delivery, conversation: Channel) -> Outcome:
+    def _show(self, delivery: DeliveryAttempt, conversation: Channel) -> ActionOutcome:
         answer = delivery.answer or {}
-        if not answer.keys() & _ANSWER:
+        if not answer.keys() & _RESPONSE_FIELDS:
             return outcome(delivery)
         try:
-            message = show_answer(
+            message = apply_response(
                 self._site, answer, channel=conversation.id, user=self.id
             )
         except SlackError as error:
             self._site.complaints.append(f"response to a command: {error}")
-            return Outcome(ok=False, error=error.error, answer=answer)
+            return ActionOutcome(ok=False, error=error.error, answer=answer)
         return outcome(delivery, text=message.text if message else None)
 
     def _is_offered(self, name: str, registered: set[str] | None) -> bool:
@@ -148,20 +152,22 @@ class Person(Hands):
 
     def _refuse_shortcut(self, callback_id: str) -> None:
         if not self.has_commands:
-            raise CannotError("only workspace members can use shortcuts")
+            raise ClientRefusalError("only workspace members can use shortcuts")
         if not self._is_offered(callback_id, self._site.installation.shortcuts):
-            raise CannotError(f"the app has no shortcut {callback_id}")
+            raise ClientRefusalError(f"the app has no shortcut {callback_id}")
 
     def _writable(self, channel: str) -> Channel:
         """Return a conversation to post in, unless the app has turned messages off."""
         conversation = self._place(channel)
         if conversation.is_im and not self._site.installation.takes_messages:
-            raise CannotError("Sending messages to this app has been turned off.")
+            raise ClientRefusalError(
+                "Sending messages to this app has been turned off."
+            )
         return conversation
 
-    def _open_app(self, tab: str) -> Outcome:
+    def _open_app(self, tab: str) -> ActionOutcome:
         if self.is_outsider:
-            raise CannotError("people from other workspaces have no App Home")
+            raise ClientRefusalError("people from other workspaces have no App Home")
         event: Json = {
             "type": "app_home_opened",
             "user": self.id,
@@ -172,7 +178,7 @@ class Person(Hands):
             event["view"] = home
         return self._await(self._site.emit(event))
 
-    def _tell(self, message: Message, conversation: Channel) -> None:
+    def _tell(self, message: SlackMessage, conversation: Channel) -> None:
         body = message.to_json() | {
             "channel": conversation.id,
             "event_ts": message.ts,
@@ -185,8 +191,8 @@ class Person(Hands):
         if f"<@{self._space.bot.id}>" in message.text and not conversation.is_im:
             self._await(self._site.emit(body | {"type": "app_mention"}))
 
-    def _await(self, delivery: Delivery | None) -> Outcome:
+    def _await(self, delivery: DeliveryAttempt | None) -> ActionOutcome:
         if delivery is None:
-            return Outcome(ok=True)
+            return ActionOutcome(ok=True)
         delivery.wait(self._courier.timeout + 1)
         return outcome(delivery)

@@ -5,20 +5,22 @@ from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
 from typing import Any
 
-from bot.playground.people.outcome import CannotError
+from bot.playground.models import Json, SlackFile, SlackView
+from bot.playground.people.outcome import ClientRefusalError
 from bot.playground.people.typing import rich_text
-from bot.playground.records import File, Json, View
 from bot.playground.schema import SLOTS, TYPED, choices, elements
-from bot.playground.workspace import Workspace
+from bot.playground.workspace import SimulatedWorkspace
 
-Name = str | tuple[str, str]  # a label or id, or an exact (block id, action id)
+FieldSelector = (
+    str | tuple[str, str]
+)  # a label or id, or an exact (block id, action id)
 Suggest = Callable[[Any], list[Json]]  # fetches the bot's options for a query
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.[^@\s]+")
 _REQUIRED = "Please complete this required field."
 
 
-def find_field(blocks: list[Json], name: Name) -> tuple[Json, Json]:
+def find_field(blocks: list[Json], name: FieldSelector) -> tuple[Json, Json]:
     """Find a block and element by label, block id or action id.
 
     Action ids repeat across blocks, so only the pair of ids is always unique.
@@ -36,7 +38,7 @@ def find_field(blocks: list[Json], name: Name) -> tuple[Json, Json]:
     if len(matches) != 1:
         labels = [_label(b) or b["block_id"] for b, _element in fields]
         problem = "no field" if not matches else "more than one field"
-        raise CannotError(f"{problem} is called {name!r}; there are {labels}")
+        raise ClientRefusalError(f"{problem} is called {name!r}; there are {labels}")
     return matches[0]
 
 
@@ -46,7 +48,9 @@ def _label(block: Json) -> str:
     return str(text.get("text", ""))
 
 
-def entered(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Json:
+def state_after_input(
+    space: SimulatedWorkspace, element: Json, given: Any, *, suggest: Suggest
+) -> Json:
     """Return an element's state after the user enters a value.
 
     Raises:
@@ -71,7 +75,7 @@ def entered(space: Workspace, element: Json, given: Any, *, suggest: Suggest) ->
     return {"type": kind, slot.key: value}
 
 
-def unfinished(view: View) -> dict[str, str]:
+def validation_errors(view: SlackView) -> dict[str, str]:
     """Return the errors that Slack's client shows before submitting a modal."""
     complaints = {}
     for block in view.body["blocks"]:
@@ -80,12 +84,12 @@ def unfinished(view: View) -> dict[str, str]:
         element = block["element"]
         state = view.values[block["block_id"]][element["action_id"]]
         value = state[SLOTS[element["type"]].key]
-        if problem := _complaint(block, element, value):
+        if problem := _validation_error(block, element, value):
             complaints[block["block_id"]] = problem
     return complaints
 
 
-def _complaint(block: Json, element: Json, value: Any) -> str | None:
+def _validation_error(block: Json, element: Json, value: Any) -> str | None:
     if value in (None, "", []):
         return None if block.get("optional") else _REQUIRED
     kind = element["type"]
@@ -103,9 +107,9 @@ def _complaint(block: Json, element: Json, value: Any) -> str | None:
 def _typed(element: Json, text: str) -> str | None:
     longest = element.get("max_length", 3000)
     if len(text) > longest:
-        raise CannotError(f"the limit is {longest} characters, not {len(text)}")
+        raise ClientRefusalError(f"the limit is {longest} characters, not {len(text)}")
     if "\n" in text and not element.get("multiline"):
-        raise CannotError("this field only takes one line")
+        raise ClientRefusalError("this field only takes one line")
     return text or None
 
 
@@ -120,7 +124,9 @@ def _is_number(element: Json, text: str) -> bool:
     return float(least) <= number <= float(most)
 
 
-def _picked(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Any:
+def _picked(
+    space: SimulatedWorkspace, element: Json, given: Any, *, suggest: Suggest
+) -> Any:
     """Resolve a menu selection to a user id, a channel id or an option."""
     kind = element["type"]
     if kind.endswith("users_select"):
@@ -132,39 +138,39 @@ def _picked(space: Workspace, element: Json, given: Any, *, suggest: Suggest) ->
         if given in (option.get("value"), option["text"]["text"], option):
             return option
     labels = [option["text"]["text"] for option in options]
-    raise CannotError(f"there is no option {given!r}, only {labels}")
+    raise ClientRefusalError(f"there is no option {given!r}, only {labels}")
 
 
 def _several(element: Json, given: Any) -> list[Any]:
     wanted = [given] if isinstance(given, str | dict) else list(given)
     most = element.get("max_selected_items") or len(wanted)
     if len(wanted) > most:
-        raise CannotError(f"only {most} can be selected, not {len(wanted)}")
+        raise ClientRefusalError(f"only {most} can be selected, not {len(wanted)}")
     return wanted
 
 
-def _user_id(space: Workspace, given: str) -> str:
+def _user_id(space: SimulatedWorkspace, given: str) -> str:
     user = space.users.get(given) or space.user_named(given.removeprefix("@"))
     if user is None or user.deleted:
-        raise CannotError(f"there is no user called {given}")
+        raise ClientRefusalError(f"there is no user called {given}")
     return user.id
 
 
-def _channel_id(space: Workspace, given: str) -> str:
+def _channel_id(space: SimulatedWorkspace, given: str) -> str:
     channel = space.channels.get(given) or space.channel_named(given.removeprefix("#"))
     if channel is None:
-        raise CannotError(f"there is no channel called {given}")
+        raise ClientRefusalError(f"there is no channel called {given}")
     return channel.id
 
 
-def _attached(element: Json, given: Iterable[File]) -> list[Json]:
+def _attached(element: Json, given: Iterable[SlackFile]) -> list[Json]:
     files = list(given)
     most, kinds = element.get("max_files", 10), element.get("filetypes")
     if len(files) > most:
-        raise CannotError(f"only {most} files can be added, not {len(files)}")
+        raise ClientRefusalError(f"only {most} files can be added, not {len(files)}")
     for file in files:
         if kinds and file.name.rpartition(".")[2].lower() not in kinds:
-            raise CannotError(f"{file.name} is not one of these types: {kinds}")
+            raise ClientRefusalError(f"{file.name} is not one of these types: {kinds}")
     return [file.to_json() for file in files]
 
 
@@ -178,4 +184,4 @@ def _moment(kind: str, given: Any) -> Any:
             return hour.strftime("%H:%M")
         return int(given.timestamp() if isinstance(given, datetime) else given)
     except (TypeError, ValueError, AttributeError):
-        raise CannotError(f"{given!r} is not valid for a {kind}") from None
+        raise ClientRefusalError(f"{given!r} is not valid for a {kind}") from None

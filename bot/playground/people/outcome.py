@@ -2,19 +2,19 @@
 
 from dataclasses import dataclass, field
 
-from bot.playground.delivery.courier import Delivery
-from bot.playground.records import Json
+from bot.playground.delivery.dispatcher import DeliveryAttempt
+from bot.playground.models import Json
 
 # Slack's message when a modal submission gets no valid response.
-TROUBLE = "We had some trouble connecting. Try again?"
+CONNECTION_TROUBLE = "We had some trouble connecting. Try again?"
 
 
-class CannotError(Exception):
+class ClientRefusalError(Exception):
     """Slack's client would not allow the action."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outcome:
+class ActionOutcome:
     """What the user sees: success, an error, or field errors."""
 
     ok: bool
@@ -26,14 +26,14 @@ class Outcome:
 
 
 def outcome(
-    delivery: Delivery,
+    delivery: DeliveryAttempt,
     *,
     text: str | None = None,
     errors: dict[str, str] | None = None,
-) -> Outcome:
+) -> ActionOutcome:
     """Convert a delivery into what the user sees."""
     if delivery.acked:
-        return Outcome(
+        return ActionOutcome(
             ok=not errors,
             text=text,
             errors=errors or {},
@@ -42,4 +42,4 @@ def outcome(
         )
     timed_out = delivery.state == "timed_out"
     error = "operation_timeout" if timed_out else "dispatch_failed"
-    return Outcome(ok=False, error=error, text=text)
+    return ActionOutcome(ok=False, error=error, text=text)

@@ -15,8 +15,8 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import takewhile
 
-from bot.playground.records import Json
-from bot.playground.workspace import Workspace
+from bot.playground.models import Json
+from bot.playground.workspace import SimulatedWorkspace
 
 # Slack also links email addresses, bare domains and international phone numbers.
 _REFERENCE = (
@@ -35,7 +35,7 @@ def escaped(text: str) -> str:
     return html.escape(text, quote=False)
 
 
-def encoded(space: Workspace, text: str, *, labels: bool = False) -> str:
+def encoded(space: SimulatedWorkspace, text: str, *, labels: bool = False) -> str:
     """Encode typed text as Slack stores it, with mentions and links in brackets.
 
     Slash commands include names (`labels`), whereas messages have only ids.
@@ -43,13 +43,13 @@ def encoded(space: Workspace, text: str, *, labels: bool = False) -> str:
     return "".join(_code(space, e, labels=labels) for e in _pieces(space, text))
 
 
-def rich_text(space: Workspace, text: str) -> Json:
+def rich_text(space: SimulatedWorkspace, text: str) -> Json:
     """Convert typed text into a `rich_text` block."""
     inline = _pieces(space, text)
     return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
-def with_tables(space: Workspace, text: str) -> tuple[str, list[Json]]:
+def with_tables(space: SimulatedWorkspace, text: str) -> tuple[str, list[Json]]:
     """Split pasted cells out of a text into table attachments."""
     attachments = []
     for number, match in enumerate(_CELLS.finditer(text), start=1):
@@ -61,12 +61,12 @@ def with_tables(space: Workspace, text: str) -> tuple[str, list[Json]]:
     return (_CELLS.sub("", text).strip() if attachments else text), attachments
 
 
-def _cell(space: Workspace, text: str) -> Json:
+def _cell(space: SimulatedWorkspace, text: str) -> Json:
     is_plain = all(each["type"] == "text" for each in _pieces(space, text))
     return {"type": "raw_text", "text": text} if is_plain else rich_text(space, text)
 
 
-def _pieces(space: Workspace, text: str) -> list[Json]:
+def _pieces(space: SimulatedWorkspace, text: str) -> list[Json]:
     """Tokenise text; users can also be mentioned by display name."""
     pieces = []
     end = 0
@@ -75,7 +75,7 @@ def _pieces(space: Workspace, text: str) -> list[Json]:
         rf"{re.escape(name)}\b|" for name in reversed(display_names) if name
     )
     for match in re.finditer(_REFERENCE.format(names=names), text):
-        pieces += [*_words(text[end : match.start()]), _referred(space, match)]
+        pieces += [*_words(text[end : match.start()]), _reference(space, match)]
         end = match.end()
     return pieces + _words(text[end:])
 
@@ -84,7 +84,7 @@ def _words(text: str) -> list[Json]:
     return [{"type": "text", "text": text}] if text else []
 
 
-def _referred(space: Workspace, match: re.Match[str]) -> Json:
+def _reference(space: SimulatedWorkspace, match: re.Match[str]) -> Json:
     if match["url"]:
         return {"type": "link", "url": match["url"]}
     for kind, scheme in (
@@ -104,7 +104,7 @@ def _referred(space: Workspace, match: re.Match[str]) -> Json:
     return {"type": "text", "text": match[0]}
 
 
-def _code(space: Workspace, piece: Json, *, labels: bool) -> str:
+def _code(space: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
     match piece:
         case {"url": url, "text": label}:
             return f"<{escaped(url)}|{escaped(label)}>"
@@ -119,8 +119,8 @@ def _code(space: Workspace, piece: Json, *, labels: bool) -> str:
     return escaped(piece["text"])
 
 
-_SIGNS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
-_STYLES = {sign: style for style, sign in _SIGNS.items()}
+_MARKERS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
+_STYLES = {sign: style for style, sign in _MARKERS.items()}
 _STYLED = re.compile(r"(?<!\w)([*_~`])(?=\S)(.+?)(?<=\S)\1(?!\w)")
 _ITEM = re.compile(r"(?P<indent> *)(?:[-•]|(?P<number>\d{1,9})[.)])\s+(?P<text>.*)")
 _INDENT = 2
@@ -128,13 +128,13 @@ _DEEPEST = 8
 _FENCE = "```"
 
 
-def shown(value: Json | None) -> str:
+def to_markup(value: Json | None) -> str:
     """Convert a rich_text value back to the markup that a user would type."""
     parts = (value or {}).get("elements") or []
     return "\n".join(line for part in parts for line in _lines(part))
 
 
-def written(space: Workspace, text: str) -> Json:
+def from_markup(space: SimulatedWorkspace, text: str) -> Json:
     """Parse typed markup into a rich_text value."""
     parts: list[Json] = []
     lines = iter(text.split("\n"))
@@ -143,11 +143,11 @@ def written(space: Workspace, text: str) -> Json:
         if line.startswith(_FENCE):
             parts.append(_part("rich_text_preformatted", _fenced(lines)))
         elif line.startswith("> "):
-            _go_on(parts, "rich_text_quote", _styled(space, line[2:]))
+            _append_line(parts, "rich_text_quote", _styled(space, line[2:]))
         elif item:
             parts.append(_listed(space, item))
         else:
-            _go_on(parts, "rich_text_section", _styled(space, line))
+            _append_line(parts, "rich_text_section", _styled(space, line))
     return _part("rich_text", [part for part in parts if part["elements"]])
 
 
@@ -173,7 +173,7 @@ def _text(pieces: Iterable[Json]) -> str:
 
 def _piece(piece: Json) -> str:
     text = str(piece.get("text") or piece.get("url") or "")
-    for style, sign in _SIGNS.items():
+    for style, sign in _MARKERS.items():
         if (piece.get("style") or {}).get(style):
             text = f"{sign}{text}{sign}"
     return text
@@ -183,7 +183,7 @@ def _part(kind: str, pieces: list[Json]) -> Json:
     return {"type": kind, "elements": pieces}
 
 
-def _go_on(parts: list[Json], kind: str, pieces: list[Json]) -> None:
+def _append_line(parts: list[Json], kind: str, pieces: list[Json]) -> None:
     """Append a line to the previous paragraph or quotation, or start a new one."""
     if parts and parts[-1]["type"] == kind:
         parts[-1]["elements"] += [{"type": "text", "text": "\n"}, *pieces]
@@ -191,7 +191,7 @@ def _go_on(parts: list[Json], kind: str, pieces: list[Json]) -> None:
         parts.append(_part(kind, pieces))
 
 
-def _listed(space: Workspace, item: re.Match[str]) -> Json:
+def _listed(space: SimulatedWorkspace, item: re.Match[str]) -> Json:
     section = _part("rich_text_section", _styled(space, item["text"]))
     number = item["number"]
     listed: Json = {
@@ -208,7 +208,7 @@ def _fenced(lines: Iterator[str]) -> list[Json]:
     return [{"type": "text", "text": "\n".join(code)}] if code else []
 
 
-def _styled(space: Workspace, line: str) -> list[Json]:
+def _styled(space: SimulatedWorkspace, line: str) -> list[Json]:
     pieces: list[Json] = []
     end = 0
     for match in _STYLED.finditer(line):

@@ -1,6 +1,6 @@
 """Use cases for offers and requests, matches and introductions."""
 
-from bot.services.matching.introducing import (
+from bot.services.matching.introductions import (
     answer,
     direct,
     introduce_directly,
@@ -10,7 +10,7 @@ from bot.services.matching.introducing import (
     request_of,
     together,
 )
-from bot.services.matching.stating import (
+from bot.services.matching.offers import (
     change,
     choices,
     close,

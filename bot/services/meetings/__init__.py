@@ -5,24 +5,30 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from bot.domain import meetings
-from bot.domain.clusters import Cluster, OrganisationStatus
-from bot.domain.errors import NotAllowedError, NotFoundError
+from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.outbox import OutboxMessage
+from bot.domain.common.references import RecordKind, label, parse
+from bot.domain.group.clusters import Cluster, OrganisationStatus
+from bot.domain.group.members import Member, reachable_representatives
+from bot.domain.group.successions import Lineage
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.quorum import QuorumCount, count_quorum
 from bot.domain.meetings.recurrence import Series
-from bot.domain.members import Member, asked_in_private
-from bot.domain.outbox import Message
-from bot.domain.quorum import Count, counted
-from bot.domain.references import Kind, label, parse
-from bot.domain.successions import Lineage
-from bot.services.work import Asked, Told, Work, named, tells
-from storage import meetings as rows
-from storage import proposals
+from bot.services.group.unit_of_work import (
+    MessageLoader,
+    UnitOfWork,
+    UserUnitOfWork,
+    message_loader,
+    named_after,
+)
+from storage import meetings as meeting_rows
+from storage.common.queries import first_or_raise
+from storage.group import cluster_proposals
+from storage.group.successions import lineage
 from storage.meetings import series as series_rows
-from storage.queries import only
-from storage.successions.loading import lineage
 
 T = TypeVar("T")
-COMING = meetings.COMING
+COMING = meetings.UPCOMING
 _NEXT = {"", "next"}
 _NO_CLUSTER = (
     "You don't represent a cluster, so you can't vote. The chair can add you to one "
@@ -30,7 +36,7 @@ _NO_CLUSTER = (
 )
 
 
-def asked(work: Asked, text: str) -> Meeting:
+def resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
     """Return the meeting named in the text, or else the current or next one.
 
     Raises:
@@ -38,38 +44,42 @@ def asked(work: Asked, text: str) -> Meeting:
         NotFoundError: There is no such meeting, or the caller is not invited.
     """
     if text.strip().lower() in _NEXT:
-        return _coming(work)
-    return numbered(work, parse(text, Kind.MEETING))
+        return _current_or_next(work)
+    return get_by_number(work, parse(text, RecordKind.MEETING))
 
 
-def numbered(work: Asked, number: int) -> Meeting:
+def get_by_number(work: UserUnitOfWork, number: int) -> Meeting:
     """Return a meeting by its number.
 
     Raises:
         NotFoundError: There is no such meeting, or the caller is not invited.
     """
-    return _attended(work, rows.find(work.session, work.sig.id, number), number)
+    return _require_invited(
+        work, meeting_rows.find(work.session, work.sig.id, number), number
+    )
 
 
-def with_id(work: Asked, meeting_id: int, *, missing: str) -> Meeting:
+def get_by_id(work: UserUnitOfWork, meeting_id: int, *, missing: str) -> Meeting:
     """Return a meeting by its id, or raise with the message ``missing``."""
-    meeting = only(rows.all_meetings(work.session, work.sig.id, id=meeting_id), missing)
-    return _attended(work, meeting, meeting.number)
+    meeting = first_or_raise(
+        meeting_rows.all_meetings(work.session, work.sig.id, id=meeting_id), missing
+    )
+    return _require_invited(work, meeting, meeting.number)
 
 
-def invited(work: Asked) -> list[Meeting]:
+def visible_meetings(work: UserUnitOfWork) -> list[Meeting]:
     """Return the meetings of the group that the caller may attend."""
-    all_meetings = rows.all_meetings(work.session, work.sig.id)
+    all_meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     return [each for each in all_meetings if work.caller.actor.may_attend(each.number)]
 
 
-def series_of(work: Work, meeting: Meeting) -> Series | None:
+def series_of(work: UnitOfWork, meeting: Meeting) -> Series | None:
     """Return the series that a meeting belongs to."""
     return series_rows.find(work.session, work.sig.id, id=meeting.series_id or 0)
 
 
 @dataclass(frozen=True, slots=True)
-class Seats:
+class VotingClusters:
     """A group's clusters for voting purposes. Merged clusters share one vote."""
 
     clusters: tuple[Cluster, ...]
@@ -96,39 +106,39 @@ class Seats:
         """Each cluster's current name, by key."""
         return {each.key: self.lineage.name(each.key) for each in self.clusters}
 
-    def voice_of(self, cluster_id: int | None) -> str | None:
+    def voting_key_of(self, cluster_id: int | None) -> str | None:
         """Return the key of the cluster that now votes for this one."""
         return self.lineage.voice(self.key_of(cluster_id))
 
-    def to_ask(
+    def representatives_of(
         self, silent: Collection[str], members: Iterable[Member]
     ) -> list[Member]:
         """Return the reachable representative of each of these clusters."""
         return [
             each
-            for cluster_id, each in asked_in_private(members).items()
-            if self.voice_of(cluster_id) in silent
+            for cluster_id, each in reachable_representatives(members).items()
+            if self.voting_key_of(cluster_id) in silent
         ]
 
 
-def seats_of(work: Work) -> Seats:
+def seats_of(work: UnitOfWork) -> VotingClusters:
     """Return a group's clusters with their merger history."""
     session, sig_id = work.session, work.sig.id
-    unconfirmed = proposals.without_vote(session, sig_id)
-    return Seats(work.clusters(), lineage(session, sig_id), unconfirmed)
+    unconfirmed = cluster_proposals.without_vote(session, sig_id)
+    return VotingClusters(work.clusters(), lineage(session, sig_id), unconfirmed)
 
 
-def cluster_of(work: Asked) -> Cluster:
+def cluster_of(work: UserUnitOfWork) -> Cluster:
     """Return the cluster that the caller currently represents."""
     seats = seats_of(work)
-    voice = seats.voice_of(work.caller.actor.cluster_id)
+    voice = seats.voting_key_of(work.caller.actor.cluster_id)
     for each in seats.clusters:
         if each.key == voice and each.status is OrganisationStatus.ACTIVE:
             return each
     raise NotAllowedError(_NO_CLUSTER)
 
 
-def voting_cluster_of(work: Asked) -> Cluster:
+def voting_cluster_of(work: UserUnitOfWork) -> Cluster:
     """Return the caller's cluster, if it has a vote."""
     cluster = cluster_of(work)
     if cluster.key not in seats_of(work).voting:
@@ -136,29 +146,35 @@ def voting_cluster_of(work: Asked) -> Cluster:
     return cluster
 
 
-def count_of(work: Work, keys: Iterable[str]) -> Count:
+def quorum_count(work: UnitOfWork, keys: Iterable[str]) -> QuorumCount:
     """Count these clusters against the quorum."""
     seats, percent = seats_of(work), work.sig.quorum_percent
     waiting = set(seats.active) - set(seats.voting)
     keys = [key for key in keys if key not in waiting]
-    return counted(keys, clusters=seats.voting, lineage=seats.lineage, percent=percent)
+    return count_quorum(
+        keys, clusters=seats.voting, lineage=seats.lineage, percent=percent
+    )
 
 
-def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:
+def meeting_loader(
+    find: Callable[[UnitOfWork, Meeting, OutboxMessage], T | None],
+) -> MessageLoader[T]:
     """Decorate a message loader so that it receives its meeting, if that exists."""
 
-    def run(work: Work, message: Message) -> T | None:
-        found = rows.all_meetings(work.session, work.sig.id, id=message.object_id)
+    def run(work: UnitOfWork, message: OutboxMessage) -> T | None:
+        found = meeting_rows.all_meetings(
+            work.session, work.sig.id, id=message.object_id
+        )
         return find(work, found[0], message) if found else None
 
-    return tells(named(run, find))
+    return message_loader(named_after(run, find))
 
 
-def _coming(work: Asked) -> Meeting:
+def _current_or_next(work: UserUnitOfWork) -> Meeting:
     """Return the meeting in progress, or else the next one."""
-    mine = invited(work)
+    mine = visible_meetings(work)
     running = [each for each in mine if each.status is MeetingStatus.IN_PROGRESS]
-    ahead = [each for each in mine if each.is_coming and each.ends_at > work.now]
+    ahead = [each for each in mine if each.is_upcoming and each.ends_at > work.now]
     chosen = running or ahead
     if not chosen:
         raise NotFoundError(
@@ -167,10 +183,12 @@ def _coming(work: Asked) -> Meeting:
     return min(chosen, key=lambda each: (each.starts_at, each.number))
 
 
-def _attended(work: Asked, found: Meeting | None, number: int) -> Meeting:
+def _require_invited(
+    work: UserUnitOfWork, found: Meeting | None, number: int
+) -> Meeting:
     if found is None or not work.caller.actor.may_attend(number):
         raise NotFoundError(
-            f"I can't find a meeting {label(Kind.MEETING, number)} that you're "
+            f"I can't find a meeting {label(RecordKind.MEETING, number)} that you're "
             "invited to. Use /meeting list to see your meetings."
         )
     return found

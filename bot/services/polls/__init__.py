@@ -4,39 +4,39 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.domain.errors import (
+from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
     NotFoundError,
     StaleVersionError,
 )
+from bot.domain.common.form_input import FormValues
+from bot.domain.common.permissions import Permission
+from bot.domain.common.records import reusable_values
+from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Rsvp
-from bot.domain.meetings.schedules import beginning, new_meeting, shared
-from bot.domain.permissions import Permission
-from bot.domain.polls import Board, Poll, PollAnswer, PollState, Sheet, Slot
-from bot.domain.polls import drafting as rules
-from bot.domain.polls.drafting import Draft
-from bot.domain.public_holidays import places
-from bot.domain.records import again
-from bot.domain.registers.typed import Values
-from bot.domain.setup import zones as known_zones
-from bot.services.meetings import changing
-from bot.services.polls.planning import (
+from bot.domain.meetings.holidays import places
+from bot.domain.meetings.planning import new_meeting, shared_fields, start_fields
+from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, VoterAnswers
+from bot.domain.polls import drafts as rules
+from bot.domain.polls.drafts import PollDraft
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.polls.notifications import (
     announce,
     announcement_of,
-    board,
     changed,
     for_message,
+    notify_zone_change,
+    poll_view,
     result_of,
-    tell_zone,
     zones_of,
 )
-from bot.services.work import Asked, Work, reads, saves
-from storage import polls as rows
-from storage import rsvps as rsvp_rows
-from storage import sigs
-from storage.rsvps import Reply
+from bot.services.scheduling import commands as scheduling_commands
+from storage import polls as poll_rows
+from storage.group import sigs
+from storage.meetings import rsvps as rsvp_rows
+from storage.meetings.rsvps import StoredRsvp
 
 _NUMBER = re.compile(r"(?:poll\s*)?#?0*([1-9]\d{0,8})", re.ASCII | re.IGNORECASE)
 _WHICH = "Which poll? Enter its number, for example /meeting poll 3."
@@ -61,176 +61,188 @@ _REPLIES = {
 }
 
 
-@reads(Permission.READ_RSVP)
-def listed(work: Asked) -> tuple[Poll, ...]:
+@query(Permission.READ_RSVP)
+def listed(work: UserUnitOfWork) -> tuple[Poll, ...]:
     """Return the group's polls with their current state, newest first."""
-    return tuple(each.at(work.now) for each in rows.polls(work.session, work.sig.id))
+    return tuple(
+        each.at(work.now) for each in poll_rows.polls(work.session, work.sig.id)
+    )
 
 
-@reads(Permission.READ_RSVP)
-def numbered(work: Asked, *, text: str) -> Board:
+@query(Permission.READ_RSVP)
+def numbered(work: UserUnitOfWork, *, text: str) -> PollView:
     """Return a poll by its number as typed."""
     typed = _NUMBER.fullmatch(text.strip())
     if typed is None:
         raise InvalidInputError({"poll": _WHICH})
-    return board(work, rows.numbered(work.session, work.sig.id, int(typed[1])))
+    return poll_view(work, poll_rows.numbered(work.session, work.sig.id, int(typed[1])))
 
 
-@reads(Permission.READ_RSVP)
-def shown(work: Asked, *, poll_id: int) -> Board:
+@query(Permission.READ_RSVP)
+def get_poll(work: UserUnitOfWork, *, poll_id: int) -> PollView:
     """Return a poll by its id."""
-    return board(work, rows.get(work.session, work.sig.id, poll_id))
+    return poll_view(work, poll_rows.get(work.session, work.sig.id, poll_id))
 
 
-@reads(Permission.POLL_DATES)
-def blank(work: Asked) -> Draft:
+@query(Permission.POLL_DATES)
+def form_defaults(work: UserUnitOfWork) -> PollDraft:
     """Return the form's defaults: the last poll's settings and suggested times."""
     draft = rules.blank(work.sig.zone, zones=zones_of(work), now=work.now)
-    if earlier_polls := rows.polls(work.session, work.sig.id):
-        usual = again(rules.typed_of(earlier_polls[0]), Poll)
+    if earlier_polls := poll_rows.polls(work.session, work.sig.id):
+        usual = reusable_values(rules.form_values(earlier_polls[0]), Poll)
         draft = replace(draft, values={**draft.values, **usual})
     return _suggested(work, draft)
 
 
-@reads(Permission.POLL_DATES)
-def more(work: Asked, *, values: Values, shown: int) -> Draft:
+@query(Permission.POLL_DATES)
+def add_slots(work: UserUnitOfWork, *, values: FormValues, shown: int) -> PollDraft:
     """Return the form's input with fields for more times."""
-    return rules.with_more(Draft(values=values, shown=shown, zones=zones_of(work)))
+    return rules.with_more(PollDraft(values=values, shown=shown, zones=zones_of(work)))
 
 
-@reads(Permission.POLL_DATES)
-def suggest(work: Asked, *, values: Values, shown: int) -> Draft:
+@query(Permission.POLL_DATES)
+def suggest(work: UserUnitOfWork, *, values: FormValues, shown: int) -> PollDraft:
     """Return the form's input with suggested times filled in."""
     valid = values if values.get("zone") in known_zones() else {**values, "zone": None}
-    return _suggested(work, Draft(values=valid, shown=shown, zones=zones_of(work)))
+    return _suggested(work, PollDraft(values=valid, shown=shown, zones=zones_of(work)))
 
 
-@saves(Permission.POLL_DATES)
-def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
+@command(Permission.POLL_DATES)
+def open_poll(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> Poll:
     """Create a poll and post it in the channel. Idempotent on ``nonce``."""
     session, sig_id = work.session, work.sig.id
     source = f"{sig_id}:{nonce}"
     sigs.lock(session, sig_id)  # keeps poll numbers sequential
-    if existing := rows.first(session, sig_id, source=source):
+    if existing := poll_rows.first(session, sig_id, source=source):
         return existing
     new = replace(rules.read_poll(values, now=work.now), author_id=work.actor_id)
-    poll = rows.add(session, sig_id, new, source=source)
-    work.log("opened", "poll", poll.id)
+    poll = poll_rows.add(session, sig_id, new, source=source)
+    work.audit("opened", "poll", poll.id)
     announce(work, poll)
     return poll
 
 
-@reads(Permission.POLL_DATES)
-def to_change(work: Asked, *, poll_id: int) -> Poll:
+@query(Permission.POLL_DATES)
+def to_change(work: UserUnitOfWork, *, poll_id: int) -> Poll:
     """Return a poll whose deadline or time zone can be changed."""
-    return _alive(rows.get(work.session, work.sig.id, poll_id).at(work.now))
+    return _require_not_ended(
+        poll_rows.get(work.session, work.sig.id, poll_id).at(work.now)
+    )
 
 
-@saves(Permission.POLL_DATES)
-def close(work: Asked, *, poll_id: int) -> Board:
+@command(Permission.POLL_DATES)
+def close(work: UserUnitOfWork, *, poll_id: int) -> PollView:
     """Close a poll now. Idempotent."""
-    poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
+    poll = _require_not_ended(poll_rows.lock(work.session, work.sig.id, poll_id))
     if poll.at(work.now).is_open:
         closed = replace(poll, state=PollState.CLOSED, deadline_at=work.now)
         poll = _save(work, closed, "closed")
-    return board(work, poll)
+    return poll_view(work, poll)
 
 
-@saves(Permission.POLL_DATES)
-def extend(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
+@command(Permission.POLL_DATES)
+def extend(
+    work: UserUnitOfWork, *, poll_id: int, version: int, values: FormValues
+) -> PollView:
     """Change the deadline, reopening the poll if it has closed."""
-    poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
+    poll = _require_not_ended(poll_rows.lock(work.session, work.sig.id, poll_id))
     deadline = rules.read_deadline(values, poll, now=work.now)
     extended = replace(poll, state=PollState.OPEN, deadline_at=deadline)
     if extended != poll:
         _require_version(poll, version)
         poll = _save(work, extended, "extended")
-    return board(work, poll)
+    return poll_view(work, poll)
 
 
-@saves(Permission.POLL_DATES)
-def correct_zone(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
+@command(Permission.POLL_DATES)
+def correct_zone(
+    work: UserUnitOfWork, *, poll_id: int, version: int, values: FormValues
+) -> PollView:
     """Move the poll to another time zone, keeping its local times and votes.
 
     Everyone who has voted is notified.
     """
-    poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
+    poll = _require_not_ended(poll_rows.lock(work.session, work.sig.id, poll_id))
     zone = rules.read_zone(values)
     if zone != poll.zone:
         _require_version(poll, version)
-        poll = _save(work, rules.moved(poll, zone, now=work.now), "corrected")
-        tell_zone(work, poll)
-    return board(work, poll)
+        poll = _save(work, rules.with_time_zone(poll, zone, now=work.now), "corrected")
+        notify_zone_change(work, poll)
+    return poll_view(work, poll)
 
 
-@saves(Permission.POLL_DATES)
-def cancel(work: Asked, *, poll_id: int) -> Board:
+@command(Permission.POLL_DATES)
+def cancel(work: UserUnitOfWork, *, poll_id: int) -> PollView:
     """Cancel a poll. Idempotent."""
-    poll = rows.lock(work.session, work.sig.id, poll_id)
+    poll = poll_rows.lock(work.session, work.sig.id, poll_id)
     if poll.state is not PollState.CANCELLED:
         poll = _save(
-            work, replace(_alive(poll), state=PollState.CANCELLED), "cancelled"
+            work,
+            replace(_require_not_ended(poll), state=PollState.CANCELLED),
+            "cancelled",
         )
-    return board(work, poll)
+    return poll_view(work, poll)
 
 
-@saves(Permission.POLL_DATES)
-def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
+@command(Permission.POLL_DATES)
+def decide(work: UserUnitOfWork, *, poll_id: int, slot_id: int) -> PollView:
     """Schedule a meeting at one of the poll's times, which ends the poll.
 
     The votes for that time become the meeting's RSVPs. If two chairs choose at once,
     the second sees the first one's choice.
     """
-    poll = rows.lock(work.session, work.sig.id, poll_id)
+    poll = poll_rows.lock(work.session, work.sig.id, poll_id)
     if poll.state is PollState.DECIDED:
-        return board(work, poll)
+        return poll_view(work, poll)
     slot = _choosable(work, poll.at(work.now), slot_id)
-    meeting = changing.create(work, new_meeting(**shared(poll), **beginning(slot)))
+    meeting = scheduling_commands.create(
+        work, new_meeting(**shared_fields(poll), **start_fields(slot))
+    )
     clusters = {each.person.id: each.place.cluster_id for each in work.roster()}
-    for each in rows.ballots(work.session, work.sig.id, poll.id):
+    for each in poll_rows.ballots(work.session, work.sig.id, poll.id):
         if each.slot_id == slot.id and each.person_id in clusters:
-            reply = Reply(
+            reply = StoredRsvp(
                 person_id=each.person_id,
                 cluster_id=clusters[each.person_id],
                 answer=_REPLIES[each.answer],
             )
             rsvp_rows.answer(work.session, meeting.id, reply)
     decided = replace(poll, state=PollState.DECIDED, meeting=meeting.number)
-    return board(work, _save(work, decided, "decided", meeting_id=meeting.id))
+    return poll_view(work, _save(work, decided, "decided", meeting_id=meeting.id))
 
 
-@reads(Permission.ANSWER_POLL)
-def sheet(work: Asked, *, poll_id: int) -> Sheet:
+@query(Permission.ANSWER_POLL)
+def voter_answers(work: UserUnitOfWork, *, poll_id: int) -> VoterAnswers:
     """Return the poll with the caller's answers, for the voting modal."""
     _cluster_of(work)
-    poll = _open(work, rows.get(work.session, work.sig.id, poll_id))
-    answers = rows.answers_of(work.session, poll.id, work.caller.person.id)
-    return Sheet(poll=poll, answers=answers)
+    poll = _require_open(work, poll_rows.get(work.session, work.sig.id, poll_id))
+    answers = poll_rows.answers_of(work.session, poll.id, work.caller.person.id)
+    return VoterAnswers(poll=poll, answers=answers)
 
 
-@saves(Permission.ANSWER_POLL)
+@command(Permission.ANSWER_POLL)
 def answer(
-    work: Asked, *, poll_id: int, zone: str, answers: Mapping[int, str]
-) -> Sheet:
+    work: UserUnitOfWork, *, poll_id: int, zone: str, answers: Mapping[int, str]
+) -> VoterAnswers:
     """Replace the caller's answers, given by slot id.
 
     ``zone`` is the time zone that the times were shown in. If it has changed since,
     nothing is saved and the caller is asked to check again.
     """
     session, sig_id, cluster_id = work.session, work.sig.id, _cluster_of(work)
-    poll = _open(work, rows.lock(session, sig_id, poll_id))
+    poll = _require_open(work, poll_rows.lock(session, sig_id, poll_id))
     parsed = _read(poll, answers)
     if zone != poll.zone:
-        return Sheet(poll=poll, answers=parsed, is_saved=False)
-    before = rows.ballots(session, sig_id, poll_id)
+        return VoterAnswers(poll=poll, answers=parsed, is_saved=False)
+    before = poll_rows.ballots(session, sig_id, poll_id)
     person_id = work.caller.person.id
-    rows.answer(session, poll, parsed, person_id=person_id, cluster_id=cluster_id)
-    if rows.ballots(session, sig_id, poll_id) != before:
+    poll_rows.answer(session, poll, parsed, person_id=person_id, cluster_id=cluster_id)
+    if poll_rows.ballots(session, sig_id, poll_id) != before:
         changed(work, poll, "answered")
-    return Sheet(poll=poll, answers=parsed)
+    return VoterAnswers(poll=poll, answers=parsed)
 
 
-def _suggested(work: Work, draft: Draft) -> Draft:
+def _suggested(work: UnitOfWork, draft: PollDraft) -> PollDraft:
     """Suggest times, avoiding public holidays.
 
     The countries come from the group's settings or else its clusters. The clusters'
@@ -242,14 +254,14 @@ def _suggested(work: Work, draft: Draft) -> Draft:
     return rules.with_suggestions(draft, zone=sig.zone, countries=among, now=work.now)
 
 
-def _save(work: Work, poll: Poll, verb: str, **links: int) -> Poll:
+def _save(work: UnitOfWork, poll: Poll, verb: str, **links: int) -> Poll:
     """Save and log a change, replan the poll's messages and refresh its posts."""
-    saved = rows.save(work.session, poll, **links)
+    saved = poll_rows.save(work.session, poll, **links)
     changed(work, saved, verb)
     return saved
 
 
-def _alive(poll: Poll) -> Poll:
+def _require_not_ended(poll: Poll) -> Poll:
     """Check that a poll is neither decided nor cancelled."""
     if poll.is_ended:
         message = (
@@ -259,7 +271,7 @@ def _alive(poll: Poll) -> Poll:
     return poll
 
 
-def _open(work: Work, poll: Poll) -> Poll:
+def _require_open(work: UnitOfWork, poll: Poll) -> Poll:
     """Check that a poll accepts votes."""
     if message := _STATES.get(poll.at(work.now).state):
         raise InvalidTransitionError(message.format(ref=poll.ref, number=poll.number))
@@ -271,8 +283,8 @@ def _require_version(poll: Poll, version: int) -> None:
         raise StaleVersionError(poll.stale)
 
 
-def _choosable(work: Work, poll: Poll, slot_id: int) -> Slot:
-    if _alive(poll).is_open:
+def _choosable(work: UnitOfWork, poll: Poll, slot_id: int) -> Slot:
+    if _require_not_ended(poll).is_open:
         message = f"{poll.ref} is still open. Close it before selecting a time."
         raise InvalidTransitionError(message)
     slot = poll.slot(slot_id)
@@ -293,7 +305,7 @@ def _read(poll: Poll, answers: Mapping[int, str]) -> Mapping[int, PollAnswer]:
     return {slot_id: PollAnswer(word) for slot_id, word in answers.items()}
 
 
-def _cluster_of(work: Asked) -> int:
+def _cluster_of(work: UserUnitOfWork) -> int:
     if work.caller.actor.cluster_id is None:
         raise NotAllowedError(
             "Polls count one vote per cluster, and I don't know which cluster you "

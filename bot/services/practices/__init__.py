@@ -1,28 +1,27 @@
 """Use cases for practices: draft, submit, edit, decide, read and compare."""
 
-from bot.services.practices.collecting import (
-    Kept,
-    form_for,
-    groups,
-    imported_for_message,
-    is_first_sight,
-    sponsor,
-    take_in,
-    take_in_for,
-)
-from bot.services.practices.deciding import (
+from bot.services.practices.decisions import (
     accept,
     accept_all,
     discard,
-    moved_on,
+    if_stale,
     publish,
     reject,
     supersede,
     withdraw,
 )
-from bot.services.practices.editing import Edited, edit, keep_edit, resume
-from bot.services.practices.listing import chosen, export, referred, suggested
-from bot.services.practices.questions import (
+from bot.services.practices.drafts import (
+    ContentCheck,
+    become_version,
+    choices,
+    edit_warnings,
+    idea_warnings,
+    save_draft,
+    submission_warnings,
+    submit,
+)
+from bot.services.practices.edits import PracticeEditResult, edit, keep_edit, resume
+from bot.services.practices.follow_ups import (
     answer,
     ask_all,
     completed,
@@ -32,29 +31,30 @@ from bot.services.practices.questions import (
     question_of,
     remind_author,
 )
-from bot.services.practices.reading import (
+from bot.services.practices.imports import (
+    StoredDraft,
+    form_for,
+    groups,
+    import_form,
+    import_form_for,
+    imported_for_message,
+    is_first_sight,
+    sponsor,
+)
+from bot.services.practices.lists import chosen, export, referred, suggested
+from bot.services.practices.notifications import announcement_of, for_message, refresh
+from bot.services.practices.queries import (
     compare,
     find,
     listed,
-    look_alikes,
     may_edit,
     mine,
     possible,
+    possible_duplicates,
     read,
     remember,
+    require_event_permission,
     require_possible,
-    require_steppable,
     version,
 )
-from bot.services.practices.sharing import complete, draft_from_text, share
-from bot.services.practices.telling import announcement_of, for_message, refresh
-from bot.services.practices.writing import (
-    Check,
-    become_version,
-    choices,
-    doubts,
-    doubts_of_edit,
-    doubts_of_idea,
-    save_draft,
-    submit,
-)
+from bot.services.practices.short_form import complete, draft_from_text, share

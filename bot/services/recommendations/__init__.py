@@ -3,49 +3,49 @@
 import re
 from dataclasses import replace
 
-from bot.domain.errors import NotAllowedError
-from bot.domain.outbox import MessageKind
-from bot.domain.permissions import LEADERS, Permission
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import LEADERS, Permission
+from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.practices import IN_REVIEW
-from bot.domain.practices.practice import DECIDED
+from bot.domain.practices.models import DECIDED
 from bot.domain.recommendations import (
     ADDRESSEES,
     BLANK,
     FIELDS,
     HORIZONS,
-    Offered,
     Recommendation,
+    RecommendationOptions,
     RecommendationStatus,
+    rules,
 )
-from bot.domain.recommendations import steps as rules
 from bot.domain.recommendations.rounds import (
-    Outcome,
-    Proposed,
-    Standing,
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
     changed_since,
-    count,
+    tally_round,
 )
-from bot.domain.references import Kind, is_reference, parse
-from bot.domain.registers.typed import Typed, Values
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings import seats_of
-from bot.services.work import Asked, Work, reads, saves
-from storage import decisions as decision_rows
 from storage import practices as practice_rows
-from storage import recommendations as rows
-from storage import themes as theme_rows
+from storage import recommendations as recommendation_rows
+from storage.group import themes as theme_rows
+from storage.meetings import decisions as decision_rows
 
 
-def standing(work: Work, proposed: Proposed) -> Standing:
+def view_of(work: UnitOfWork, proposed: RecommendationRecord) -> RecommendationView:
     """Return a recommendation's view for the caller, or a neutral one for messages."""
     seats, number = seats_of(work), proposed.recommendation.decision
     decided = decision_rows.find(work.session, work.sig.id, number) if number else None
-    view = Standing(
+    view = RecommendationView(
         proposed=proposed,
-        tally=count(proposed, seats.voting, seats.lineage),
+        tally=tally_round(proposed, seats.voting, seats.lineage),
         names=seats.names,
         meeting=decided.meeting if decided else None,
     )
-    if not isinstance(work, Asked):
+    if not isinstance(work, UserUnitOfWork):
         return view
     own_key = seats.key_of(work.caller.actor.cluster_id)
     voter = seats.lineage.voice(own_key) if own_key else None
@@ -55,36 +55,43 @@ def standing(work: Work, proposed: Proposed) -> Standing:
         view,
         author=view.names.get(seats.key_of(proposed.author_cluster_id), ""),
         mine=next((each for each in view.tally.said if each.cluster == voter), None),
-        may_edit=may_amend(work, proposed) or (is_edited and is_theirs(work, proposed)),
+        may_edit=may_amend(work, proposed)
+        or (is_edited and is_author_or_editor(work, proposed)),
         may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
-        may_answer=proposed.takes(work.now) and can_vote,
+        may_answer=proposed.accepts_replies(work.now) and can_vote,
     )
 
 
-def is_theirs(work: Asked, proposed: Proposed) -> bool:
+def is_author_or_editor(work: UserUnitOfWork, proposed: RecommendationRecord) -> bool:
     """Whether the caller is its author or an editor, and so may edit it."""
     return proposed.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
 
 
-def may_amend(work: Asked, proposed: Proposed) -> bool:
+def may_amend(work: UserUnitOfWork, proposed: RecommendationRecord) -> bool:
     """Whether it is adopted and the caller is an editor, who may still correct it."""
     is_adopted = proposed.status is RecommendationStatus.ADOPTED
     return is_adopted and work.may(Permission.DRAFT_WHITEPAPER)
 
 
-def done(work: Asked, proposed: Proposed) -> Outcome:
+def success(
+    work: UserUnitOfWork, proposed: RecommendationRecord
+) -> RecommendationResult:
     """Return a successful result with the recommendation's current state."""
-    return Outcome(standing=standing(work, proposed))
+    return RecommendationResult(standing=view_of(work, proposed))
 
 
-def outdated(work: Asked, proposed: Proposed, *, seen: str) -> Outcome:
+def stale_result(
+    work: UserUnitOfWork, proposed: RecommendationRecord, *, seen: str
+) -> RecommendationResult:
     """Return the result for a command that was based on an outdated version."""
     changed = changed_since(proposed, seen)
-    return Outcome(standing=standing(work, proposed), is_done=False, changed=changed)
+    return RecommendationResult(
+        standing=view_of(work, proposed), is_done=False, changed=changed
+    )
 
 
 _PRACTICES = 30
-_OVER = {
+_CLOSED = {
     RecommendationStatus.REJECTED,
     RecommendationStatus.MERGED,
     RecommendationStatus.SUPERSEDED,
@@ -92,22 +99,27 @@ _OVER = {
 _NOT_YOURS = "Only the author and the editors can edit this recommendation."
 
 
-@reads(Permission.READ_WHITEPAPER)
-def listed(work: Asked) -> tuple[Standing, ...]:
+@query(Permission.READ_WHITEPAPER)
+def list_recommendations(work: UserUnitOfWork) -> tuple[RecommendationView, ...]:
     """Return the group's recommendations, open ones first."""
-    views = [standing(work, each) for each in rows.listed(work.session, work.sig.id)]
+    views = [
+        view_of(work, each)
+        for each in recommendation_rows.listed(work.session, work.sig.id)
+    ]
     return tuple(sorted(views, key=lambda each: not each.proposed.is_open))
 
 
-@reads(Permission.READ_WHITEPAPER)
-def shown(work: Asked, *, text: str | int) -> Standing:
+@query(Permission.READ_WHITEPAPER)
+def get_recommendation(work: UserUnitOfWork, *, text: str | int) -> RecommendationView:
     """Return the caller's view of a recommendation, by reference or number."""
-    number = text if isinstance(text, int) else parse(text, Kind.RECOMMENDATION)
-    return standing(work, rows.find(work.session, work.sig.id, number))
+    number = text if isinstance(text, int) else parse(text, RecordKind.RECOMMENDATION)
+    return view_of(work, recommendation_rows.find(work.session, work.sig.id, number))
 
 
-@reads(None)
-def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ...]:
+@query(None)
+def citing_practice(
+    work: UserUnitOfWork, *, practice: int | None
+) -> tuple[Recommendation, ...]:
     """Return the recommendations that cite the practice with this number.
 
     Rejected, merged and superseded ones are omitted. Guests get none, because proposals
@@ -115,16 +127,18 @@ def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ..
     """
     if not work.may(Permission.READ_WHITEPAPER):
         return ()
-    recommendations = rows.all_recommendations(work.session, work.sig.id)
+    recommendations = recommendation_rows.all_recommendations(work.session, work.sig.id)
     return tuple(
         each
         for each in recommendations
-        if practice in each.evidence and each.status not in _OVER
+        if practice in each.evidence and each.status not in _CLOSED
     )
 
 
-@reads(Permission.PROPOSE_RECOMMENDATION)
-def form(work: Asked, *, number: int | None = None) -> tuple[Offered, Proposed | None]:
+@query(Permission.PROPOSE_RECOMMENDATION)
+def form_options(
+    work: UserUnitOfWork, *, number: int | None = None
+) -> tuple[RecommendationOptions, RecommendationRecord | None]:
     """Return the modal's options and, given a number, the recommendation to edit."""
     proposal = None if number is None else _editable(work, number, amends=True)
     cited = proposal.recommendation.evidence if proposal else ()
@@ -133,66 +147,74 @@ def form(work: Asked, *, number: int | None = None) -> tuple[Offered, Proposed |
         for each in practice_rows.numbered(work.session, work.sig.id)
         if each.status in DECIDED | IN_REVIEW or each.number in cited
     }
-    return Offered(theme_rows.themes(work.session, work.sig.id), practices), proposal
+    return RecommendationOptions(
+        theme_rows.themes(work.session, work.sig.id), practices
+    ), proposal
 
 
-@saves(Permission.PROPOSE_RECOMMENDATION)
-def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
+@command(Permission.PROPOSE_RECOMMENDATION)
+def propose(
+    work: UserUnitOfWork, *, nonce: str, typed: FormValues
+) -> RecommendationView:
     """Save a new recommendation and notify the chairs; idempotent by nonce."""
-    proposal = rows.by_source(work.session, work.sig.id, nonce)
+    proposal = recommendation_rows.by_source(work.session, work.sig.id, nonce)
     if proposal is None:
-        proposal = rows.add(
+        proposal = recommendation_rows.add(
             work.session,
             work.sig.id,
-            _read(work, typed, BLANK),
+            _parse_form(work, typed, BLANK),
             source=nonce,
             author_id=work.caller.person.id,
             cluster_id=work.caller.actor.cluster_id,
         )
-        work.log("proposed", "recommendation", proposal.id)
+        work.audit("proposed", "recommendation", proposal.id)
         for chair in work.people_with(LEADERS):
             if chair.id != work.actor_id and chair.user_id:
                 key = f"recommendation:{proposal.id}:proposed:{chair.id}"
-                work.tell(
+                work.notify_user(
                     chair, MessageKind.RECOMMENDATION_PROPOSED, proposal.id, key=key
                 )
-    return standing(work, proposal)
+    return view_of(work, proposal)
 
 
-@saves(Permission.PROPOSE_RECOMMENDATION)
+@command(Permission.PROPOSE_RECOMMENDATION)
 def edit(
-    work: Asked,
+    work: UserUnitOfWork,
     *,
     number: int,
     version: int,
-    typed: Values,
+    typed: FormValues,
     seen: str = "",
     amends: bool = False,
-) -> Outcome:
+) -> RecommendationResult:
     """Edit an undecided recommendation.
 
     With ``amends`` an editor corrects an adopted one, and any rewording is announced.
     Nothing is saved if someone else has changed it since ``version``; the fingerprint
     ``seen`` is then used to report the differences.
     """
-    rows.lock(work.session, work.sig.id, number)
+    recommendation_rows.lock(work.session, work.sig.id, number)
     proposal = _editable(work, number, amends=amends)
-    edited = _read(work, typed, proposal.recommendation)
+    edited = _parse_form(work, typed, proposal.recommendation)
     if edited == proposal.recommendation:
-        return done(work, proposal)
+        return success(work, proposal)
     if proposal.version != version:
-        return outdated(work, proposal, seen=seen)
-    saved = rows.store(work.session, replace(proposal, recommendation=edited))
-    work.log("edited", "recommendation", saved.id)
+        return stale_result(work, proposal, seen=seen)
+    saved = recommendation_rows.update(
+        work.session, replace(proposal, recommendation=edited)
+    )
+    work.audit("edited", "recommendation", saved.id)
     if may_amend(work, proposal) and rules.is_reworded(proposal.recommendation, edited):
         key = f"recommendation:{saved.id}:v{saved.version}:amended"
-        work.say(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
-    return done(work, saved)
+        work.post_news(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
+    return success(work, saved)
 
 
-def _editable(work: Asked, number: int, *, amends: bool) -> Proposed:
-    proposal = rows.find(work.session, work.sig.id, number)
-    if not is_theirs(work, proposal):
+def _editable(
+    work: UserUnitOfWork, number: int, *, amends: bool
+) -> RecommendationRecord:
+    proposal = recommendation_rows.find(work.session, work.sig.id, number)
+    if not is_author_or_editor(work, proposal):
         raise NotAllowedError(
             f"{_NOT_YOURS} You can view it with /whitepaper recommend {proposal.ref}"
         )
@@ -201,9 +223,11 @@ def _editable(work: Asked, number: int, *, amends: bool) -> Proposed:
     return proposal
 
 
-def _read(work: Asked, typed: Values, current: Recommendation) -> Recommendation:
+def _parse_form(
+    work: UserUnitOfWork, typed: FormValues, current: Recommendation
+) -> Recommendation:
     """Validate the modal's values and apply them to a recommendation."""
-    form = Typed(typed)
+    form = FormReader(typed)
     themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
     missing = "Describe in one sentence what should be done and by whom."
     limit = FIELDS["statement"].kind.limit
@@ -220,12 +244,12 @@ def _read(work: Asked, typed: Values, current: Recommendation) -> Recommendation
         horizon=form.choice("horizon", HORIZONS),
     )
     if not edited.addressees:
-        form.complain("addressees", "Select at least one addressee.")
-    form.require()
+        form.add_error("addressees", "Select at least one addressee.")
+    form.raise_errors()
     return edited
 
 
-def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
+def _evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
     """Parse the selected practices; modals of earlier releases send typed numbers."""
     selected = form.values.get("evidence") or ()
     typed = selected if isinstance(selected, str) else " ".join(selected)
@@ -236,11 +260,11 @@ def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
     existing = {each.number for each in numbered}
     numbers: list[int] = []
     for name in references[:_PRACTICES]:
-        is_name = name.isdecimal() or is_reference(name, Kind.PRACTICE)
-        number = parse(name, Kind.PRACTICE) if is_name else 0
+        is_name = name.isdecimal() or is_reference(name, RecordKind.PRACTICE)
+        number = parse(name, RecordKind.PRACTICE) if is_name else 0
         if number not in existing:
-            form.complain("evidence", f"There's no practice {name[:20]}.")
+            form.add_error("evidence", f"There's no practice {name[:20]}.")
         numbers.append(number)
     if len(references) > _PRACTICES:
-        form.complain("evidence", f"You can select up to {_PRACTICES} practices.")
+        form.add_error("evidence", f"You can select up to {_PRACTICES} practices.")
     return tuple(dict.fromkeys(numbers))

@@ -2,82 +2,92 @@
 
 from dataclasses import replace
 
-from bot.domain.clock import Clock
-from bot.domain.decisions import DecisionKind
-from bot.domain.errors import InvalidInputError
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader, FormValues, tidy
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Decision, DecisionStatus
-from bot.domain.minutes import tidy
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission
-from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations import steps as rules
+from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.recommendations import RecommendationStatus, rules
 from bot.domain.recommendations.rounds import (
+    CONTENT_FACETS,
     OPEN,
     REASON_LIMIT,
     REMINDER,
-    WORDS,
-    Answer,
-    Outcome,
-    Position,
-    Proposed,
-    Ruling,
+    ChairDecision,
+    ClusterStance,
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
+    RoundReply,
     Stance,
-    Standing,
     changed_since,
-    count,
+    tally_round,
 )
-from bot.domain.registers.typed import Typed, Values
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+)
 from bot.services.meetings import seats_of, voting_cluster_of
-from bot.services.recommendations import done, outdated, standing
-from bot.services.work import Asked, Work, saves, tells
-from storage import decisions as decision_rows
-from storage import recommendations as rows
-from storage import sigs as sig_rows
-from storage.database import Database
+from bot.services.recommendations import stale_result, success, view_of
+from storage import recommendations as recommendation_rows
+from storage.common.database import Database
+from storage.group import sigs as sig_rows
+from storage.meetings import decisions as decision_rows
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
-_WHY = "Please explain your objection, so that the wording can be improved."
+_REASON_REQUIRED = "Please explain your objection, so that the wording can be improved."
 
 
-@saves(Permission.RULE_RECOMMENDATIONS)
+@command(Permission.RULE_RECOMMENDATIONS)
 def open_round(
-    work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
-) -> Outcome:
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    version: int,
+    typed: FormValues,
+    seen: str = "",
+) -> RecommendationResult:
     """Open a round until the end of a day, and announce it once.
 
     No round is opened if the recommendation has changed since the caller saw it
     (``version`` and ``seen``).
     """
-    form = Typed(typed)
+    form = FormReader(typed)
     day = form.day("closes_on")
     if day is None:
-        form.complain("closes_on", "Please select a closing date.")
+        form.add_error("closes_on", "Please select a closing date.")
         raise InvalidInputError(form.problems)
-    proposal = rows.lock(work.session, work.sig.id, number)
+    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
     opened = rules.open_round(proposal, now=work.now, closes_at=work.sig.end_of(day))
     if proposal.version != version:
-        return outdated(work, proposal, seen=seen)
-    saved = rows.store(work.session, opened)
+        return stale_result(work, proposal, seen=seen)
+    saved = recommendation_rows.update(work.session, opened)
     _announce(work, saved)
-    work.log("asked", "recommendation", saved.id)
-    return done(work, saved)
+    work.audit("asked", "recommendation", saved.id)
+    return success(work, saved)
 
 
-@saves(Permission.VOTE)
-def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
+@command(Permission.VOTE)
+def record_reply(
+    work: UserUnitOfWork, *, number: int, answer: RoundReply
+) -> RecommendationResult:
     """Save the reply of the caller's cluster, replacing any earlier one.
 
     A reply to outdated wording, from an earlier round's button, is not saved.
     """
     is_objection = answer.stance is Stance.OBJECT
-    empty = _WHY if is_objection else ""
+    empty = _REASON_REQUIRED if is_objection else ""
     reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
-    proposal = rows.lock(work.session, work.sig.id, number)
+    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(proposal, work.now)
     cluster = voting_cluster_of(work)
-    if not WORDS.isdisjoint(changed_since(proposal, answer.seen)):
-        return outdated(work, proposal, seen=answer.seen)
-    position = Position(
+    if not CONTENT_FACETS.isdisjoint(changed_since(proposal, answer.seen)):
+        return stale_result(work, proposal, seen=answer.seen)
+    position = ClusterStance(
         cluster=cluster.key,
         stance=answer.stance,
         reason=reason,
@@ -85,84 +95,92 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
         said_at=work.now,
     )
     person_id = work.caller.person.id
-    rows.say(
+    recommendation_rows.save_position(
         work.session, proposal, position, cluster_id=cluster.id, person_id=person_id
     )
-    work.log("answered", "recommendation", proposal.id)
-    return done(work, rows.find(work.session, work.sig.id, number))
+    work.audit("answered", "recommendation", proposal.id)
+    return success(work, recommendation_rows.find(work.session, work.sig.id, number))
 
 
-@saves(Permission.RULE_RECOMMENDATIONS)
-def end(work: Asked, *, number: int) -> Standing:
+@command(Permission.RULE_RECOMMENDATIONS)
+def close_round(work: UserUnitOfWork, *, number: int) -> RecommendationView:
     """Close and tally a round early; idempotent."""
-    proposal = rows.lock(work.session, work.sig.id, number)
+    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
     if proposal.has_open_round:
-        proposal = _counted(work, proposal)
-    return standing(work, proposal)
+        proposal = _close(work, proposal)
+    return view_of(work, proposal)
 
 
-def count_what_is_over(db: Database, clock: Clock) -> int:
+def close_overdue_rounds(db: Database, clock: Clock) -> int:
     """Close and tally all rounds that are past their deadline; return how many."""
     counted, now = 0, clock()
     with db.read() as session:
-        due = rows.overdue(session, now)
+        due = recommendation_rows.overdue(session, now)
     for sig_id, number in due:
         with db.begin() as session:
             sig = sig_rows.get(session, sig_id)
-            proposal = rows.lock(session, sig_id, number)
+            proposal = recommendation_rows.lock(session, sig_id, number)
             if rules.is_overdue(proposal, now):
-                _counted(Work(session=session, sig=sig, now=now), proposal)
+                _close(UnitOfWork(session=session, sig=sig, now=now), proposal)
                 counted += 1
     return counted
 
 
-@tells
-def for_message(work: Work, message: Message) -> Standing | None:
+@message_loader
+def for_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView | None:
     """Load a message's recommendation; None if it asks about a closed round."""
-    proposal = rows.first(work.session, work.sig.id, id=message.object_id)
+    proposal = recommendation_rows.first(
+        work.session, work.sig.id, id=message.object_id
+    )
     if proposal is None or (message.kind in _QUESTIONS and not proposal.has_open_round):
         return None
-    return standing(work, proposal)
+    return view_of(work, proposal)
 
 
-def for_cluster(work: Work, cluster_id: int) -> tuple[Proposed, ...]:
+def awaiting_reply(
+    work: UnitOfWork, cluster_id: int
+) -> tuple[RecommendationRecord, ...]:
     """Return the open rounds that a cluster has not replied to, by deadline.
 
     Replies from its predecessors count as its own. The number of queries does not
     depend on the number of rounds.
     """
-    if not (rounds := rows.open_rounds(work.session, work.sig.id)):
+    if not (rounds := recommendation_rows.open_rounds(work.session, work.sig.id)):
         return ()
     seats = seats_of(work)
-    voter = seats.voice_of(cluster_id)
+    voter = seats.voting_key_of(cluster_id)
     waiting = {
         (each.round.closes_at, each.id): each
         for each in rounds
-        if each.round and each.takes(work.now)
-        if voter in count(each, seats.voting, seats.lineage).silent
+        if each.round and each.accepts_replies(work.now)
+        if voter in tally_round(each, seats.voting, seats.lineage).silent
     }
     return tuple(waiting[order] for order in sorted(waiting))
 
 
-def _counted(work: Work, proposal: Proposed) -> Proposed:
-    ended = rules.end_round(proposal, standing(work, proposal).tally, now=work.now)
+def _close(work: UnitOfWork, proposal: RecommendationRecord) -> RecommendationRecord:
+    ended = rules.end_round(proposal, view_of(work, proposal).tally, now=work.now)
     is_adopted = ended.status is RecommendationStatus.ADOPTED
     kind = MessageKind.ROUND_ENDED if is_adopted else MessageKind.ROUND_DISPUTED
     return decide(work, ended, kind, "counted")
 
 
-def decide(work: Work, decided: Proposed, kind: MessageKind, verb: str) -> Proposed:
+def decide(
+    work: UnitOfWork, decided: RecommendationRecord, kind: MessageKind, verb: str
+) -> RecommendationRecord:
     """Save a decision on a recommendation and announce it."""
-    saved = rows.store(work.session, decided)
+    saved = recommendation_rows.update(work.session, decided)
     if saved.status is RecommendationStatus.ADOPTED:
-        saved = _adopted(work, saved)
+        saved = _record_decision(work, saved)
     key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
-    work.say(kind, saved.id, key=key)
-    work.log(verb, "recommendation", saved.id)
+    work.post_news(kind, saved.id, key=key)
+    work.audit(verb, "recommendation", saved.id)
     return saved
 
 
-def _adopted(work: Work, proposed: Proposed) -> Proposed:
+def _record_decision(
+    work: UnitOfWork, proposed: RecommendationRecord
+) -> RecommendationRecord:
     """Record a decision for an adopted recommendation, so that it can be traced.
 
     It is a chair's ruling, or a written procedure if it came from a round.
@@ -183,10 +201,10 @@ def _adopted(work: Work, proposed: Proposed) -> Proposed:
         session, sig_id, decision, meeting_id=None, source=source
     )
     linked = replace(proposed.recommendation, decision=recorded.decision.number)
-    return rows.store(session, replace(proposed, recommendation=linked))
+    return recommendation_rows.update(session, replace(proposed, recommendation=linked))
 
 
-def _announce(work: Work, proposed: Proposed) -> None:
+def _announce(work: UnitOfWork, proposed: RecommendationRecord) -> None:
     """Enqueue a round's announcement and its reminder."""
     consultation, sig = proposed.round, work.sig
     if consultation is None:
@@ -195,15 +213,17 @@ def _announce(work: Work, proposed: Proposed) -> None:
         f"recommendation:{proposed.id}:round:{consultation.number}",
         consultation.closes_at,
     )
-    work.announce(MessageKind.ROUND_OPENED, proposed.id, key=key, until=end)
+    work.notify_channel(MessageKind.ROUND_OPENED, proposed.id, key=key, until=end)
     due = sig.when_awake(end - REMINDER, sig.zone)
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER
-        work.announce(kind, proposed.id, key=f"{key}:soon", due=due, until=end)
+        work.notify_channel(kind, proposed.id, key=f"{key}:soon", due=due, until=end)
 
 
-@saves(Permission.RULE_RECOMMENDATIONS)
-def rule(work: Asked, *, number: int, ruling: Ruling) -> Outcome:
+@command(Permission.RULE_RECOMMENDATIONS)
+def decide_as_chair(
+    work: UserUnitOfWork, *, number: int, ruling: ChairDecision
+) -> RecommendationResult:
     """Apply and announce the chair's decision; printable objections become dissent.
 
     Nothing is saved if the wording or round has changed since the chair saw it.
@@ -218,21 +238,21 @@ def rule(work: Asked, *, number: int, ruling: Ruling) -> Outcome:
         raise InvalidInputError(
             {"other": "Enter the recommendation's number, for example R-4."}
         )
-    proposal = rows.lock(work.session, work.sig.id, number)
+    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
     wanted = ruling.status, reason, ruling.other
     if (proposal.status, proposal.reason, proposal.other) == wanted:
-        return done(work, proposal)  # duplicate submission
+        return success(work, proposal)  # duplicate submission
     if ruling.other is not None:
-        rows.find(work.session, work.sig.id, ruling.other)
-    decided = rules.rule(
+        recommendation_rows.find(work.session, work.sig.id, ruling.other)
+    decided = rules.apply_decision(
         proposal,
         ruling.status,
         reason=reason,
-        dissent=standing(work, proposal).tally.dissent or None,
+        dissent=view_of(work, proposal).tally.dissent or None,
         other=ruling.other,
         now=work.now,
     )
     if proposal.version != ruling.version:
-        return outdated(work, proposal, seen=ruling.seen)
+        return stale_result(work, proposal, seen=ruling.seen)
     kind = MessageKind.RECOMMENDATION_RULED
-    return done(work, decide(work, decided, kind, ruling.status.value))
+    return success(work, decide(work, decided, kind, ruling.status.value))

@@ -3,36 +3,38 @@
 from collections.abc import Sequence
 from datetime import date
 
-from bot.domain.errors import InvalidInputError
-from bot.domain.permissions import Permission
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Document, Edition, Picture, Snapshot, assemble
-from bot.domain.whitepaper.changes import Changes, between
+from bot.domain.whitepaper.changes import EditionDiff, compare_editions
 from bot.domain.whitepaper.markers import Region, split
-from bot.domain.whitepaper.values import THEME_PREFIX
-from bot.services.whitepaper.common import ensure
-from bot.services.work import Asked, reads, saves
-from storage import whitepaper as rows
-from storage.database import Database
+from bot.domain.whitepaper.models import THEME_PREFIX
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.whitepaper.common import ensure_paper
+from storage import whitepaper as whitepaper_rows
+from storage.common.database import Database
 from storage.whitepaper import editions
 
 
-@reads(Permission.DRAFT_WHITEPAPER)
-def material(work: Asked) -> tuple[Snapshot, date]:
+@query(Permission.DRAFT_WHITEPAPER)
+def load_snapshot(work: UserUnitOfWork) -> tuple[Snapshot, date]:
     """Return the paper's snapshot and today's date."""
-    return rows.snapshot(work.session, work.sig.id), work.today
+    return whitepaper_rows.snapshot(work.session, work.sig.id), work.today
 
 
-def material_of(db: Database, sig_id: int) -> Snapshot:
+def snapshot_for_operator(db: Database, sig_id: int) -> Snapshot:
     """Return a group's snapshot, for the operator.
 
     Raises:
         NotFoundError: There is no such group.
     """
     with db.read() as session:
-        return rows.snapshot(session, sig_id)
+        return whitepaper_rows.snapshot(session, sig_id)
 
 
-def published(db: Database, sig_id: int) -> tuple[Edition, Sequence[Picture]] | None:
+def latest_published(
+    db: Database, sig_id: int
+) -> tuple[Edition, Sequence[Picture]] | None:
     """Return the latest published edition and its images."""
     with db.read() as session:
         released = [e for e in editions.all_editions(session, sig_id) if e.is_published]
@@ -43,14 +45,18 @@ def published(db: Database, sig_id: int) -> tuple[Edition, Sequence[Picture]] | 
         )
 
 
-@reads(Permission.READ_WHITEPAPER)
-def covered(work: Asked) -> Document:
+@query(Permission.READ_WHITEPAPER)
+def current_document(work: UserUnitOfWork) -> Document:
     """Return the document as it would be built today."""
-    return assemble(rows.snapshot(work.session, work.sig.id), as_of=work.today)
+    return assemble(
+        whitepaper_rows.snapshot(work.session, work.sig.id), as_of=work.today
+    )
 
 
-@saves(Permission.DRAFT_WHITEPAPER)
-def keep(work: Asked, *, edition: Edition, pictures: Sequence[Picture] = ()) -> Edition:
+@command(Permission.DRAFT_WHITEPAPER)
+def save_edition(
+    work: UserUnitOfWork, *, edition: Edition, pictures: Sequence[Picture] = ()
+) -> Edition:
     """Store an edition; idempotent.
 
     It fails if another draft has taken the same number in the meantime.
@@ -61,9 +67,9 @@ def keep(work: Asked, *, edition: Edition, pictures: Sequence[Picture] = ()) -> 
     # Create sections for the theme introductions, so that they can be edited.
     regions = (each for each in split(edition.markdown) if isinstance(each, Region))
     openings = [each.key for each in regions if each.key.startswith(THEME_PREFIX)]
-    ensure(work.session, work.sig, openings)
+    ensure_paper(work.session, work.sig, openings)
     stored = editions.add(work.session, work.sig.id, edition, pictures=pictures)
-    work.log("drafted", "edition", stored.id)
+    work.audit("drafted", "edition", stored.id)
     return stored
 
 
@@ -71,21 +77,21 @@ _TWO = 2
 _HOW = "Enter two edition numbers, for example: /whitepaper diff 0.3 0.4"
 
 
-@reads(Permission.READ_WHITEPAPER)
-def listed(work: Asked) -> tuple[Edition, ...]:
+@query(Permission.READ_WHITEPAPER)
+def list_editions(work: UserUnitOfWork) -> tuple[Edition, ...]:
     """Return the group's editions, newest first."""
     return editions.all_editions(work.session, work.sig.id)[::-1]
 
 
-@reads(Permission.READ_WHITEPAPER)
-def edition(work: Asked, *, version: str) -> tuple[Edition, Sequence[Picture]]:
+@query(Permission.READ_WHITEPAPER)
+def edition(work: UserUnitOfWork, *, version: str) -> tuple[Edition, Sequence[Picture]]:
     """Return a stored edition and its images; "" means the latest."""
     stored = editions.find(work.session, work.sig.id, version)
     return stored, editions.pictures(work.session, stored.id)
 
 
-@reads(Permission.READ_WHITEPAPER)
-def compare(work: Asked, *, text: str) -> tuple[Changes, Edition]:
+@query(Permission.READ_WHITEPAPER)
+def compare(work: UserUnitOfWork, *, text: str) -> tuple[EditionDiff, Edition]:
     """Return the changes between two editions, and the newer edition.
 
     ``text`` names the editions. A single one is compared with its predecessor; the
@@ -97,13 +103,13 @@ def compare(work: Asked, *, text: str) -> tuple[Changes, Edition]:
     chosen = [editions.find(work.session, work.sig.id, name) for name in names or [""]]
     if len(chosen) < _TWO:
         all_editions = editions.all_editions(work.session, work.sig.id)
-        chosen.append(_before(chosen[0], all_editions))
+        chosen.append(_previous_edition(chosen[0], all_editions))
     older, newer = sorted(chosen, key=lambda each: each.id)
     labels = (older.version, newer.version)
-    return between(older.markdown, newer.markdown, names=labels), newer
+    return compare_editions(older.markdown, newer.markdown, names=labels), newer
 
 
-def _before(edition: Edition, editions: tuple[Edition, ...]) -> Edition:
+def _previous_edition(edition: Edition, editions: tuple[Edition, ...]) -> Edition:
     earlier = [each for each in editions if each.id < edition.id]
     if not earlier:
         message = (

@@ -6,64 +6,80 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
-from bot.domain.errors import NotAllowedError
-from bot.domain.permissions import Permission
-from bot.domain.sigs import Sig
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Section, SectionMode, outline
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, Template, first_paper
-from bot.domain.whitepaper.sections import Kept, may_write, named
-from bot.domain.whitepaper.values import opening_key
-from bot.services.callers import Caller, require_permission
-from bot.services.work import Asked, Does, P, T, UseCase, Work, reads
-from bot.services.work import named as called
-from storage import sigs, themes
+from bot.domain.whitepaper.models import opening_key
+from bot.domain.whitepaper.outline import (
+    DEFAULT_SECTIONS,
+    OutlineTemplate,
+    initial_paper,
+)
+from bot.domain.whitepaper.sections import StoredSection, find_section, may_write
+from bot.services.group.callers import Caller, require_permission
+from bot.services.group.unit_of_work import (
+    P,
+    T,
+    UnitOfWork,
+    UseCase,
+    UseCaseBody,
+    UserUnitOfWork,
+    query,
+)
+from bot.services.group.unit_of_work import named_after as called
 from storage import whitepaper as paper_rows
-from storage.database import Database
-from storage.whitepaper import sections as rows
+from storage.common.database import Database
+from storage.group import sigs, themes
+from storage.whitepaper import sections as section_rows
 
-SOMEBODY = "a former member"
+FORMER_MEMBER = "a former member"
 
 
-def ensure(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
+def ensure_paper(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
     """Return the id of the group's paper, creating the standard outline if needed.
 
     The outline is locked until the commit. ``written`` are the keys of sections about
     to get text: a theme introduction is added, and a dropped empty section is restored.
     """
-    sigs.lock_gently(session, sig.id)
+    sigs.lock_weakly(session, sig.id)
     paper = paper_rows.paper(session, sig.id)
     if paper is None:
-        new = replace(first_paper(sig), sections=DEFAULT_SECTIONS)
+        new = replace(initial_paper(sig), sections=DEFAULT_SECTIONS)
         paper = paper_rows.add_paper(session, sig.id, new)
     elif not paper.sections or outline.is_former_default(paper.sections):
-        rearrange(session, sig, paper.id, Template.STANDARD)
+        switch_template(session, sig, paper.id, OutlineTemplate.STANDARD)
     if written:
-        _make_room(session, sig, paper.id, written)
+        _add_missing_sections(session, sig, paper.id, written)
     return paper.id
 
 
-def rearrange(session: Session, sig: Sig, paper_id: int, template: Template) -> None:
+def switch_template(
+    session: Session, sig: Sig, paper_id: int, template: OutlineTemplate
+) -> None:
     """Switch to a template; no text is lost, and dropped sections can be restored."""
     by_id = {each.id: each for each in _all(session, sig)}
-    wanted, dropped = outline.arranged(
+    wanted, dropped = outline.apply_template(
         template, [each.section for each in by_id.values()]
     )
     for each in wanted:
         if not each.id:
-            rows.add(session, paper_id, each)
+            section_rows.add(session, paper_id, each)
         elif each != by_id[each.id].section:
             values = {"title": each.title, "mode": each.mode, "position": each.position}
-            rows.change(session, by_id[each.id], removed_at=None, **values)
+            section_rows.update(session, by_id[each.id], removed_at=None, **values)
     for each in dropped:
-        rows.remove(session, by_id[each.id])
+        section_rows.remove(session, by_id[each.id])
 
 
-def _all(session: Session, sig: Sig) -> tuple[Kept, ...]:
-    return rows.listed(session, sig.id) + rows.listed(session, sig.id, is_removed=True)
+def _all(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
+    return section_rows.list_sections(session, sig.id) + section_rows.list_sections(
+        session, sig.id, is_removed=True
+    )
 
 
-def _make_room(
+def _add_missing_sections(
     session: Session, sig: Sig, paper_id: int, keys: Collection[str]
 ) -> None:
     by_key = {each.section.key: each for each in _all(session, sig)}
@@ -73,10 +89,10 @@ def _make_room(
         for theme in themes.themes(session, sig.id)
         if (key := opening_key(theme)) in keys and key not in by_key
     ]
-    added = [rows.add(session, paper_id, each) for each in new]
+    added = [section_rows.add(session, paper_id, each) for each in new]
     for kept in (by_key[key] for key in keys if key in by_key):
         if kept.section.is_removed and kept.section.body is None:
-            rows.change(session, kept, removed_at=None)
+            section_rows.update(session, kept, removed_at=None)
             added.append(kept.id)
     if added:
         order = [each.id for each in present]
@@ -86,24 +102,26 @@ def _make_room(
             if each.key == "practices" or each.is_opening
         )
         place = max(near, default=len(order))
-        rows.reorder(session, [*order[:place], *added, *order[place:]])
+        section_rows.reorder(session, [*order[:place], *added, *order[place:]])
 
 
-def set_title(work: Work, title: str, subtitle: str, **more: str | None) -> None:
+def set_title(work: UnitOfWork, title: str, subtitle: str, **more: str | None) -> None:
     """Store the paper's title and subtitle, and any other of its fields."""
-    ensure(work.session, work.sig)
-    paper = paper_rows.paper(work.session, work.sig.id) or first_paper(work.sig)
+    ensure_paper(work.session, work.sig)
+    paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
     facts: dict[str, Any] = {"title": title, "subtitle": subtitle, **more}
     paper_rows.update_paper(
         work.session, work.sig.id, replace(paper, sections=(), **facts)
     )
 
 
-def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T]]:
+def reads_outline(
+    permission: Permission,
+) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
     """Like ``reads``, but first creates the default outline if there is none."""
 
-    def make(does: Does[P, T]) -> UseCase[P, T]:
-        read = reads(permission)(does)
+    def make(does: UseCaseBody[P, T]) -> UseCase[P, T]:
+        read = query(permission)(does)
 
         def run(
             db: Database,
@@ -115,11 +133,12 @@ def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T
             require_permission(clock, caller, permission)
             with db.read() as session:
                 sections = [
-                    each.section for each in rows.listed(session, caller.sig.id)
+                    each.section
+                    for each in section_rows.list_sections(session, caller.sig.id)
                 ]
             if not sections or outline.is_former_default(sections):
                 with db.begin() as session:
-                    ensure(session, caller.sig)
+                    ensure_paper(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)
 
         return called(run, does)
@@ -127,7 +146,7 @@ def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T
     return make
 
 
-def find(work: Asked, name: str | int) -> Kept:
+def find(work: UserUnitOfWork, name: str | int) -> StoredSection:
     """Find a section by id or by user input.
 
     Raises:
@@ -135,18 +154,22 @@ def find(work: Asked, name: str | int) -> Kept:
         NotFoundError: Nothing matches.
     """
     if isinstance(name, int):
-        return rows.find(work.session, work.sig.id, name)
-    return named(name, listed(work))
+        return section_rows.find(work.session, work.sig.id, name)
+    return find_section(name, list_sections(work))
 
 
-def listed(work: Work, *, is_removed: bool = False) -> tuple[Kept, ...]:
+def list_sections(
+    work: UnitOfWork, *, is_removed: bool = False
+) -> tuple[StoredSection, ...]:
     """Return the paper's sections in order, or the removed ones."""
-    return rows.listed(work.session, work.sig.id, is_removed=is_removed)
+    return section_rows.list_sections(work.session, work.sig.id, is_removed=is_removed)
 
 
-def write(work: Work, kept: Kept, body: str, base: int, reason: str) -> int:
+def write(
+    work: UnitOfWork, kept: StoredSection, body: str, base: int, reason: str
+) -> int:
     """Save a text based on revision ``base``, and return the new revision number."""
-    return rows.write(
+    return section_rows.write(
         work.session,
         kept.id,
         body,
@@ -157,12 +180,12 @@ def write(work: Work, kept: Kept, body: str, base: int, reason: str) -> int:
     )
 
 
-def is_writer(work: Asked, kept: Kept) -> bool:
+def is_writer(work: UserUnitOfWork, kept: StoredSection) -> bool:
     """Whether the caller may write this section."""
     return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, kept)
 
 
-def require_writer(work: Asked, kept: Kept) -> None:
+def require_writer(work: UserUnitOfWork, kept: StoredSection) -> None:
     """Check that the caller is an editor or the section's owner.
 
     Raises:
@@ -170,21 +193,21 @@ def require_writer(work: Asked, kept: Kept) -> None:
     """
     if may_write(work.caller.actor, kept):
         return
-    who = owner_words(kept, people(work))
+    who = owner_label(kept, member_labels(work))
     raise NotAllowedError(
         f"Only the editors and the owner ({who}) can edit {kept.section.title}. You "
         f"can comment with /whitepaper comment {kept.section.key}"
     )
 
 
-def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
+def owner_label(kept: StoredSection, known: Mapping[int, str]) -> str:
     """Describe a section's owner by role or cluster, never by name."""
     if kept.owner_person_id is not None and not kept.has_lost_owner:
-        return known.get(kept.owner_person_id, SOMEBODY)
+        return known.get(kept.owner_person_id, FORMER_MEMBER)
     return kept.section.owner_name or "unassigned"
 
 
-def people(work: Asked) -> Mapping[int, str]:
+def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
     """Return a label of cluster and role for each member, by person id."""
     names = {e.id: e.name for e in work.clusters()}
     labels = {}

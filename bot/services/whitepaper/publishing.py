@@ -4,10 +4,10 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.errors import InvalidTransitionError, StaleVersionError
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission
-from bot.domain.registers.typed import Typed
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import (
     DRAFTING,
     PUBLISHED,
@@ -20,13 +20,24 @@ from bot.domain.whitepaper import (
 from bot.domain.whitepaper.checks import check
 from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
-from bot.domain.whitepaper.outline import first_paper
+from bot.domain.whitepaper.outline import initial_paper
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
-from bot.services.whitepaper.common import ensure, is_writer, listed, reads_outline
-from bot.services.work import Asked, Work, reads, saves, tells
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from bot.services.whitepaper.common import (
+    ensure_paper,
+    is_writer,
+    list_sections,
+    reads_outline,
+)
 from storage import practices as practice_rows
-from storage import whitepaper as rows
+from storage import whitepaper as whitepaper_rows
 from storage.whitepaper import comments, editions
 
 REASON_LIMIT = 500
@@ -38,7 +49,7 @@ _CHANGED = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Publication:
+class PublishRequest:
     """An edition to publish, with the practices and images that it contains."""
 
     edition: Edition
@@ -47,15 +58,15 @@ class Publication:
 
 
 @reads_outline(Permission.READ_WHITEPAPER)
-def status(work: Asked) -> Readiness:
+def status(work: UserUnitOfWork) -> Readiness:
     """Return the paper's status."""
-    return _readiness(work, rows.snapshot(work.session, work.sig.id))
+    return _readiness(work, whitepaper_rows.snapshot(work.session, work.sig.id))
 
 
-@reads(Permission.PUBLISH_WHITEPAPER)
-def to_publish(work: Asked) -> tuple[Snapshot, date, Readiness]:
+@query(Permission.PUBLISH_WHITEPAPER)
+def prepare_publication(work: UserUnitOfWork) -> tuple[Snapshot, date, Readiness]:
     """Return the snapshot to publish, today's date and the paper's readiness."""
-    snapshot = rows.snapshot(work.session, work.sig.id)
+    snapshot = whitepaper_rows.snapshot(work.session, work.sig.id)
     readiness = _readiness(work, snapshot)
     newest = snapshot.newest
     if not (newest and newest.is_published and snapshot.paper.is_published):
@@ -64,8 +75,8 @@ def to_publish(work: Asked) -> tuple[Snapshot, date, Readiness]:
     return snapshot, work.today, readiness
 
 
-@saves(Permission.PUBLISH_WHITEPAPER)
-def publish(work: Asked, *, publication: Publication) -> Edition:
+@command(Permission.PUBLISH_WHITEPAPER)
+def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     """Publish an edition; idempotent.
 
     The authors of its practices are notified. It fails if there are conflicts or
@@ -76,7 +87,11 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
         if existing.is_published and existing.sha256 == edition.sha256:
             return existing
     printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
-    if not printed or editions.conflicts(session, sig.id) or has_unplaced(listed(work)):
+    if (
+        not printed
+        or editions.conflicts(session, sig.id)
+        or has_unplaced(list_sections(work))
+    ):
         raise InvalidTransitionError(_BLOCKED)
     if {each.number for each in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
@@ -85,50 +100,50 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
     for practice in printed:
         practices.publish(work, practice.id)
     _set_status(work, PUBLISHED, stored.version)
-    work.log("published", "edition", stored.id)
+    work.audit("published", "edition", stored.id)
     return stored
 
 
-@reads(Permission.PUBLISH_WHITEPAPER)
-def to_withdraw(work: Asked, *, version: str) -> Edition:
+@query(Permission.PUBLISH_WHITEPAPER)
+def get_withdrawable(work: UserUnitOfWork, *, version: str) -> Edition:
     """Return a published edition for the withdrawal modal; "" means the latest."""
     return _withdrawable(work, version)
 
 
-@saves(Permission.PUBLISH_WHITEPAPER)
-def withdraw(work: Asked, *, version: str, reason: str) -> Edition:
+@command(Permission.PUBLISH_WHITEPAPER)
+def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
     """Withdraw a published edition and announce the reason.
 
     Copies that have been shared cannot be recalled.
     """
-    form = Typed({"reason": reason})
+    form = FormReader({"reason": reason})
     explanation = form.text(
         "reason",
         REASON_LIMIT,
         missing="Please give a reason. It will be shared with the group.",
     )
-    form.require()
+    form.raise_errors()
     edition, state = _withdrawable(work, version), EditionState.WITHDRAWN
     withdrawn = replace(
         edition, state=state, said=explanation or "", settled_at=work.now
     )
-    editions.settle(work.session, edition, withdrawn)
+    editions.update_state(work.session, edition, withdrawn)
     _set_status(work, DRAFTING)
-    work.log("withdrew", "edition", edition.id)
+    work.audit("withdrew", "edition", edition.id)
     key = f"edition:{edition.id}:withdrawn"
-    work.announce(MessageKind.EDITION_WITHDRAWN, edition.id, key=key)
+    work.notify_channel(MessageKind.EDITION_WITHDRAWN, edition.id, key=key)
     return withdrawn
 
 
-@tells
-def for_message(work: Work, message: Message) -> Edition | None:
+@message_loader
+def for_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
     """Load the edition that a message is about."""
     stored = editions.all_editions(work.session, work.sig.id)
     return next((each for each in stored if each.id == message.object_id), None)
 
 
-def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
-    document, sections = assemble(snapshot, as_of=work.today), listed(work)
+def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:
+    document, sections = assemble(snapshot, as_of=work.today), list_sections(work)
     unwritten = (e for e in sections if e.section.is_wanted and not e.section.locked)
     return Readiness(
         today=work.today,
@@ -146,7 +161,7 @@ def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
     )
 
 
-def _withdrawable(work: Work, version: str) -> Edition:
+def _withdrawable(work: UnitOfWork, version: str) -> Edition:
     stored = () if version else editions.all_editions(work.session, work.sig.id)
     published = [each for each in stored if each.is_published]
     edition = (
@@ -158,8 +173,10 @@ def _withdrawable(work: Work, version: str) -> Edition:
     return edition
 
 
-def _set_status(work: Work, status: str, version: str | None = None) -> None:
-    ensure(work.session, work.sig)
-    paper = rows.paper(work.session, work.sig.id) or first_paper(work.sig)
+def _set_status(work: UnitOfWork, status: str, version: str | None = None) -> None:
+    ensure_paper(work.session, work.sig)
+    paper = whitepaper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
     changed = replace(paper, status=status, version=version or paper.version)
-    rows.update_paper(work.session, work.sig.id, replace(changed, sections=()))
+    whitepaper_rows.update_paper(
+        work.session, work.sig.id, replace(changed, sections=())
+    )

@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0001"
 down_revision = None
@@ -24,46 +24,46 @@ def upgrade() -> None:
 
 
 def _group() -> None:
-    with growing.new("sig") as table:
+    with ddl.create_table("sig") as table:
         table.needed(sa.String(), "name", "objectives", "licence", "zone", "language")
         table.needed(sa.Integer(), "min_clusters", "max_clusters")
         table.empty(sa.String(), "team_id", "channel_id")
         table.needed(sa.Integer(), "version")
         table.empty(sa.JSON(), "extra")
         table.unique("team_id", "channel_id")
-    with growing.new("sig_counter", "sig_id", "kind") as table:
+    with ddl.create_table("sig_counter", "sig_id", "kind") as table:
         table.part_of("sig")
         table.needed(sa.String(), "kind")
         table.needed(sa.Integer(), "last")
-    with growing.new("network") as table:
+    with ddl.create_table("network") as table:
         table.part_of("sig")
         table.needed(sa.String(), "slug", "name", "kind", "relation")
         table.empty(sa.String(), "source")
         table.needed(sa.Integer(), "position")
         table.empty(sa.JSON(), "extra")
         table.unique("sig_id", "slug")
-    with growing.new("theme") as table:
+    with ddl.create_table("theme") as table:
         table.part_of("sig")
         table.needed(sa.String(), "slug", "label")
         table.needed(sa.Integer(), "position")
         table.empty(sa.JSON(), "extra")
         table.unique("sig_id", "slug")
-    with growing.new("person") as table:
+    with ddl.create_table("person") as table:
         table.empty(sa.String(), "key", "team_id", "user_id")
         table.needed(sa.String(), "display_name")
         table.empty(sa.String(), "zone")
         table.choice("state", "active left erased")
         table.needed(sa.Integer(), "version")
         table.unique("team_id", "user_id")
-    with growing.new("source") as table:
+    with ddl.create_table("source") as table:
         table.part_of("sig")
         table.needed(sa.String(), "key", "status", "where")
         table.needed(sa.Integer(), "position")
         table.empty(sa.JSON(), "extra")
         table.unique("sig_id", "key")
-    with growing.new("audit_event") as table:
+    with ddl.create_table("audit_event") as table:
         table.part_of("sig")
-        table.needed(MOMENT, "at")
+        table.needed(TIMESTAMP, "at")
         table.empty(sa.Integer(), "actor_id")
         table.needed(sa.String(), "verb", "object_kind")
         table.needed(sa.Integer(), "object_id")
@@ -71,7 +71,7 @@ def _group() -> None:
 
 
 def _clusters() -> None:
-    with growing.new("organisation") as table:
+    with ddl.create_table("organisation") as table:
         table.part_of("sig")
         table.needed(sa.String(), "key", "name")
         table.empty(sa.String(), "name_original", "language")
@@ -79,7 +79,7 @@ def _clusters() -> None:
         table.empty(sa.String(), "nuts", "nuts_name")
         table.needed(sa.Integer(), "version")
         table.unique("sig_id", "key")
-    with growing.new("cluster") as table:
+    with ddl.create_table("cluster") as table:
         table.part_of("sig")
         table.part_of("organisation")
         table.empty(sa.String(), "scope")
@@ -90,11 +90,11 @@ def _clusters() -> None:
         table.empty(sa.JSON(), "extra")
         table.unique("organisation_id")
         table.index("sig_id")
-    with growing.new("cluster_network", "cluster_id", "network_id") as table:
+    with ddl.create_table("cluster_network", "cluster_id", "network_id") as table:
         table.part_of("cluster")
         table.part_of("network")
         table.needed(sa.Integer(), "position")
-    with growing.new("membership", "sig_id", "person_id") as table:
+    with ddl.create_table("membership", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.choice(
@@ -115,7 +115,7 @@ def _clusters() -> None:
 
 
 def _practices() -> None:
-    with growing.new("practice") as table:
+    with ddl.create_table("practice") as table:
         table.part_of("sig")
         table.empty(sa.Integer(), "number")
         table.empty(sa.String(), "key")
@@ -129,7 +129,7 @@ def _practices() -> None:
         table.empty(sa.String(), "nonce", "submission_nonce")
         table.refers("cluster", nullable=True)
         table.mentions("person", "author_id")
-        table.empty(MOMENT, "submitted_at", "accepted_at")
+        table.empty(TIMESTAMP, "submitted_at", "accepted_at")
         table.empty(sa.JSON(), "extra")
         table.check(
             "numbered", "number IS NOT NULL OR status IN ('draft', 'withdrawn')"
@@ -140,7 +140,7 @@ def _practices() -> None:
         table.unique("sig_id", "submission_nonce")
         table.index("author_id")
         table.index("cluster_id")
-    with growing.new("consent") as table:
+    with ddl.create_table("consent") as table:
         table.part_of("practice")
         table.mentions("person")
         table.needed(sa.Boolean(), "publish")
@@ -153,7 +153,7 @@ def _practices() -> None:
 
 
 def _practice_texts() -> None:
-    with growing.new("practice_revision") as table:
+    with ddl.create_table("practice_revision") as table:
         table.part_of("practice")
         table.needed(sa.Integer(), "revision")
         table.needed(sa.String(), "title")
@@ -194,12 +194,12 @@ def _practice_texts() -> None:
         table.needed(sa.String(), "submitter_role")
         table.needed(sa.JSON(), "provenance")
         table.unique("practice_id", "revision")
-    with growing.new("practice_theme", "revision_id", "theme_id") as table:
+    with ddl.create_table("practice_theme", "revision_id", "theme_id") as table:
         table.part_of("practice_revision", "revision_id")
         table.refers("theme")
         table.needed(sa.Integer(), "position")
         table.index("theme_id")
-    with growing.new("practice_network", "revision_id", "network_id") as table:
+    with ddl.create_table("practice_network", "revision_id", "network_id") as table:
         table.part_of("practice_revision", "revision_id")
         table.refers("network")
         table.needed(sa.Integer(), "position")
@@ -207,14 +207,14 @@ def _practice_texts() -> None:
 
 
 def _meetings() -> None:
-    with growing.new("meeting") as table:
+    with ddl.create_table("meeting") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "number")
         table.empty(sa.String(), "key")
         table.needed(sa.String(), "title")
         table.needed(sa.DateTime(), "starts_local")
         table.needed(sa.String(), "zone")
-        table.needed(MOMENT, "starts_at")
+        table.needed(TIMESTAMP, "starts_at")
         table.needed(sa.Integer(), "duration_minutes")
         table.needed(sa.String(), "mode")
         table.choice("status", "planned scheduled in_progress held cancelled")
@@ -226,7 +226,7 @@ def _meetings() -> None:
         table.unique("sig_id", "key")
         table.unique("sig_id", "number")
         table.index("starts_at")
-    with growing.new("agenda_item") as table:
+    with ddl.create_table("agenda_item") as table:
         table.part_of("meeting")
         table.needed(sa.Integer(), "position")
         table.needed(sa.String(), "kind", "title")
@@ -235,7 +235,7 @@ def _meetings() -> None:
         table.mentions("cluster", "presenter_cluster_id")
         table.mentions("practice")
         table.index("meeting_id")
-    with growing.new("attendance") as table:
+    with ddl.create_table("attendance") as table:
         table.part_of("meeting")
         table.part_of("cluster", nullable=True)
         table.part_of("person", nullable=True)
@@ -247,7 +247,7 @@ def _meetings() -> None:
 
 
 def _decisions_and_actions() -> None:
-    with growing.new("decision") as table:
+    with ddl.create_table("decision") as table:
         table.part_of("sig")
         table.part_of("meeting")
         table.needed(sa.Integer(), "position", "number")
@@ -260,7 +260,7 @@ def _decisions_and_actions() -> None:
         table.unique("sig_id", "key")
         table.unique("sig_id", "number")
         table.index("meeting_id")
-    with growing.new("action_item") as table:
+    with ddl.create_table("action_item") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "number")
         table.empty(sa.String(), "key")
@@ -279,7 +279,7 @@ def _decisions_and_actions() -> None:
         table.unique("sig_id", "key")
         table.unique("sig_id", "number")
         table.index("owner_person_id")
-    with growing.new("action_co_owner") as table:
+    with ddl.create_table("action_co_owner") as table:
         table.part_of("action_item", "action_id")
         table.part_of("person", nullable=True)
         table.part_of("cluster", nullable=True)
@@ -289,7 +289,7 @@ def _decisions_and_actions() -> None:
 
 
 def _recommendations() -> None:
-    with growing.new("recommendation") as table:
+    with ddl.create_table("recommendation") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "number")
         table.empty(sa.String(), "key")
@@ -304,14 +304,16 @@ def _recommendations() -> None:
         table.empty(sa.JSON(), "extra")
         table.unique("sig_id", "key")
         table.unique("sig_id", "number")
-    with growing.new(
+    with ddl.create_table(
         "recommendation_practice", "recommendation_id", "practice_id"
     ) as table:
         table.part_of("recommendation")
         table.part_of("practice")
         table.needed(sa.Integer(), "position")
         table.index("practice_id")
-    with growing.new("recommendation_theme", "recommendation_id", "theme_id") as table:
+    with ddl.create_table(
+        "recommendation_theme", "recommendation_id", "theme_id"
+    ) as table:
         table.part_of("recommendation")
         table.refers("theme")
         table.needed(sa.Integer(), "position")
@@ -319,7 +321,7 @@ def _recommendations() -> None:
 
 
 def _paper() -> None:
-    with growing.new("white_paper") as table:
+    with ddl.create_table("white_paper") as table:
         table.part_of("sig")
         table.empty(sa.String(), "key")
         table.needed(sa.String(), "title", "subtitle", "language", "licence", "status")
@@ -327,7 +329,7 @@ def _paper() -> None:
         table.needed(sa.Integer(), "version")
         table.empty(sa.JSON(), "extra")
         table.unique("sig_id")
-    with growing.new("section") as table:
+    with ddl.create_table("section") as table:
         table.part_of("white_paper", "paper_id")
         table.needed(sa.String(), "key", "title")
         table.needed(sa.Integer(), "position")
@@ -339,14 +341,14 @@ def _paper() -> None:
         table.needed(sa.Integer(), "revision", "version")
         table.check("owner", "owner_person_id IS NULL OR owner_cluster_id IS NULL")
         table.unique("paper_id", "key")
-    with growing.new("section_revision") as table:
+    with ddl.create_table("section_revision") as table:
         table.part_of("section")
         table.needed(sa.Integer(), "revision")
         table.needed(sa.String(), "body", "sha256")
         table.mentions("person", "author_id")
         table.needed(sa.String(), "reason")
         table.unique("section_id", "revision")
-    with growing.new("edition") as table:
+    with ddl.create_table("edition") as table:
         table.part_of("sig")
         table.needed(sa.String(), "label")
         table.needed(sa.Date(), "as_of")
@@ -355,19 +357,19 @@ def _paper() -> None:
 
 
 def _messages() -> None:
-    with growing.new("outbox") as table:
+    with ddl.create_table("outbox") as table:
         table.needed(sa.String(), "key", "kind")
         table.part_of("sig")
         table.needed(sa.Integer(), "object_id")
         table.needed(sa.String(), "recipient")
-        table.needed(MOMENT, "due_at")
-        table.empty(MOMENT, "not_after")
+        table.needed(TIMESTAMP, "due_at")
+        table.empty(TIMESTAMP, "not_after")
         table.choice("state", "pending claimed sent missed cancelled failed")
         table.needed(sa.Integer(), "attempts")
         table.needed(sa.Boolean(), "uncertain")
-        table.empty(MOMENT, "first_tried_at")
+        table.empty(TIMESTAMP, "first_tried_at")
         table.empty(sa.String(), "claimed_by")
-        table.empty(MOMENT, "lease_until", "sent_at")
+        table.empty(TIMESTAMP, "lease_until", "sent_at")
         table.empty(sa.String(), "channel_id", "ts", "reason")
         table.unique("key")
         table.index("sig_id", "state")
@@ -379,20 +381,20 @@ def _messages() -> None:
         sqlite_where=unsent,
         postgresql_where=unsent,
     )
-    with growing.new("inbound", "key") as table:
+    with ddl.create_table("inbound", "key") as table:
         table.needed(sa.String(), "key")
-        table.needed(MOMENT, "received_at")
+        table.needed(TIMESTAMP, "received_at")
         table.index("received_at")
 
 
 def downgrade() -> None:
-    growing.drop_tables("inbound", "outbox")
-    growing.drop_tables("edition", "section_revision", "section", "white_paper")
-    growing.drop_tables("recommendation_theme", "recommendation_practice")
-    growing.drop_tables("recommendation", "action_co_owner", "action_item", "decision")
-    growing.drop_tables("attendance", "agenda_item", "meeting")
-    growing.drop_tables("practice_network", "practice_theme", "practice_revision")
-    growing.drop_tables("consent", "practice")
-    growing.drop_tables("membership", "cluster_network", "cluster", "organisation")
-    growing.drop_tables("audit_event", "source", "person", "theme", "network")
-    growing.drop_tables("sig_counter", "sig")
+    ddl.drop_tables("inbound", "outbox")
+    ddl.drop_tables("edition", "section_revision", "section", "white_paper")
+    ddl.drop_tables("recommendation_theme", "recommendation_practice")
+    ddl.drop_tables("recommendation", "action_co_owner", "action_item", "decision")
+    ddl.drop_tables("attendance", "agenda_item", "meeting")
+    ddl.drop_tables("practice_network", "practice_theme", "practice_revision")
+    ddl.drop_tables("consent", "practice")
+    ddl.drop_tables("membership", "cluster_network", "cluster", "organisation")
+    ddl.drop_tables("audit_event", "source", "person", "theme", "network")
+    ddl.drop_tables("sig_counter", "sig")

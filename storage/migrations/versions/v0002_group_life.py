@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0002"
 down_revision = "0001"
@@ -19,7 +19,7 @@ def upgrade() -> None:
 
 def _set_up() -> None:
     """What a chair decides, the texts of the objectives, the bot's greeting."""
-    with growing.more("sig", once=True) as table:
+    with ddl.alter_table("sig", once=True) as table:
         table.empty(sa.String(), "configured_channel_id", "chairs_channel_id")
         table.choice("state", "active archived", default="active")
         table.filled(sa.Boolean(), "is_shared", default="false")
@@ -30,7 +30,7 @@ def _set_up() -> None:
     op.execute("UPDATE sig SET configured_channel_id = channel_id")
     with op.batch_alter_table("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=True)
-    with growing.new("sig_objectives") as table:
+    with ddl.create_table("sig_objectives") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "revision")
         table.needed(sa.String(), "text")
@@ -42,10 +42,10 @@ def _set_up() -> None:
 
 def _people() -> None:
     """The notice they saw, limits of externals, who was there, proposals."""
-    with growing.more("person") as table:
+    with ddl.alter_table("person") as table:
         table.empty(sa.String(), "notice_version")
-        table.empty(MOMENT, "notice_seen_at")
-    with growing.more("membership") as table:
+        table.empty(TIMESTAMP, "notice_seen_at")
+    with ddl.alter_table("membership") as table:
         table.empty(sa.JSON(), "meetings")
         table.mentions("person", "invited_by")
         table.empty(sa.String(), "key")
@@ -60,7 +60,7 @@ def _people() -> None:
         "WHERE other.sig_id = membership.sig_id "
         "AND other.person_id < membership.person_id AND theirs.key = mine.key)"
     )
-    with growing.new("cluster_proposal") as table:
+    with ddl.create_table("cluster_proposal") as table:
         table.part_of("sig")
         table.part_of("person")
         table.needed(sa.String(), "name", "country")
@@ -70,10 +70,10 @@ def _people() -> None:
         table.mentions("person", "decided_by")
         table.needed(sa.Integer(), "version")
         table.unique("sig_id", "person_id")
-    with growing.new("former_member", "sig_id", "person_id") as table:
+    with ddl.create_table("former_member", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
-        table.needed(MOMENT, "ended_at")
+        table.needed(TIMESTAMP, "ended_at")
         table.mentions("person", "ended_by")
         table.needed(sa.JSON(), "place")
         table.index("person_id")
@@ -81,40 +81,40 @@ def _people() -> None:
 
 def _registers() -> None:
     """Profiles of clusters, relations with networks, words about themes."""
-    with growing.more("organisation", once=True) as table:
+    with ddl.alter_table("organisation", once=True) as table:
         table.empty(sa.String(), "acronym", "city", "website", "legal_form")
         table.empty(sa.String(), "nuts_version")
         table.choice("status", "active merged dissolved", default="active")
-    with growing.more("cluster", once=True) as table:
+    with ddl.alter_table("cluster", once=True) as table:
         table.empty(sa.Integer(), "members_research", "members_care", "members_public")
         table.empty(sa.Integer(), "established")
         table.empty(sa.String(), "members_as_of", "membership_criteria")
         table.empty(sa.String(), "strategy_period", "strategy_url", "excellence_label")
         table.empty(sa.Float(), "staff_fte")
         table.filled(sa.JSON(), "hubs", default="'[]'")
-    with growing.more("network", once=True) as table:
+    with ddl.alter_table("network", once=True) as table:
         table.empty(sa.String(), "acronym", "website", "scope", "next_step")
         table.mentions("person", "liaison_person_id")
         table.empty(sa.Date(), "last_contact_on", "ended_on")
         table.filled(sa.Integer(), "version", default="1")
-    with growing.more("theme", once=True) as table:
+    with ddl.alter_table("theme", once=True) as table:
         table.filled(sa.String(), "description", default="''")
         table.mentions("theme", "merged_into_id")
         table.empty(sa.JSON(), "moved")
         table.filled(sa.Integer(), "version", default="1")
     # What becomes of clusters: mergers, splits, renamings, replacements.
-    with growing.new("succession") as table:
+    with ddl.create_table("succession") as table:
         table.part_of("sig")
         table.choice("kind", "merger split rename replacement")
         table.needed(sa.Date(), "effective_on")
         table.needed(sa.String(), "note", "nonce")
         table.mentions("person", "made_by")
-        table.needed(MOMENT, "made_at")
-        table.empty(MOMENT, "undone_at")
+        table.needed(TIMESTAMP, "made_at")
+        table.empty(TIMESTAMP, "undone_at")
         table.empty(sa.JSON(), "moved", "extra")
         table.needed(sa.Integer(), "version")
         table.unique("sig_id", "nonce")
-    with growing.new("succession_part") as table:
+    with ddl.create_table("succession_part") as table:
         table.part_of("succession")
         table.mentions("cluster", "predecessor_id", "successor_id")
         table.needed(sa.String(), "predecessor_name", "successor_name")
@@ -125,7 +125,7 @@ def _registers() -> None:
 
 def _matching() -> None:
     """Needs and offers, and the introductions that follow."""
-    with growing.new("offer") as table:
+    with ddl.create_table("offer") as table:
         table.part_of("sig")
         table.needed(sa.String(), "nonce")
         table.choice("kind", "need offer")
@@ -143,13 +143,13 @@ def _matching() -> None:
         table.index("sig_id")
         table.index("cluster_id")
         table.index("person_id")
-    with growing.new("introduction") as table:
+    with ddl.create_table("introduction") as table:
         table.part_of("sig")
         table.part_of("offer", "need_id", "offer_id")
         table.mentions("person", "need_person_id", "offer_person_id")
         table.empty(sa.Boolean(), "need_answer", "offer_answer")
         table.mentions("person", "proposed_by")
-        table.empty(MOMENT, "introduced_at")
+        table.empty(TIMESTAMP, "introduced_at")
         table.needed(sa.Integer(), "version")
         table.unique("need_id", "offer_id")
         table.index("sig_id")
@@ -157,30 +157,30 @@ def _matching() -> None:
 
 
 def downgrade() -> None:
-    growing.drop_tables("introduction", "offer", "succession_part", "succession")
-    growing.drop("theme", "description", "merged_into_id", "moved", "version")
-    growing.drop(
+    ddl.drop_tables("introduction", "offer", "succession_part", "succession")
+    ddl.drop("theme", "description", "merged_into_id", "moved", "version")
+    ddl.drop(
         "network",
         *("acronym", "website", "scope", "next_step", "liaison_person_id"),
         *("last_contact_on", "ended_on", "version"),
     )
-    growing.drop(
+    ddl.drop(
         "cluster",
         *("members_research", "members_care", "members_public", "established"),
         *("members_as_of", "membership_criteria", "strategy_period", "strategy_url"),
         *("excellence_label", "staff_fte", "hubs"),
     )
-    growing.drop(
+    ddl.drop(
         "organisation",
         *("acronym", "city", "website", "legal_form", "nuts_version", "status"),
     )
-    growing.drop_tables("former_member", "cluster_proposal", "sig_objectives")
-    growing.drop("membership", "meetings", "invited_by", "key")
-    growing.drop("person", "notice_version", "notice_seen_at")
+    ddl.drop_tables("former_member", "cluster_proposal", "sig_objectives")
+    ddl.drop("membership", "meetings", "invited_by", "key")
+    ddl.drop("person", "notice_version", "notice_seen_at")
     op.execute("DELETE FROM outbox WHERE sig_id IS NULL")
     with op.batch_alter_table("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=False)
-    growing.drop(
+    ddl.drop(
         "sig",
         *("configured_channel_id", "chairs_channel_id", "state", "is_shared"),
         *("holiday_countries", "quiet_from", "quiet_until"),

@@ -4,7 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 from sqlalchemy.dialects.postgresql import TSVECTOR
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0003"
 down_revision = "0002"
@@ -15,7 +15,7 @@ def upgrade() -> None:
     # stays empty here: ``storage.migrate`` fills it after the last migration, with the
     # texts and the folding of that version.
     vector = sa.Text().with_variant(TSVECTOR(), "postgresql")
-    with growing.new("practice_search") as table:
+    with ddl.create_table("practice_search") as table:
         table.part_of("practice")
         table.needed(sa.Integer(), "revision")
         table.choice("visibility", "sig_only public")

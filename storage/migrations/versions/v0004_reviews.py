@@ -2,20 +2,20 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0004"
 down_revision = "0003"
 
 
 def upgrade() -> None:
-    with growing.more("practice", once=True) as table:
+    with ddl.alter_table("practice", once=True) as table:
         table.choice("label", "good promising lessons_learnt", nullable=True)
         table.filled(sa.Boolean(), "is_ruling", default="false")
         table.filled(sa.String(), "reason", default="''")
         table.empty(sa.Integer(), "superseded_by")
-    with growing.new("practice_review") as table:
+    with ddl.create_table("practice_review") as table:
         table.part_of("sig")
         table.part_of("practice")
         table.needed(sa.Integer(), "revision")
@@ -28,13 +28,13 @@ def upgrade() -> None:
         table.needed(sa.Boolean(), "names_no_patient")
         table.needed(sa.JSON(), "answers", "remarks")
         table.needed(sa.String(), "comment")
-        table.needed(MOMENT, "asked_at")
-        table.empty(MOMENT, "given_at")
+        table.needed(TIMESTAMP, "asked_at")
+        table.empty(TIMESTAMP, "given_at")
         table.needed(sa.Integer(), "version")
         table.unique("practice_id", "revision", "reviewer_id")
         table.index("sig_id")
         table.index("reviewer_id")
-    with growing.new("practice_edit", "practice_id", "person_id") as table:
+    with ddl.create_table("practice_edit", "practice_id", "person_id") as table:
         table.part_of("practice")
         table.part_of("person")
         table.needed(sa.Integer(), "version", "revision")
@@ -43,5 +43,5 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    growing.drop_tables("practice_edit", "practice_review")
-    growing.drop("practice", "label", "is_ruling", "reason", "superseded_by")
+    ddl.drop_tables("practice_edit", "practice_review")
+    ddl.drop("practice", "label", "is_ruling", "reason", "superseded_by")

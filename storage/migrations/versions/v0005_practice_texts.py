@@ -2,24 +2,24 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0005"
 down_revision = "0004"
 
 
 def upgrade() -> None:
-    with growing.more("practice_revision", once=True) as table:
+    with ddl.alter_table("practice_revision", once=True) as table:
         table.filled(sa.JSON(), "formatted", default="'[]'")
         table.choice("twinning_role", "offers seeks both", nullable=True)
         table.filled(sa.String(), "looking_for", "interest_disclosure", default="''")
-    with growing.more("consent", once=True) as table:
+    with ddl.alter_table("consent", once=True) as table:
         table.filled(sa.Boolean(), "names_no_patient", default="false")
 
 
 def downgrade() -> None:
-    growing.drop("consent", "names_no_patient")
-    growing.drop(
+    ddl.drop("consent", "names_no_patient")
+    ddl.drop(
         "practice_revision",
         *("formatted", "twinning_role", "looking_for", "interest_disclosure"),
     )

@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0006"
 down_revision = "0005"
@@ -17,14 +17,14 @@ def upgrade() -> None:
     _holding()
     _minutes()
     # What a message remembers: the thread it belongs in, and when to try again.
-    with growing.more("outbox") as table:
+    with ddl.alter_table("outbox") as table:
         table.empty(sa.String(), "thread_ts", "thread_key")
-        table.empty(MOMENT, "retry_at")
+        table.empty(TIMESTAMP, "retry_at")
 
 
 def _series() -> None:
     """How meetings come about by themselves, and the feeds of calendars."""
-    with growing.new("meeting_series") as table:
+    with ddl.create_table("meeting_series") as table:
         table.part_of("sig")
         table.needed(sa.String(), "title")
         table.choice("cadence", "weekday_of_month day_of_month weeks")
@@ -45,7 +45,7 @@ def _series() -> None:
         table.needed(sa.Integer(), "version")
         table.unique("source")
         table.index("sig_id")
-    with growing.new("calendar_feed", "sig_id", "person_id") as table:
+    with ddl.create_table("calendar_feed", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.needed(sa.String(), "token_sha256")
@@ -55,13 +55,13 @@ def _series() -> None:
 
 def _polls() -> None:
     """How a date is found."""
-    with growing.new("poll") as table:
+    with ddl.create_table("poll") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "number")
         table.needed(sa.String(), "title", "zone")
         table.needed(sa.Integer(), "duration_minutes")
         table.needed(sa.String(), "mode", "join_url", "place")
-        table.needed(MOMENT, "deadline_at")
+        table.needed(TIMESTAMP, "deadline_at")
         table.choice("state", "open closed decided cancelled")
         table.mentions("person", "author_id")
         table.mentions("meeting")
@@ -69,13 +69,13 @@ def _polls() -> None:
         table.needed(sa.Integer(), "version")
         table.unique("sig_id", "number")
         table.unique("source")
-    with growing.new("poll_slot") as table:
+    with ddl.create_table("poll_slot") as table:
         table.part_of("poll")
         table.needed(sa.Integer(), "position")
         table.needed(sa.DateTime(), "starts_local")
-        table.needed(MOMENT, "starts_at")
+        table.needed(TIMESTAMP, "starts_at")
         table.unique("poll_id", "starts_local")
-    with growing.new("poll_answer", "slot_id", "person_id") as table:
+    with ddl.create_table("poll_answer", "slot_id", "person_id") as table:
         table.part_of("poll_slot", "slot_id")
         table.part_of("person")
         table.mentions("cluster")
@@ -85,20 +85,20 @@ def _polls() -> None:
 
 def _meetings() -> None:
     """Invitations, agendas, and who will come."""
-    with growing.more("sig", once=True) as table:
+    with ddl.alter_table("sig", once=True) as table:
         table.filled(sa.Integer(), "quorum_percent", default="50")
-    with growing.more("membership", once=True) as table:
+    with ddl.alter_table("membership", once=True) as table:
         table.filled(sa.String(), "email", default="''")
-    with growing.more("meeting", once=True) as table:
+    with ddl.alter_table("meeting", once=True) as table:
         table.mentions("meeting_series", "series_id")
         table.empty(sa.Date(), "occurs_on")
         table.empty(sa.String(), "uid", "thread_channel_id", "thread_ts")
-        table.empty(MOMENT, "began_at", "ended_at")
+        table.empty(TIMESTAMP, "began_at", "ended_at")
         table.filled(sa.Integer(), "sequence", default="0")
         table.filled(sa.String(), "join_url", "place", "cancelled_reason", default="''")
         table.filled(sa.JSON(), "guests", default="'[]'")
         table.unique("series_id", "occurs_on")
-    with growing.more("agenda_item", once=True) as table:
+    with ddl.alter_table("agenda_item", once=True) as table:
         table.mentions("network")
         table.choice(
             "state", "proposed accepted done deferred withdrawn", default="accepted"
@@ -106,7 +106,7 @@ def _meetings() -> None:
         table.mentions("person", "proposed_by")
         table.mentions("agenda_item", "carried_from_id")
         table.filled(sa.Integer(), "version", default="1")
-    with growing.new("rsvp", "meeting_id", "person_id") as table:
+    with ddl.create_table("rsvp", "meeting_id", "person_id") as table:
         table.part_of("meeting")
         table.part_of("person")
         table.mentions("cluster")
@@ -117,7 +117,7 @@ def _meetings() -> None:
 
 def _holding() -> None:
     """Notes, decisions and votes."""
-    with growing.new("meeting_note") as table:
+    with ddl.create_table("meeting_note") as table:
         table.part_of("meeting")
         table.mentions("agenda_item")
         table.needed(sa.Integer(), "position")
@@ -127,11 +127,11 @@ def _holding() -> None:
         table.needed(sa.Integer(), "version")
         table.unique("source")
         table.index("meeting_id")
-    with growing.more("decision", once=True) as table:
+    with ddl.alter_table("decision", once=True) as table:
         table.mentions("agenda_item")
         table.filled(sa.String(), "dissent", default="''")
         table.empty(sa.Date(), "decided_on")
-        table.empty(MOMENT, "due_at")
+        table.empty(TIMESTAMP, "due_at")
         table.empty(sa.Boolean(), "quorum_met")
         table.mentions("person", "author_id")
         table.empty(sa.String(), "source")
@@ -139,7 +139,7 @@ def _holding() -> None:
         table.unique("source")
     with op.batch_alter_table("decision") as batch:
         batch.alter_column("meeting_id", existing_type=sa.Integer(), nullable=True)
-    with growing.new("ballot", "decision_id", "cluster_id") as table:
+    with ddl.create_table("ballot", "decision_id", "cluster_id") as table:
         table.part_of("decision")
         table.part_of("cluster")
         table.needed(sa.String(), "choice")
@@ -150,7 +150,7 @@ def _holding() -> None:
 
 def _minutes() -> None:
     """Their texts, what people answer to them, and their approval."""
-    with growing.new("minutes") as table:
+    with ddl.create_table("minutes") as table:
         table.part_of("meeting")
         table.needed(sa.Integer(), "revision")
         table.needed(sa.String(), "body", "sha256")
@@ -158,7 +158,7 @@ def _minutes() -> None:
         table.needed(sa.String(), "reason")
         table.needed(sa.JSON(), "takes_in")
         table.unique("meeting_id", "revision")
-    with growing.new("minutes_answer") as table:
+    with ddl.create_table("minutes_answer") as table:
         table.part_of("meeting")
         table.needed(sa.Integer(), "revision")
         table.mentions("person")
@@ -167,7 +167,7 @@ def _minutes() -> None:
         table.needed(sa.String(), "source")
         table.unique("source")
         table.index("meeting_id")
-    with growing.new("minutes_approval", "meeting_id") as table:
+    with ddl.create_table("minutes_approval", "meeting_id") as table:
         table.part_of("meeting")
         table.needed(sa.Integer(), "revision")
         table.needed(sa.Date(), "approved_on")
@@ -176,29 +176,29 @@ def _minutes() -> None:
 
 
 def downgrade() -> None:
-    growing.drop("outbox", "thread_ts", "thread_key", "retry_at")
-    growing.drop_tables("minutes_approval", "minutes_answer", "minutes")
-    growing.drop_tables("ballot", "meeting_note", "rsvp")
+    ddl.drop("outbox", "thread_ts", "thread_key", "retry_at")
+    ddl.drop_tables("minutes_approval", "minutes_answer", "minutes")
+    ddl.drop_tables("ballot", "meeting_note", "rsvp")
     # A decision outside meetings has no place any more.
     op.execute("DELETE FROM decision WHERE meeting_id IS NULL")
     with op.batch_alter_table("decision") as batch:
         batch.alter_column("meeting_id", existing_type=sa.Integer(), nullable=False)
-    growing.drop(
+    ddl.drop(
         "decision",
         *("agenda_item_id", "dissent", "decided_on", "due_at", "quorum_met"),
         *("author_id", "source", "extra"),
     )
-    growing.drop(
+    ddl.drop(
         "agenda_item",
         *("network_id", "state", "proposed_by", "carried_from_id", "version"),
     )
-    growing.drop(
+    ddl.drop(
         "meeting",
         *("series_id", "occurs_on", "uid", "thread_channel_id", "thread_ts"),
         *("began_at", "ended_at", "sequence", "join_url", "place", "cancelled_reason"),
         "guests",
     )
-    growing.drop("membership", "email")
-    growing.drop("sig", "quorum_percent")
-    growing.drop_tables("poll_answer", "poll_slot", "poll")
-    growing.drop_tables("calendar_feed", "meeting_series")
+    ddl.drop("membership", "email")
+    ddl.drop("sig", "quorum_percent")
+    ddl.drop_tables("poll_answer", "poll_slot", "poll")
+    ddl.drop_tables("calendar_feed", "meeting_series")

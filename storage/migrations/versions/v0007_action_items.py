@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0007"
 down_revision = "0006"
@@ -12,7 +12,7 @@ down_revision = "0006"
 
 def upgrade() -> None:
     # Action items with what they belong to, and the agendas they were carried over to.
-    with growing.more("action_item", once=True) as table:
+    with ddl.alter_table("action_item", once=True) as table:
         table.filled(sa.String(), "detail", "reason", "permalink", default="''")
         table.empty(sa.Date(), "snoozed_until")
         table.empty(sa.String(), "source")
@@ -23,34 +23,34 @@ def upgrade() -> None:
         table.mentions("person", "said_by_id", "recorded_by_id", "done_by_id")
         table.index("practice_id")
         table.unique("source")
-    with growing.new("action_carry", "action_id", "meeting_id") as table:
+    with ddl.create_table("action_carry", "action_id", "meeting_id") as table:
         table.part_of("action_item", "action_id")
         table.part_of("meeting")
         table.needed(sa.Boolean(), "read_out")
         table.index("meeting_id")
     # What private reminders remember: who wants no weekly summary, and until when.
-    with growing.new("digest_pause", "sig_id", "person_id") as table:
+    with ddl.create_table("digest_pause", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.empty(sa.Date(), "until")
         table.index("person_id")
     # What App Home remembers of each person.
-    with growing.new("home_tab", "person_id") as table:
+    with ddl.create_table("home_tab", "person_id") as table:
         table.part_of("person")
         table.mentions("sig")
         table.needed(sa.JSON(), "places")
-        table.needed(MOMENT, "opened_at")
+        table.needed(TIMESTAMP, "opened_at")
         table.stamps()
-        table.empty(MOMENT, "read_at")
+        table.empty(TIMESTAMP, "read_at")
         table.needed(sa.Integer(), "seen_event")
         table.empty(sa.String(), "shown_hash", "fingerprint")
         table.index("opened_at")
 
 
 def downgrade() -> None:
-    growing.drop_tables("home_tab", "digest_pause", "action_carry")
+    ddl.drop_tables("home_tab", "digest_pause", "action_carry")
     op.drop_index(op.f("ix_action_item_practice_id"), table_name="action_item")
-    growing.drop(
+    ddl.drop(
         "action_item",
         *("detail", "reason", "permalink", "snoozed_until", "source", "decision_id"),
         *("practice_id", "section_id", "agenda_item_id", "said_by_id"),

@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0008"
 down_revision = "0007"
@@ -29,28 +29,28 @@ def upgrade() -> None:
 
 def _sections() -> None:
     """Sections with a state, comments, positions of clusters."""
-    with growing.more("section", once=True) as table:
+    with ddl.alter_table("section", once=True) as table:
         table.choice("state", "empty draft in_review agreed", default="empty")
         table.empty(sa.String(), "template")
-        table.empty(MOMENT, "removed_at")
+        table.empty(TIMESTAMP, "removed_at")
     op.execute(_WRITTEN)
-    with growing.new("section_draft", "section_id", "person_id") as table:
+    with ddl.create_table("section_draft", "section_id", "person_id") as table:
         table.part_of("section")
         table.part_of("person")
         table.needed(sa.String(), "body", "reason")
         table.needed(sa.Integer(), "base_revision")
         table.index("person_id")
-    with growing.new("comment_window") as table:
+    with ddl.create_table("comment_window") as table:
         table.part_of("sig")
         table.needed(sa.String(), "nonce")
         table.needed(sa.JSON(), "sections")
         table.needed(sa.String(), "note")
-        table.needed(MOMENT, "opened_at", "closes_at")
+        table.needed(TIMESTAMP, "opened_at", "closes_at")
         table.mentions("person", "opened_by")
         table.needed(sa.Integer(), "version")
         table.unique("sig_id", "nonce")
         table.index("sig_id")
-    with growing.new("section_comment") as table:
+    with ddl.create_table("section_comment") as table:
         table.part_of("sig")
         table.needed(sa.String(), "nonce")
         table.part_of("section")
@@ -73,13 +73,13 @@ def _sections() -> None:
 
 def _imports() -> None:
     """Edited drafts that came back, and the conflicts they left."""
-    with growing.new("paper_import") as table:
+    with ddl.create_table("paper_import") as table:
         table.part_of("sig")
         table.mentions("person")
         table.needed(sa.String(), "name", "sha256", "text", "preview")
         table.choice("state", "pending taken discarded")
         table.index("sig_id")
-    with growing.new("section_conflict") as table:
+    with ddl.create_table("section_conflict") as table:
         table.part_of("sig")
         table.part_of("paper_import", "import_id")
         table.mentions("section")
@@ -96,19 +96,21 @@ def _imports() -> None:
 
 def _recommendations() -> None:
     """Recommendations with authors, rounds, and what clusters say to them."""
-    with growing.more("recommendation", once=True) as table:
+    with ddl.alter_table("recommendation", once=True) as table:
         table.mentions("person", "author_id")
         table.mentions("cluster", "author_cluster_id")
         table.mentions("recommendation", "other_id")
         table.filled(sa.String(), "reason", default="''")
         table.empty(sa.String(), "source")
         table.unique("source")
-    with growing.new("recommendation_round", "recommendation_id", "number") as table:
+    with ddl.create_table(
+        "recommendation_round", "recommendation_id", "number"
+    ) as table:
         table.part_of("recommendation")
         table.needed(sa.Integer(), "number")
-        table.needed(MOMENT, "opened_at", "closes_at")
-        table.empty(MOMENT, "ended_at")
-    with growing.new(
+        table.needed(TIMESTAMP, "opened_at", "closes_at")
+        table.empty(TIMESTAMP, "ended_at")
+    with ddl.create_table(
         "recommendation_position", "recommendation_id", "number", "cluster_id"
     ) as table:
         table.part_of("recommendation")
@@ -118,24 +120,24 @@ def _recommendations() -> None:
         table.choice("stance", "support live_with object")
         table.needed(sa.String(), "reason")
         table.needed(sa.Boolean(), "is_printed")
-        table.needed(MOMENT, "said_at")
+        table.needed(TIMESTAMP, "said_at")
         table.index("cluster_id")
 
 
 def _editions() -> None:
     """Editions with what became of them, their pictures, and corrected roles."""
-    with growing.more("edition", once=True) as table:
+    with ddl.alter_table("edition", once=True) as table:
         table.choice("state", "draft published withdrawn", default="draft")
         table.filled(sa.String(), "said", default="''")
-        table.empty(MOMENT, "settled_at")
-    with growing.new("edition_picture") as table:
+        table.empty(TIMESTAMP, "settled_at")
+    with ddl.create_table("edition_picture") as table:
         table.part_of("edition")
         table.needed(sa.Integer(), "position")
         table.needed(sa.String(), "name", "alt")
         table.needed(sa.LargeBinary(), "content")
         table.needed(sa.String(), "sha256")
         table.unique("edition_id", "name")
-    with growing.new("contributor_credit", "sig_id", "person_id") as table:
+    with ddl.create_table("contributor_credit", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.needed(sa.JSON(), "roles")
@@ -145,13 +147,13 @@ def _editions() -> None:
 
 
 def downgrade() -> None:
-    growing.drop_tables("contributor_credit", "edition_picture")
-    growing.drop("edition", "state", "said", "settled_at")
-    growing.drop_tables("recommendation_position", "recommendation_round")
-    growing.drop(
+    ddl.drop_tables("contributor_credit", "edition_picture")
+    ddl.drop("edition", "state", "said", "settled_at")
+    ddl.drop_tables("recommendation_position", "recommendation_round")
+    ddl.drop(
         "recommendation",
         *("author_id", "author_cluster_id", "other_id", "reason", "source"),
     )
-    growing.drop_tables("section_conflict", "paper_import")
-    growing.drop_tables("section_comment", "comment_window", "section_draft")
-    growing.drop("section", "state", "template", "removed_at")
+    ddl.drop_tables("section_conflict", "paper_import")
+    ddl.drop_tables("section_comment", "comment_window", "section_draft")
+    ddl.drop("section", "state", "template", "removed_at")

@@ -2,14 +2,14 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0009"
 down_revision = "0008"
 
 
 def upgrade() -> None:
-    with growing.new("scheme") as table:
+    with ddl.create_table("scheme") as table:
         table.part_of("sig")
         table.needed(sa.String(), "slug", "name")
         table.empty(sa.String(), "country", "eligible", "website")
@@ -20,4 +20,4 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    growing.drop_tables("scheme")
+    ddl.drop_tables("scheme")

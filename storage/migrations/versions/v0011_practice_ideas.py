@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0011"
 down_revision = "0010"
@@ -27,4 +27,4 @@ def downgrade() -> None:
 def _allow(states: str) -> None:
     with op.batch_alter_table("practice") as batch:
         batch.drop_constraint(op.f(_CHECK), type_="check")
-        batch.create_check_constraint(op.f(_CHECK), growing.one_of("status", states))
+        batch.create_check_constraint(op.f(_CHECK), ddl.one_of("status", states))

@@ -2,16 +2,16 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0012"
 down_revision = "0011"
 
 
 def upgrade() -> None:
-    with growing.more("practice", once=True) as table:
+    with ddl.alter_table("practice", once=True) as table:
         table.filled(sa.JSON(), "unknown", default="'[]'")
 
 
 def downgrade() -> None:
-    growing.drop("practice", "unknown")
+    ddl.drop("practice", "unknown")

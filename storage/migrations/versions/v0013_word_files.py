@@ -2,16 +2,16 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0013"
 down_revision = "0012"
 
 
 def upgrade() -> None:
-    with growing.more("paper_import", once=True) as table:
+    with ddl.alter_table("paper_import", once=True) as table:
         table.filled(sa.JSON(), "notes", default="'[]'")
 
 
 def downgrade() -> None:
-    growing.drop("paper_import", "notes")
+    ddl.drop("paper_import", "notes")

@@ -2,14 +2,14 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0014"
 down_revision = "0013"
 
 
 def upgrade() -> None:
-    with growing.new("unsent_form", "person_id", "sig_id", "form") as table:
+    with ddl.create_table("unsent_form", "person_id", "sig_id", "form") as table:
         table.part_of("person")
         table.part_of("sig")
         table.needed(sa.String(), "form", "view")
@@ -17,4 +17,4 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    growing.drop_tables("unsent_form")
+    ddl.drop_tables("unsent_form")

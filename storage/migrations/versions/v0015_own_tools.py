@@ -2,27 +2,27 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0015"
 down_revision = "0014"
 
 
 def upgrade() -> None:
-    with growing.new("picture", "sig_id", "name") as table:
+    with ddl.create_table("picture", "sig_id", "name") as table:
         table.part_of("sig")
         table.needed(sa.String(), "name", "alt")
         table.needed(sa.LargeBinary(), "content")
-    with growing.new("mailbox", "sig_id", "person_id") as table:
+    with ddl.create_table("mailbox", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.needed(sa.String(), "secret")
-        table.empty(MOMENT, "agreed_at")
-    with growing.new("group_page", "sig_id") as table:
+        table.empty(TIMESTAMP, "agreed_at")
+    with ddl.create_table("group_page", "sig_id") as table:
         table.part_of("sig")
         table.needed(sa.String(), "channel_id", "canvas_id", "fingerprint")
 
 
 def downgrade() -> None:
-    growing.drop_tables("group_page", "mailbox", "picture")
+    ddl.drop_tables("group_page", "mailbox", "picture")

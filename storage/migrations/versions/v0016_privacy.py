@@ -2,20 +2,20 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0016"
 down_revision = "0015"
 
 
 def upgrade() -> None:
-    with growing.more("person", once=True) as table:
+    with ddl.alter_table("person", once=True) as table:
         table.filled(sa.Boolean(), "is_reminded", default="true")
-    with growing.new("erasure") as table:
+    with ddl.create_table("erasure") as table:
         table.needed(sa.String(), "account")
         table.needed(sa.JSON(), "names", "places")
 
 
 def downgrade() -> None:
-    growing.drop_tables("erasure")
-    growing.drop("person", "is_reminded")
+    ddl.drop_tables("erasure")
+    ddl.drop("person", "is_reminded")

@@ -3,27 +3,27 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0017"
 down_revision = "0016"
 
 
 def upgrade() -> None:
-    with growing.new("installation", "team_id") as table:
+    with ddl.create_table("installation", "team_id") as table:
         table.needed(sa.String(), "team_id", "name", "bot_id", "bot_user_id", "sealed")
-        table.needed(MOMENT, "due_at")
+        table.needed(TIMESTAMP, "due_at")
         table.stamps()
-        table.empty(MOMENT, "removed_at")
+        table.empty(TIMESTAMP, "removed_at")
         table.index("due_at")
-    with growing.new("pulse") as table:
-        table.needed(MOMENT, "ready_at")
+    with ddl.create_table("pulse") as table:
+        table.needed(TIMESTAMP, "ready_at")
     op.create_index("ix_outbox_object_id_kind", "outbox", ["object_id", "kind"])
-    growing.add("erasure", growing.empty(sa.String(), "team_id"))
+    ddl.add("erasure", ddl.empty(sa.String(), "team_id"))
 
 
 def downgrade() -> None:
-    growing.drop("erasure", "team_id")
+    ddl.drop("erasure", "team_id")
     op.drop_index("ix_outbox_object_id_kind", "outbox")
-    growing.drop_tables("pulse", "installation")
+    ddl.drop_tables("pulse", "installation")

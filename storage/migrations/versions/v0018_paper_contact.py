@@ -2,16 +2,16 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0018"
 down_revision = "0017"
 
 
 def upgrade() -> None:
-    with growing.more("white_paper") as table:
+    with ddl.alter_table("white_paper") as table:
         table.empty(sa.String(), "contact")
 
 
 def downgrade() -> None:
-    growing.drop("white_paper", "contact")
+    ddl.drop("white_paper", "contact")

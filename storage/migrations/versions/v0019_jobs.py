@@ -3,25 +3,25 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
-from storage.migrations.growing import MOMENT
+from storage.migrations import ddl
+from storage.migrations.ddl import TIMESTAMP
 
 revision = "0019"
 down_revision = "0018"
 
 
 def upgrade() -> None:
-    with growing.new("job", "key") as table:
+    with ddl.create_table("job", "key") as table:
         table.needed(sa.String(), "key")
         table.empty(sa.String(), "team_id")
         table.needed(sa.JSON(), "request")
         table.needed(sa.Integer(), "attempts")
         table.empty(sa.String(), "claimed_by")
-        table.needed(MOMENT, "lease_until")
+        table.needed(TIMESTAMP, "lease_until")
         table.empty(sa.String(), "channel_id", "ts")
         table.needed(sa.Boolean(), "is_uploading")
-    with growing.more("pulse") as table:
-        table.empty(MOMENT, "backup_at")
+    with ddl.alter_table("pulse") as table:
+        table.empty(TIMESTAMP, "backup_at")
         table.empty(sa.String(), "backup_error")
     # These are indexed again afterwards, without the name of their cluster.
     op.execute(
@@ -32,5 +32,5 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    growing.drop("pulse", "backup_at", "backup_error")
-    growing.drop_tables("job")
+    ddl.drop("pulse", "backup_at", "backup_error")
+    ddl.drop_tables("job")

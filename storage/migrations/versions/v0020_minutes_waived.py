@@ -2,16 +2,16 @@
 
 import sqlalchemy as sa
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0020"
 down_revision = "0019"
 
 
 def upgrade() -> None:
-    with growing.more("meeting") as table:
+    with ddl.alter_table("meeting") as table:
         table.filled(sa.Boolean(), "minutes_waived", default="false")
 
 
 def downgrade() -> None:
-    growing.drop("meeting", "minutes_waived")
+    ddl.drop("meeting", "minutes_waived")

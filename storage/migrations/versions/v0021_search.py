@@ -3,7 +3,7 @@
 import sqlalchemy as sa
 from alembic import op
 
-from storage.migrations import growing
+from storage.migrations import ddl
 
 revision = "0021"
 down_revision = "0020"
@@ -14,9 +14,9 @@ def upgrade() -> None:
     # no longer updated, so it must not keep any text. Its table stays because the
     # previous release writes to it during a rolling update.
     op.execute("DELETE FROM practice_search")
-    with growing.more("person") as table:
+    with ddl.alter_table("person") as table:
         table.empty(sa.Date(), "paused_until")
 
 
 def downgrade() -> None:
-    growing.drop("person", "paused_until")
+    ddl.drop("person", "paused_until")

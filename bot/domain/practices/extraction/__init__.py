@@ -6,12 +6,12 @@ text is lost: anything not moved into a field in full stays in the description.
 
 from collections.abc import Sequence
 
-from bot.domain.practices.checks import LIMITS
+from bot.domain.practices.content import PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
-from bot.domain.practices.extraction.outline import Section, as_text, sections_of
+from bot.domain.practices.extraction.outline import TextSection, as_text, sections_of
 from bot.domain.practices.extraction.titles import split_title
 from bot.domain.practices.extraction.vocabulary import says_more
-from bot.domain.practices.values import PracticeContent
+from bot.domain.practices.validation import LIMITS
 
 _SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
 _BACKGROUND = {"problem", "aside"}
@@ -61,18 +61,18 @@ def extract_practice(text: str) -> PracticeContent:
     )
 
 
-def _description(sections: Sequence[Section]) -> str:
+def _description(sections: Sequence[TextSection]) -> str:
     """Return sections as text, without opening headings that only announce it."""
     kept = [each for each in sections if each.heading or each.body]
     for index, section in enumerate(kept):
         if section.topic in {"what", "kind"} and not says_more(section.heading):
-            kept[index] = Section(lines=section.lines)
+            kept[index] = TextSection(lines=section.lines)
         if kept[index].text:
             break
     return as_text(kept) or as_text(sections)
 
 
-def _field(topic: str, sections: Sequence[Section]) -> str:
+def _field(topic: str, sections: Sequence[TextSection]) -> str:
     """Return the first section on a topic, or as many of its sentences as fit."""
     limit = LIMITS[topic]
     for body in (each.body for each in sections if each.topic == topic):

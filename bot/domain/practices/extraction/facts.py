@@ -4,13 +4,18 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
-from bot.domain import money
-from bot.domain.contact_details import contact_details
-from bot.domain.dates import cells, partial
-from bot.domain.practices.checks import LIMITS, MAX_LINKS, check_funding, is_web_link
-from bot.domain.practices.extraction.outline import Section, as_text
+from bot.domain.common import money
+from bot.domain.common.contact_details import contact_details
+from bot.domain.common.dates import cells, parse_partial
+from bot.domain.practices.content import Funding
+from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.vocabulary import fold
-from bot.domain.practices.values import Funding
+from bot.domain.practices.validation import (
+    LIMITS,
+    MAX_LINKS,
+    check_funding,
+    is_web_link,
+)
 
 _LONGEST_VALUE = 300
 _YEAR = r"(?:19[5-9]|20[0-5])\d"
@@ -58,7 +63,7 @@ _DOMAIN = re.compile(r"[a-z0-9-]+(?:\.[a-z0-9-]+)*\.[a-z]{2,10}(?:/\S*)?")
 _PRIVATE = re.compile(r"teams\.microsoft\.|zoom\.us/|meet\.google\.|safelinks\.")
 
 
-def values(sections: Sequence[Section], *topics: str) -> Iterator[str]:
+def values(sections: Sequence[TextSection], *topics: str) -> Iterator[str]:
     """Yield the first line under each label for one of the topics."""
     for section in sections:
         line = section.body.partition("\n")[0].removeprefix("- ").strip()
@@ -69,15 +74,15 @@ def values(sections: Sequence[Section], *topics: str) -> Iterator[str]:
 def read_date(text: str) -> str | None:
     """Return the stored form of a year, month or day, if the text is exactly one."""
     with suppress(ValueError):
-        return partial(text)
+        return parse_partial(text)
     with suppress(ValueError):
-        english, is_guess = cells.plain(text, ())
-        return None if is_guess else partial(english)
+        english, is_guess = cells.normalise_cell(text, ())
+        return None if is_guess else parse_partial(english)
     return None
 
 
 def period(
-    sections: Sequence[Section], prose: Sequence[str]
+    sections: Sequence[TextSection], prose: Sequence[str]
 ) -> tuple[str | None, str | None]:
     """Return the start and the end, from labels or else from a sentence."""
     start, end = (
@@ -128,7 +133,7 @@ def _period_in(sentence: str) -> tuple[str, str | None] | None:
 
 
 def funding(
-    sections: Sequence[Section], prose: Sequence[str], country: str | None
+    sections: Sequence[TextSection], prose: Sequence[str], country: str | None
 ) -> Funding | None:
     """Return the budget, the EU's share, the programme and the grant number."""
     stated = [each for each in prose if _BUDGET.search(fold(each))]
@@ -161,7 +166,7 @@ def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str 
     return None, None
 
 
-def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
+def organisation(sections: Sequence[TextSection], prose: Sequence[str]) -> str:
     """Return the lead organisation; never a person or contact details."""
     led = (str(name) for each in prose for name in _LED_BY.findall(each))
     named = (name for name in led if _INSTITUTION.search(fold(name)))
@@ -172,7 +177,7 @@ def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
     return ""
 
 
-def links(sections: Sequence[Section]) -> tuple[str, ...]:
+def links(sections: Sequence[TextSection]) -> tuple[str, ...]:
     """Return the URLs; if there are many, only labelled or standalone ones."""
     labelled = [each.body for each in sections if each.topic == "link"]
     bare = [f"https://{e}" for e in values(sections, "link") if _DOMAIN.fullmatch(e)]

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
+from bot.domain.common.text import clean_with_tabs
 from bot.domain.practices.extraction.vocabulary import topic_of, topic_of_subheading
-from bot.domain.text import clean_with_tabs
 
 _HEADING = re.compile(r"(#{1,6}) ++(.*)")
 _EMPHASISED = re.compile(r"(\*{1,3}|_{1,2})([^\s*_][^*_]{0,150})\1(:?)")
@@ -28,7 +28,7 @@ _BRIEF = {
 
 
 @dataclass(slots=True)
-class Section:
+class TextSection:
     """A heading or label and the lines under it; either may be missing.
 
     ``level`` is 0 for a label or no heading. ``gap`` is the whitespace that separates
@@ -58,15 +58,15 @@ class Section:
         return 0 < self.level < _UNMARKED
 
 
-def as_text(sections: Iterable[Section]) -> str:
+def as_text(sections: Iterable[TextSection]) -> str:
     """Return sections as plain text."""
     return "".join(each.gap + text for each in sections if (text := each.text)).strip()
 
 
-def sections_of(text: str) -> list[Section]:
+def sections_of(text: str) -> list[TextSection]:
     """Return the sections of a text, in order and without losing a word."""
     lines = [*_unwrapped(_lines(text))]
-    sections = [Section()]
+    sections = [TextSection()]
     for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
         current = sections[-1]
         is_first = len(sections) == 1 and not current.lines
@@ -76,14 +76,14 @@ def sections_of(text: str) -> list[Section]:
             sections.append(new)
         elif line and _is_complete(current, before, line):
             sections.append(
-                Section(lines=[_plain(line)], gap="\n" + "\n" * (not before))
+                TextSection(lines=[_plain(line)], gap="\n" + "\n" * (not before))
             )
         elif line or any(current.lines[-1:]):
             current.lines.append(new.heading if new else _plain(line))
     return [each for each in sections if each.heading or each.body]
 
 
-def _is_under(heading: Section, current: Section) -> bool:
+def _is_under(heading: TextSection, current: TextSection) -> bool:
     """Return whether an unknown heading is a subheading of a known section."""
     if current.topic in {"", "kind"}:
         return False
@@ -92,7 +92,7 @@ def _is_under(heading: Section, current: Section) -> bool:
     return not heading.is_marked and not current.lines
 
 
-def _is_complete(section: Section, before: str, line: str) -> bool:
+def _is_complete(section: TextSection, before: str, line: str) -> bool:
     """Return whether a label's value has ended; a heading's text runs on."""
     if section.topic in _BRIEF:
         return bool(section.lines) and not (section.level and _is_item(line))
@@ -101,7 +101,9 @@ def _is_complete(section: Section, before: str, line: str) -> bool:
     return False
 
 
-def _opened(line: str, before: str, after: str, *, is_first: bool) -> Section | None:
+def _opened(
+    line: str, before: str, after: str, *, is_first: bool
+) -> TextSection | None:
     """Return the section that a line opens, if it is a heading or has a known label."""
     marked = _HEADING.fullmatch(line)
     emphasised = _EMPHASISED.fullmatch(line)
@@ -111,17 +113,17 @@ def _opened(line: str, before: str, after: str, *, is_first: bool) -> Section | 
     topic = topic_of(label[1]) if label else ""
     is_item = _is_item(line)
     if label and topic and (topic in _BRIEF or not (is_item or marked)):
-        return Section(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
+        return TextSection(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
     lookup = topic_of if is_first or label else topic_of_subheading
     topic = "" if text.startswith("- ") or text.endswith(".") else lookup(text)
     if marked:
-        return Section(text, topic, len(marked[1]))
+        return TextSection(text, topic, len(marked[1]))
     stands_alone = not before and not is_item and len(text) <= _LONGEST_HEADING
     looks_like_one = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
     is_heading = stands_alone and looks_like_one and not label and not _is_item(after)
     if topic or is_heading or (emphasised and not text.endswith(".")):
-        return Section(text, topic, _UNMARKED)
+        return TextSection(text, topic, _UNMARKED)
     return None
 
 

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from bot.domain import country_names, names
+from bot.domain.common import country_names, names
+from bot.domain.practices.content import FIELDS
 from bot.domain.practices.extraction.facts import values
 from bot.domain.practices.extraction.gazetteer import ADJECTIVES, PLACES
-from bot.domain.practices.extraction.outline import Section, as_text
+from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.vocabulary import fold
-from bot.domain.practices.values import FIELDS
 
 _WORD = re.compile(r"[^\W\d_]+")
 _ADDRESS = re.compile(r"(?<!\S)\S*?(?:://|www\.|@)\S*")
@@ -37,7 +37,7 @@ class _Mention(NamedTuple):
     place: str = ""
 
 
-def find(title: str, sections: Sequence[Section]) -> tuple[str | None, str | None]:
+def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str | None]:
     """Return the country's code and the place's name.
 
     A label decides. Without one, a country must be named more than twice as often as
@@ -52,7 +52,7 @@ def find(title: str, sections: Sequence[Section]) -> tuple[str | None, str | Non
     for line in labelled:
         is_name = not line.endswith(".") or len(line.split()) <= _LONGEST_NAME
         fits = len(line) <= FIELDS["nuts_name"].kind.limit and not _ADDRESS.search(line)
-        if is_name and fits and not country_names.is_one(line):
+        if is_name and fits and not country_names.is_country(line):
             return country, line.removesuffix(".")
     inside = (each for each in mentions if each.place and each.country == country)
     return country, _leader(((each.place, each.weight) for each in inside), lead=1)
@@ -69,8 +69,8 @@ def _leader(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
 
 
 def _countries(line: str) -> set[str]:
-    if country_names.is_one(line):
-        return {*country_names.meant(line)}
+    if country_names.is_country(line):
+        return {*country_names.find_codes(line)}
     return {each.country for each in _mentions(line, 1)}
 
 
@@ -101,8 +101,8 @@ def _named(name: str) -> tuple[str, str, bool] | None:
     if key in _places():
         return name, _places()[key], True
     is_clear = name == "UK" or (len(key) > len("USA") and key not in _AMBIGUOUS)
-    if is_clear and country_names.is_one(name):
-        return name, country_names.meant(name)[0], False
+    if is_clear and country_names.is_country(name):
+        return name, country_names.find_codes(name)[0], False
     return None
 
 

@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain import country_names
-from bot.domain.practices.checks import LIMITS
+from bot.domain.common import country_names
+from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.facts import read_date
-from bot.domain.practices.extraction.outline import Section
+from bot.domain.practices.extraction.outline import TextSection
 from bot.domain.practices.extraction.vocabulary import fold, topic_of
-from bot.domain.text import normalise_line
+from bot.domain.practices.validation import LIMITS
 
 _FORWARDED = re.compile(r"^(?:(?:re|fwd?|aw|wg|tr|rv|sv|vs|odp) ?: ?)+", re.IGNORECASE)
 _SUBTITLE = re.compile(r": | [-\u2013\u2014|] | \(")
@@ -39,7 +39,7 @@ _LETTERHEAD = 200
 _LONGEST_LINE = 300
 
 
-def split_title(sections: Sequence[Section]) -> tuple[str, list[Section]]:
+def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]]:
     """Return the title, and the sections without it if it was taken in full."""
     for index, line, without in _candidates(sections[:_LOOKED_AT]):
         is_sure = sections[index].is_marked or sections[index].topic == "title"
@@ -51,11 +51,13 @@ def split_title(sections: Sequence[Section]) -> tuple[str, list[Section]]:
     return _title(named["before"] or named["after"]) if named else "", [*sections]
 
 
-def _candidates(sections: Sequence[Section]) -> Iterator[tuple[int, str, Section]]:
+def _candidates(
+    sections: Sequence[TextSection],
+) -> Iterator[tuple[int, str, TextSection]]:
     """Yield title candidates, best first: index, line and the rest of the section."""
     for index, section in enumerate(sections):
         if section.topic == "title":
-            yield index, section.body, Section()
+            yield index, section.body, TextSection()
     top = []
     for index, section in enumerate(sections):
         line, without = _first_line(section)
@@ -67,13 +69,13 @@ def _candidates(sections: Sequence[Section]) -> Iterator[tuple[int, str, Section
     yield from main or top
 
 
-def _first_line(section: Section) -> tuple[str, Section]:
+def _first_line(section: TextSection) -> tuple[str, TextSection]:
     """Return the line that may be a title, and the section without it."""
     if section.level and not section.topic:
-        return section.heading, Section(lines=section.lines)
+        return section.heading, TextSection(lines=section.lines)
     if section.topic == "kind" or not section.heading:
         line, _, others = section.body.partition("\n")
-        kept = section if section.level else Section()
+        kept = section if section.level else TextSection()
         return line, replace(kept, lines=others.split("\n"))
     return "", section
 
@@ -100,7 +102,9 @@ def _title(line: str, *, is_sure: bool = False) -> str:
         cuts = [each.start() for each in _SUBTITLE.finditer(title, 0, LIMITS["title"])]
         title = title[: cuts[-1]] if cuts else ""
     title = title.rstrip(".: ")
-    is_other = _ADDRESS.search(title) or topic_of(title) or country_names.is_one(title)
+    is_other = (
+        _ADDRESS.search(title) or topic_of(title) or country_names.is_country(title)
+    )
     return title if _WORD.search(title) and not is_other else ""
 
 

@@ -5,7 +5,7 @@ from functools import cache
 
 from anyascii import anyascii
 
-from bot.domain import names
+from bot.domain.common import names
 
 # Besides the fields of a practice: "what" is the description, "plan" is what has not
 # happened yet, "aside" is not about the practice itself, "kind" names the document,

@@ -1,0 +1,82 @@
+"""Options and helpers that commands share: database, group and files."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.group.models import Sig
+from bot.services.group import setup
+from bot.settings import load_database_url
+from storage import migrate
+from storage.common.database import Database, open_database
+
+DatabaseUrl = Annotated[
+    str | None, typer.Option("--database-url", help="Overrides DATABASE_URL in .env.")
+]
+GroupOption = Annotated[
+    int | None,
+    typer.Option("--sig", help="The group's number, if there are several."),
+]
+YesOption = Annotated[bool, typer.Option("--yes", help="Skip the confirmation.")]
+_NO_GROUP = (
+    "There is no group yet. Run: convenor import FILE. After an update, run: convenor "
+    "migrate"
+)
+
+
+@contextmanager
+def current_database(url: str | None, otherwise: str = _NO_GROUP) -> Iterator[Database]:
+    """Open the database; raise ``NotFoundError`` if its schema is not current."""
+    url = load_database_url(url)
+    if not migrate.is_current(url):
+        raise NotFoundError(otherwise)
+    with closing(open_database(url)) as database:
+        yield database
+
+
+@contextmanager
+def open_group(url: str | None, sig_id: int | None) -> Iterator[tuple[Database, Sig]]:
+    """Open the database and yield it with the requested group, or the only one."""
+    with current_database(url) as database:
+        yield database, setup.only(database, sig_id)
+
+
+def echo(lines: Iterable[object]) -> None:
+    """Print one item per line."""
+    for line in lines:
+        typer.echo(line)
+
+
+def read_up_to(file: Path, most: int) -> bytes:
+    """Read at most ``most + 1`` bytes, so that the caller can detect a larger file.
+
+    Raises:
+        ConvenorError: the file cannot be read.
+    """
+    try:
+        with file.open("rb") as opened:
+            return opened.read(most + 1)
+    except FileNotFoundError:
+        raise NotFoundError(f"There is no file {file}.") from None
+    except OSError as error:
+        reason = (error.strerror or str(error)).lower()
+        raise ConvenorError(f"Can't read {file}: {reason}.") from None
+
+
+def write_all(folder: Path, files: Mapping[str, bytes]) -> list[Path]:
+    """Write files into a folder, creating it if needed; return their paths.
+
+    Raises:
+        ConvenorError: the folder is not writable.
+    """
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, content in files.items():
+            (folder / name).write_bytes(content)
+    except OSError as error:
+        raise ConvenorError(f"Can't write to {folder}: {error.strerror}.") from None
+    return [folder / name for name in files]

@@ -1,0 +1,229 @@
+"""`convenor whitepaper`: the paper without Slack."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import date, datetime
+from enum import StrEnum
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from bot.cli.common import (
+    DatabaseUrl,
+    GroupOption,
+    YesOption,
+    echo,
+    open_group,
+    read_up_to,
+    write_all,
+)
+from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.group.models import Sig
+from bot.domain.practices.images import ALT_LIMIT, Picture, name_of
+from bot.domain.practices.images import MAX_BYTES as PICTURE_BYTES
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
+from bot.sandbox import run
+from bot.services import whitepaper
+from bot.services.group.members import today
+from bot.services.practices import images as brought
+from bot.services.whitepaper import imports as whitepaper_imports
+from bot.settings import load_templates_folder
+from bot.uploads import whitepaper as whitepaper_rules
+from storage.common.database import Database
+from templates.practices.photos import shrink_image
+from templates.whitepaper import documents, import_previews
+from templates.whitepaper.documents import custom_templates, figures, publications
+from templates.whitepaper.documents.word import is_office_file
+
+commands = typer.Typer(
+    help="Draft the white paper and import edits.", no_args_is_help=True
+)
+
+
+class FileFormat(StrEnum):
+    """An output format of the paper."""
+
+    MARKDOWN = ExportFormat.MARKDOWN
+    HTML = ExportFormat.HTML
+    PDF = ExportFormat.PDF
+    DOCX = ExportFormat.DOCX
+
+
+# The default formats need no optional package.
+_DEFAULT_FORMATS = [FileFormat.MARKDOWN, FileFormat.HTML]
+_NOT_STORED = (
+    "This command doesn't save suggestions or edits to automatic text. To "
+    "save them, send the file to Convenor in Slack and select “Save as comments”."
+)
+
+
+@commands.command()
+def draft(
+    *,
+    as_of: Annotated[
+        datetime | None,
+        typer.Option(formats=["%Y-%m-%d"], help="The paper's date. Default: today."),
+    ] = None,
+    output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
+    formats: Annotated[
+        list[FileFormat] | None,
+        typer.Option("--format", help="Repeat for several formats."),
+    ] = None,
+    publication: Annotated[
+        PublicationKind, typer.Option(help="The type of publication.")
+    ] = PublicationKind.REPORT,
+    practice: Annotated[
+        list[str] | None,
+        typer.Option(help="For slides: the practice, such as P-7."),
+    ] = None,
+    database_url: DatabaseUrl = None,
+    sig: GroupOption = None,
+) -> None:
+    """Create a draft of the white paper and save it as files."""
+    written = write(
+        database_url,
+        output,
+        as_of=as_of.date() if as_of else None,
+        formats=[ExportFormat(each) for each in formats or _DEFAULT_FORMATS],
+        sig_id=sig,
+        kind=publication,
+        numbers=[parse(each, RecordKind.PRACTICE) for each in practice or ()],
+    )
+    echo(written)
+
+
+def write(
+    database_url: str | None,
+    output: Path,
+    *,
+    as_of: date | None,
+    formats: Sequence[ExportFormat],
+    sig_id: int | None = None,
+    kind: PublicationKind = PublicationKind.REPORT,
+    numbers: Sequence[int] = (),
+) -> list[Path]:
+    """Write the files and return their paths.
+
+    Raises:
+        NotFoundError: there is no group yet, or several and none was specified.
+        ConvenorError: the folder is not writable.
+        UnavailableError: a package needed for one of the formats is not installed.
+    """
+    with open_group(database_url, sig_id) as (database, chosen):
+        paper, images = build_draft(database, chosen, as_of)
+        editable_formats = {ExportFormat.MARKDOWN, ExportFormat.DOCX} & {*formats}
+        if editable_formats and kind is PublicationKind.REPORT:
+            whitepaper_rules.remember_export(database, chosen.id, paper.markdown)
+    files = publications.files(paper, kind, images, forms=formats, numbers=numbers)
+    return write_all(output, files)
+
+
+def build_draft(
+    database: Database, sig: Sig, as_of: date | None = None
+) -> tuple[documents.PaperDraft, Sequence[Picture]]:
+    """Return the paper, with the logo and the images of its practices."""
+    snapshot = whitepaper.snapshot_for_operator(database, sig.id)
+    custom = custom_templates.load(load_templates_folder())
+    # The default is today in the group's time zone, as in Slack.
+    day = as_of or today(system_clock, sig)
+    paper = documents.build_draft(
+        snapshot, as_of=day, custom=custom, draw=figures.render_for_readers
+    )
+    numbers = (box.number for box in paper.document.register)
+    return paper, brought.for_publication(database, sig.id, numbers)
+
+
+@commands.command()
+def picture(
+    of: Annotated[str, typer.Argument(help='A practice such as P-7, or "logo".')],
+    file: Annotated[Path, typer.Argument(help="JPEG, PNG, WebP or GIF.")],
+    *,
+    alt: Annotated[str, typer.Option(help="Alt text: a description of the image.")],
+    database_url: DatabaseUrl = None,
+    sig: GroupOption = None,
+) -> None:
+    """Add an image to a practice, or a logo to the group."""
+    number, typed = (
+        0 if of == "logo" else parse(of, RecordKind.PRACTICE),
+        FormReader({"alt": alt}),
+    )
+    alt_text = typed.line("alt", ALT_LIMIT, missing="Please describe the image.") or ""
+    typed.raise_errors()
+    content = shrink_image(read_up_to(file, PICTURE_BYTES))
+    with open_group(database_url, sig) as (database, chosen):
+        submitted = whitepaper.snapshot_for_operator(database, chosen.id).practices
+        if number and number not in {each.number for each in submitted}:
+            raise NotFoundError(f"This group has no submitted practice P-{number}.")
+        new = Picture(name=name_of(number), alt=alt_text, content=content)
+        brought.save_all(database, chosen.id, [new])
+    typer.echo("Image saved. It will appear in the booklet, slides and website.")
+
+
+@commands.command("import")
+def import_draft(
+    file: Annotated[Path, typer.Argument(help="An edited draft or your own paper.")],
+    *,
+    yes: YesOption = False,
+    database_url: DatabaseUrl = None,
+    sig: GroupOption = None,
+) -> None:
+    """Import an edited draft or your own paper (.docx, .md), after a preview.
+
+    Chapters become sections. If a section already has different text, both versions are
+    saved and you can choose between them in Slack.
+    """
+    with open_group(database_url, sig) as (database, chosen):
+        import_paper(database, chosen, file, yes=yes)
+
+
+def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:
+    """Preview a file's changes to the paper, ask for confirmation and import it."""
+    data = read_up_to(file, MAX_BYTES)
+    custom = custom_templates.load(load_templates_folder())
+    data, notes = whitepaper_rules.parse_upload(
+        database, sig.id, data, custom, name=file.name, beside=_pictures(file, data)
+    )
+    preview = whitepaper_imports.preview_import_as(
+        database, sig, file_name=file.name, data=data, notes=notes
+    )
+    typer.echo(import_previews.plain_text(preview.name, preview.plan))
+    if preview.plan.generated:
+        typer.echo(_NOT_STORED)
+    if preview.plan.changes_nothing:
+        typer.echo("There is nothing to import.")
+    elif yes or typer.confirm("Import?"):
+        typer.echo(_apply_import(database, sig, preview.import_id))
+    else:
+        typer.echo("Nothing was imported.")
+
+
+def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
+    """Return the images that a Markdown file links to, within its own folder tree."""
+    from templates.whitepaper.documents.manuscript import image_paths  # noqa: PLC0415 - late
+
+    folder, images = file.resolve().parent, dict[str, bytes]()
+    for address in [] if is_office_file(data) else run(image_paths, decode_draft(data)):
+        with suppress(
+            OSError, ValueError, ConvenorError
+        ):  # the preview lists missing images
+            path = (folder / address).resolve()
+            if path.is_relative_to(folder) and path.is_file():
+                images[address] = read_up_to(path, PICTURE_BYTES)
+    return images
+
+
+def _apply_import(database: Database, sig: Sig, import_id: int) -> str:
+    result = whitepaper_imports.apply_import_as(
+        database, system_clock, sig, import_id=import_id
+    )
+    if not result.is_taken:
+        advice = "Please run the command again."
+        raise ConvenorError(f"The paper has changed in the meantime. {advice}")
+    if result.plan.conflicts:
+        return "Imported. Resolve the conflicts in Slack: /whitepaper conflicts"
+    return "Imported."

@@ -1,0 +1,269 @@
+"""Sends email to people who take part without Slack; disabled unless configured.
+
+A mail server cannot be asked whether it received a message, so each email is sent at
+most once. Failures before the body is transferred, and temporary errors (4xx), are
+retried with backoff for several days. If the connection drops after the body but before
+the reply, or the error is permanent (5xx), the email is abandoned and the chairs are
+notified.
+
+A server may take minutes to reply (RFC 5321, section 4.5.3.2), so email has its own
+worker and lease and never delays Slack messages. All emails about one change share a
+Message-ID and UID, so a copy that is forwarded or resent by hand does not create a
+second calendar entry.
+"""
+
+import logging
+import re
+import smtplib
+import ssl
+import uuid
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from email.message import EmailMessage
+
+from bot.delivery import NotSentError, UndeliverableError
+from bot.domain.common.clock import Clock
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.email.server import MailServer
+from bot.services.email import notifications as email_notifications
+from bot.services.meetings import calendars
+from storage.common.database import Database
+from templates.email.messages import (
+    EmailHeaders,
+    EmailLinks,
+    invitation_email,
+    request_email,
+)
+
+logger = logging.getLogger(__name__)
+# The total time a worker may spend on one email.
+LEASE = timedelta(hours=1)
+_SECONDS = 5 * 60
+_DATA_TIMEOUT = 10 * 60
+_QUIT_TIMEOUT = 5
+# The time allowed before sending the body, which itself takes up to half an hour.
+_ENVELOPE_TIMEOUT = LEASE / 2
+# Retries back off to about every two hours. Many servers greylist unknown senders, and
+# an outage can last days (RFC 5321, section 4.5.4.1).
+_LATER = timedelta(minutes=5)
+_RETRY_DELAYS = (_LATER, 3 * _LATER, 9 * _LATER, 27 * _LATER)
+_DAYS = timedelta(days=5)
+_NAMESPACE = uuid.UUID("c2f0a1de-93f1-4c0e-8d0f-0f5c6b8f6a7d")
+_PERMANENT_ERROR = 500
+_UNCONFIRMED = "I couldn't confirm whether the email was sent"
+_RETRIES_EXHAUSTED = "the mail server didn't accept it after several attempts"
+_NO_ADDRESS = "the mail server rejected this address ({})"
+# Exchange Online: "550 5.7.30 Basic authentication is not supported for Client
+# Submission", "535 5.7.139 … SmtpClientAuthentication is disabled for the Tenant".
+_PASSWORDS_OFF = re.compile(
+    r"5\.7\.30\b|(basic |smtpclient)authentication is (disabled|not supported)"
+    r"|security defaults",
+    re.IGNORECASE,
+)
+_MICROSOFT = (
+    "Microsoft 365 no longer accepts a password for sending mail. Use a Microsoft 365 "
+    "connector, Azure Communication Services or another mail service (docs/e-mail.md)"
+)
+_REFUSED = "the mail server rejected this email ({})"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EmailSender:
+    """Delivers emails over SMTP; does nothing if no server is configured.
+
+    ``resting`` holds the time until which an unresponsive server is not retried, so
+    that each email does not wait for its own timeout. ``url`` is the base URL for
+    links.
+    """
+
+    db: Database
+    clock: Clock
+    server: MailServer | None
+    mail_from: str | None
+    url: str | None = None
+    context: ssl.SSLContext | None = None
+    resting: list[datetime] = field(default_factory=list)
+
+    def __call__(self, message: OutboxMessage) -> str | None:
+        """Send an email; return its Message-ID, or None if there is nothing to send.
+
+        Raises:
+            NotSentError: It was definitely not sent, and can be retried.
+            RefusedError: It was permanently rejected, or the outcome is unknown.
+        """
+        if self.server is None or self.mail_from is None:
+            return None
+        if message.is_uncertain:
+            raise UndeliverableError(_UNCONFIRMED)
+        now = self.clock()
+        domain = self.mail_from.rpartition("@")[2]
+        message_id = f"<{uuid.uuid5(_NAMESPACE, message.key)}@{domain}>"
+        head = EmailHeaders(
+            to="", mail_from=self.mail_from, message_id=message_id, date=now
+        )
+        email = self._written(message, head)
+        if email is None:
+            return None
+        try:
+            self._send(self.server, str(email["To"]), email.as_bytes(), now=now)
+        except NotSentError as error:
+            wait = _retry_delay(message, now=self.clock())
+            raise NotSentError(str(error), wait=max(wait, error.wait)) from None
+        return message_id
+
+    def _written(
+        self, message: OutboxMessage, head: EmailHeaders
+    ) -> EmailMessage | None:
+        box = email_notifications.mailbox_of(self.db, message)
+        links = EmailLinks(self.url, box) if self.url and box else None
+        if message.kind is MessageKind.LETTER:
+            content = email_notifications.for_message(
+                self.db, message, now=head["date"]
+            )
+            if content is None or links is None:
+                return None
+            return request_email(content, links, **head | {"to": links.box.address})
+        invitation = calendars.mail_for_message(self.db, message, now=head["date"])
+        return (
+            invitation_email(invitation[0], links=links, **head | {"to": invitation[1]})
+            if invitation
+            else None
+        )
+
+    def _send(
+        self, server: MailServer, address: str, data: bytes, *, now: datetime
+    ) -> None:
+        with self._connected(server, now) as smtp:
+            self._address(smtp, address)
+            if self.clock() - now > _ENVELOPE_TIMEOUT:
+                raise NotSentError("the mail server was too slow", wait=_LATER)
+            _send_body(smtp, data)
+
+    @contextmanager
+    def _connected(self, server: MailServer, now: datetime) -> Iterator[smtplib.SMTP]:
+        until = max(self.resting, default=now)
+        if until > now:
+            raise NotSentError("the mail server didn't respond", wait=until - now)
+        self.resting.clear()
+        with ExitStack() as stack:
+            try:
+                smtp = stack.enter_context(connected(server, self.context))
+            except NotSentError as error:
+                self.resting.append(now + error.wait)
+                raise
+            yield smtp
+
+    def _address(self, smtp: smtplib.SMTP, address: str) -> None:
+        try:
+            _require(smtp.mail(str(self.mail_from))[0], refused=_REFUSED)
+            _require(smtp.rcpt(address)[0], refused=_NO_ADDRESS)
+        except OSError as error:
+            raise _not_sent(error) from None
+
+
+@contextmanager
+def connected(
+    server: MailServer,
+    context: ssl.SSLContext | None = None,
+    *,
+    seconds: float = _SECONDS,
+) -> Iterator[smtplib.SMTP]:
+    """Open an encrypted, authenticated connection to the server.
+
+    ``seconds`` is the timeout for each reply.
+
+    Raises:
+        NotSentError: The connection failed.
+    """
+    context = context or ssl.create_default_context()
+    try:
+        smtp = _open(server, context, seconds)
+    except (OSError, ValueError) as error:
+        raise _not_sent(error) from None
+    try:
+        yield smtp
+    finally:
+        # The email has been accepted by now, so the reply to QUIT does not matter.
+        with suppress(OSError):
+            _wait_at_most(smtp, _QUIT_TIMEOUT)
+            smtp.quit()
+        smtp.close()
+
+
+def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtplib.SMTP:
+    smtp: smtplib.SMTP
+    if server.is_implicit:
+        smtp = smtplib.SMTP_SSL(
+            server.host, server.port, timeout=seconds, context=context
+        )
+    else:
+        smtp = smtplib.SMTP(server.host, server.port, timeout=seconds)
+    try:
+        smtp.ehlo_or_helo_if_needed()
+        if not server.is_implicit and not server.is_local:
+            smtp.starttls(context=context)
+            # Anything negotiated before TLS must be discarded (RFC 3207, section 4.2).
+            smtp.ehlo_or_helo_if_needed()
+        if server.user:
+            smtp.login(server.user, server.password)
+    except BaseException:
+        smtp.close()
+        raise
+    return smtp
+
+
+def _wait_at_most(smtp: smtplib.SMTP, seconds: float) -> None:
+    if smtp.sock is not None:
+        smtp.sock.settimeout(seconds)
+
+
+def _send_body(smtp: smtplib.SMTP, data: bytes) -> None:
+    """Send the message body; after a failure here, the email may still have arrived.
+
+    Raises:
+        NotSentError: The server reported a temporary error.
+        RefusedError: The error is permanent, or the connection dropped first.
+    """
+    try:
+        _wait_at_most(smtp, _DATA_TIMEOUT)
+        code, _ = smtp.data(data)
+    except smtplib.SMTPDataError as error:
+        code = error.smtp_code
+    except OSError:
+        logger.warning("No reply from the mail server; the email may have been sent.")
+        raise UndeliverableError(_UNCONFIRMED) from None
+    _require(code, refused=_REFUSED)
+
+
+def _retry_delay(message: OutboxMessage, *, now: datetime) -> timedelta:
+    """Return the delay before an email's next attempt.
+
+    The last attempt is made shortly before the email expires.
+
+    Raises:
+        RefusedError: There are no attempts left.
+    """
+    last = (message.first_tried_at or now) + _DAYS
+    last = min(last, message.not_after or last) - _LATER
+    if now >= last:
+        raise UndeliverableError(_RETRIES_EXHAUSTED)
+    return min(_RETRY_DELAYS[: message.attempts][-1], last - now)
+
+
+def _require(code: int, *, refused: str) -> None:
+    """Raise unless the SMTP reply code means success (RFC 5321, section 4.2.1)."""
+    if code in {250, 251, 252}:
+        return
+    if code >= _PERMANENT_ERROR:
+        raise UndeliverableError(refused.format(code))
+    raise NotSentError(f"the mail server replied with code {code}", wait=_LATER)
+
+
+def _not_sent(error: Exception) -> NotSentError:
+    code = getattr(error, "smtp_code", "")
+    if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
+        return NotSentError(_MICROSOFT, wait=_LATER)
+    why = f"{type(error).__name__} {code}".strip()
+    return NotSentError(f"no connection to the mail server ({why})", wait=_LATER)

@@ -1,0 +1,91 @@
+"""Upload the files that follow a message: calendar files and survey answers.
+
+An upload carries no idempotency key, but its file name differs for each change. When an
+upload's outcome is unknown, it is looked up by name before being retried
+(https://docs.slack.dev/messaging/working-with-files).
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from slack_sdk.errors import SlackApiError
+
+from bot.delivery import UndeliverableError
+from bot.domain.common.clock import Clock
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.services import surveys
+from bot.services.meetings import calendars
+from bot.services.overview import delivery
+from bot.slack import errors
+from bot.slack.posting import history
+from bot.slack.workspaces import Workspaces
+from storage.common.database import Database
+from templates.common.files import OutgoingFile
+from templates.meetings.invitations import ics_file
+from templates.surveys import files as call_files
+
+_DOUBTFUL = "Could not check whether the file was uploaded"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FileUploader:
+    """Uploads a message's files once the message has been posted."""
+
+    db: Database
+    clock: Clock
+    workspaces: Workspaces
+    mail_from: str | None = None
+
+    def __call__(self, message: OutboxMessage) -> str | None:
+        """Upload the files and return the first one's id, or None if they are obsolete.
+
+        Raises:
+            SlackApiError: Slack rejected the upload.
+            RefusedError: An earlier attempt could not be verified.
+            SlackClientError: The outcome is unknown.
+        """
+        files, thread = self._files(message), delivery.thread_of(self.db, message)
+        workspace = self.workspaces.of_message(message)
+        if not files or thread is None or workspace is None:
+            return None
+        # Post below the message rather than in its thread: a direct message has no
+        # thread to search, and a chart should be visible to everyone.
+        channel, notice_ts = thread
+        is_below = message.kind is MessageKind.CALL_FILES or channel.startswith("D")
+        thread_ts = None if is_below else notice_ts
+        if message.is_uncertain:
+            posted = history(workspace.client, channel, thread_ts, notice_ts)
+            if file_id := _find(posted, files[0].name, workspace.bot_user_id):
+                return file_id
+        answer = workspace.client.files_upload_v2(
+            file_uploads=[each.upload for each in files],
+            channel=channel,
+            thread_ts=thread_ts,
+        )
+        return str(answer["files"][0]["id"])
+
+    def _files(self, message: OutboxMessage) -> Sequence[OutgoingFile]:
+        """Generate a message's files from current data."""
+        if message.kind is MessageKind.CALL_FILES:
+            answers = surveys.for_message(self.db, message)
+            return call_files.files(answers) if answers else ()
+        invitation = calendars.file_for_message(self.db, message, now=self.clock())
+        if invitation is None:
+            return ()
+        content = ics_file(invitation, mail_from=self.mail_from)
+        name = invitation.file_name
+        return (OutgoingFile(name=name, title=name, content=content, description=""),)
+
+
+def _find(there: Iterable[Mapping[str, Any]], name: str, bot: str | None) -> str | None:
+    """Return the id of the bot's file with this name, if it has been uploaded."""
+    try:
+        for file in (file for entry in there for file in entry.get("files") or ()):
+            if file.get("name") == name and bot in {None, file.get("user")}:
+                return str(file["id"])
+    except SlackApiError as error:
+        if errors.classify(error).cannot_look:
+            raise UndeliverableError(_DOUBTFUL) from None
+        raise
+    return None

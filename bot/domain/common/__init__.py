@@ -1,0 +1,1 @@
+"""Text, dates, errors, permissions and other basics that all features share."""

@@ -1,0 +1,385 @@
+"""Finds a due date in a line of text, with its modifiers, and the remaining title."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from itertools import groupby
+
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.common.dates import days, tokeniser
+from bot.domain.common.dates import grammar as grammar_rules
+from bot.domain.common.dates.days import (
+    UNCLEAR,
+    AmbiguousDate,
+    DateContext,
+    DateMeaning,
+    DateReading,
+    DateSpan,
+    ExactDate,
+    InvalidDate,
+    PastDate,
+)
+from bot.domain.common.dates.tokeniser import tokenise
+from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, kind_set
+
+_PHRASE = grammar("""
+    (?P<lead>
+        (?:AT_LATEST COMMA?)?
+        (?:BY [ON WITHIN AT_LATEST]? | BEFORE | UNTIL [ON AT_LATEST]?
+            | [ON WITHIN IS NOT_BEFORE AFTER FROM CONNECTOR OF])?
+    ) THE*
+    (?P<early>[TIME END_OF_DAY] [ON OF]? THE*)?
+    (?P<core>.+?)
+    (?P<late>(?:COMMA? [TIME END_OF_DAY])*)
+    (?:COMMA? (?P<latest>AT_LATEST))?
+""")
+_PART = grammar("PART [THE OF WITHIN DASH]* (.+)")
+_NTH = grammar(
+    "([ORDINAL_WORD ORDINAL LAST]) [THE OF]* ([WEEKDAY SHORT_WEEKDAY UNIT]) "
+    "[THE OF WITHIN]* (.+)"
+)
+_BESIDE = grammar(
+    "([NUMBER ONE]? [THE OF]* UNIT | ORDINAL_WORD? WEEKDAY) ([BEFORE AFTER "
+    "FROM ON OF]?) THE* (.+)"
+)
+_FARTHEST = relativedelta(years=20)
+_LONGEST = 14
+_ENDS = kind_set("OTHER STOP NEGATION")
+_BETWEEN = kind_set("THE OF WEEKDAY_LETTERS COMMA")
+# Next to a date these start a new phrase; any other date word modifies it.
+_APART = {None, *kind_set("BY AT_LATEST UNTIL ON WITHIN IS CONNECTOR FROM")}
+# No date consists only of these.
+_FILLERS = kind_set(
+    "NUMBER ONE ORDINAL_WORD DASH OR THE OF WEEKDAY_LETTERS CONNECTOR FROM BY "
+    "BEFORE UNTIL ON WITHIN COMMA"
+)
+_STRONG = kind_set("BY BEFORE UNTIL AT_LATEST")
+_POSSESSIVE = kind_set("FROM CONNECTOR OF")
+_OPEN_ENDED = kind_set("AFTER NOT_BEFORE")
+_SEQUENCE = kind_set("AFTER BEFORE")
+_DUE = kind_set("BY BEFORE UNTIL")
+_ALTERNATIVE = kind_set("OR DASH")
+_RANGE = _ALTERNATIVE | kind_set("CONNECTOR UNTIL")
+_ENDS_ITSELF = kind_set("END_OF_UNIT MEETING WEEKEND")
+# The words in front of a date, such as "by".
+Lead = tuple[TokenKind, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DatePhrase:
+    """A date in a line: its leading words, its meaning and its position."""
+
+    lead: Lead
+    meant: DateMeaning
+    start: int
+    end: int
+    has_hour: bool = False
+
+    @property
+    def is_strong(self) -> bool:
+        """Whether words such as "by" say that a due date follows."""
+        return bool(_STRONG.intersection(self.lead))
+
+    @property
+    def is_range(self) -> bool:
+        """Whether it is more than one day."""
+        return isinstance(self.meant, AmbiguousDate) and self.meant.is_range
+
+    @property
+    def belongs(self) -> bool:
+        """Whether the date only describes something: "the minutes of 3 March"."""
+        return len(self.lead) == 1 and self.lead[0] in _POSSESSIVE and not self.is_range
+
+
+def phrases(tokens: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
+    """Yield the dates of a line in order, each with every word that belongs to it."""
+    for is_end, run in groupby(tokens, lambda token: token.kind in _ENDS):
+        if not is_end:
+            yield from _in_run([*run], now)
+
+
+def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
+    """Yield the dates in a run of date words, preferring the longest match."""
+    at = len(run) * ({each.kind for each in run} <= _FILLERS)
+    while at < len(run):
+        ends = range(min(at + _LONGEST, len(run)), at, -1)
+        tries = ((end, parse_tokens(run[at:end], now)) for end in ends)
+        end, phrase = next((each for each in tries if each[1]), (at + 1, None))
+        if phrase:
+            is_changed = not phrase.belongs and _is_changed(run, at, end, phrase.lead)
+            start = run[at - 1 if at else at].start
+            yield replace(phrase, meant=UNCLEAR, start=start) if is_changed else phrase
+        at = end
+
+
+def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
+    """Whether an adjacent word changes the meaning of a phrase."""
+    before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
+    if after not in _APART or before is TokenKind.QUALIFIER:
+        return True
+    return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _APART
+
+
+def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
+    """Return the kind of the next word; the "this" of "do this" is no date word."""
+    words = (each.kind for each in tokens if each[:2] != (TokenKind.THIS_OR_NEXT, 0))
+    return next((kind for kind in words if kind not in _BETWEEN), None)
+
+
+def parse_tokens(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
+    """Parse tokens that form one date or several alternatives; otherwise None."""
+    if len(tokens) > _LONGEST:
+        return None
+    return _one(tokens, now) or _either(tokens, now)
+
+
+def _one(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
+    match = _PHRASE.fullmatch(encode(tokens))
+    if match is None:
+        return None
+    lead = _kinds_in(tokens, match, "lead", "latest")
+    core = tokens[match.start("core") : match.end("core")]
+    meant = _meaning(core, lead, now)
+    if meant is None:
+        return None
+    if isinstance(meant, date) and meant > now.day + _FARTHEST:
+        meant = InvalidDate(why="is more than twenty years away")
+    if _OPEN_ENDED.intersection(lead):
+        meant = UNCLEAR  # "after 3 March", "not before 3 March"
+    return DatePhrase(
+        lead=lead,
+        meant=_before(meant, core) if TokenKind.BEFORE in lead else meant,
+        start=tokens[0].start,
+        end=tokens[-1].end,
+        has_hour=TokenKind.TIME in _kinds_in(tokens, match, "early", "late"),
+    )
+
+
+def _kinds_in(tokens: Sequence[Token], match: re.Match[str], *groups: str) -> Lead:
+    spans = (slice(*match.span(group)) for group in groups)
+    return tuple(token.kind for span in spans for token in tokens[span])
+
+
+def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
+    """Read "Tuesday or Wednesday", "from 3 March to 5 April"."""
+    between = _RANGE if tokens and tokens[0].kind is TokenKind.FROM else _ALTERNATIVE
+    for place, token in enumerate(tokens[1:-1], 1):
+        first = _one(tokens[:place], now) if token.kind in between else None
+        if first and (second := parse_tokens(tokens[place + 1 :], now)):
+            return combine((first, second), is_range=token.kind is not TokenKind.OR)
+    return None
+
+
+def combine(found: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
+    """Combine several dates into one ambiguous phrase."""
+    meant = days.any_of((each.meant for each in found), is_range=is_range)
+    return replace(found[0], meant=meant or UNCLEAR, end=found[-1].end)
+
+
+def _meaning(
+    tokens: Sequence[Token], lead: Lead, now: DateContext
+) -> DateMeaning | None:
+    """Interpret a plain form, a part of a period, or an offset from another date."""
+    kinds, first = encode(tokens), tokens[0].kind
+    if first is TokenKind.MEETING:
+        return _meeting(tokens, lead, now)
+    if match := _PART.fullmatch(kinds) or _NTH.fullmatch(kinds):
+        span = _meaning(
+            tokens[match.start(match.lastindex or 1) :], (TokenKind.PART,), now
+        )
+        if isinstance(span, DateSpan) and first is TokenKind.PART:
+            return days.part_of(span, tokens[0].value, now.day)
+        if isinstance(span, DateSpan):
+            of = tokens[match.start(2)]
+            nth = days.nth_unit if of.kind is TokenKind.UNIT else days.nth_weekday
+            return nth(span, tokens[0].value, of.value)
+    if meant := grammar_rules.meaning(tokens, lead, now.day):
+        return meant
+    if match := _BESIDE.fullmatch(kinds):
+        beside = _meaning(tokens[match.start(3) :], (TokenKind.BEFORE,), now)
+        way = tokens[match.start(2)].kind if match[2] else None
+        return _beside(grammar_rules.values(tokens[: match.end(1)]), way, beside)
+    return None
+
+
+def _meeting(
+    tokens: Sequence[Token], lead: Lead, now: DateContext
+) -> DateMeaning | None:
+    """Read "before the next meeting", "after the meeting on 3 March"."""
+    if len(tokens) > 1:
+        is_dated = tokens[1].kind is TokenKind.ON and _SEQUENCE.intersection(lead)
+        return _meaning(tokens[2:], lead, now) if is_dated else None
+    if now.next_meeting is None or not _DUE.intersection(lead):
+        return None
+    is_sure = tokens[0].value == 0  # "the meeting" may be another one
+    return now.next_meeting if is_sure else AmbiguousDate(days=(now.next_meeting,))
+
+
+def _beside(
+    v: grammar_rules.TokenValues, way: TokenKind | None, of: DateMeaning | None
+) -> DateMeaning | None:
+    """Return the day before or after another: "two weeks after 3 March"."""
+    if isinstance(of, AmbiguousDate):
+        return days.any_of(_beside(v, way, day) for day in of.days)
+    if not isinstance(of, date):
+        return None
+    is_same = not way or (
+        way is TokenKind.OF and "number" not in v
+    )  # "the week of 3 March"
+    step = 0 if is_same else -1 if way is TokenKind.BEFORE else 1
+    if "weekday" in v:
+        first = of + days.DAY if step > 0 else of - days.WEEK
+        return days.weekday_on_or_after(first, v["weekday"]) if step else None
+    if "number" in v or v["unit"] == tokeniser.DAY:
+        return (
+            days.add_units(of, step * v.get("number", 1), v["unit"]) if step else None
+        )
+    return days.week_of(of + days.WEEK * step) if v["unit"] == tokeniser.WEEK else None
+
+
+def _before(meant: DateMeaning, core: Sequence[Token]) -> DateMeaning:
+    """Return the day before what is named; the end of something is its last day."""
+    ends = {(TokenKind.PART, tokeniser.END), (TokenKind.END_OF_DAY, 0)} & {
+        (each.kind, each.value) for each in core
+    }
+    if ends or any(each.kind in _ENDS_ITSELF for each in core):
+        return meant
+    if isinstance(meant, AmbiguousDate):
+        return replace(meant, days=tuple(each - days.DAY for each in meant.days))
+    first = meant.first if isinstance(meant, DateSpan) else meant
+    return first - days.DAY if isinstance(first, date) else meant
+
+
+_SIGNS = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
+_AROUND = " \t\n,;:([/\u2013\u2014-"
+_BREAKS = re.compile(r"\s*[:,;\u2013\u2014-]")
+_CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
+# "do not wait until Friday", "a week before the workshop on 3 March"
+_CHANGED = grammar(
+    "NEGATION .* [BEFORE UNTIL]$ | [UNIT WEEKDAY] [AFTER BEFORE] [^STOP]* ON $"
+)
+_ARTICLE = re.compile(r"(the|la|der|die|das|den) ", re.IGNORECASE)
+# "bis" and "pour" mean "by", except with a verb of lasting or postponing.
+_DEADLINE = re.compile(r"(spätestens )?(bis|pour|voor)\b", re.IGNORECASE)
+_LASTING = re.compile(
+    r"verl[äa]e?nger|verschieb|vertag|\boffen|\bwarte|\blaufen|gültig|\bhalten|pausier"
+    r"|sperr|freihalt|reservier|réserv|\breporter|prolong|planifi|\bjede|chaque",
+    re.IGNORECASE,
+)
+_RATIO = re.compile(r"\d\d?/\d\d?")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueDateMatch:
+    """A line's title and its date; ``parse_tokens`` is the complete line.
+
+    The date is removed from the title only if nothing is lost. It stays if it includes
+    a time, is in mid-sentence, or follows "until", which is part of the task.
+    ``is_sure`` means that a word such as "by" marks it as a due date.
+    """
+
+    title: str
+    whole: str
+    reading: DateReading | None = None
+    is_sure: bool = False
+
+
+def read(words: str, now: DateContext) -> DateReading | None:
+    """Parse text that is nothing but a date; otherwise return None."""
+    phrase = parse_tokens(
+        [each for each in tokenise(words) if each.kind is not TokenKind.STOP], now
+    )
+    return _reading(phrase, words.strip(), now.day) if phrase else None
+
+
+def find(text: str, now: DateContext) -> DueDateMatch:
+    """Find a due date in a line; a line that is only a date has no title.
+
+    A date in mid-sentence may be part of the task, so it is reported as ambiguous.
+    "Until" means the same in any position.
+    """
+    text = text.strip()
+    only = read(text, now)
+    if isinstance(only, ExactDate):
+        return DueDateMatch(title="", whole=text, reading=only, is_sure=True)
+    phrase = None if only else _due(text, now)
+    if phrase is None:
+        return DueDateMatch(title=text, whole=text)
+    rest = _CLAUSE.match(text, phrase.end) if phrase.meant is UNCLEAR else None
+    words = text[phrase.start : rest.end() if rest else phrase.end].strip()
+    reading, title = _reading(phrase, words, now.day), text
+    is_last, is_heading = _is_last(text, phrase), _is_heading(text, phrase)
+    is_until = TokenKind.UNTIL in phrase.lead
+    if isinstance(reading, ExactDate) and not (is_last or is_heading or is_until):
+        reading = AmbiguousDate(
+            days=(reading.day,), words=words, has_hour=phrase.has_hour
+        )
+    stays = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
+    is_deadline = _DEADLINE.match(text, phrase.start) and not _LASTING.search(text)
+    if is_last and not (
+        stays or (is_until and not is_deadline) or TokenKind.IS in phrase.lead
+    ):
+        title = text[: phrase.start].rstrip(_AROUND)
+    elif is_heading and not stays:
+        title = text[phrase.end :].lstrip(_AROUND)
+    return DueDateMatch(
+        title=title, whole=text, reading=reading, is_sure=phrase.is_strong
+    )
+
+
+def _due(text: str, now: DateContext) -> DatePhrase | None:
+    """Return the due date of a line; several become alternatives."""
+    tokens = tokenise(text)
+    candidates = [each for each in phrases(tokens, now) if _is_due(each, text, now.day)]
+    candidates = [each for each in candidates if each.is_strong] or candidates
+    if not candidates:
+        return None
+    if len(candidates) > 1:
+        return combine(candidates)
+    earlier = (each for each in tokens if each.end <= candidates[0].start)
+    is_changed = _CHANGED.search(encode(earlier, *candidates[0].lead))
+    return replace(candidates[0], meant=UNCLEAR) if is_changed else candidates[0]
+
+
+def _is_due(phrase: DatePhrase, text: str, today: date) -> bool:
+    """Whether a date could be a due date rather than part of the task."""
+    if phrase.belongs or phrase.is_strong:
+        return not phrase.belongs
+    if isinstance(phrase.meant, InvalidDate) and _RATIO.search(text, phrase.start):
+        return False  # "agree on 50/50"
+    reading = _reading(phrase, "", today)
+    is_over = isinstance(reading, PastDate) and reading.instead is None
+    if is_over and not isinstance(phrase.meant, date):
+        return False  # "what was said yesterday", "published in 2021"
+    if phrase.lead or _is_last(text, phrase) or _is_heading(text, phrase):
+        return True
+    return not _ARTICLE.match(text, phrase.start)  # "read the Friday report"
+
+
+def _is_last(text: str, phrase: DatePhrase) -> bool:
+    return bool(_SIGNS.fullmatch(text, phrase.end))
+
+
+def _is_heading(text: str, phrase: DatePhrase) -> bool:
+    """Whether a date starts the line and is set off from the rest."""
+    is_apart = phrase.is_strong or _BREAKS.match(text, phrase.end)
+    return bool(is_apart and _SIGNS.fullmatch(text, 0, phrase.start))
+
+
+def _reading(phrase: DatePhrase, words: str, today: date) -> DateReading:
+    meant = phrase.meant
+    if isinstance(meant, DateSpan) and meant.last < today:
+        meant = days.ended(meant, today)
+    if isinstance(meant, DateSpan):  # "by March" may mean either end
+        is_open = meant.first > today and phrase.is_strong
+        ends = (meant.first, meant.last)
+        meant = AmbiguousDate(days=ends) if is_open else meant.last
+    if isinstance(meant, AmbiguousDate):
+        left = tuple(sorted({each for each in meant.days if each >= today}))
+        meant = replace(meant, days=left) if left else PastDate(day=max(meant.days))
+    if not isinstance(meant, date):
+        return replace(meant, words=words, has_hour=phrase.has_hour)
+    kind = ExactDate if meant >= today else PastDate
+    return kind(day=meant, words=words, has_hour=phrase.has_hour)

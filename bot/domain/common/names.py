@@ -1,0 +1,200 @@
+"""Name matching that tolerates differences a person would ignore.
+
+Two names match if they differ only in case, accents, white space, punctuation, script,
+or lookalike letters (a Cyrillic ``a`` in a Latin word; see Unicode Technical Standard
+#39, https://www.unicode.org/reports/tr39/).
+"""
+
+import re
+import unicodedata
+from collections.abc import Collection, Hashable, Iterable, Mapping
+from difflib import get_close_matches
+from functools import lru_cache
+from typing import TypeVar
+
+from anyascii import anyascii
+
+from bot.domain.common.text import normalise_line
+
+T = TypeVar("T")
+H = TypeVar("H", bound=Hashable)
+# Maps letters of other scripts to the Latin letters they resemble. They are given as
+# code points because they would be indistinguishable here. Case matters: capital eta
+# resembles H, but lower-case eta resembles n.
+LOOKALIKES: Mapping[str, str] = {
+    chr(int(code, 16)): letter
+    for letter, codes in {
+        "a": "0410 0430 0391 03b1 0251",
+        "b": "0412 0432 044c 0392 03b2",
+        "c": "0421 0441",
+        "d": "0501",
+        "e": "0415 0435 0395 03b5",
+        "g": "0581 0261",
+        "h": "041d 04ba 04bb 043d 0397 0570",
+        "i": "0406 0456 0399 03b9 0131 0269",
+        "j": "0408 0458",
+        "k": "041a 043a 039a 03ba",
+        "m": "041c 043c 039c",
+        "n": "039d 03b7 0578",
+        "o": "041e 043e 039f 03bf 0555 0585",
+        "p": "0420 0440 03a1 03c1",
+        "q": "051b 051b 0566",
+        "r": "0433",
+        "s": "0405 0455",
+        "t": "0422 0442 03a4 03c4",
+        "u": "03c5 054d 057d 028b",
+        "v": "03bd",
+        "w": "051c 051d 03c9",
+        "x": "0425 0445 03a7 03c7",
+        "y": "0423 0443 03a5 03b3",
+        "z": "0396",
+    }.items()
+    for code in codes.split()
+}
+_LATIN = re.compile(r"[A-Za-z]")
+_BETWEEN = re.compile(r"[^a-z0-9]+")
+_WORD = re.compile(r"\w+")
+_CLOSE = 0.6
+# A name within a text has at most this many words, and is longer than a code.
+_LONGEST = 6
+_SHORT = 3
+_MOST_WORDS = 100
+Index = Mapping[str, tuple[str, ...]]
+
+
+# Cached because a group's names and form labels are compared repeatedly.
+@lru_cache(maxsize=4096)
+def keys(name: str) -> frozenset[str]:
+    """Return a name's comparison keys, by appearance and by transliteration.
+
+    A name in Latin letters has one key; one without letters or digits has none.
+    """
+    bare = _without_accents(name.replace("&", " and "))
+    words = _WORD.findall(bare)
+    ways = (_replace_lookalikes, _undisguised, str)
+    variants = {_folded("".join(way(word) for word in words)) for way in ways}
+    return frozenset(variants - {""})
+
+
+def are_same(one: str, other: str) -> bool:
+    """Return whether two names match."""
+    return bool(keys(one) & keys(other))
+
+
+def same_as(name: str, known: Iterable[tuple[str, T]]) -> T | None:
+    """Return the value whose name matches; ``known`` holds (name, value) pairs."""
+    wanted = keys(name)
+    return next((owner for other, owner in known if keys(other) & wanted), None)
+
+
+def matches(typed: str, known: Collection[tuple[str, H]]) -> tuple[H, ...]:
+    """Return the exact matches, or else prefix matches, or else substring matches.
+
+    All values that share a matching name or acronym are returned.
+    """
+    wanted = keys(typed)
+    hits: tuple[H, ...] = ()
+    for fits in (_is_same, _begins, _contains):
+        hits = tuple(dict.fromkeys(h for name, h in known if fits(keys(name), wanted)))
+        if hits:
+            break
+    return hits
+
+
+def table(text: str) -> dict[str, str]:
+    """Parse "code words" entries separated by line breaks or bars."""
+    entries = re.split(r"[\n|]", text.strip().replace("\n  ", " "))
+    return dict(entry.split(" ", 1) for entry in entries)
+
+
+def index(usual: Mapping[str, str], also: str, *, by_code: bool = True) -> Index:
+    """Build an index from name keys to codes; ``also`` is a table of aliases."""
+    known = [(code, (code, e) if by_code else (e,)) for code, e in usual.items()]
+    more = [(code, listed.split(", ")) for code, listed in table(also).items()]
+    codes: dict[str, tuple[str, ...]] = {}
+    for code, aliases in (*known, *more):
+        for key in (key for name in aliases for key in _keys_of_any(name)):
+            codes[key] = tuple(dict.fromkeys((*codes.get(key, ()), code)))
+    return codes
+
+
+def find_in_text(
+    typed: str, known: Index, *, is_whole: bool = False
+) -> tuple[str, ...]:
+    """Return the codes that match the whole text, or else words within it."""
+    whole = [owner for key in _keys_of_any(typed) for owner in known.get(key, ())]
+    if whole or is_whole:
+        return tuple(dict.fromkeys(whole))
+    words, codes = typed.split()[:_MOST_WORDS], dict[str, None]()
+    while words:
+        # The longest name wins: Northern Ireland is not Ireland.
+        for end in range(min(len(words), _LONGEST), 0, -1):
+            part = keys(" ".join(words[:end]))
+            owners = [
+                o for key in part if len(key) > _SHORT for o in known.get(key, ())
+            ]
+            if owners:
+                break
+        codes |= dict.fromkeys(owners)
+        words = words[end:]
+    return tuple(codes)
+
+
+def similar(typed: str, known: Iterable[str]) -> list[str]:
+    """Return up to three similar names, best first."""
+    names = {min(keys(name), default=""): name for name in known}
+    wanted = min(keys(typed), default="")
+    return [names[key] for key in get_close_matches(wanted, names, n=3, cutoff=_CLOSE)]
+
+
+def slug(text: str, limit: int, between: str = "-") -> str:
+    """Return a lower-case ASCII slug for a new record."""
+    words = _BETWEEN.sub(between, anyascii(_without_accents(text)).lower())
+    return words[:limit].strip(between)
+
+
+def unique_slug(slug: str, taken: Collection[str], between: str = "-") -> str:
+    """Return the slug, with a numeric suffix if it is already taken."""
+    candidate, number = slug, 1
+    while candidate in taken:
+        number += 1
+        candidate = f"{slug}{between}{number}"
+    return candidate
+
+
+def _keys_of_any(name: str) -> Collection[str]:
+    """Return a name's keys, or a symbol such as € unchanged."""
+    return keys(name) if _WORD.search(name) else {name.strip()}
+
+
+def _without_accents(text: str) -> str:
+    # Only accents have a combining class; vowel signs in Indic scripts are kept.
+    decomposed = unicodedata.normalize("NFKD", normalise_line(text))
+    return "".join(
+        character for character in decomposed if not unicodedata.combining(character)
+    )
+
+
+def _replace_lookalikes(word: str) -> str:
+    return "".join(LOOKALIKES.get(character, character) for character in word)
+
+
+def _undisguised(word: str) -> str:
+    # In a word with Latin letters, letters of other scripts are probably lookalikes.
+    return _replace_lookalikes(word) if _LATIN.search(word) else word
+
+
+def _folded(text: str) -> str:
+    return _BETWEEN.sub("", anyascii(text).casefold())
+
+
+def _is_same(names: frozenset[str], wanted: frozenset[str]) -> bool:
+    return bool(names & wanted)
+
+
+def _begins(known: frozenset[str], wanted: frozenset[str]) -> bool:
+    return any(name.startswith(part) for name in known for part in wanted)
+
+
+def _contains(known: frozenset[str], wanted: frozenset[str]) -> bool:
+    return any(part in name for name in known for part in wanted)

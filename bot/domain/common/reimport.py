@@ -1,0 +1,191 @@
+"""Detects the edits in an exported table that has been through a spreadsheet.
+
+Only real edits count: a cell whose date format or encoding was changed by the
+spreadsheet is treated as unchanged, so a round trip loses nothing.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from bot.domain.common import dates, tables
+from bot.domain.common.encodings import CODE_PAGES, decode
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.tables import cell, unguarded
+from bot.domain.common.text import digest, normalise
+
+# The column that identifies which version of a record a row was exported from.
+VERSION = "Version"
+# A record's cells as they would be exported now, by column name.
+Cells = Mapping[str, str]
+_SAVE_AS = "Please save the spreadsheet as CSV UTF-8 (.csv)."
+_BEGINNING = 4000
+_CELLS = re.compile(r"[\",;\t|]+")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditedRow:
+    """A row's edited cells by column; a new record has no ``name`` yet."""
+
+    name: str
+    place: FilePosition
+    said: Mapping[str, RawAnswer]
+    was: Cells
+    is_old: bool = False
+
+    def cells(self, columns: Collection[str]) -> Mapping[str, tuple[str, str]]:
+        """Return the old and new values of the edited cells in these columns."""
+        return {
+            head: (self.was.get(head, ""), given.text)
+            for head, given in self.said.items()
+            if head in columns
+        }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordChange:
+    """A change to one record: its new ``values`` by attribute.
+
+    ``record`` is the existing record, or None for a new one. ``cells`` holds the old
+    and new value of each edited column.
+    """
+
+    title: str
+    values: Mapping[str, Any]
+    cells: Mapping[str, tuple[str, str]]
+    record: Any = None
+
+    @property
+    def digest(self) -> str:
+        """The idempotency key of a new record, so that the same row is added once."""
+        return digest(repr(self.values))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TableReimport:
+    """A parsed table; nothing may be saved if it has any problem."""
+
+    changes: Sequence[RecordChange] = ()
+    problems: Sequence[FileProblem] = ()
+    notes: Sequence[str] = ()
+
+
+def is_table(data: bytes, columns: Sequence[str]) -> bool:
+    """Whether a file starts with a header row of these columns, in any encoding."""
+    head = data[:_BEGINNING].replace(b"\0", b"").decode("ascii", "ignore")
+    lines = ({*_CELLS.split(line)} for line in head.splitlines())
+    return any(columns[0] in cells and cells & {*columns[1:]} for cells in lines)
+
+
+def read(
+    data: bytes, columns: Sequence[str], written: Mapping[str, Cells]
+) -> Sequence[EditedRow]:
+    """Return the rows with their edits; ``written`` holds the records by reference.
+
+    The first column identifies the record. If the encoding is unclear, the code page
+    that yields the fewest edits is used.
+
+    Raises:
+        InvalidInputError: The file is not such a table.
+    """
+    decoded = decode(data, _SAVE_AS)
+    candidates = [_rows(decoded.text, columns, written)]
+    for page in CODE_PAGES if decoded.way else ():
+        with suppress(InvalidInputError):
+            text = decode(data, _SAVE_AS, page=page).text
+            candidates.append(_rows(text, columns, written))
+    return min(candidates, key=lambda rows: sum(len(row.said) for row in rows))
+
+
+def _rows(
+    text: str, columns: Sequence[str], written: Mapping[str, Cells]
+) -> Sequence[EditedRow]:
+    table = tables.read(text, lambda name: name.strip() in columns)
+    if table.broken is not None:
+        message = (
+            f"A quotation mark is missing in or after row {table.broken + 1}. "
+            f"{_SAVE_AS}"
+        )
+        raise InvalidInputError({"file": message})
+    heads = [line[table.names].strip() if line else "" for line in table.rows]
+    if columns[0] not in heads:
+        message = (
+            f"The “{columns[0]}” column is missing. I need it to identify each row."
+        )
+        raise InvalidInputError({"file": message})
+    rows: dict[str, EditedRow] = {}
+    for at in range(table.names + 1, max(map(len, table.rows))):
+        cells = {
+            head: RawAnswer(
+                FilePosition(at + 1, table.cell(place, at)), unguarded(line[at])
+            )
+            for place, (head, line) in enumerate(zip(heads, table.rows, strict=True))
+            if head in columns and at < len(line)
+        }
+        if any(each.text.strip() for each in cells.values()):
+            row = _row(cells, columns[0], written)
+            if row.name in rows:
+                raise InvalidInputError({"file": f"{row.name} appears twice."})
+            rows[row.name or str(row.place)] = row
+    return [*rows.values()]
+
+
+def _row(
+    cells: Mapping[str, RawAnswer], first: str, written: Mapping[str, Cells]
+) -> EditedRow:
+    place, name = cells[first]
+    name = name.strip().upper()
+    if name and name not in written:
+        message = f"{place}: I can't find “{name}”, or you don't have access to it. "
+        raise InvalidInputError(
+            {"file": f"{message}To add a new entry, leave this cell empty."}
+        )
+    before = written.get(name, {})
+    version = cells.get(VERSION, RawAnswer(place, "")).text.strip()
+    return EditedRow(
+        name=name,
+        place=place,
+        said={
+            head: given
+            for head, given in cells.items()
+            if head not in {first, VERSION}
+            and not _is_same(given.text, unguarded(cell(before.get(head, ""))))
+        },
+        was=before,
+        is_old=bool(name and version) and version != before[VERSION],
+    )
+
+
+def _is_same(text: str, written: str) -> bool:
+    """Whether a cell is unchanged, allowing for spreadsheets reformatting dates."""
+    if normalise(text) == normalise(written):
+        return True
+    if not text.strip() or dates.first_day(written) is None:
+        return False
+    try:
+        return dates.parse_partial(text) == written
+    except ValueError as error:  # 03/04/2021 is ambiguous: accept either reading
+        return written in str(error)
+
+
+def ignored_edit_notes(
+    rows: Iterable[EditedRow], taken: Collection[str], elsewhere: str
+) -> Sequence[str]:
+    """Explain which edits are ignored; ``elsewhere`` says where to make them."""
+    notes = []
+    for row in rows:
+        others = [head for head in row.said if head not in taken]
+        if row.is_old and len(others) < len(row.said):
+            notes.append(
+                f"{row.name} has changed since this spreadsheet was exported, so I've "
+                "skipped it. Export a new spreadsheet to edit it."
+            )
+        elif row.name and others and not row.is_old:
+            notes.append(
+                f"{row.name}: changes to {', '.join(others)} weren't imported; "
+                f"{elsewhere}"
+            )
+    return notes

@@ -1,0 +1,108 @@
+"""Undo what Slack's client does to the text that people type and paste."""
+
+import csv
+import io
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from bot.domain.common.text import clean_with_tabs, is_autolink
+
+Json = dict[str, Any]
+_SPACES = re.compile("[\u00a0\u2000-\u200a\u202f\u205f\u3000]")
+# A reference copied from one of our messages keeps its formatting: *A-1*.
+_REFERENCE = re.compile(r"(?<!\S)([*_`]{0,3})([PMADR])[-\u2010-\u2013](\d+)\1(?!\S)")
+_BREAK = re.compile(r"(?<=\S)(?=[\t\n])")
+
+
+def message_text(text: str) -> str:
+    """Return the text with ordinary spaces and without invisible characters."""
+    return _SPACES.sub(" ", clean_with_tabs(text))
+
+
+def command_text(text: str) -> str:
+    """Return the text of a slash command with a space after every word.
+
+    Commands are split at spaces. Line breaks stay, as they matter in longer texts.
+    """
+    return _BREAK.sub(" ", _REFERENCE.sub(r"\2-\3", message_text(text)))
+
+
+def normalise_message(message: Json) -> None:
+    """Normalise a message in place; pasted tables are appended as tab-separated text.
+
+    Slack turns pasted cells into a ``table`` block and leaves them out of ``text``.
+    """
+    remove_autolinks(message)
+    tables = [*_tables(message)]
+    if not tables and "text" not in message:
+        return
+    texts = [str(message.get("text") or ""), *(_tsv(e, escaped=True) for e in tables)]
+    message["text"] = message_text("\n\n".join(filter(None, texts)))
+    if tables:
+        text = "\n\n" + "\n\n".join(_tsv(each, escaped=False) for each in tables)
+        section = {
+            "type": "rich_text_section",
+            "elements": [{"type": "text", "text": text}],
+        }
+        others = [e for e in message.get("blocks") or () if e.get("type") != "table"]
+        message["blocks"] = [*others, {"type": "rich_text", "elements": [section]}]
+
+
+def remove_autolinks(value: Any) -> None:
+    """Turn domains and phone numbers that Slack auto-linked back into text."""
+    for element in _objects(value):
+        url, text = element.get("url"), element.get("text")
+        if element.get("type") == "link" and is_autolink(str(url), str(text)):
+            element["type"] = "text"
+            del element["url"]
+
+
+def _objects(value: Any) -> Iterator[Json]:
+    if isinstance(value, dict):
+        yield value
+        value = [*value.values()]
+    if isinstance(value, list):
+        for item in value:
+            yield from _objects(item)
+
+
+def _tables(message: Json) -> Iterator[list[list[Any]]]:
+    # Link previews are attachments too, but their tables do not come from the sender.
+    own = [e for e in message.get("attachments") or () if not e.get("from_url")]
+    for holder in (message, *own):
+        for block in holder.get("blocks") or ():
+            if block.get("type") == "table" and isinstance(block.get("rows"), list):
+                yield [row for row in block["rows"] if isinstance(row, list)]
+
+
+def _tsv(rows: list[list[Any]], *, escaped: bool) -> str:
+    out = io.StringIO()
+    csv.writer(out, delimiter="\t", lineterminator="\n").writerows(
+        [_cell(cell, escaped=escaped).strip() for cell in row] for row in rows
+    )
+    return out.getvalue().rstrip("\n")
+
+
+def _cell(element: Any, *, escaped: bool) -> str:
+    """Return a cell's text; ``escaped`` writes it as in the ``text`` of a message."""
+    if not isinstance(element, Mapping):
+        return ""
+    kind = element.get("type")
+    if "elements" in element:
+        separator = "\n" if kind in {"rich_text", "rich_text_list"} else ""
+        return separator.join(_cell(e, escaped=escaped) for e in element["elements"])
+    if kind == "user":
+        return f"<@{element.get('user_id')}>" if escaped else "@member"
+    parts = (element.get(key) for key in ("text", "value", "fallback", "url"))
+    text = str(next((part for part in parts if part not in (None, "")), ""))
+    if kind == "emoji":
+        text = f":{element.get('name')}:"
+    url = str(element.get("url") or "").removeprefix("mailto:")
+    if kind == "link" and url != text:
+        text = f"{text} ({url})"
+    if (element.get("style") or {}).get("strike") and text.strip():
+        text = f"~{text.strip()}~"
+    if escaped:
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+    return text

@@ -1,0 +1,1 @@
+"""Models and rules for taking part by email."""

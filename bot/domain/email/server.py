@@ -1,0 +1,56 @@
+"""Parses the SMTP server URL from the settings."""
+
+from dataclasses import dataclass, field
+from urllib.parse import unquote, urlsplit
+
+_PORTS = {"smtps": 465, "smtp": 587}
+_LOCAL_HOSTS = {"localhost", "127.0.0.1", "::1"}
+_FORMAT_ERROR = "must look like smtps://user:password@mail.example.eu"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailServer:
+    """An SMTP submission server (RFC 6409).
+
+    ``is_implicit`` selects implicit TLS (RFC 8314, section 3.3). Otherwise STARTTLS is
+    required, except on localhost.
+    """
+
+    host: str
+    port: int
+    is_implicit: bool
+    user: str = ""
+    password: str = field(default="", repr=False)
+
+    @property
+    def is_local(self) -> bool:
+        """Whether the server is on localhost, where traffic cannot be intercepted."""
+        return self.host in _LOCAL_HOSTS
+
+
+def read_server(address: str) -> MailServer:
+    """Parse a URL such as ``smtps://user:password@mail.example.eu``.
+
+    Raises:
+        ValueError: The URL is invalid. The message is worded to follow the setting's
+            name.
+    """
+    # The password may contain any character, so the host is what follows the last @.
+    scheme, _, rest = address.partition("://")
+    credentials, _, host = rest.rpartition("@")
+    user, _, password = credentials.partition(":")
+    try:
+        parts = urlsplit(f"{scheme}://{host}")
+        port = parts.port
+    except ValueError:
+        raise ValueError(_FORMAT_ERROR) from None
+    is_more = parts.query or parts.fragment or parts.path not in {"", "/"}
+    if parts.scheme not in _PORTS or not parts.hostname or is_more:
+        raise ValueError(_FORMAT_ERROR)
+    return MailServer(
+        host=parts.hostname,
+        port=port or _PORTS[parts.scheme],
+        is_implicit=parts.scheme == "smtps",
+        user=unquote(user),
+        password=unquote(password),
+    )

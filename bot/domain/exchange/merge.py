@@ -1,0 +1,223 @@
+"""Merge an imported document into a group. Members' decisions override older files."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from bot.domain.common.records import Inline, NestedRecord, declared_fields
+from bot.domain.common.references import RecordKind
+from bot.domain.exchange.activities import RecommendationRecord, SeriesRecord
+from bot.domain.exchange.documents import (
+    LISTS,
+    NUMBERED,
+    PAPER,
+    SERIES,
+    SIG,
+    ExchangeDocument,
+    ExchangeEntry,
+    keys_of,
+)
+from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
+from bot.domain.exchange.practices import PracticeRecord
+from bot.domain.exchange.registers import OfferRecord
+from bot.domain.exchange.rules import merge_record, merge_warnings, redirect_record
+from bot.domain.group.clusters import Cluster, OrganisationStatus
+from bot.domain.group.successions import Lineage
+from bot.domain.group.themes import successors
+
+_WITH_THEMES = (PracticeRecord, RecommendationRecord, OfferRecord)
+
+
+def merge_document(
+    document: ExchangeDocument, group: ExchangeDocument
+) -> ExchangeDocument:
+    """Return a document's records as they should be after the import."""
+    stored, imported = group.decisions(), document.decisions()
+    series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
+    has_other_series = _has_other_series(document, group)
+    follow = _redirector(document, group)
+
+    def decided(new: DecisionRecord) -> Any:
+        """Merge a decision by number, since it may have moved into a meeting."""
+        return merge_record(new, stored[new.number]) if new.number in stored else new
+
+    def one(
+        new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
+    ) -> ExchangeEntry[Any]:
+        value = new.value
+        if isinstance(value, MeetingRecord):
+            stored_decisions = old.value.decisions if old else ()
+            remaining = (
+                each for each in stored_decisions if each.number not in imported
+            )
+            value = replace(
+                value, decisions=(*map(decided, value.decisions), *remaining)
+            )
+            if has_other_series:
+                value = replace(
+                    value, series=None
+                )  # the file's series are not imported
+        if isinstance(value, DecisionRecord):
+            value = decided(value)
+        elif old:
+            value = merge_record(value, old.value)
+        extra = {**(old.extra if old else {}), **new.extra}
+        return ExchangeEntry(value=follow(value), extra=extra)
+
+    lists = {
+        name: tuple(one(new, old) for new, old in document.paired(name, group))
+        for name in document.lists
+    }
+    return ExchangeDocument(
+        lists=lists | {SERIES: series}, extra={**group.extra, **document.extra}
+    )
+
+
+def _has_other_series(document: ExchangeDocument, group: ExchangeDocument) -> bool:
+    """Return whether the group has meeting series that differ from the file's."""
+    return group.all(SeriesRecord) not in ([], document.all(SeriesRecord))
+
+
+def _redirector(
+    document: ExchangeDocument, group: ExchangeDocument
+) -> Callable[[Any], Any]:
+    """Return a function that redirects a record to merged themes and clusters.
+
+    A file may predate a merger or contain it. Either way, references to a former
+    cluster are redirected to its successor. Practices, past meetings, completed actions
+    and closed offers keep the old name.
+    """
+    last = successors(_records_after_import("themes", document, group))
+    has_merged = any(slug != into for slug, into in last.items())
+    lineage = Lineage(tuple(_records_after_import("successions", document, group)))
+
+    def voice(key: str | None) -> Any:
+        """Return a cluster's current successor, or the cluster itself after a split."""
+        return lineage.voice(key) or key if key else key
+
+    def follow(value: Any) -> Any:
+        if has_merged and isinstance(value, _WITH_THEMES):
+            value = _with_merged_themes(value, last)
+        if isinstance(value, Cluster) and lineage.has_ended(value.key):
+            return replace(value, status=OrganisationStatus.MERGED)
+        return redirect_record(value, voice) if lineage.successions else value
+
+    return follow
+
+
+def _records_after_import(
+    name: str, document: ExchangeDocument, group: ExchangeDocument
+) -> list[Any]:
+    """Return the records that a list will contain after the import."""
+    stored, imported = group.known(name), document.known(name)
+    return [each.value for key, each in stored.items() if key not in imported] + [
+        merge_record(each.value, stored[key].value) if key in stored else each.value
+        for key, each in imported.items()
+    ]
+
+
+def _with_merged_themes(record: Any, last: Mapping[str, str]) -> Any:
+    """Return a record with merged themes replaced by their successors."""
+    changes: dict[str, Any] = {}
+    for each in declared_fields(type(record)):
+        value = getattr(record, each.attribute)
+        if value and isinstance(each.kind, Inline | NestedRecord):
+            changes[each.attribute] = _with_merged_themes(value, last)
+        elif value and getattr(each.kind, "to", "") == "theme":
+            changes[each.attribute] = (
+                tuple(dict.fromkeys(last.get(slug, slug) for slug in value))
+                if isinstance(value, tuple)
+                else last.get(value)
+            )
+    return replace(record, **changes) if changes else record
+
+
+def import_warnings(
+    document: ExchangeDocument, group: ExchangeDocument
+) -> Iterator[str]:
+    """Yield warnings about things to check after importing a document."""
+    keys, in_file = keys_of(group, document), document.keys(RecordKind.PRACTICE)
+    practices = (*group.all(PracticeRecord), *document.all(PracticeRecord))
+    titles = {each.number or 0: each.content.title for each in practices}
+    firsts: dict[str, int] = {}
+    for number in sorted(titles):
+        first = firsts.setdefault(titles[number].casefold(), number)
+        if first != number and number in in_file:
+            other = keys[RecordKind.PRACTICE][first]
+            yield f"{in_file[number]} has the same title as {other}."
+    keys_by_list = {name: keys[kind] for kind, name in NUMBERED.items()}
+    for name in (SIG, *LISTS):
+        for new, old in document.paired(name, group) if name != "decisions" else ():
+            key = keys_by_list[name][new.value.number] if name in keys_by_list else ""
+            yield from merge_warnings(new.value, old.value, key) if old else ()
+    stored = group.decisions()
+    for number, imported in document.decisions().items():
+        if number in stored:
+            yield from merge_warnings(
+                imported, stored[number], keys[RecordKind.DECISION][number]
+            )
+    for new, old in document.paired(PAPER, group):
+        yield from merge_warnings(new.value, old.value, "") if old else ()
+    if document.lists.get(SERIES) and _has_other_series(document, group):
+        yield (
+            "The group already has its own meeting series, so those in the file "
+            "weren't imported."
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportDiff:
+    """Added and changed record ids by list name, and the records to store."""
+
+    added: Mapping[str, tuple[str, ...]]
+    changed: Mapping[str, tuple[str, ...]]
+    unchanged: int
+    to_store: ExchangeDocument
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the import would change nothing."""
+        return not (self.added or self.changed)
+
+
+def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
+    """Compare a merged document with the group."""
+    before, after = keys_of(group), keys_of(group, document)
+    added, changed = (
+        defaultdict[str, list[str]](list),
+        defaultdict[str, list[str]](list),
+    )
+    same: list[str] = []
+
+    def differs(name: str, key: str, new: Any, old: Any) -> bool:
+        (same if new == old else changed[name] if old else added[name]).append(key)
+        return bool(new != old)
+
+    def is_new(
+        name: str, new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
+    ) -> bool:
+        # A person who has moved to another list counts as changed.
+        imported = new.written(after), type(new.value)
+        stored = old and (old.written(before), type(old.value))
+        return differs(
+            name, imported[0]["id"] if name in LISTS else name, imported, stored
+        )
+
+    lists = {}
+    for name in (*LISTS, PAPER, SIG):
+        entries = document.lists.get(name, ())
+        if name != SERIES:
+            pairs = document.paired(name, group)
+            lists[name] = tuple(new for new, old in pairs if is_new(name, new, old))
+        elif entries and differs(name, name, entries, group.lists.get(name)):
+            lists[name] = entries  # series are imported together
+    has_extra = differs("file", "file", document.extra, group.extra)
+    return ImportDiff(
+        added={name: tuple(ids) for name, ids in added.items()},
+        changed={name: tuple(ids) for name, ids in changed.items()},
+        unchanged=len(same),
+        to_store=ExchangeDocument(
+            lists=lists, extra=document.extra if has_extra else {}
+        ),
+    )

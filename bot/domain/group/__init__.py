@@ -1,0 +1,1 @@
+"""Models and rules for the group, its members, clusters and themes."""

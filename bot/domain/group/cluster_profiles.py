@@ -1,0 +1,327 @@
+"""Cluster profiles: form parsing, location checks and advice."""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+from datetime import date
+from difflib import get_close_matches
+from functools import cache
+from typing import Any
+
+from bot.domain.common import nuts
+from bot.domain.common.countries import COUNTRIES, to_nuts_prefix
+from bot.domain.common.dates import first_day
+from bot.domain.common.form_input import FormReader, read_form
+from bot.domain.group.clusters import (
+    MAX_HUBS,
+    MAX_PRIORITIES,
+    Cluster,
+    Hub,
+    Network,
+    OrganisationStatus,
+)
+from bot.domain.group.registers import RecordCard
+from bot.domain.group.settings import zones
+
+_INVALID_COUNTRY = (
+    "I don't recognise this country code. Please use a two-letter ISO 3166 code, such "
+    "as {}."
+)
+_EXAMPLES = {"EL": "GR for Greece", "UK": "GB for the United Kingdom"}
+_NO_NUTS = "There are no NUTS codes for {}. Please enter the region's name instead."
+_INVALID_NUTS = (
+    "This isn't a valid NUTS code. Please enter one such as DK03, or the region's name."
+)
+_UNKNOWN_NUTS = "NUTS code {} isn't in the {} edition."
+_CLOSE = 0.8
+
+
+def check_country(code: str | None) -> str | None:
+    """Return the error message for an invalid ISO 3166-1 code, or None."""
+    if code in COUNTRIES:
+        return None
+    return _INVALID_COUNTRY.format(_EXAMPLES.get(code or "", "GR or GB"))
+
+
+def check_nuts(code: str, country: str | None, edition: str | None) -> str | None:
+    """Return the error message for a NUTS code in that country, or None if valid.
+
+    If ``edition`` is None, any edition is accepted.
+    """
+    if problem := _check_form(code, country):
+        return problem
+    if edition is not None and edition not in nuts.EDITIONS:
+        return f"The supported NUTS editions are {' and '.join(nuts.EDITIONS)}."
+    latest = nuts.edition_of(code)
+    if latest is None:
+        return _UNKNOWN_NUTS.format(code, " or ".join(nuts.EDITIONS))
+    if edition is None or nuts.exists(code, edition):
+        return None
+    editions = [each for each in nuts.EDITIONS if nuts.exists(code, each)]
+    return f"{_UNKNOWN_NUTS.format(code, edition)} It's in the {editions[0]} edition."
+
+
+def _check_form(code: str, country: str | None) -> str | None:
+    if not nuts.FORM.fullmatch(code):
+        return _INVALID_NUTS
+    if country not in COUNTRIES:
+        return None  # reported on the country field
+    prefix, name = to_nuts_prefix(country), COUNTRIES[country]
+    if not nuts.has_codes(prefix):
+        return _NO_NUTS.format(name)
+    if code[:2] == country != prefix:
+        return f"NUTS codes use {prefix} for {name}: {prefix}{code[2:]}."
+    if code[:2] != prefix:
+        return f"This code isn't in {name}, where codes start with {prefix}."
+    return None
+
+
+def check_zone(name: str) -> str | None:
+    """Return the error message for an invalid IANA time zone, or None."""
+    if name in _zones():
+        return None
+    near = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
+    usual = "Please enter one such as Europe/Brussels."
+    hint = f"Did you mean {_names()[near[0]]}?" if near else usual
+    return f"I don't recognise this time zone. {hint}"
+
+
+def find_zone(typed: str) -> str | None:
+    """Return the time zone for a zone or city name, ignoring case."""
+    return _names().get(_folded(typed))
+
+
+def _folded(typed: str) -> str:
+    return "_".join(typed.split()).casefold()
+
+
+@cache
+def _names() -> dict[str, str]:
+    towns = {zone.rpartition("/")[2].casefold(): zone for zone in sorted(_zones())}
+    return towns | {zone.casefold(): zone for zone in _zones()}
+
+
+@cache
+def _zones() -> frozenset[str]:
+    """Return the place-based time zones, plus UTC."""
+    skipped = ("posix/", "right/", "Etc/", "SystemV/")
+    places = {name for name in zones() if "/" in name and not name.startswith(skipped)}
+    return frozenset(places | {"UTC"})
+
+
+COUNTS = ("members_companies", "members_research", "members_care", "members_public")
+# The fields in each step of the form.
+BASICS = (
+    *("name", "name_original", "language", "acronym", "kind", "country", "nuts"),
+    *("nuts_version", "city", "zone", "website", "scope"),
+)
+PROFILE = (
+    *("members_total", *COUNTS, "members_as_of", "staff_fte", "established"),
+    *("networks", "s3_priorities", "membership_criteria", "strategy_period"),
+    *("strategy_url", "excellence_label", "hubs"),
+)
+BLANK = Cluster(key="", name="", country="")
+_REGION_NAME = 100
+_PRIORITY = 150
+_PERIOD_LIMIT = 30
+_HUB = 100
+_PERIOD = re.compile(r"(\d{4})(?: ?[-–—] ?(\d{4}))?")  # noqa: RUF001 - dashes are typed
+_UNKNOWN_HUB_CODE = (
+    "Line {}: there is no NUTS code {}. Please correct it, or enter the region's name."
+)
+# The European Cluster Collaboration Platform's criteria for registering a profile.
+_LEAST_STAFF = 0.5
+_LEAST_MEMBERS = 15
+_LEAST_KINDS = 2
+_STALE_YEARS = 2
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterList:
+    """A group's clusters, former ones last; ``note`` comments on their number."""
+
+    clusters: tuple[Cluster, ...]
+    note: str | None
+    may_add: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterCard(RecordCard[Cluster]):
+    """A cluster with its networks, activity counts and profile advice."""
+
+    networks: tuple[Network, ...]
+    people: int
+    practices: int
+    advice: tuple[str, ...]
+
+
+def read_basics(typed: FormReader, cluster: Cluster) -> Cluster:
+    """Return the cluster updated from step 1 of the form."""
+    plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
+    changed = read_form(typed, cluster, *plain)
+    if problem := check_country(typed.raw("country")):
+        typed.add_error("country", problem)
+    changed = replace(changed, zone=_zone(typed, cluster.zone))
+    return _with_region(typed, changed, cluster)
+
+
+def read_profile(
+    typed: FormReader, cluster: Cluster, *, networks: Collection[str], today: date
+) -> Cluster:
+    """Return the cluster updated from step 2 of the form."""
+    own: dict[str, Any] = {
+        "established": typed.year("established", today=today),
+        "members_as_of": typed.partial_date("members_as_of", today=today),
+        "s3_priorities": typed.lines(
+            "s3_priorities", most=MAX_PRIORITIES, limit=_PRIORITY
+        ),
+        "strategy_period": _period(typed),
+        "hubs": _hubs(typed),
+        "networks": typed.choices("networks", {*networks, *cluster.networks}),
+    }
+    changed = read_form(typed, cluster, *({*PROFILE} - own.keys()))
+    return replace(changed, **own)
+
+
+def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
+    """Return tips based on the cluster platform's criteria and the data entered."""
+    counts = [count for name in COUNTS if (count := getattr(cluster, name)) is not None]
+    total, staff = cluster.members_total, cluster.staff_fte
+    checks = (
+        (
+            staff is not None and staff < _LEAST_STAFF,
+            (
+                "The European Cluster Collaboration Platform expects at least 0.5 "
+                "full-time staff."
+            ),
+        ),
+        (
+            total is not None and total < _LEAST_MEMBERS,
+            (
+                "The European Cluster Collaboration Platform expects at least "
+                f"{_LEAST_MEMBERS} committed members."
+            ),
+        ),
+        (
+            len(counts) >= _LEAST_KINDS
+            and sum(count > 0 for count in counts) < _LEAST_KINDS,
+            (
+                "The European Cluster Collaboration Platform expects at least two "
+                "types of member, such as companies and research organisations."
+            ),
+        ),
+        (
+            cluster.members_public == 0,
+            (
+                "The European Cluster Collaboration Platform expects a link to a "
+                "public body, such as a region or a ministry."
+            ),
+        ),
+        (
+            not cluster.website,
+            (
+                "The European Cluster Collaboration Platform expects a website in "
+                "English. None has been entered yet."
+            ),
+        ),
+        (
+            total is not None and sum(counts) > total,
+            "The member counts by type add up to more than the total. Is that right?",
+        ),
+        (
+            _is_stale(cluster.members_as_of, today),
+            (
+                f"The member counts date from {cluster.members_as_of}. Are they still "
+                "correct?"
+            ),
+        ),
+    )
+    return tuple(sentence for applies, sentence in checks if applies)
+
+
+def size_note(count: int, least: int, most: int) -> str | None:
+    """Return an advisory note if the number of clusters is outside the range."""
+    if least <= count <= most:
+        return None
+    there = "there is 1" if count == 1 else f"there are {count}"
+    return f"This group expects {least} to {most} clusters; {there}."
+
+
+def ordered(clusters: Collection[Cluster]) -> tuple[Cluster, ...]:
+    """Sort clusters by name, former ones last."""
+    return tuple(
+        sorted(clusters, key=lambda each: (is_former(each), each.name.casefold()))
+    )
+
+
+def is_former(cluster: Cluster) -> bool:
+    """Return whether the cluster no longer exists under this name."""
+    return cluster.status is not OrganisationStatus.ACTIVE
+
+
+def _zone(typed: FormReader, known: str | None) -> str | None:
+    text = typed.line("zone", _HUB)
+    if not text or text == known:
+        return text
+    zone = find_zone(text)
+    if zone is None:
+        typed.add_error("zone", check_zone(text) or "")
+    return zone
+
+
+def _with_region(typed: FormReader, cluster: Cluster, stored: Cluster) -> Cluster:
+    """Read a region: its name, its NUTS code, or both ("DK03 Syddanmark")."""
+    text = typed.line("nuts", _REGION_NAME + 10) or ""
+    code, _, name = text.partition(" ")
+    edition = typed.choice("nuts_version", nuts.EDITIONS)
+    code, name = (code.upper(), name) if _starts_with_code(text) else ("", text)
+    if len(name) > _REGION_NAME:
+        message = f"The region's name can have up to {_REGION_NAME} characters."
+        typed.add_error("nuts", message)
+    if not code:
+        return replace(cluster, nuts=None, nuts_name=name or None, nuts_version=None)
+    is_known = (code, cluster.country) == (stored.nuts, stored.country)
+    is_known = is_known and edition in {None, stored.nuts_version}
+    problem = check_nuts(code, cluster.country, edition)
+    if problem and not is_known:
+        typed.add_error("nuts", problem)
+    edition = edition or nuts.edition_of(code)
+    named = name.strip() or None
+    return replace(cluster, nuts=code, nuts_name=named, nuts_version=edition)
+
+
+def _starts_with_code(region: str) -> bool:
+    """Whether the first word is a NUTS code; the "El" of "El Hierro" is not."""
+    first, _, rest = region.partition(" ")
+    return nuts.is_code(first) and not (rest and first.isalpha() and first.istitle())
+
+
+def _period(typed: FormReader) -> str | None:
+    text = typed.line("strategy_period", _PERIOD_LIMIT)
+    if not text:
+        return None
+    match = _PERIOD.fullmatch(text)
+    if not match or (match[2] and match[2] < match[1]):
+        typed.add_error("strategy_period", "Please enter years, for example 2019-2023.")
+        return text
+    return f"{match[1]}-{match[2]}" if match[2] else match[1]
+
+
+def _hubs(typed: FormReader) -> tuple[Hub, ...]:
+    hubs = []
+    for number, line in enumerate(typed.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
+        city, _, region = (part.strip() for part in line.rpartition(","))
+        if not (city and nuts.is_code(region)):
+            # There is no table of region names, so a name stays part of the place.
+            hubs.append(Hub(city=line))
+            continue
+        code = region.upper()
+        if nuts.edition_of(code) is None:
+            typed.add_error("hubs", _UNKNOWN_HUB_CODE.format(number, code))
+        hubs.append(Hub(city=city, nuts=code))
+    return tuple(hubs)
+
+
+def _is_stale(as_of: str | None, today: date) -> bool:
+    day = first_day(as_of) if as_of else None
+    return day is not None and day.year < today.year - _STALE_YEARS

@@ -1,0 +1,114 @@
+"""Participation by email: subscribers, their requests and signed reply links."""
+
+import hmac
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import NamedTuple
+
+from bot.domain.group.members import Member
+
+# A link outlives its deadline so that its page can explain that the deadline has
+# passed.
+GRACE = timedelta(days=14)
+# People keep emails, so the unsubscribe link must work in old ones too.
+_UNSUBSCRIBE_LIFETIME = timedelta(days=180)
+_SIGNATURE = 32
+
+
+class LinkPurpose(StrEnum):
+    """What an email, or a link in it, is for."""
+
+    AGREE = "agree"
+    MEETING = "meeting"
+    POLL = "poll"
+    CALL = "call"
+    PRACTICE = "practice"
+    WEEK = "week"
+    SETTINGS = "settings"
+    DATA = "data"
+
+
+_TOKEN = re.compile(
+    rf"({'|'.join(LinkPurpose)})-(\d{{1,9}})-(\d{{1,9}})-(\d{{1,9}})-(\d{{1,11}})-[0-9a-f]+",
+    re.ASCII,
+)
+
+
+class SignedLink(NamedTuple):
+    """A link's payload; ``about`` is a record id and ``ends`` the Unix expiry time."""
+
+    purpose: LinkPurpose
+    sig_id: int
+    person_id: int
+    about: int
+    ends: int
+
+    def signed(self, secret: str) -> str:
+        """Return the signed URL token (HMAC-SHA-256, RFC 2104)."""
+        payload = "-".join(map(str, self))
+        signature = hmac.digest(secret.encode(), payload.encode(), "sha256").hex()
+        return f"{payload}-{signature[:_SIGNATURE]}"
+
+
+def parse_token(token: str) -> SignedLink | None:
+    """Parse a token without verifying its signature."""
+    match = _TOKEN.fullmatch(token)
+    return (
+        SignedLink(LinkPurpose(match[1]), *map(int, match.groups()[1:]))
+        if match
+        else None
+    )
+
+
+class EmailRequest(NamedTuple):
+    """A request that needs a response by ``until``; ``about`` is a record id."""
+
+    purpose: LinkPurpose
+    until: datetime
+    about: int = 0
+    title: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Mailbox:
+    """A member's email address in one group, and whether they have opted in."""
+
+    member: Member
+    address: str = field(repr=False)
+    secret: str = field(repr=False)
+    agreed_at: datetime | None = None
+
+    def link(self, matter: EmailRequest) -> str:
+        """Return the signed token for responding to a request."""
+        membership, ends = self.member.place, matter.until
+        ends += timedelta() if matter.purpose is LinkPurpose.DATA else GRACE
+        payload = (
+            membership.sig_id,
+            membership.person_id,
+            matter.about,
+            int(ends.timestamp()),
+        )
+        return SignedLink(matter.purpose, *payload).signed(self.secret)
+
+    def unsubscribe_token(self, now: datetime) -> str:
+        """Return the token for the unsubscribe link at the foot of each email."""
+        return self.link(
+            EmailRequest(LinkPurpose.SETTINGS, now + _UNSUBSCRIBE_LIFETIME)
+        )
+
+    def accepts_token(self, token: str, link: SignedLink, now: datetime) -> bool:
+        """Return whether a token was signed for this mailbox and has not expired."""
+        is_theirs = hmac.compare_digest(token, link.signed(self.secret))
+        return is_theirs and now.timestamp() < link.ends
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Subscriptions:
+    """The reader's own mailbox and, for leaders, those of members without Slack."""
+
+    sig_id: int
+    own: Mailbox | None
+    others: Sequence[Mailbox] | None = None

@@ -1,0 +1,276 @@
+"""Membership rules: joining, who votes, and keeping at least one chair."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from bot.domain.common import names
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Role
+from bot.domain.common.text import MENTION
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.models import Membership, Person, PersonState, ProposalState, Sig
+
+NAME_LIMIT = 150
+_NAME_MISSING = "Please enter your cluster's name."
+LAST_CHAIR = (
+    "A group needs at least one chair. Please appoint another one first with `/sig "
+    "members change`."
+)
+_EXTERNALS_ARE_INVITED = "To add a guest, invite them with `/sig members invite`."
+_NO_CLUSTER = "Please select the cluster that this person is an alternate for."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedCluster:
+    """An unlisted cluster, as entered by a newcomer."""
+
+    name: str
+    country: str
+    website: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterProposal:
+    """A cluster that a newcomer added, and whether its vote has been confirmed."""
+
+    id: int
+    sig_id: int
+    person_id: int
+    cluster: ProposedCluster
+    state: ProposalState = ProposalState.OPEN
+    cluster_id: int | None = None
+    decided_by: int | None = None
+    version: int = 1
+
+    @property
+    def asked_version(self) -> int:
+        """The version when confirmation was requested; deciding increments it."""
+        return self.version if self.state is ProposalState.OPEN else self.version - 1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Member:
+    """A person together with their membership of one group."""
+
+    person: Person
+    place: Membership
+    joined_at: datetime
+
+    @property
+    def is_active(self) -> bool:
+        """Whether their account is active."""
+        return self.person.state is PersonState.ACTIVE
+
+    @property
+    def is_in_slack(self) -> bool:
+        """Whether they can be reached in Slack."""
+        return self.is_active and self.person.user_id is not None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberEntry:
+    """A member list entry, with the member's cluster or a guest's sponsor.
+
+    ``is_voting`` is set for the cluster's representative. ``organisation`` and ``kind``
+    are a guest's organisation and its type.
+    """
+
+    member: Member
+    cluster: Cluster | None = None
+    sponsor: Cluster | None = None
+    is_voting: bool = False
+    organisation: str = ""
+    kind: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Roster:
+    """A group's members sorted by cluster, with the reader's permissions."""
+
+    entries: tuple[MemberEntry, ...]
+    may_manage: bool
+    may_invite: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberCard:
+    """One member, with the reader's permissions."""
+
+    entry: MemberEntry
+    may_manage: bool = False
+    may_invite: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposalNotice:
+    """The data for a message about a cluster proposal.
+
+    ``cluster`` is the resulting cluster. ``has_voice`` is set if the proposer now
+    represents it.
+    """
+
+    sig: Sig
+    proposal: ClusterProposal
+    proposer: Person
+    has_voice: bool = False
+    cluster: Cluster | None = None
+    decided_by: Person | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GuestNotice:
+    """The data for a message about a guest."""
+
+    sig: Sig
+    entry: MemberEntry
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChairVacancy:
+    """A group without a chair; ``can_appoint`` is set if the reader may appoint one."""
+
+    sig: Sig
+    can_appoint: bool
+
+
+def can_represent_cluster(role: Role) -> bool:
+    """Return whether people with this role can represent a cluster."""
+    return role in REPRESENTATIVE_ROLES
+
+
+def is_asked_for_cluster(place: Membership | None) -> bool:
+    """Return whether someone joining must be asked for their cluster."""
+    if place is None:
+        return True
+    return can_represent_cluster(place.role) and place.cluster_id is None
+
+
+def representatives(members: Iterable[Member]) -> Mapping[int, int]:
+    """Return each cluster's representative, as person ids by cluster id.
+
+    A cluster has one vote, however many of its people take part. The vote goes to its
+    longest-standing member, then to someone with another role, and last to an
+    alternate.
+    """
+    candidates: dict[int, list[Member]] = {}
+    for each in members:
+        cluster = each.place.cluster_id
+        if cluster and each.is_active and can_represent_cluster(each.place.role):
+            candidates.setdefault(cluster, []).append(each)
+    return {
+        key: min(people, key=_precedence).person.id
+        for key, people in candidates.items()
+    }
+
+
+def reachable_representatives(members: Iterable[Member]) -> Mapping[int, Member]:
+    """Return each cluster's representative among those with a Slack account."""
+    reachable = {each.person.id: each for each in members if each.person.user_id}
+    voters = representatives(reachable.values())
+    return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
+
+
+def _precedence(member: Member) -> tuple[int, datetime, int]:
+    rank = {Role.MEMBER: 0, Role.ALTERNATE: 2}.get(member.place.role, 1)
+    return rank, member.joined_at, member.person.id
+
+
+def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
+    """Return the role of someone who joins for a cluster.
+
+    A cluster's second person becomes its alternate, so the vote does not move unless
+    the chair or secretariat reassigns it.
+    """
+    has_member = any(
+        each.place.cluster_id == cluster_id and each.place.role is Role.MEMBER
+        for each in members
+        if each.is_active
+    )
+    return Role.ALTERNATE if cluster_id is not None and has_member else Role.MEMBER
+
+
+def with_cluster(
+    place: Membership, cluster_id: int | None, members: Iterable[Member]
+) -> Membership:
+    """Return the membership assigned to a cluster, with the role adjusted."""
+    others = [each for each in members if each.person.id != place.person_id]
+    is_member = place.role is Role.MEMBER
+    role = role_of_newcomer(others, cluster_id) if is_member else place.role
+    return replace(place, role=role, cluster_id=cluster_id)
+
+
+def first_by_role(
+    members: Iterable[Member], *choices: Collection[Role]
+) -> list[Person]:
+    """Return the reachable people in the first set of roles that has any."""
+    reachable = [each for each in members if each.is_in_slack]
+    ways = ([e.person for e in reachable if e.place.role in roles] for roles in choices)
+    return next(filter(None, ways), [])
+
+
+def require_chair_left(members: Iterable[Member], person_id: int) -> None:
+    """Check that the group would still have a chair without this person.
+
+    Raises:
+        NotAllowedError: They are the last chair who can be reached in Slack.
+    """
+    if [each.id for each in first_by_role(members, {Role.CHAIR})] == [person_id]:
+        raise NotAllowedError(LAST_CHAIR)
+
+
+def with_role(
+    place: Membership, role: Role, cluster_id: int | None, *, is_outside: bool
+) -> Membership:
+    """Return the membership with a new role and without any guest limits.
+
+    Roles that cannot represent a cluster lose their cluster.
+
+    Raises:
+        InvalidInputError: With a message per invalid field.
+    """
+    if role is Role.EXTERNAL:
+        raise InvalidInputError({"role": _EXTERNALS_ARE_INVITED})
+    if is_outside:
+        message = "People from other workspaces can only take part as guests."
+        raise InvalidInputError({"role": message})
+    if role is Role.ALTERNATE and cluster_id is None:
+        raise InvalidInputError({"cluster": _NO_CLUSTER})
+    bare = Membership(sig_id=place.sig_id, person_id=place.person_id, role=role)
+    cluster_id = cluster_id if can_represent_cluster(role) else None
+    return replace(bare, cluster_id=cluster_id, version=place.version)
+
+
+def read_proposed(typed: FormReader) -> ProposedCluster:
+    """Read a newcomer's cluster, recording any validation errors in ``typed``."""
+    name = typed.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
+    country = typed.choice("country", COUNTRIES, missing="Please select a country.")
+    return ProposedCluster(
+        name=name, country=country or "", website=typed.address("website", None)
+    )
+
+
+def same_cluster(name: str, known: Iterable[Cluster]) -> Cluster | None:
+    """Return the cluster with this name, ignoring case, accents and script."""
+    owned = [(other, each) for each in known for other in each.names]
+    return names.same_as(name, owned)
+
+
+def matching(clusters: Collection[Cluster], typed: str) -> tuple[Cluster, ...]:
+    """Return the clusters whose name, acronym or country matches every word."""
+    words = [key for word in typed.split() if (key := names.keys(word))]
+    return tuple(each for each in clusters if all(_fits(each, key) for key in words))
+
+
+def account_in(text: str) -> str | None:
+    """Return the Slack user id of the first mention in a text."""
+    match = MENTION.search(text)
+    return match[1] if match else None
+
+
+def _fits(cluster: Cluster, word: frozenset[str]) -> bool:
+    labels = (*cluster.names, COUNTRIES.get(cluster.country, ""))
+    keys = [key for name in labels for key in names.keys(name)]
+    return any(part in key for part in word for key in keys)

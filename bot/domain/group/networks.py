@@ -1,0 +1,68 @@
+"""Network rules: logging contacts and finding networks that are due one."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from bot.domain.common.form_input import FormReader, read_form
+from bot.domain.group.clusters import Network
+from bot.domain.group.registers import RecordCard
+
+BLANK = Network(slug="", name="", kind="network", relation="liaison")
+CONTACT_INTERVAL = timedelta(days=90)
+_FUTURE = "That date is in the future. Please log the contact once it has happened."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkCard(RecordCard[Network]):
+    """A network as of ``today``, with its contact person and member cluster names."""
+
+    today: date
+    liaison: str | None = None
+    clusters: tuple[str, ...] = ()
+    may_record: bool = False
+
+    @property
+    def is_ended(self) -> bool:
+        """Whether the network has ended."""
+        return is_ended(self.record, self.today)
+
+    @property
+    def is_silent(self) -> bool:
+        """Whether the network is due a contact."""
+        return needs_contact(self.record, self.today)
+
+
+def read_contact(typed: FormReader, network: Network, *, today: date) -> Network:
+    """Return the network with a contact logged, keeping the latest contact date."""
+    day = typed.day("day", missing="Please select a date.")
+    if day is None:
+        return network
+    if day > today:
+        typed.add_error("day", _FUTURE)
+    latest = max(day, network.last_contact_on or day)
+    return replace(read_form(typed, network, "next_step"), last_contact_on=latest)
+
+
+def is_ended(network: Network, today: date) -> bool:
+    """Return whether the network has ended, like a finished project."""
+    return network.ended_on is not None and network.ended_on <= today
+
+
+def needs_contact(network: Network, today: date) -> bool:
+    """Return whether an active network has had no contact for 90 days."""
+    if is_ended(network, today):
+        return False
+    last = network.last_contact_on
+    return last is None or today - last >= CONTACT_INTERVAL
+
+
+def ordered(networks: Collection[Network], today: date) -> tuple[Network, ...]:
+    """Sort networks by how overdue a contact is, ended ones last."""
+
+    def need(network: Network) -> tuple[bool, bool, date, str]:
+        silent = needs_contact(network, today)
+        since = (network.last_contact_on if silent else None) or date.min
+        return is_ended(network, today), not silent, since, network.name.casefold()
+
+    return tuple(sorted(networks, key=need))

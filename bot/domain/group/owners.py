@@ -1,0 +1,289 @@
+"""Resolves owners and attendees, as people write them, to people and clusters.
+
+The most exact reading wins: a full name or a cluster's name, then part of a person's
+name, initials, a country or city, and last part of a cluster's name.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from anyascii import anyascii
+
+from bot.domain.common import country_names, names
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.permissions import Role
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.members import Member
+from bot.domain.group.models import Person
+
+MAX_NAME = 150
+_EVERYONE = re.compile(
+    r"(?:all|every|each|tous|toutes|chaque|alle|jede[rs]?|elke?|tod[oa]s|cada)"
+    r"(?: (?:the|of|les|los|las))?(?: (?:sig|wg|group|cluster))?"
+    r"(?: (?:us|one|clusters?|members?|partners?|participants?|attendees|membres?"
+    r"|partenaires?|mitglieder|teilnehmer|teilnehmenden?|leden|deelnemers|miembros?"
+    r"|socios?|participantes|leads|managers))?"
+    r"|every(?:one|body)|(?:the )?(?:whole )?group|tout le monde|chacune?|allen"
+    r"|iedereen|allemaal|tutti"
+)
+_ROLES = {
+    Role.CHAIR: re.compile(
+        r"chair(?:man|woman|person)?|president[ea]?|vorsitz(?:ende[r]?)?|voorzitter"
+    ),
+    Role.SECRETARIAT: re.compile(r"se[ck]retar(?:y|iat|iaat|is|ia|io)|secretaire"),
+    Role.EDITOR: re.compile(r"editor"),
+}
+_TITLES = frozenset(
+    "the dr prof mr mrs ms mme herr frau dhr mevr mw sr sra dna".split()  # noqa: SIM905
+)
+# Words common to many cluster names, which do not identify any of them.
+_GENERIC = frozenset(
+    "cluster health the of and for de life science sciences".split()  # noqa: SIM905
+)
+_SEPARATOR = re.compile(
+    r"(?:[,;/&+]|\s(?:and|und|et|en|y|with|mit|avec)\s|\s(?=@))(?![^()]{0,80}\))"
+)
+_BRACKETS = re.compile(r"([^()\[\]]*)[(\[]([^()\[\]]*)[)\]]\s*")
+_AFTER_OWNER = re.compile(
+    r":|\s[-\u2013\u2014]\s|,?\s(?:to|will|should|shall|please)\s(?!be\s)",
+    re.IGNORECASE,
+)
+_UMLAUT = re.compile(r"(?<=[aou])e(?=.)")
+_MOST_WORDS = 12
+_MOST_OWNERS = 30
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Owner:
+    """A person with their cluster, if they have one, or a cluster alone."""
+
+    person: Person | None = None
+    cluster: Cluster | None = None
+
+    @property
+    def name(self) -> str:
+        """The person's name, or else the cluster's."""
+        if self.person:
+            return self.person.display_name
+        return self.cluster.name if self.cluster else ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnerMatch:
+    """What a written name resolves to: no one, one owner, several or everyone.
+
+    ``is_partial`` is set if it matches only part of a cluster's name.
+    """
+
+    written: str
+    candidates: tuple[Owner, ...] = ()
+    is_all: bool = False
+    is_partial: bool = False
+
+    @property
+    def owner(self) -> Owner | None:
+        """The owner, if there is exactly one candidate."""
+        return self.candidates[0] if len(self.candidates) == 1 else None
+
+    @property
+    def is_ambiguous(self) -> bool:
+        """Whether the user has to choose between the candidates."""
+        return len(self.candidates) > 1
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the name matches anyone in the group."""
+        return self.is_all or bool(self.candidates)
+
+
+def means_everyone(written: str) -> bool:
+    """Whether this is "all", "each cluster" or the like, in any supported language."""
+    return bool(_EVERYONE.fullmatch(" ".join(name_words(written))))
+
+
+def split_owners(written: str) -> tuple[str, ...]:
+    """Split "Anna, Piet & THC" into its names."""
+    parts = (part.strip(" .:") for part in _SEPARATOR.split(written))
+    return tuple(dict.fromkeys(filter(None, parts)))
+
+
+class OwnerIndex:
+    """The people and clusters of one group, looked up by how people write them."""
+
+    def __init__(self, members: Iterable[Member], clusters: Iterable[Cluster]) -> None:
+        self._clusters = {cluster.id: cluster for cluster in clusters}
+        self._members = [member for member in members if member.is_active]
+
+    def resolve(self, written: str) -> OwnerMatch:
+        """Return who one name means. "Anna (THC)" picks the Anna of that cluster."""
+        written = written.strip()
+        if len(written) > MAX_NAME:
+            return OwnerMatch(written=written)
+        if means_everyone(written):
+            return OwnerMatch(written=written, is_all=True)
+        owners = next(filter(None, self._readings(written)), [])
+        if not owners and (match := _BRACKETS.fullmatch(written)):
+            owners = list(self.attendee(match[1], match[2]).candidates)
+        if owners:
+            return OwnerMatch(written=written, candidates=tuple(owners))
+        words = name_words(written)
+        owners = self._owners(
+            (), (c for c in self._clusters.values() if _is_part_of(words, c))
+        )
+        return OwnerMatch(written=written, candidates=tuple(owners), is_partial=True)
+
+    def resolve_each(self, written: str) -> tuple[OwnerMatch, ...]:
+        """Resolve one or several owners; "Health & Care Cluster" stays one name."""
+        whole = self.resolve(written)
+        if whole.is_known:
+            return (whole,)
+        return tuple(
+            self.resolve(name) for name in split_owners(written)[:_MOST_OWNERS]
+        )
+
+    def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
+        """Resolve an attendee, falling back on their cluster if they are unknown."""
+        owners = list(self.resolve(name).candidates)
+        clusters = [
+            owner.cluster
+            for owner in self.resolve(organisation).candidates
+            if owner.person is None
+        ]
+        if len(clusters) == 1:
+            colleagues = [owner for owner in owners if owner.cluster == clusters[0]]
+            # A full name matches even if the organisation differs.
+            named = owners if len(name_words(name)) > 1 else []
+            owners = colleagues or named or [Owner(cluster=clusters[0])]
+        return OwnerMatch(written=name.strip(), candidates=tuple(owners))
+
+    def split_line(self, line: str) -> tuple[tuple[OwnerMatch, ...], str]:
+        """Split "Anna and THC to send the slides" into its owners and the task.
+
+        The line is not split unless it starts with someone in the group.
+        """
+        head = line[:MAX_NAME]
+        cuts = [match.span() for match in _AFTER_OWNER.finditer(head)]
+        if line.startswith("@"):
+            words = list(re.finditer(r"\S+", head))[:_MOST_WORDS]
+            cuts += [(word.end(), word.end()) for word in words]
+        readings = [
+            (matches, line[start:].lstrip(" ,:"))
+            for end, start in sorted(cuts, reverse=True)
+            if (matches := self.resolve_each(line[:end]))
+            and all(match.is_known for match in matches)
+        ]
+        # Prefer the longest exact name; among partial matches, the shortest.
+        exact = (each for each in readings if not any(m.is_partial for m in each[0]))
+        return next(exact, readings[-1] if readings else ((), line))
+
+    def _readings(self, written: str) -> Iterator[list[Owner]]:
+        """Yield the candidates of each way to read a name, the most exact first."""
+        words = name_words(written)
+        if not words:
+            return
+        people = [(m, name_words(m.person.display_name)) for m in self._members]
+        clusters = self._clusters.values()
+        same_name = [
+            c for c in clusters if any(names.are_same(written, n) for n in c.names)
+        ]
+        yield self._owners(
+            (
+                member
+                for member, name in people
+                if sorted(name) == sorted(words)
+                # A display name of just "Anna" is no better a match than Anna Berg.
+                and len(name) > 1
+            ),
+            same_name,
+        )
+        yield self._owners(m for m, name in people if _is_short_for(words, name))
+        yield self._owners(
+            member
+            for member in self._members
+            if (role := _ROLES.get(member.place.role))
+            and role.fullmatch(" ".join(words))
+        )
+        letters = "".join(words)
+        is_capitals = written[0].isupper() and written.rstrip(".")[-1].isupper()
+        is_country = country_names.is_country(written) and (is_capitals or letters[3:])
+        countries = country_names.find_codes(written) if is_country else ()
+        yield self._owners(
+            (m for m, name in people if is_capitals and letters in _initials(name)),
+            (
+                cluster
+                for cluster in clusters
+                if cluster.country in countries
+                or names.are_same(written, cluster.city or "")
+                or (is_capitals and letters in _initials(name_words(cluster.name)))
+            ),
+        )
+
+    def _owners(
+        self, members: Iterable[Member], clusters: Iterable[Cluster] = ()
+    ) -> list[Owner]:
+        people = [
+            Owner(person=m.person, cluster=self._clusters.get(m.place.cluster_id or 0))
+            for m in members
+        ]
+        return people + [Owner(cluster=cluster) for cluster in clusters]
+
+
+@dataclass(frozen=True, slots=True)
+class OwnerKeys:
+    """Resolves a spreadsheet cell to one owner; ``people`` maps person ids to keys."""
+
+    index: OwnerIndex
+    people: Mapping[int, str]
+
+    def find(self, written: str) -> str | None:
+        """Return the owner's key, or None if the name is unknown.
+
+        Raises:
+            NotFoundError: The name is ambiguous.
+        """
+        match = self.index.resolve(written)
+        if match.is_ambiguous:
+            several = " or ".join(each.name for each in match.candidates)
+            raise NotFoundError(
+                f"“{written}” could be {several}. Please specify which."
+            )
+        if match.owner and match.owner.person:
+            return self.people.get(match.owner.person.id)
+        return match.owner.cluster.key if match.owner and match.owner.cluster else None
+
+
+def name_words(name: str) -> list[str]:
+    """Return the words of a name in lower-case ASCII, without titles."""
+    words = re.findall(r"[a-z0-9]+", anyascii(name[:MAX_NAME]).lower())
+    return [word for word in words if word not in _TITLES]
+
+
+def _is_short_for(words: list[str], name: list[str]) -> bool:
+    """Whether "Anna", "Berg", "Anna B." or "A. Berg" stands for this name."""
+    # Müller is also written Mueller.
+    words, name = ([_UMLAUT.sub("", word) for word in each] for each in (words, name))
+    if "".join(words) == "".join(name):
+        return True
+    rest = list(name)
+    for word in sorted(words, key=len, reverse=True):
+        part = next((p for p in rest if word in {p, p[0]}), None)
+        if part is None:
+            return False
+        rest.remove(part)
+    return any(word[2:] or word == name[0] for word in words)
+
+
+def _initials(name: list[str]) -> set[str]:
+    """Return "avb" and "ab" for Anna van Berg."""
+    if not name[1:]:
+        return set()
+    return {"".join(word[0] for word in name), name[0][0] + name[-1][0]}
+
+
+def _is_part_of(words: list[str], cluster: Cluster) -> bool:
+    """Whether the words are all in a cluster's name, and not only generic ones."""
+    distinctive = set(words) - _GENERIC
+    return bool(distinctive) and any(
+        distinctive <= set(name_words(n)) for n in cluster.names
+    )

@@ -1,0 +1,196 @@
+"""A group's settings form: its sections and validation."""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import time
+from functools import cache
+from typing import Any
+from zoneinfo import available_timezones
+
+from anyascii import anyascii
+
+from bot.domain.common.countries import COUNTRIES, from_nuts_prefix
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.records import (
+    IntegerField,
+    LongText,
+    ShortText,
+    TextList,
+    TimeOfDay,
+    declared_fields,
+)
+from bot.domain.common.text import normalise_line
+from bot.domain.group.models import USUAL_CLUSTERS, Sig
+
+# Form input by Sig field name; the countries are a tuple.
+SettingsValues = Mapping[str, str | tuple[str, ...]]
+
+STEPS: Sequence[tuple[str, ...]] = (
+    ("name", "objectives"),
+    ("licence", "language", "min_clusters", "max_clusters", "quorum_percent"),
+    ("zone", "holiday_countries", "quiet_from", "quiet_until"),
+    ("chairs_channel_id",),
+)
+FIELDS = tuple(name for step in STEPS for name in step)
+DECLARED = {each.attribute: each for each in declared_fields(Sig)}
+OBJECTIVES_LIMIT: int = DECLARED["objectives"].kind.limit
+LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has text for
+MAX_HOLIDAY_COUNTRIES = 30
+_SHOWN = 40
+_NUMBER = re.compile(r"\d{1,6}", re.ASCII)
+_PRIVATE_CHANNEL = re.compile(r"[CG][A-Z0-9]{1,30}", re.ASCII)
+# Placeholder zones used by computers that have no location configured.
+_NO_PLACES = {"Factory", "localtime"}
+_REGIONS = ("Europe", "Atlantic", "Africa", "Asia", "America", "Australia", "Pacific")
+
+
+def form_values(sig: Sig) -> dict[str, str | tuple[str, ...]]:
+    """Return a group's settings as form values."""
+    return {name: _typed(getattr(sig, name)) for name in FIELDS}
+
+
+def _typed(value: Any) -> str | tuple[str, ...]:
+    if isinstance(value, time):
+        return f"{value:%H:%M}"
+    return value if isinstance(value, tuple) else "" if value is None else str(value)
+
+
+def apply_settings(typed: SettingsValues, names: Collection[str], *, to: Sig) -> Sig:
+    """Return the group with the named fields updated from the form.
+
+    A field's current value is always accepted, even if no menu offers it.
+
+    Raises:
+        InvalidInputError: With a message per invalid field.
+    """
+    form, current = FormReader(typed), form_values(to)
+    new = [name for name in names if typed.get(name, "") != current[name]]
+    values = {name: _read(form, name) for name in new}
+    form.raise_errors()
+    changed = replace(to, **values)
+    if changed.min_clusters > changed.max_clusters and "max_clusters" in names:
+        message = "The maximum can't be lower than the minimum."
+        raise InvalidInputError({"max_clusters": message})
+    return changed
+
+
+def is_usual_size(at_least: int, at_most: int) -> bool:
+    """Return whether the range is within the recommended number of clusters."""
+    low, high = USUAL_CLUSTERS
+    return low <= at_least <= at_most <= high
+
+
+@cache
+def zones() -> frozenset[str]:
+    """Return all IANA time zone names available on this system."""
+    return frozenset(available_timezones() - _NO_PLACES)
+
+
+def find_zones(typed: str, *, limit: int = 100) -> tuple[str, ...]:
+    """Return the zones that match every word entered, European ones first."""
+    words = _searchable(anyascii(normalise_line(typed))).split()
+    matches = [
+        zone for zone in zones() if all(word in _searchable(zone) for word in words)
+    ]
+    return tuple(sorted(matches, key=_precedence)[:limit])
+
+
+@cache
+def _searchable(zone: str) -> str:
+    return zone.casefold().replace("_", " ").replace("/", " ")
+
+
+def _precedence(zone: str) -> tuple[int, str]:
+    region = zone.partition("/")[0]
+    known = region in _REGIONS and "/" in zone
+    return (_REGIONS.index(region) if known else len(_REGIONS)), zone
+
+
+def _read(form: FormReader, name: str) -> Any:
+    """Read one field, recording any validation error in the form."""
+    match DECLARED[name].kind if name in DECLARED else None:
+        case ShortText(limit=limit) if name == "name":
+            return form.line(name, limit, missing="Please enter a name for the group.")
+        case LongText(limit=limit):
+            return form.text(name, limit) or ""
+        case IntegerField(high=high):
+            return _number(form, name, high)
+        case TimeOfDay(says=says):
+            return form.clock(name, says)
+        case TextList():
+            return _countries(form, name)
+    if problem := _menu_error(name, form.raw(name)):
+        form.add_error(name, problem)
+    return form.raw(name) or None
+
+
+def _menu_error(name: str, value: str) -> str:
+    """Return the error message for an invalid menu value, or an empty string."""
+    if name == "licence" and value not in LICENCES:
+        return f"Please select one of {', '.join(LICENCES)}."
+    if name == "language" and value not in LANGUAGES:
+        return "I don't recognise this language. Please choose one from the list."
+    if name == "zone" and value not in zones():
+        return (
+            f"I don't recognise the time zone {_cut(value)}. Type the name of a major "
+            "city in your country and choose it from the list, for example "
+            "Europe/Brussels."
+        )
+    if name == "chairs_channel_id" and value and not _PRIVATE_CHANNEL.fullmatch(value):
+        return "Please select a private channel from the list."
+    return ""
+
+
+def _number(form: FormReader, name: str, high: int) -> int:
+    unit = "%" if name == "quorum_percent" else ""
+    text = form.raw(name).strip().removesuffix(unit).strip()
+    number = int(text) if _NUMBER.fullmatch(text) else 0
+    if not 1 <= number <= high:
+        form.add_error(name, f"Please enter a whole number from 1 to {high}.")
+    return number
+
+
+def _countries(form: FormReader, name: str) -> tuple[str, ...]:
+    codes = tuple(dict.fromkeys(form.values.get(name) or ()))
+    for code in codes:
+        if code not in COUNTRIES:
+            form.add_error(name, _unknown_country(code))
+    if len(codes) > MAX_HOLIDAY_COUNTRIES:
+        form.add_error(name, f"Please select up to {MAX_HOLIDAY_COUNTRIES} countries.")
+    return codes
+
+
+def _unknown_country(code: str) -> str:
+    iso_code = from_nuts_prefix(code)
+    if len(code) == len(iso_code) and iso_code in COUNTRIES:
+        # The European Union and NUTS use EL and UK instead of the ISO codes.
+        return (
+            f"Please use the ISO 3166 code {iso_code} for {COUNTRIES[iso_code]}, not "
+            f"{code}."
+        )
+    return (
+        f"I don't recognise the country {_cut(code)}. Please choose one from the list."
+    )
+
+
+def _cut(value: str) -> str:
+    text = normalise_line(value)
+    return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FirstSteps:
+    """A new group's progress through the checklist; ``has_cluster`` is per user."""
+
+    has_meeting: bool = True
+    has_invited: bool = True
+    has_asked: bool = True
+    has_cluster: bool = True
+
+    @property
+    def is_done(self) -> bool:
+        """Whether to hide the checklist; a chair need not represent a cluster."""
+        return self.has_meeting and self.has_invited and self.has_asked

@@ -1,0 +1,1 @@
+"""Models and rules for uploaded files and spreadsheets."""

@@ -1,0 +1,45 @@
+"""Tells what kind of material a piece of prose is."""
+
+import re
+
+from bot.domain.common.content import LINK, ContentKind
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.validation import LIMITS
+
+# Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
+NOTES, _MAYBE_NOTES = 0.5, 0.3
+
+
+_HEAD, _SAMPLE = 300, 3000
+
+
+_PAPER = re.compile(
+    r"\b(?:(?:white|position|policy|discussion)[ _-]?paper|policy[ _-]brief"
+    r"|livre blanc|wei(?:ß|ss)buch|positionspapier|libro b[il]anco|witboek)",
+    re.IGNORECASE,
+)
+
+
+_PROJECT = re.compile(
+    r"\b(?:pro[jy]e[ckt]|proget|pilot|program|plat+[af]|initiativ|iniciativ|iniziativ"
+    r"|practice|pratique|pr[aá][ck]tic|praktijk|servi[cz]|voucher|scheme|accelerat"
+    r"|we (?:run|offer|connect|help|built|developed|launched|organis|set up))",
+    re.IGNORECASE,
+)
+
+
+def kind_of_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
+    """Classify prose, or return None if its kind is unclear.
+
+    ``notes`` scores its resemblance to meeting notes, from 0 to 1.
+    """
+    if notes >= NOTES:
+        return ContentKind.NOTES
+    if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
+        return ContentKind.PAPER
+    if notes >= _MAYBE_NOTES or len(text) > LIMITS["description"]:
+        return None
+    if LINK.fullmatch(text.strip()) or _PROJECT.search(text[:_SAMPLE]):
+        return ContentKind.PRACTICE
+    stated = extract_practice(text)
+    return ContentKind.PRACTICE if stated.evidence or stated.problem else None

@@ -1,0 +1,157 @@
+"""Parse a spreadsheet or calendar export row into meeting form values."""
+
+import re
+from datetime import date, datetime, time, tzinfo
+
+from bot.domain.common.dates import cells, times, timezones
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.imports.spreadsheets.headings import folded
+from bot.domain.imports.spreadsheets.markup import label_and_link
+from bot.domain.imports.spreadsheets.rows import RowReader
+from bot.domain.meetings.planning import MeetingFormat
+
+_ONLINE = re.compile(
+    r"\b(on ?line|en ligne|en linea|teams|zoom|webex|google meet|remote|hybrid\w*"
+    r"|(visio|video|virtu)\w*)\b"
+)
+_NO_PLACE = re.compile(
+    r"\b(microsoft|ms|cisco|meeting|besprechung|reunion|call|conference|via|on|only"
+    r"|link|to follow|join|click|here|to|the)\b"
+)
+_CALL = re.compile(
+    r"https://[\w.-]{0,60}(teams\.(microsoft|live)\.com/(l/meetup-join|meet)/"
+    r"|zoom\.us/[jw]/|meet\.google\.com/|webex\.com/)[^\s<>\"]+"
+)
+_URL = re.compile(r"\(?(https?://[^\s<>]*[^\s<>).,;])\)?")
+_ABOUT_TIMES = re.compile(r"\b(times?|timezone|\w*zeit\w*|heures?|horaires?)\b")
+_DAY, _DAWN = 24 * 60, 6
+
+
+def read(row: RowReader, *, zone: str) -> dict[str, str]:
+    """Return a row's form values, with its time converted to ``zone``.
+
+    Raises:
+        InvalidInputError: The meeting is cancelled or has no date or time.
+    """
+    row.require_not_cancelled()
+    day, last = _days(row)
+    source = "time" if row["time"] else "day"
+    start = times.read_times(row[source])
+    end = times.read_times(row["end_time"] or row["end_day"]).hours or start.hours[1:]
+    if not start.hours or (start.hours[0] == time() and end in {(), (time(),)}):
+        raise InvalidInputError({"time": "Add a start time, such as 14:00."})
+    is_night = start.hours[0].hour < _DAWN and not (
+        start.zone or "m" in row[source].lower()
+    )
+    if is_night or (source == "time" and start.rest):
+        row.doubt(source, f"was read as {start.hours[0]:%H:%M}")
+    wall = datetime.combine(day, start.hours[0])
+    local = times.in_zone(wall, start.zone or _zone(row, source), zone)
+    if local != wall:
+        row.doubts.append(
+            f"{wall:%H:%M} in the spreadsheet's time zone is {local:%H:%M} in the "
+            "group's"
+        )
+    values = {
+        "title": row.label("title"),
+        "day": str(local.date()),
+        "time": f"{local:%H:%M}",
+        "duration": str(_minutes(row, wall, last, end[0] if end else None) or ""),
+    }
+    return {name: value for name, value in values.items() if value} | _venue(row)
+
+
+def _days(row: RowReader) -> tuple[date, date]:
+    """Return the first and last dates. A month on its own is not accepted."""
+    text = cells.normalise_cell(row["day"], ())[0]
+    is_day = len(re.findall(r"\d+", text)) > 1 or re.search(r"(?<!\d)\d\d?(?!\d)", text)
+    days = row.days("day") if is_day else ()
+    if not days:
+        raise InvalidInputError({"day": "Add a date, such as 15 March 2027."})
+    ends = row.days("end_day")
+    if row["end_day"] and not ends:
+        row.doubt("end_day", "isn't a date")
+    return days[0], max((*days, *ends))
+
+
+def _zone(row: RowReader, source: str) -> tzinfo | None:
+    """Return the zone from its column, a heading, or a line like "Times in UTC"."""
+    if row["zone"] and (own := timezones.zone_in(row["zone"])) is None:
+        raise InvalidInputError(
+            {"zone": f"I don't recognise the time zone {row['zone']}."}
+        )
+    if row["zone"]:
+        return own
+    lines = (each for each in row.table.around if _ABOUT_TIMES.search(folded(each)))
+    texts = (row.table.heading(source), *lines)
+    return next(filter(None, (timezones.zone_in(each[:200]) for each in texts)), None)
+
+
+def _minutes(
+    row: RowReader, start: datetime, last: date, end: time | None
+) -> int | None:
+    length = _duration(row)
+    until = datetime.combine(last, end or start.time())
+    whole = int((until - start).total_seconds()) // 60
+    if end and last > start.date() and whole < _DAY:  # it ends after midnight
+        return length or whole
+    if last > start.date():
+        row.doubts.append(
+            f"it runs until {last:%-d %B}, but only the first day will be saved"
+        )
+    between = times.minutes_between((start.time(), end)) if end else None
+    if (end or row["end_time"]) and not between:
+        row.doubts.append("the end time isn't after the start time and will be ignored")
+    if length and between and length != between:
+        row.doubt(
+            "duration", "doesn't match the end time, so the end time will be ignored"
+        )
+    return length or between
+
+
+def _duration(row: RowReader) -> int | None:
+    text = row["duration"]
+    if text.isdecimal() and "min" in folded(row.table.heading("duration")):
+        text += " min"
+    length = times.parse_minutes(text)
+    if text and not length:
+        row.doubt("duration", "isn't a duration and will be ignored")
+    return length
+
+
+def _venue(row: RowReader) -> dict[str, str]:
+    """Return the format, location and join link, or nothing if the row has none."""
+    place, link = row["place"], row.address("link")
+    if folded(place) in {"tbc", "tbd", "tba"}:
+        row.doubt("place", "isn't a confirmed location")
+        place = ""
+    label, behind = label_and_link(place)
+    if behind and not (_ONLINE.search(folded(label)) or _CALL.match(behind)):
+        place = label if _is_physical(label) else place  # a map, not a call
+        row.doubts += [f"the link on “{label}” will be ignored"] * (place == label)
+    if (inside := _URL.search(place)) and not link:
+        place, link = place.replace(inside[0], "").strip(" ,;:"), inside[1]
+    elif not link and (link := row.address("place")):
+        place = ""
+    if row["link"] and not row.address("link"):
+        is_hint = not place and _ONLINE.search(folded(row["link"]))
+        place = row["link"] if is_hint else place
+        row.doubt("link", "isn't a valid link")
+    # Calendars export the join link inside the description.
+    calls = (_CALL.search(each) for _, each in row.row.others)
+    link = link or next((each[0] for each in calls if each), "")
+    if not (place or link or row["link"]):
+        return {}
+    mode = (
+        MeetingFormat.HYBRID
+        if link or _ONLINE.search(folded(place))
+        else MeetingFormat.PLACE
+    )
+    mode = mode if _is_physical(place) else MeetingFormat.ONLINE
+    place = "" if folded(place) == "online" else place
+    return {"mode": mode.value, "place": place, "join_url": link}
+
+
+def _is_physical(place: str) -> bool:
+    words = folded(place)
+    return "hybrid" in words or bool(_NO_PLACE.sub("", _ONLINE.sub("", words)).strip())

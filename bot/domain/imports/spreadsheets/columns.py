@@ -1,0 +1,264 @@
+"""Match a table's columns to fields, by heading and by cell content."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from bot.domain.common import country_names, money, names
+from bot.domain.common.dates import times
+from bot.domain.common.records import LabelledEnum
+from bot.domain.imports.spreadsheets.headings import STATES, folded, meanings
+from bot.domain.imports.spreadsheets.markup import label_and_link, without_struck
+
+
+class TableKind(LabelledEnum):
+    """The kind of record that a table holds."""
+
+    PRACTICES = "practices", "practices"
+    ACTIONS = "actions", "action items"
+    MEMBERS = "members", "member clusters"
+    DATES = "dates", "meetings"
+
+
+class MatchedColumn(NamedTuple):
+    """A column's heading and its field; ``is_guess`` if matched by content alone.
+
+    Practice text that matches no field is appended to the description (``is_kept``).
+    """
+
+    heading: str
+    field: str = ""
+    is_guess: bool = False
+    is_kept: bool = False
+
+    @property
+    def key(self) -> str:
+        """The key of this column's cell in a row, or "" if the column is skipped."""
+        return f"+{self.heading}" if self.is_kept else self.field
+
+
+class ColumnMapping(NamedTuple):
+    """The user's choice of a table's kind and, optionally, each column's field."""
+
+    kind: TableKind
+    fields: Sequence[str] = ()
+
+
+# The fields of each kind, with their heading meanings after "=". The first field names
+# the row.
+_FIELDS = {
+    TableKind.PRACTICES: "title=name,practice summary problem description organisation "
+    "country place cluster themes stage=stage,status start end funding_total "
+    "funding_programme evidence difficulties transfer stakeholders links",
+    TableKind.ACTIONS: "title=task,name owner due=due,day status detail",
+    TableKind.MEMBERS: "cluster=cluster,member,name country city=place website=links "
+    "person email",
+    TableKind.DATES: (
+        "title=meeting,name day=day,start time end_day end_time zone duration place "
+        "link=links"
+    ),
+}
+FIELDS = {
+    kind: {
+        name: (heads or name).split(",")
+        for name, _, heads in (each.partition("=") for each in listed.split())
+    }
+    for kind, listed in _FIELDS.items()
+}
+KEPT = "+"
+EMAIL_ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
+_DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
+_STATE = re.compile("|".join(STATES.values()).replace(".*", r"\w*"))
+_FEW, _SHORT = 10, 32
+# Cell type detectors, most specific first.
+_CELL_TYPES: Mapping[str, Callable[[str], object]] = {
+    "email": EMAIL_ADDRESS.search,
+    "link": re.compile(r"https?://|www\.|[\w.-]+\.[a-z]{2,3}(/\S*)?$").match,
+    "count": re.compile(r"([A-Z]{1,3}[- ]?)?\d{1,3}[a-z.]?$").match,
+    "date": lambda cell: len(cell) < _SHORT and _DATE.search(cell),
+    "serial": re.compile(r"4[4-9]\d{3}([.,]\d{3,}|\.[257]?5)?$").match,
+    "length": re.compile(
+        r"[1-6]([.,]5)? ?(h|st|uur|or|tim|godz)|\d+ ?min", re.IGNORECASE
+    ).match,
+    "time": lambda cell: len(cell) < _SHORT and times.read_times(cell).hours,
+    "money": lambda cell: (
+        len(cell) < _SHORT and re.search(r"\d", cell) and money.is_budget(cell)
+    ),
+    "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(folded(cell)),
+    "country": lambda cell: len(cell) < _SHORT and country_names.is_country(cell),
+}
+# The expected cell type of each non-text field.
+_EXPECTED_TYPES = {
+    **dict.fromkeys(("start", "end", "due", "day"), "date"),
+    **dict.fromkeys(("links", "link", "website"), "link"),
+    **{each: each for each in ("email", "time", "country")},
+    "funding_total": "money",
+    "duration": "length",
+}
+_KIND_INDICATORS = {
+    TableKind.PRACTICES: (
+        "practice summary problem description evidence stage funding_total"
+    ),
+    TableKind.ACTIONS: "task owner due",
+    TableKind.MEMBERS: "cluster member",
+    TableKind.DATES: "meeting",
+}
+_ZONE = re.compile(r"time ?zone|zeitzone|fuseau|tijdzone|zona horaria|^(tz|zone)$")
+_CONTENT_ONLY_SCORE, _TYPE_MATCH_SCORE, _TIMED, _OWN_LABEL = 0.9, 1.5, 4, 5
+_SAMPLE, _LEAST = 20, 0.01
+
+
+def cell_type(cell: str) -> str:
+    """Return a cell's type, or "" for plain text."""
+    return next((name for name, fits in _CELL_TYPES.items() if fits(cell[:300])), "")
+
+
+def _cell_type_under(head: str, cell: str) -> str:
+    """Classify a hyperlinked cell by its text, unless the column holds links."""
+    text, link = label_and_link(without_struck(cell)[0] or cell.strip("~"))
+    return "link" if link and "links" in meanings(head) else cell_type(text)
+
+
+def is_guess(kind: TableKind, columns: Sequence[MatchedColumn]) -> bool:
+    """Return whether no heading confirms the table's kind."""
+    used = [each for each in columns if each.field and not each.is_guess]
+    fields = {each.field for each in used}
+    indicators = {
+        word
+        for each in used
+        for word, weight in meanings(each.heading).items()
+        if weight > _TYPE_MATCH_SCORE or each.field == next(iter(FIELDS[kind]))
+    }
+    if kind is TableKind.DATES and fields & {"time", "end_day"}:
+        return False
+    return indicators.isdisjoint(_KIND_INDICATORS[kind].split())
+
+
+def match_columns(
+    heads: Sequence[str],
+    rows: Sequence[Sequence[str]],
+    *,
+    labels: Mapping[str, str],
+    told: ColumnMapping | None = None,
+) -> tuple[TableKind, Sequence[MatchedColumn]]:
+    """Return a table's most likely kind and its matched columns.
+
+    ``labels`` maps the questions on the group's own form to their fields.
+    """
+    if told and len(told.fields) == len(heads):
+        return told.kind, [
+            MatchedColumn(head, is_kept=True)
+            if field == KEPT
+            else MatchedColumn(head, field)
+            for head, field in zip(heads, told.fields, strict=True)
+        ]
+    filled = [
+        [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
+    ]
+    looks = [
+        [_cell_type_under(head, cell) for cell in cells]
+        for head, cells in zip(heads, filled, strict=True)
+    ]
+    # Text wins only with a majority: date columns often contain "ongoing".
+    column_types = [
+        max(sorted({"", *e}, reverse=True), key=e.count) if e else "" for e in looks
+    ]
+    assignments = {
+        each: _assign_columns(
+            each, heads, column_types, labels if each is TableKind.PRACTICES else {}
+        )
+        for each in ([told.kind] if told else TableKind)
+    }
+    scores = {kind: score for kind, (score, _) in assignments.items()}
+    if scores.get(TableKind.DATES):
+        scores[TableKind.DATES] += _TIMED * sum(map(_are_meeting_times, heads, filled))
+    best = max(scores, key=lambda each: scores[each])
+    columns, first = assignments[best][1], next(iter(FIELDS[best]))
+    if first not in {each.field for each in columns}:
+        texts = [
+            at for at, cells in enumerate(filled) if cells and not column_types[at]
+        ]
+        free = [at for at in texts if not columns[at].field]
+        free = free or [at for at in texts if columns[at].field == "detail"]
+        if free:
+            at = max(free, key=lambda e: min(len(max(filled[e], key=len)), _SHORT // 2))
+            columns[at] = MatchedColumn(heads[at], first, is_guess=True)
+    for at, each in enumerate(columns if best is TableKind.PRACTICES else ()):
+        is_text = (
+            not column_types[at] and len(max(filled[at], key=len, default="")) > _FEW
+        )
+        if is_text and not each.field and "person" not in meanings(each.heading):
+            columns[at] = each._replace(is_kept=True)
+    return best, columns
+
+
+def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
+    """Return whether a column has round times, as meetings do and timestamps do not."""
+    hours = (times.read_times(each).hours for each in cells if ":" in each[:_SHORT])
+    round_ = sum(bool(e and e[0].hour and not e[0].minute % 5) for e in hours)
+    return 2 * round_ > len(cells) and not {"due", "noted"} & meanings(head).keys()
+
+
+def _end_or_zone(head: str, looks: str) -> str:
+    """Return the field of an end or zone column, so it is not read as the start."""
+    if _ZONE.search(folded(head)) and looks not in {"time", "date"}:
+        return "zone"
+    if "end" not in meanings(head) or "start" in meanings(head):
+        return ""
+    is_hour = looks in {"time", "count"}
+    return "end_time" if is_hour else "end_day" if looks in {"date", "serial"} else ""
+
+
+def _assign_columns(
+    kind: TableKind,
+    heads: Sequence[str],
+    looks: Sequence[str],
+    labels: Mapping[str, str],
+) -> tuple[float, list[MatchedColumn]]:
+    """Assign each field its best column; return the total score and the columns."""
+    scores = {}
+    for at, head in enumerate(heads):
+        if looks[at] == "date" and "noted" in meanings(head):
+            continue  # the date on which the row was entered
+        if kind is TableKind.DATES and (field := _end_or_zone(head, looks[at])):
+            scores[at, field] = _LEAST
+            continue
+        for field, synonyms in FIELDS[kind].items():
+            weights = sorted(meanings(head).get(each, 0) for each in synonyms)
+            scores[at, field] = _score(
+                field, weights[-1] + sum(weights[:-1]) / 2, looks[at]
+            )
+        if own := names.same_as(head, labels.items()):
+            scores[at, own] = scores.get((at, own), 0) or _OWN_LABEL
+    columns, taken = [MatchedColumn(each) for each in heads], dict[str, float]()
+    for (at, field), score in sorted(scores.items(), key=lambda each: -each[1]):
+        if score and field not in taken and not columns[at].field:
+            columns[at] = MatchedColumn(
+                heads[at], field, is_guess=score == _CONTENT_ONLY_SCORE
+            )
+            taken[field] = score
+    is_possible = kind is not TableKind.DATES or "day" in taken
+    named = taken.get(next(iter(FIELDS[kind])), 0)
+    return (sum(taken.values()) + named) * is_possible, columns
+
+
+def _score(field: str, by_heading: float, looks: str) -> float:
+    wanted = _EXPECTED_TYPES.get(field, "")
+    if looks == "state":
+        if field == "title":  # e.g. an "All day event" column of True and False
+            return 0
+        return by_heading or _CONTENT_ONLY_SCORE * (field in {"status", "stage"})
+    if wanted and looks == wanted:
+        # A date could mean anything, such as the last update.
+        by_cells = 0 if field in {"start", "end"} else _CONTENT_ONLY_SCORE
+        return by_heading + _TYPE_MATCH_SCORE if by_heading else by_cells
+    if not looks:
+        return by_heading if not wanted or by_heading > _TYPE_MATCH_SCORE else 0
+    is_number = looks in {"count", "time"} and wanted in {"length", "time", "money"}
+    # 44270 is either an unformatted date or an amount.
+    is_number |= looks == "serial" and wanted == "money"
+    is_number |= looks in {"serial", "money"} and wanted == "date" and by_heading > 1
+    may_be_text = (
+        looks in {"country", "date"} and not wanted and by_heading > _TYPE_MATCH_SCORE
+    )
+    return by_heading if is_number or may_be_text else 0

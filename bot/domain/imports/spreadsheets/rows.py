@@ -1,0 +1,292 @@
+"""Convert a row into form values; unreadable cells are reported and kept as text."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import date, time
+
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.actions import ActionStatus
+from bot.domain.common import country_names, dates
+from bot.domain.common.dates import cells as dated
+from bot.domain.common.dates.times import read_times
+from bot.domain.common.dates.tokeniser import tokenise
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.file_positions import FilePosition, RawAnswer
+from bot.domain.common.text import normalise_line, shortened
+from bot.domain.imports.spreadsheets.columns import FIELDS, KEPT, TableKind, cell_type
+from bot.domain.imports.spreadsheets.detection import DetectedTable, SheetRow
+from bot.domain.imports.spreadsheets.headings import (
+    DONE_AND_MORE,
+    FINISHED,
+    PLANNED,
+    POSTPONED,
+    STAGES,
+    STATES,
+    folded,
+    meanings,
+)
+from bot.domain.imports.spreadsheets.markup import label_and_link
+from bot.domain.practices import PracticeContent
+from bot.domain.practices.offline_form.answers import FormQuestion, parse_answers
+from bot.domain.practices.validation import LIMITS
+
+_NUMBER = re.compile(r"[\d., ]+[kM]?")
+_CENTS = re.compile(r"(\d[\d., ]{3,15})[.,](\d\d?)(?= ?(?:[€£]|[A-Z]{3})?$)")
+_CURRENCY = re.compile(r"\b[A-Z]{3}\b|(?<![kMT])[€£]")
+_SCALED = re.compile(r"000|[Tt]sd|[Tt]hous|[Mm]i[ol]|\b[kMT]\b")
+_TICK = re.compile(
+    r"[x✓✔☑☒✅]\ufe0f?|:\w*check\w*:|y|yes|ja|oui|true|wahr|vrai|100 ?%", re.IGNORECASE
+)
+# A status within a title: "Cancelled: …", "CANCELLED …", "(…)", "… - postponed".
+_TITLE_STATUS = re.compile(
+    r"^[^:]+(?=:)|^[A-Z]{6,}\b|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$"
+)
+_FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
+# In a notes column, "cancelled" counts only on its own or followed by a reason.
+_REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
+_PLACE, _LONGEST = 100, 200
+
+
+@dataclass(slots=True)
+class RowReader:
+    """Reads one row; ``kept`` collects unusable cells for the record's free text."""
+
+    table: DetectedTable
+    row: SheetRow
+    today: date
+    doubts: list[str] = field(default_factory=list)
+    kept: list[str] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        for name, text in self.row.struck:
+            heading = self.table.heading(name).removeprefix(KEPT)
+            self.doubts.append(f"{heading} “{shortened(text, 30)}” is crossed out")
+
+    def __getitem__(self, name: str) -> str:
+        return normalise_line(self.row.cells.get(name, ""))
+
+    def doubt(self, name: str, why: str) -> None:
+        """Add a warning about a cell."""
+        self.doubts.append(
+            f"{self.table.heading(name)} “{shortened(self[name], 30)}” {why}"
+        )
+
+    def keep(self, name: str, why: str = "isn't recognised") -> None:
+        """Preserve a non-empty cell in the record's free text, with a warning."""
+        line = f"{self.table.heading(name)}: {self.row.cells.get(name)}"
+        if self[name] and line not in self.kept:
+            self.doubt(name, f"{why}, so it will be kept as text")
+            self.kept.append(line)
+
+    def label(self, name: str, *, is_kept: bool = False) -> str:
+        """Return a cell's text without its link, which is either kept or reported."""
+        text, link = label_and_link(self[name])
+        if link and is_kept:
+            self.kept.append(link)
+        elif link:
+            self.doubts.append(f"the link on “{shortened(text, 30)}” will be skipped")
+        return text
+
+    def name(self) -> str:
+        """Return the row's title, even if it is struck through."""
+        first = next(iter(FIELDS[self.table.kind]))
+        return self[first] or dict(self.row.struck).get(first, "")
+
+    def require_not_struck(self) -> None:
+        """Reject a row whose title or date is struck through."""
+        names = {next(iter(FIELDS[self.table.kind])), "day"}
+        if any(name in names and not self[name] for name, _ in self.row.struck):
+            raise InvalidInputError({"row": "It's crossed out."})
+
+    def require_not_cancelled(self) -> None:
+        """Reject a row marked as cancelled by a status, a tick or its title."""
+        pattern = STATES[ActionStatus.CANCELLED]
+        pattern += f"|{POSTPONED}" * (self.table.kind is TableKind.DATES)
+        own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
+        marks = _TITLE_STATUS.findall(self["title"])
+        for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
+            is_ticked = _is_ticked(cell) and re.fullmatch(pattern, folded(heading))
+            is_status = "status" in meanings(heading)
+            match = re.match(
+                rf"({pattern})\b{'' if is_status else _REASON}", folded(cell[:99])
+            )
+            if is_ticked or match:
+                word = shortened(
+                    heading if is_ticked else cell.strip("([])- \u2013"), 40
+                )
+                raise InvalidInputError({"status": f"It's marked “{word}”."})
+
+    def require_member(self) -> None:
+        """Reject a cluster that the table lists as a former member."""
+        for _, cell in self.row.others:
+            if _FORMER.fullmatch(folded(cell[:99])):
+                raise InvalidInputError({"status": f"It's marked “{cell}”."})
+
+    def days(self, name: str) -> tuple[date, ...]:
+        """Return a cell's date or date range; a month means its last day."""
+        cell = label_and_link(self[name])[0][:_LONGEST]
+        days = []
+        for part in dated.split_range(cell) or [cell]:
+            text = self._date(name, part)
+            is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
+            now = dates.DateContext(day=self.today)
+            parsed = dates.read(f"end of {text}" if is_month else text, now)
+            if not isinstance(parsed, dates.ExactDate | dates.PastDate):
+                return ()
+            days.append(parsed.day)
+        if days[0] > days[-1]:  # 30 December - 2 January 2027
+            days[0] -= relativedelta(years=1)
+        weekday = next((e.value for e in tokenise(cell) if e.kind in "Ww"), None)
+        if weekday not in {None, days[0].weekday()}:
+            self.doubt(name, f"is a {days[0]:%A}")
+        if self.table.kind is TableKind.DATES and dated.has_extra_words(
+            read_times(cell).rest
+        ):
+            self.doubt(name, f"was read as {days[0]:%-d %B %Y}")
+        return tuple(days)
+
+    def due(self) -> date | None:
+        """Return the due date; a cell with extra detail is also kept as text."""
+        days, cell = self.days("due"), self["due"]
+        if not days or days[-1] < self.today:
+            self.keep("due", "is in the past" if days else "isn't a date")
+            return None
+        if days[1:] or dated.has_extra_words(cell[:_LONGEST]) or _has_hour(cell):
+            self.keep("due", "contains more than a date")
+        return days[-1]
+
+    def _date(self, name: str, cell: str) -> str:
+        text, is_guess = dated.normalise_cell(cell, self.table.date_order)
+        if is_guess:
+            self.doubt(name, f"was read as {text}")
+        if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # Excel's month format
+            with suppress(ValueError):
+                return f"{short[1]} {dates.parse_partial(f'{short[1]}-{short[2]}')[:4]}"
+        return text
+
+    def address(self, name: str) -> str:
+        """Return a cell's URL, adding the scheme if it is missing."""
+        text, link = label_and_link(self[name])
+        if link or cell_type(text) != "link":
+            return link
+        return text if "://" in text else f"https://{text}"
+
+    def country(self, *names: str) -> str | None:
+        """Return the country from the first of these cells that names exactly one."""
+        matches = (country_names.find_codes(self[name]) for name in names if self[name])
+        return next((each[0] for each in matches if len(each) == 1), None)
+
+    def status(self) -> ActionStatus:
+        """Return whether an action item is open or in progress.
+
+        Raises:
+            InvalidInputError: It is done or cancelled.
+        """
+        self.require_not_cancelled()
+        is_done = any(self._is_finished(*each) for each in self.row.others)
+        is_done |= any(
+            self._is_finished(self.table.heading(e), self[e]) for e in ("status", "due")
+        )
+        words = folded(self["status"])
+        states = (k for k, pattern in STATES.items() if re.fullmatch(pattern, words))
+        state = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
+        if is_done or DONE_AND_MORE.match(words) or state is ActionStatus.DONE:
+            raise InvalidInputError({"status": "It's already done."})
+        if state is None:
+            self.keep("status")
+        return state or ActionStatus.OPEN
+
+    def _is_finished(self, heading: str, cell: str) -> bool:
+        """Return whether a column such as "Done" has a tick or a past date."""
+        words = folded(heading)
+        if not FINISHED.search(words) or PLANNED.search(words):
+            return False
+        if cell_type(cell) in {"date", "serial"}:
+            text, _ = dated.normalise_cell(cell[:_LONGEST], self.table.date_order)
+            parsed = dates.read(text, dates.DateContext(day=self.today))
+            return not isinstance(parsed, dates.ExactDate) or parsed.day == self.today
+        is_done = re.fullmatch(STATES[ActionStatus.DONE], folded(cell[:_LONGEST]))
+        return bool(is_done or _is_ticked(cell) or (cell == "1" and "%" not in heading))
+
+    def practice(self, questions: Sequence[FormQuestion]) -> PracticeContent:
+        """Return the row as a practice, appending unmatched text to its description."""
+        answers = {e.name: self.row.cells[e.name] for e in questions if self[e.name]}
+        if "title" in answers:
+            answers["title"] = self.label("title", is_kept=True)
+        for name, text in answers.items():
+            answers[name] = self._answer(name, text)
+        while True:
+            filled = {
+                name: RawAnswer(FilePosition(cell=name), text)
+                for name, text in answers.items()
+            }
+            parsed, problems = parse_answers(filled, questions)
+            if not problems:
+                break
+            for each in problems:
+                name = each.place.cell
+                if _NUMBER.fullmatch(answers.pop(name)) and name == "funding_total":
+                    self.keep(name, "has no currency")
+                else:
+                    self.keep(name)
+        content = parsed.content
+        if len(self["place"]) > _PLACE:
+            self.keep("place", "is too long")
+        self.kept += [
+            f"{key.removeprefix(KEPT)}: {text}"
+            for key, text in self.row.cells.items()
+            if key.startswith(KEPT)
+        ]
+        first = normalise_line(content.summary or content.description)
+        return replace(
+            content,
+            title=content.title or shortened(first, LIMITS["title"]),
+            country=content.country or self.country("place"),
+            nuts_name=shortened(self["place"], _PLACE) or None,
+            description="\n\n".join(filter(None, (content.description, *self.kept))),
+        )
+
+    def _answer(self, name: str, text: str) -> str:
+        words = folded(text)
+        if name in {"start", "end"}:
+            if name == "end" and re.fullmatch(STAGES["running"], words):
+                return ""
+            if dated.split_range(text[:_LONGEST]) or dated.has_extra_words(
+                text[:_LONGEST]
+            ):
+                self.keep(name, "contains more than a date")
+            return self._date(name, self[name])
+        if name == "stage":
+            return next((k for k, e in STAGES.items() if re.fullmatch(e, words)), text)
+        if name == "funding_total":
+            return self._amount(name)
+        if name != "description" and len(text) > LIMITS.get(name, len(text)):
+            self.keep(name, "is too long")
+            return shortened(text, LIMITS[name])
+        return (self.address(name) or text) if name == "links" else text
+
+    def _amount(self, name: str) -> str:
+        """Return a rounded amount, using the heading's currency if it has none."""
+        text, heading = (
+            unicodedata.normalize("NFKC", self[name]),
+            self.table.heading(name),
+        )
+        if cents := _CENTS.search(text):
+            rounded = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
+            text = text.replace(cents[0], str(rounded))
+            if int(cents[2]):
+                self.doubt(name, "was rounded")
+        unit = None if _SCALED.search(heading) else _CURRENCY.search(heading)
+        return f"{text} {unit[0]}" if unit and _NUMBER.fullmatch(text) else text
+
+
+def _is_ticked(cell: str) -> bool:
+    return bool(_TICK.fullmatch(cell))
+
+
+def _has_hour(cell: str) -> bool:
+    return ":" in cell and read_times(cell).hours not in {(), (time(),)}

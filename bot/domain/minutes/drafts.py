@@ -1,0 +1,269 @@
+"""Drafts of imported notes: what the preview shows and what saving it does."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
+from enum import StrEnum
+
+from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
+from bot.domain.minutes import MinutesSource
+from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
+
+# About 150 pages; escaped for Markdown, it still fits into a version of the minutes.
+MAX_NOTES = 450_000
+MAX_DECISION = 2000
+# Notes are often dated the day they were written up.
+_NEAR = timedelta(days=3)
+
+
+class NotesItemKind(StrEnum):
+    """What saving a ticked item does."""
+
+    DECISION = "decision"
+    ACTION = "action"
+    DONE = "done"
+    CANCEL = "cancel"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NotesItem:
+    """One proposed item in the preview.
+
+    ``owners`` are person or cluster keys, or ``ALL_CLUSTERS``. ``written`` is an owner
+    from the notes that could not be resolved, and ``candidates`` maps the keys of
+    possible matches to labels. ``numbers`` are the stored decisions or actions that it
+    duplicates.
+    """
+
+    kind: NotesItemKind
+    text: str
+    selected: bool = True
+    owners: tuple[str, ...] = ()
+    written: str = ""
+    candidates: Mapping[str, str] = field(default_factory=dict)
+    due: date | None = None
+    numbers: tuple[int, ...] = ()
+    is_done: bool = False
+    is_review: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NotesDraft:
+    """The result of parsing one text, with the edits made in the preview.
+
+    ``meeting`` is None if saving will add a meeting on ``held_on``. ``stated_on`` and
+    ``stated_meeting`` are what the notes themselves say. ``text`` is empty for
+    attendance reports and transcripts, which are never stored. ``strangers`` are
+    unrecognised attendees.
+    """
+
+    token: str
+    kind: TextKind = TextKind.NOTES
+    text: str = ""
+    file_name: str = ""
+    meeting: int | None = None
+    held_on: date
+    stated_on: date | None = None
+    stated_meeting: int | None = None
+    attendance: Attendance = field(default_factory=Attendance)
+    strangers: tuple[str, ...] = ()
+    items: tuple[NotesItem, ...] = ()
+    is_truncated: bool = False
+    revision: int = 0
+
+    @property
+    def is_attendance_only(self) -> bool:
+        """Whether it comes from an attendance report or a transcript."""
+        return self.kind is not TextKind.NOTES
+
+    def ticked(self, ticks: Mapping[int, bool]) -> "NotesDraft":
+        """Return it with these items ticked or unticked, by their index."""
+        items = (
+            replace(each, selected=ticks.get(index, each.selected))
+            for index, each in enumerate(self.items)
+        )
+        return replace(self, items=tuple(items))
+
+    def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
+        """Return it with one item replaced; past the end, the item is added."""
+        items = (*self.items[:index], item, *self.items[index + 1 :])
+        return replace(self, items=items, revision=self.revision + 1)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NotesPreview:
+    """A draft with what is needed to show it.
+
+    ``names`` has printable names and ``accounts`` Slack ids, both by key. ``clusters``
+    are the keys of the active ones; ``meetings`` are those that can have notes.
+    ``next_meeting`` is the day on which undated actions are due.
+    """
+
+    sig_id: int
+    draft: NotesDraft
+    today: date
+    meeting: Meeting | None = None
+    meetings: tuple[Meeting, ...] = ()
+    next_meeting: date | None = None
+    names: Mapping[str, str] = field(default_factory=dict)
+    accounts: Mapping[str, str] = field(default_factory=dict)
+    clusters: tuple[str, ...] = ()
+    replies: int = 0
+    may_save: bool = False
+
+    @property
+    def is_locked(self) -> bool:
+        """Whether the meeting's minutes are approved, so that nothing can be saved."""
+        meeting = self.meeting
+        return meeting is not None and meeting.minutes_status is MinutesStatus.APPROVED
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportedNotes:
+    """What saving a draft changed; ``is_posted``: the channel gets new minutes."""
+
+    sig_id: int
+    record: MinutesSource
+    decisions: int = 0
+    actions: int = 0
+    updated: int = 0
+    done: int = 0
+    is_posted: bool = False
+    is_attendance_only: bool = False
+
+
+def meeting_for(
+    parsed: ParsedNotes, past: Sequence[Meeting], *, today: date
+) -> Meeting | None:
+    """Return the meeting that notes belong to; None if there was none on their date.
+
+    ``past`` are the meetings that can have notes, the latest first.
+    """
+    if named := next((e for e in past if e.number == parsed.meeting), None):
+        return named
+    day = parsed.held_on
+    if day is None or day > today:
+        return next(iter(past), None)
+    near = [each for each in past if abs(each.starts_local.date() - day) <= _NEAR]
+    return min(near, key=lambda e: abs(e.starts_local.date() - day), default=None)
+
+
+def link_decisions(
+    items: Sequence[NotesItem], stored: Iterable[Decision]
+) -> list[NotesItem]:
+    """Link proposed decisions to the stored ones that they duplicate."""
+    texts = {each.number: each.text for each in stored}
+    numbers = match_existing([each.text for each in items], texts)
+    return [
+        replace(item, numbers=(number,) if number else ())
+        for item, number in zip(items, numbers, strict=True)
+    ]
+
+
+def link_actions(
+    items: Sequence[NotesItem],
+    stored: Sequence[ActionItem],
+    *,
+    meeting: int | None,
+    cluster_of: Mapping[str, str],
+) -> list[NotesItem]:
+    """Return actions with the numbers of the stored ones that they repeat.
+
+    Actions of the same owner are matched first. Another owner's action is only the
+    same one if it is from this meeting (a correction) or is being reviewed.
+    ``cluster_of`` gives the cluster of each person, and of each cluster, by key.
+    """
+    linked = list(items)
+    by_owner = defaultdict(list)
+    for index, item in enumerate(items):
+        by_owner[item.owners, item.is_done or item.is_review].append(index)
+    for is_strict in (True, False):
+        for (owners, is_review), indexes in by_owner.items():
+            taken = {number for each in linked for number in each.numbers}
+            free = [
+                each
+                for each in stored
+                if each.number not in taken
+                and (each.is_open or each.meeting == meeting or is_review)
+                and (
+                    _is_owned(each, owners, cluster_of)
+                    if is_strict
+                    else each.meeting == meeting
+                    or is_review
+                    or not (owners and each.owner)
+                )
+            ]
+            waiting = [index for index in indexes if not linked[index].numbers]
+            groups = _grouped(free, cluster_of, meeting) if waiting else {}
+            matches = match_existing([items[index].text for index in waiting], groups)
+            for index, numbers in zip(waiting, matches, strict=True):
+                linked[index] = replace(items[index], numbers=numbers or ())
+    return linked
+
+
+def reviewed(
+    items: Iterable[NotesItem], stored: Iterable[ActionItem]
+) -> Iterator[NotesItem]:
+    """Yield linked actions as the preview offers them.
+
+    One that the notes report as done is offered as such if it is still open here.
+    """
+    open_ones = {each.number for each in stored if each.is_open}
+    for item in items:
+        still_open = tuple(each for each in item.numbers if each in open_ones)
+        if item.is_done and still_open:
+            yield replace(
+                item, kind=NotesItemKind.DONE, selected=True, numbers=still_open
+            )
+        elif not item.is_done and not (
+            item.is_review and item.numbers and not still_open
+        ):
+            yield item
+
+
+def dropped(
+    items: Iterable[NotesItem], own: Iterable[ActionItem]
+) -> Iterator[NotesItem]:
+    """Yield an unticked offer to cancel each open action that the notes leave out."""
+    named = {number for each in items for number in each.numbers}
+    by_title = defaultdict(list)
+    for each in own:
+        if each.is_open and each.number not in named:
+            by_title[each.title].append(each.number)
+    for title, numbers in by_title.items():
+        yield NotesItem(
+            kind=NotesItemKind.CANCEL, text=title, selected=False, numbers=(*numbers,)
+        )
+
+
+def _is_owned(
+    action: ActionItem, owners: Collection[str], cluster_of: Mapping[str, str]
+) -> bool:
+    """Whether an action belongs to one of these owners, or to their cluster."""
+    owner = action.owner or ""
+    cluster = cluster_of.get(owner)
+    if ALL_CLUSTERS in owners:
+        return cluster == owner
+    is_theirs = any(cluster_of.get(each) == owner for each in owners)
+    return owner in owners or cluster in owners or is_theirs or not (owner or owners)
+
+
+def _grouped(
+    actions: Iterable[ActionItem], cluster_of: Mapping[str, str], meeting: int | None
+) -> dict[tuple[int, ...], str]:
+    """Map action numbers to titles, treating per-cluster copies as one action.
+
+    Among equal titles the first wins a match: this meeting's, then open ones.
+    """
+    groups = defaultdict(list)
+    for each in sorted(actions, key=lambda e: (e.meeting != meeting, not e.is_open)):
+        is_cluster = each.owner and cluster_of.get(each.owner) == each.owner
+        groups[each.title, each.meeting, 0 if is_cluster else each.number].append(each)
+    return {
+        tuple(sorted(each.number for each in group)): group[0].detail or title
+        if title.endswith("…")
+        else title
+        for (title, *_), group in groups.items()
+    }

@@ -1,0 +1,214 @@
+"""Parse one action from notes: its owners, due date and whether it is done."""
+
+import re
+from dataclasses import dataclass, replace
+from datetime import date
+from itertools import pairwise
+
+from bot.domain.common import dates
+from bot.domain.group.owners import MAX_NAME
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
+from bot.domain.minutes.notes.people import (
+    EDGES,
+    TAIL,
+    NameRecogniser,
+    starts_with_verb,
+    task,
+)
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_REFERENCE = re.compile(r"[(\[]?\bA-0*(\d{1,6})\b[)\]]?")
+_NUMBERING = re.compile(
+    r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) |A[IP]?\d[\d.-]* "
+)
+_CLAUSE_END = re.compile(r"(?:;|(?<=\w{3})\.) (?=[A-Z@])")
+_SLASHED = re.compile(r"\b(\d\d?)[/-]\d\d?\b")
+_DASH = re.compile(
+    r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
+)
+_FIELD = rf"(?:^|[(\[] ?| )(?:({words.OWNER})|({words.DUE})|{words.STATUS}) ?: ?"
+_STATE = f"(?:(?:has been|is|was|now|still) )?({words.DONE}|{words.OPEN})"
+_STATUS = (
+    rf"^[(\[]?{_STATE}(?:[)\]]:?|:| -) "
+    rf"|(?:[(\[]|[:.,] | [-→>=]+ ){_STATE}"
+    r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in) )"
+)
+_NUMBER_DONE = (
+    r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
+    r"(?:is |was |has been )?(?:now )?"
+    rf"(?:✓|{words.DONE}(?! [a-z]{{3}})\b)"
+)
+_REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {words.DONE}\b"
+
+
+@dataclass(frozen=True, slots=True)
+class ActionReader:
+    """Reads the actions of a meeting that was held on a given day."""
+
+    held_on: date
+    people: NameRecogniser
+
+    def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
+        """Read an item without its marker; ``owners`` are those the marker names."""
+        text, action = text[:MAX_ITEM_LENGTH], ProposedAction(text="", owners=owners)
+        if reference := _REFERENCE.search(text):
+            action = replace(action, number=int(reference[1]))
+            if not reference.start() or reference[0][0] in "([":
+                text = text[: reference.start()] + text[reference.end() :]
+        elif numbering := _NUMBERING.match(text):
+            text = text[numbering.end() :]
+        text, done = _without_status(text.strip(EDGES))
+        action = self._with_fields(replace(action, text=text, is_done=done))
+        if action.owners:
+            action = replace(action, text=task(action.text))
+        else:
+            named, text = self.people.leading(action.text)
+            action = replace(action, text=text, owners=named)
+        action = self._with_tail(self._with_tail(action))
+        if action.due is None:
+            action = self._with_due(action)
+        owners = action.owners or self.people.within(action.text)
+        return replace(action, text=as_sentence(action.text), owners=owners)
+
+    def read_each(
+        self, text: str, owners: tuple[str, ...] = ()
+    ) -> list[ProposedAction]:
+        """Read an item that may be several: "Anna to ask; Piet to answer"."""
+        starts = [0]
+        for end in _CLAUSE_END.finditer(text[:MAX_ITEM_LENGTH]):
+            named, rest = self.people.leading(text[end.end() :])
+            if named and starts_with_verb(rest) and self.people.leading(text)[0]:
+                starts.append(end.end())
+        if not starts[1:]:
+            return [self.read(text, owners)]
+        return [
+            self.read(text[start:end]) for start, end in pairwise([*starts, len(text)])
+        ]
+
+    def due(self, written: str) -> date | None:
+        """Return the day that a cell or a labelled field means."""
+        written = written[:MAX_NAME].strip(EDGES + "[]")
+        if written == "Jan":  # more often a colleague than a deadline
+            return None
+        now = dates.DateContext(day=self.held_on)
+        return _day(dates.read(written, now) or dates.read(f"by {written}", now))
+
+    def _with_fields(self, action: ProposedAction) -> ProposedAction:
+        """Take fields such as "Owner: Anna" and "Due: 3 March" out of the text."""
+        text = action.text
+        for label in reversed(list(pattern(_FIELD).finditer(fold(text)))):
+            value = text[label.end() :].strip(EDGES + ".)]")
+            if label[1]:
+                read = self._with_details(action, value, is_certain=True)
+            elif label[2]:
+                read = replace(action, due=due) if (due := self.due(value)) else None
+            else:
+                read = replace(action, is_done=is_done(value))
+            if read is None and not label.start():
+                break
+            # Words that could not be read as a date or an owner stay in the text.
+            kept = "" if read else action.text[label.start() : len(text)]
+            rest = action.text[len(text) :]
+            text = text[: label.start()]
+            action = replace(read or action, text=text + kept + rest)
+        return action
+
+    def _with_tail(self, action: ProposedAction) -> ProposedAction:
+        """Take "(Anna, 3 March)" or "- Anna" from the end of the text."""
+        text = action.text.rstrip(EDGES)
+        if tail := TAIL.search(text):
+            start, details = tail.start(), tail[1]
+        elif dashes := list(_DASH.finditer(text)):
+            if dashes[-1][0] == " ":  # after a full stop or comma: known names only
+                dashes = [d for d in dashes if d[0] != " "] or dashes
+            start, details = dashes[-1].start(), text[dashes[-1].end() :]
+            is_plain = dashes[-1][0] == " " and not details.startswith("@")
+            if is_plain and (
+                text[start - 1] == "," or not self.people.is_person(details)
+            ):
+                return action
+        else:
+            return action
+        shorter = replace(action, text=text[:start].rstrip(EDGES))
+        return (self._with_details(shorter, details) if start else None) or action
+
+    def _with_details(
+        self, action: ProposedAction, details: str, *, is_certain: bool = False
+    ) -> ProposedAction | None:
+        """Add the owners and the date in "Anna, 3 March"; None if it says more."""
+        if not self.people.is_person(details) and (due := self.due(details)):
+            return replace(action, due=due)
+        if action.owners and not is_certain:
+            return None
+        reading = dates.find(details, dates.DateContext(day=self.held_on)).reading
+        due = None if self.people.is_person(details) else _day(reading)
+        if reading and due:
+            details = details.replace(reading.words, "")
+        owners = self.people.names(details, is_certain=is_certain)
+        return replace(action, owners=owners, due=due or action.due) if owners else None
+
+    def _with_due(self, action: ProposedAction) -> ProposedAction:
+        extracted = dates.find(action.text, dates.DateContext(day=self.held_on))
+        is_apart = action.text[len(extracted.title) :].startswith(
+            (",", " (", " -", ";")
+        )
+        is_due = (
+            extracted.is_sure
+            or is_apart
+            or isinstance(extracted.reading, dates.ExactDate)
+        )
+        due = _day(extracted.reading) if is_due else None
+        # "Book the room for the workshop on 3 March" needs its date to make sense.
+        is_cut = due and extracted.title and (extracted.is_sure or is_apart)
+        return replace(action, text=extracted.title if is_cut else action.text, due=due)
+
+
+def is_done(status: str) -> bool:
+    """Whether a status such as "Done on Monday" says that an action is complete."""
+    is_task = rf"(?!complete (?!on\b|in\b)\w){words.DONE}\b|✓"
+    return bool(pattern(is_task).match(fold(status)))
+
+
+def is_reported_done(text: str) -> bool:
+    """Whether a review says something like "this has been completed"."""
+    return bool(pattern(_REPORTED_DONE).search(fold(text[:MAX_ITEM_LENGTH])))
+
+
+def done_by_number(text: str) -> list[ProposedAction]:
+    """Return the actions that a text reports done by number: "A-13 is done"."""
+    return [
+        ProposedAction(text=f"A-{n}", number=int(n), is_done=True, selected=False)
+        for n in pattern(_NUMBER_DONE).findall(fold(text))[:MAX_ITEMS]
+    ]
+
+
+def as_sentence(text: str) -> str:
+    """Strip stray punctuation from the text and capitalise it."""
+    text = text[:MAX_ITEM_LENGTH].strip(EDGES).removesuffix(".")
+    first = text.partition(" ")[0]
+    return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+
+
+def _without_status(text: str) -> tuple[str, bool]:
+    """Return the text without a status such as "- done", and whether it is done."""
+    if text.endswith(("✓", " DONE")):
+        return text.removesuffix("✓").removesuffix(" DONE"), True
+    match = pattern(_STATUS).search(fold(text))
+    if match is None:
+        return text, False
+    rest = text[match.end() :] if match[1] else text[: match.start()]
+    return rest, is_done(match[1] or match[2])
+
+
+def _day(reading: dates.DateReading | None) -> date | None:
+    """Return the day of a reading: 03/04 is in April, and "by March" is its end."""
+    if isinstance(reading, dates.AmbiguousDate):
+        slashed = _SLASHED.search(reading.words) if not reading.is_range else None
+        day_first = [
+            day for day in reading.days if slashed and day.day == int(slashed[1])
+        ]
+        return (day_first or reading.days)[-1]
+    return (
+        reading.day if isinstance(reading, dates.ExactDate | dates.PastDate) else None
+    )

@@ -1,0 +1,133 @@
+"""Parse the lists of attendees and absentees in meeting notes."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.models import Attendee
+from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection, SectionLine
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+MAX_ATTENDEES = 500
+MAX_ENTRY_LENGTH = 150
+_MAX_LIST_LENGTH = 5000
+_MAX_WORDS = 6
+_HEAD_LINES = 30
+_ENTRY = re.compile(r"(?:\([^()]{0,150}\)|[^,])+")
+_SEMICOLON = re.compile(r";(?![^()]{0,150}\))")
+_AND = re.compile(r" (?:and|und|et|en|y|&) (?![^()]{0,150}\))")
+_ORGANISATION = re.compile(r" ?[(\[]| [-\u2013\u2014|/] |, | ?: \(?| (?=@\S+$)")
+_ADDRESS = re.compile(r"<?(?<![\w.+-])[\w.+-]++@[\w.-]+>?|https?://\S+")
+_TAG = re.compile(
+    r" ?\((?:guest|external|unverified|host|organi[sz]er|gast|externe?|invit\w+|chair"
+    r"|minutes|notes|s?he/\w+|they/\w+|\d+ \w+)\)",
+    re.IGNORECASE,
+)
+_INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
+_GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
+Attendees = tuple[Attendee, ...]
+
+
+def read_attendance(placed: Sequence[SectionLine]) -> tuple[Attendees, Attendees]:
+    """Return who was present, and who was absent."""
+    lists: dict[NotesSection, list[Attendee]] = {section: [] for section in ATTENDANCE}
+    header: list[str] = []
+    for place, (section, line) in enumerate(placed):
+        if line is None or len(lists.get(section, ())) > MAX_ATTENDEES:
+            continue
+        label, _, names = line.text.partition(":")
+        folded = [fold(cell) for cell in line.cells]
+        if place < _HEAD_LINES and pattern(words.CHAIR).fullmatch(fold(label).strip()):
+            lists[NotesSection.PRESENT] += _listed(names)
+        elif section not in ATTENDANCE or line.level or line.text.endswith(":"):
+            continue
+        elif any(pattern(words.NAME).fullmatch(cell) for cell in folded):
+            header = folded
+        else:
+            is_absent = line.checked is False or any(
+                pattern(words.NOT_THERE).fullmatch(cell) for cell in folded
+            )
+            entries = _row(line.cells, header) if line.cells else _entries(line)
+            lists[NotesSection.ABSENT if is_absent else section] += entries
+    present: list[Attendee] = []
+    for each in lists[NotesSection.PRESENT]:
+        is_excused = pattern(words.ABSENT).fullmatch(fold(each.organisation))
+        (lists[NotesSection.ABSENT] if is_excused else present).append(each)
+    return unique(present), unique(lists[NotesSection.ABSENT])
+
+
+def unique(attendees: Iterable[Attendee]) -> Attendees:
+    """Remove duplicates, but keep namesakes from different organisations."""
+    kept: dict[str, list[Attendee]] = {}
+    for each in attendees:
+        same = kept.setdefault(fold(each.name), [])
+        is_namesake = " " not in each.name and each.organisation and each not in same
+        if not same or (is_namesake and same[0].organisation):
+            same.append(each)
+        elif not same[0].organisation:
+            same[0] = each
+        if len(kept) == MAX_ATTENDEES or len(same) == MAX_ATTENDEES:
+            break
+    return tuple(each for same in kept.values() for each in same)
+
+
+def attendee(entry: str) -> Attendee | None:
+    """Parse one name and its organisation, or return None if it is not a name."""
+    entry = _TAG.sub("", _ADDRESS.sub("", entry[:MAX_ENTRY_LENGTH])).strip(" .✓")
+    name, *rest = _ORGANISATION.split(entry, maxsplit=1)
+    parts = name.split()
+    lower = [p for p in parts if p.islower() and p not in words.NAME_PARTICLES]
+    is_name = (
+        0 < len(parts) <= _MAX_WORDS
+        and name.lstrip("@")[:1].isalpha()
+        and (len(lower) <= 1 or len(parts) == len(("first", "last")))
+        and not pattern(
+            rf"{words.NOTHING}|{words.NAME}|{words.ABSENT}|.*[:=_].*"
+        ).fullmatch(fold(name))
+    )
+    organisation = re.split(r"[)\]]| / ", rest[0])[0].strip() if rest else ""
+    return Attendee(name.strip(), organisation) if is_name else None
+
+
+def _entries(line: NotesLine) -> Iterator[Attendee]:
+    """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
+    text = _ADDRESS.sub("", line.text[:_MAX_LIST_LENGTH]).strip(" :,")
+    if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
+        yield from filter(None, [attendee(text[short.end() :])])
+        return
+    if not line.label and (group := _GROUP.fullmatch(text)):
+        names = _listed(group[2])
+        if names[1:] or " " not in group[1] or group[2].count(" ") == 1:
+            yield from (Attendee(n.name, n.organisation or group[1]) for n in names)
+            return
+    first, *others = _ENTRY.findall(text) or [""]
+    is_one = not line.label and " " in first and "(" not in first and ";" not in text
+    if is_one and (len(others) == 1 or (line.is_bullet and others[2:] == [])):
+        yield from filter(None, [attendee(text)])
+    else:
+        yield from _listed(text)
+
+
+def _listed(text: str) -> list[Attendee]:
+    """Read "Anna Berg (THC), Piet and Marie"."""
+    text = _ADDRESS.sub("", text[:_MAX_LIST_LENGTH])
+    entries = _SEMICOLON.split(text)
+    if len(entries) == 1:
+        entries = _ENTRY.findall(text)
+    entries[-1:] = _AND.split(entries[-1]) if entries else []
+    return [each for entry in entries if (each := attendee(entry))]
+
+
+def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
+    """Read a row by its table's header, or else as a name and an organisation."""
+    filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
+    names, organisation = (*filled, "", "")[:2]
+    for title, cell in zip(header, cells, strict=False):
+        if pattern(words.NAME).fullmatch(title):
+            names, organisation = cell, organisation if cell == names else names
+    for title, cell in zip(header, cells, strict=False):
+        if pattern(words.ORGANISATION).match(title):
+            organisation = cell
+    for each in _listed(names):
+        yield Attendee(each.name, each.organisation or organisation)

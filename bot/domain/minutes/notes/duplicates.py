@@ -1,0 +1,122 @@
+"""Recognises an action or decision that is already known, even when it is reworded."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import TypeVar
+
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
+from bot.domain.minutes.notes.vocabulary import fold
+
+K = TypeVar("K")
+Item = TypeVar("Item", ProposedAction, ProposedDecision)
+SAME = 0.75
+_SAME_OWNER = 0.6
+_STEM = 6
+_MOST_WORDS = 40
+_ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
+Keywords = frozenset[str]
+
+
+def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | None]:
+    """Return the key of the existing item that each text repeats, or None.
+
+    No existing item is given to two texts; the closest pairs are served first.
+    """
+    known = [(key, keywords(text)) for key, text in existing.items()]
+    pairs = [
+        (score, place, key)
+        for place, words in enumerate(map(keywords, texts))
+        for key, other in known
+        if (score := similarity(words, other)) >= SAME
+    ]
+    matches: dict[int, K] = {}
+    for _, place, key in sorted(pairs, key=lambda pair: -pair[0]):
+        if place not in matches and key not in matches.values():
+            matches[place] = key
+    return [matches.get(place) for place in range(len(texts))]
+
+
+def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
+    """Merge duplicate items; each comes with the number of the list it is in.
+
+    Within one list, only identical keywords count as a duplicate.
+    """
+    kept: list[tuple[int, Keywords, Item]] = []
+    for number, item in items:
+        words = keywords(item.text)
+        for place, (other_number, known, other) in enumerate(kept):
+            is_same_owner = _owners(item) & _owners(other)
+            needed = _SAME_OWNER if is_same_owner else SAME
+            is_same = words == known or (
+                number != other_number and similarity(words, known) >= needed
+            )
+            if is_same and (merged := _merged(other, item)):
+                kept[place] = number, known, merged
+                break
+        else:
+            kept.append((number, words, item))
+    return tuple(item for _, _, item in kept)
+
+
+def _merged(first: Item, again: Item) -> Item | None:
+    """Combine two mentions; None if they are the same task for different people."""
+    main, other = (again, first) if again.selected > first.selected else (first, again)
+    if isinstance(main, ProposedDecision):
+        return main
+    if main.owners and other.owners and not _owners(main) & _owners(other):
+        return None
+    if main.number and other.number and main.number != other.number:
+        return None
+    if first.is_done and again.selected:
+        return None  # done last month, and to be done again
+    return replace(
+        main,
+        owners=main.owners or other.owners,
+        due=again.due or first.due,
+        number=main.number or other.number,
+        is_done=main.is_done or other.is_done,
+        selected=main.selected and not other.is_done,
+    )
+
+
+def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
+    owners = item.owners if isinstance(item, ProposedAction) else ()
+    return {word for owner in owners for word in fold(owner).lstrip("@").split()}
+
+
+def keywords(text: str) -> Keywords:
+    """Return the stems of the words that carry a text's meaning."""
+    words = re.findall(r"[a-z0-9]+", fold(text))[:_MOST_WORDS]
+    significant = [word for word in words if word not in vocabulary.FILLERS] or words
+    return frozenset(
+        _ENDING.sub("", word)[:_STEM] if word.isalpha() else word
+        for word in significant
+    )
+
+
+def similarity(one: Keywords, other: Keywords) -> float:
+    """Return from 0 to 1 how likely two texts are to mean the same item.
+
+    Added words cost little, since a review says "send the slides: done last week".
+    Replaced words cost much: "send the slides" is not "send the minutes".
+    """
+    short, long = sorted((one, other), key=len)
+    shared = len(short & long)
+    if not shared or shared * 2 < len(short):
+        return 0
+    shared += sum(_is_typo(word, long - short) for word in short - long)
+    if shared == len(short) > 1:
+        return 0.65 + 0.35 * shared / len(long)
+    numbers = [{word for word in each if not word.isalpha()} for each in (short, long)]
+    if numbers[0] - numbers[1] and numbers[1] - numbers[0]:
+        return 0  # chapter 2 and chapter 3
+    return 2 * shared / (len(short) + len(long) + 1) if short != long else 1
+
+
+def _is_typo(word: str, others: Keywords) -> bool:
+    from rapidfuzz.distance import OSA  # noqa: PLC0415 - keeps the start quick
+
+    is_long = word.isalpha() and word[3:]
+    return bool(is_long) and any(OSA.distance(word, other) == 1 for other in others)

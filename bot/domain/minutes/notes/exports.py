@@ -1,0 +1,88 @@
+"""Extract names from Teams and Zoom attendance reports and transcripts."""
+
+import csv
+import re
+from collections.abc import Iterable, Iterator
+
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.attendance import (
+    MAX_ENTRY_LENGTH,
+    Attendees,
+    attendee,
+    unique,
+)
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_TIME = r"\d\d?:\d\d(?::\d\d)?"
+_SPEAKER = r"[^\W\d][^:<>\[\]\n]{1,60}?"
+_TURNS = (
+    rf"<v ({_SPEAKER})>",  # Teams .vtt
+    rf"--> [\d:.,]{{5,12}}\n({_SPEAKER}): ",  # Zoom .vtt
+    rf"(?m)^\[({_SPEAKER})\] {_TIME} ?$",  # Zoom captions
+    rf"(?m)^\[?{_TIME}\]?[ \t]{{1,4}}({_SPEAKER}): ",  # Zoom .txt
+    rf"(?m)^(?:#+ |\*\*)?({_SPEAKER})\**[ \t]{{1,9}}{_TIME}(?: |$)",  # Teams .docx
+)
+# Zoom's summary table has a "Participants" column that holds a count, not names.
+_NAME = rf"(?!participants){words.NAME}\b"
+_FEWEST_TURNS = 3
+_LINES_PER_TURN = 8
+_HEADER_LINES = 30
+_LONGEST_ROW = 2000
+_INVERTED = re.compile(r"((?:[a-z]+ )*[^\s,(|]+), ([^\s,(|]+(?: [^\s,(|]+)?)( \(.*)?")
+
+
+def speakers(text: str, *, has_items: bool) -> Attendees | None:
+    """Return a transcript's speakers, or None if the text is not a transcript.
+
+    ``has_items`` means that the text marks actions or decisions, which transcripts do
+    not.
+    """
+    turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
+    lines = sum(1 for line in text.split("\n") if line.strip())
+    is_dense = len(turns) >= max(_FEWEST_TURNS, lines / _LINES_PER_TURN)
+    # People speak more than once; in an agenda with times every "speaker" is new.
+    is_talk = is_dense and not has_items and len(set(turns)) <= len(turns) * 0.7
+    return (
+        _parse_display_names(turns)
+        if is_talk or text.lstrip().startswith("WEBVTT")
+        else None
+    )
+
+
+def participants(text: str) -> Attendees | None:
+    """Return the names in an attendance report, or None if the text is not one."""
+    lines = text.split("\n")
+    for place, line in enumerate(lines[:_HEADER_LINES]):
+        delimiter = max("\t,;|", key=line.count)
+        header = [fold(cell) for cell in _cells(line, delimiter)]
+        names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
+        # An agenda may also have names and durations, but not two report columns.
+        if names and sum(bool(pattern(words.REPORTED).match(c)) for c in header) > 1:
+            return _parse_display_names(
+                _column(lines[place + 1 :], delimiter, names[0])
+            )
+    return None
+
+
+def _cells(line: str, delimiter: str) -> list[str]:
+    row = next(csv.reader([line[:_LONGEST_ROW]], delimiter=delimiter), [])
+    return [cell.strip() for cell in row]
+
+
+def _column(lines: list[str], delimiter: str, column: int) -> Iterator[str]:
+    """Yield one column down to the end of its table."""
+    for line in filter(str.strip, lines):
+        cells = _cells(line, delimiter)
+        if cells and re.match(r"\d\. ", cells[0]):  # Teams' next section
+            return
+        yield from cells[column : column + 1]
+
+
+def _parse_display_names(names: Iterable[str]) -> Attendees:
+    """Parse display names from a meeting app: "Berg, Anna (THC)" is Anna Berg."""
+    entries = []
+    for name in dict.fromkeys(names):
+        match = _INVERTED.fullmatch(name[:MAX_ENTRY_LENGTH])
+        is_inverted = match and not match[2].isupper()
+        entries.append(match.expand(r"\2 \1\3") if match and is_inverted else name)
+    return unique(filter(None, map(attendee, entries)))

@@ -1,0 +1,262 @@
+"""Collect the actions and decisions in meeting notes, line by line."""
+
+import re
+from dataclasses import replace
+
+from bot.domain.group.owners import means_everyone
+from bot.domain.minutes.notes import tables
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.actions import (
+    ActionReader,
+    as_sentence,
+    done_by_number,
+    is_done,
+    is_reported_done,
+)
+from bot.domain.minutes.notes.duplicates import without_repeats
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.markers import SENTENCE_END, marked_items
+from bot.domain.minutes.notes.models import (
+    MAX_ITEM_LENGTH,
+    MAX_ITEMS,
+    ProposedAction,
+    ProposedDecision,
+)
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER}
+_MAX_GUESSES = 10
+_LONGEST_SUBJECT = 60
+_DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
+_DECIDED = rf"\b{words.DECIDED}\b"
+_COMMITS = rf" (?:{words.WILL}|{words.WILL_IN_SENTENCE}) "
+
+
+class ItemCollector:
+    """Consumes lines in order and collects the items that they mark or imply."""
+
+    def __init__(self, reader: ActionReader) -> None:
+        self._reader = reader
+        # Items carry their list's number, because duplicates only occur across lists.
+        self._actions: list[tuple[int, ProposedAction]] = []
+        self._decisions: list[tuple[int, ProposedDecision]] = []
+        self._guessed_actions: list[ProposedAction] = []
+        self._guessed_decisions: list[ProposedDecision] = []
+        self._list = 0
+        self._section = NotesSection.OTHER
+        self._previous = ""
+        self._columns: dict[str, int] | None = None
+        self._has_bullets = False
+        # The last action's line, and the owner subheading currently in effect.
+        self._item: NotesLine | None = None
+        self._subheading: tuple[NotesLine, tuple[str, ...]] | None = None
+
+    @property
+    def is_truncated(self) -> bool:
+        """Whether there are more items than are kept."""
+        return max(len(self._actions), len(self._decisions)) > MAX_ITEMS
+
+    def add(self, section: NotesSection, line: NotesLine | None) -> None:
+        """Consume the next line. None stands for a heading that starts a section."""
+        if line is None or section is not self._section:
+            self._section, self._item, self._subheading = section, None, None
+            self._list, self._has_bullets = self._list + 1, False
+        if line is None or not line.cells:
+            self._columns = None
+        if line is None or line.label or self.is_truncated:
+            return
+        if line.cells:
+            self._add_row(line)
+        else:
+            self._add_line(line)
+        self._previous = line.text
+
+    def actions(self) -> tuple[ProposedAction, ...]:
+        """Return the actions, without those repeated in a closing summary."""
+        guesses = [(0, guess) for guess in self._guessed_actions]
+        return without_repeats(self._actions[:MAX_ITEMS] + guesses)
+
+    def decisions(self) -> tuple[ProposedDecision, ...]:
+        """Return the decisions, each once."""
+        guesses = [(0, guess) for guess in self._guessed_decisions]
+        return without_repeats(self._decisions[:MAX_ITEMS] + guesses)
+
+    def _add_line(self, line: NotesLine) -> None:
+        item = self._item
+        is_beneath = item and line.indent > item.indent and line.checked is None
+        if done := done_by_number(line.text):
+            for action in done:
+                self._keep(action, line)
+            self._add_marked(line)
+            return
+        if self._add_marked(line) or (item and self._add_detail(line)):
+            return
+        is_own = self._section in _LISTS and self._is_commitment(line.text)
+        if is_beneath and not is_own:
+            self._guess(line)
+        elif self._section in _LISTS:
+            self._add_listed(line)
+        elif self._section not in ATTENDANCE and line.checked is not None:
+            self._keep(self._reader.read(line.text), line)
+        else:
+            self._item = None
+            self._guess(line)
+
+    def _add_marked(self, line: NotesLine) -> bool:
+        items = list(marked_items(line.text, self._previous, self._reader))
+        for item in items:
+            self._keep(item, line)
+        return bool(items)
+
+    def _add_detail(self, line: NotesLine) -> bool:
+        """Apply an owner, date or status on this line to the previous action."""
+        if not self._actions or line.level or line.text[MAX_ITEM_LENGTH:]:
+            return False
+        number, action = self._actions[-1]
+        is_beneath = self._item is not None and line.indent > self._item.indent
+        is_review = self._section is NotesSection.REVIEW
+        if is_done(line.text) or (
+            is_beneath and is_review and is_reported_done(line.text)
+        ):
+            action = replace(action, is_done=True, selected=False)
+        elif ":" in line.text and not (detail := self._reader.read(line.text)).text:
+            action = replace(
+                action,
+                owners=detail.owners or action.owners,
+                due=detail.due or action.due,
+                is_done=action.is_done or detail.is_done,
+                selected=action.selected and not detail.is_done,
+            )
+        else:
+            return False
+        self._actions[-1] = number, action
+        return True
+
+    def _add_listed(self, line: NotesLine) -> None:
+        """Add an entry of a list of actions or decisions."""
+        if self._subheading and _leaves(self._subheading[0], line):
+            self._subheading = None
+        if (owners := self._subheading_owners(line)) is not None:
+            self._subheading, self._item = (line, owners), None
+            return
+        section, several = self._section, self._reader.read_each(line.text)
+        action = several[0]
+        is_task = bool(action.owners) or starts_with_verb(line.text)
+        if self._subheading and not action.owners and (line.is_bullet or is_task):
+            action = replace(action, owners=self._subheading[1])
+        is_prose = self._has_bullets and not line.is_bullet
+        self._has_bullets |= line.is_bullet
+        if section is NotesSection.LIKELY_ACTIONS:
+            is_prose = not starts_with_verb(action.text) and not any(
+                map(self._reader.people.is_known, action.owners)
+            )
+        if is_prose and (
+            section not in {NotesSection.ACTIONS, NotesSection.REVIEW}
+            or not action.owners
+        ):
+            self._guess(line)
+        elif section is NotesSection.DECISIONS or (
+            section is NotesSection.MIXED and not is_task
+        ):
+            text = as_sentence(_DECISION_NUMBER.sub("", line.text))
+            self._keep(ProposedDecision(text=text, selected=text[-1:] != "?"), line)
+            self._item = line
+        else:
+            is_item = is_task or (line.is_bullet and not line.text.endswith("?"))
+            is_new = is_item and section is not NotesSection.REVIEW
+            if self._subheading and is_done(self._subheading[0].text):  # "Completed"
+                action = replace(action, is_done=True)
+            for each in several if several[1:] else [action]:
+                self._keep(replace(each, selected=is_new), line)
+
+    def _subheading_owners(self, line: NotesLine) -> tuple[str, ...] | None:
+        """Return the owners, if any, that a subheading names; None for an item."""
+        people = self._reader.people
+        may_head = line.is_title or line.has_children or not line.is_bullet
+        if people.is_person(line.text):
+            return people.names(line.text)
+        if may_head and (owners := people.names(line.text)):
+            return () if people.has_attendees or is_done(line.text) else owners
+        is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
+        if self._section is NotesSection.DECISIONS:
+            is_title = line.is_title or line.text.endswith(":")
+        else:
+            is_title = bool(line.level) or (line.is_title and not is_task)
+        return () if is_title and line.checked is None else None
+
+    def _add_row(self, line: NotesLine) -> None:
+        columns = tables.read_header(line.cells)
+        if len(columns) > 1 or (columns and self._columns is None):
+            self._columns = columns
+            return
+        self._columns = self._columns or {}
+        items = list(
+            tables.row_items(line.cells, self._columns, self._section, self._reader)
+        )
+        if self._section in _LISTS and not self._columns:
+            text = tables.as_list_item(line.cells)
+            self._add_line(NotesLine(text=text, is_bullet=True))
+            return
+        for item in items:
+            is_old = self._section is NotesSection.REVIEW and isinstance(
+                item, ProposedAction
+            )
+            self._keep(replace(item, selected=not is_old), line)
+        for cell in () if items else line.cells:
+            for paragraph in cell.split("; "):
+                self._add_marked(NotesLine(text=paragraph))
+                self._previous = paragraph or self._previous
+
+    def _guess(self, line: NotesLine) -> None:
+        """Offer sentences like "we agreed that ..." and "Anna will ...", unselected."""
+        actions, decisions = self._guessed_actions, self._guessed_decisions
+        for sentence in SENTENCE_END.split(line.text):
+            if len(sentence) > MAX_ITEM_LENGTH or sentence.endswith("?"):
+                continue
+            if len(actions) < _MAX_GUESSES and self._is_commitment(sentence):
+                actions.append(replace(self._reader.read(sentence), selected=False))
+            elif len(decisions) < _MAX_GUESSES and pattern(_DECIDED).search(
+                fold(sentence)
+            ):
+                text = as_sentence(sentence)
+                decisions.append(ProposedDecision(text=text, selected=False))
+
+    def _is_commitment(self, sentence: str) -> bool:
+        verb = pattern(_COMMITS).search(fold(sentence[:_LONGEST_SUBJECT]))
+        if verb is None or verb[0].strip() in {"can", "could", "would", "should"}:
+            return False
+        people, subject = self._reader.people, sentence[: verb.start()]
+        if "agreed" in verb[0] and means_everyone(subject):
+            return False  # a decision
+        is_task = starts_with_verb(sentence[verb.end() :]) or (
+            subject.isupper() and not subject[3:] and verb[0] == " to "
+        )
+        return bool(people.names(subject)) and (is_task or people.is_person(subject))
+
+    def _keep(self, item: ProposedAction | ProposedDecision, line: NotesLine) -> None:
+        self._item = None
+        has_words = any(sign.isalpha() for sign in item.text)
+        is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))
+        if isinstance(item, ProposedDecision):
+            if not is_empty:
+                self._decisions.append((self._list, item))
+        elif not is_empty or item.number:
+            is_review = self._section is NotesSection.REVIEW
+            done = item.is_done or line.is_struck or bool(line.checked)
+            done = done or (is_review and is_reported_done(item.text))
+            item = replace(
+                item,
+                selected=item.selected and not done,
+                is_done=done,
+                is_review=is_review,
+            )
+            self._actions.append((self._list, item))
+            self._item = line
+
+
+def _leaves(heading: NotesLine, line: NotesLine) -> bool:
+    """Whether a line falls outside the list under an owner's subheading."""
+    is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
+    return heading.is_bullet and is_sibling and line.indent <= heading.indent

@@ -1,0 +1,193 @@
+"""Split pasted text, Markdown or an extracted document into structured lines."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from bot.domain.common.text import clean_with_tabs
+from bot.domain.minutes.notes import vocabulary as words
+
+_SPACES = re.compile(r"[^\S\n\t]")
+_QUOTE = re.compile(r"(?: {0,3}> ?)+")
+_HEADING = re.compile(r"(#{1,6})\s+|(={1,6})\s*+(?=[^=]++=++$)")
+_BULLET = re.compile(
+    r"(?:--|[-*+o\u2013\u2014])\s+|[•◦▪▫■●○‣·➢➔→⇒❖]\s*|[-=]{1,2}>\s*|-(?=[^\W\d])"
+    r"|(?P<number>\(?\d\d?(?:\.\d\d?){0,3}[.)]|\d\d?(?:\.\d\d?){1,3}|[a-z][.)])\s+"
+)
+_SUB_BULLETS = ("◦", "○", "o ", "o\t")
+_TICK = r"[☑☒✅✓✔]|:(?:white|heavy)_check_mark:"
+_CHECKBOX = re.compile(
+    rf"(?:\[ ?\]|[☐❑◻□⬜]|:white_(?:large_)?square:"
+    rf"|(?P<done>\[[xX✓]\]|{_TICK}))\ufe0f?\s*"
+)
+_EMOJI = re.compile(
+    r"(?:[\u2190-\u2bff\U0001f300-\U0001faff]\ufe0f?|:[a-z_]{3,30}:)\s*"
+)
+_RULE = re.compile(r"[-=_*~ ]{3,}")
+_TABLE_RULE = re.compile(r"[-:| +]+")
+_BOLD = re.compile(r"([*_]{1,3})[^*_]+\1:?")
+_STRUCK = re.compile(r"~~?[^~]{4,}~|<(?:s|del|strike)>")
+_LINK = re.compile(r"!?\[([^\[\]]{0,300})\]\((?:https?:|mailto:|[#./])[^()\s]{0,500}\)")
+_MARKUP = re.compile(
+    r"\*+|`+|~~|(?<![\w~/])[_~]++(?=[^\s\d])|(?<=[^\s_~])[_~]++(?!\w)|\\(?![\w\\])"
+    r"|</?(?:a|b|i|u|s|em|strong|del|strike|span|mark|p|li|ul)\b[^<>@]{0,200}>"
+)
+_BREAK = re.compile(r"<br ?/?>|&nbsp;|&#x20;")
+_LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
+_MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
+_SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013→]) |\(")
+_WRAPPED = range(55, 125)
+_LONGEST_TITLE = 70
+_SHORT = 4
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NotesLine:
+    """A heading, list item, table row or paragraph, without its markup.
+
+    ``level`` is 1 to 6 for a marked heading. ``checked`` is None without a check box.
+    ``is_apart`` means that a blank line comes before it, ``follows_rule`` a horizontal
+    rule. ``label`` is what stood before the text, as in "Present: ...".
+    """
+
+    text: str
+    label: str = ""
+    indent: int = 0
+    level: int = 0
+    is_bullet: bool = False
+    is_numbered: bool = False
+    is_bold: bool = False
+    is_struck: bool = False
+    is_apart: bool = False
+    follows_rule: bool = False
+    has_children: bool = False
+    checked: bool | None = None
+    cells: tuple[str, ...] = ()
+
+    @property
+    def is_title(self) -> bool:
+        """Whether it is a heading, or looks like one."""
+        stands_out = self.is_bold or self.text.endswith(":") or self.text.isupper()
+        is_short = len(self.text) <= _LONGEST_TITLE
+        return bool(self.level) or (stands_out and is_short and not self.cells)
+
+    @property
+    def is_short(self) -> bool:
+        """Whether it has a few words only, like a name or an unmarked heading."""
+        return self.text.count(" ") < _SHORT and not _SENTENCE.search(self.text)
+
+
+def normalised(text: str) -> str:
+    """Normalise line endings and spaces, keeping tabs."""
+    return _SPACES.sub(" ", clean_with_tabs(text))
+
+
+def read_lines(text: str) -> list[NotesLine]:
+    """Return the lines of a normalised text; wrapped lines are joined again."""
+    is_mail = len(_MAIL_WRAP.findall(text)) > 1
+    groups: list[list[NotesLine]] = []
+    width = 0
+    for line, length in _physical_lines(text):
+        if not line.text:  # an underline makes a heading of the line above
+            if groups and len(groups[-1]) == 1 and not groups[-1][0].is_bullet:
+                groups[-1] = [replace(groups[-1][0], level=line.level)]
+        elif groups and _continues(groups[-1], line, width, is_mail=is_mail):
+            groups[-1].append(line)
+        else:
+            groups.append([line])
+        width = length
+    return [
+        replace(
+            lines[0],
+            text=" ".join(each.text for each in lines),
+            has_children=following[0].indent > lines[0].indent,
+        )
+        for lines, following in zip(groups, groups[1:] + groups[-1:], strict=True)
+    ]
+
+
+def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
+    """Yield each non-empty line with its length, and each heading underline."""
+    is_apart, follows_rule = True, False
+    for raw in _with_table_edges(text.split("\n")):
+        content = raw[quote.end() :] if (quote := _QUOTE.match(raw)) else raw
+        bare = content.strip()
+        if not bare or _RULE.fullmatch(bare):
+            if not is_apart and bare.startswith(("===", "---")):
+                yield NotesLine(text="", level=1 if bare[0] == "=" else 2), 0
+            else:
+                follows_rule |= bool(bare)
+            is_apart = True
+        elif not _TABLE_RULE.fullmatch(bare) and not bare.startswith(("```", "<!--")):
+            line = _line(content, is_apart=is_apart, follows_rule=follows_rule)
+            if line.text:
+                yield line, len(content)
+                is_apart = follows_rule = False
+
+
+def _with_table_edges(lines: list[str]) -> Iterator[str]:
+    """Add the optional leading pipe to every row of a Markdown table."""
+    in_table = False
+    for line, following in zip(lines, [*lines[1:], ""], strict=True):
+        is_header = "-|" in following.replace(" ", "") and _TABLE_RULE.fullmatch(
+            following
+        )
+        in_table = "|" in line and bool(in_table or is_header)
+        yield f"|{line.strip().removeprefix('|')}" if in_table else line
+
+
+def _line(raw: str, *, is_apart: bool, follows_rule: bool) -> NotesLine:
+    text = raw.strip()
+    indent = len(raw[: len(raw) - len(raw.lstrip())].expandtabs(4))
+    indent += text.startswith(_SUB_BULLETS)
+    if heading := _HEADING.match(text):
+        text = text[heading.end() :].rstrip("#= ")
+    if bullet := _BULLET.match(text):
+        text = text[bullet.end() :]
+    if box := _CHECKBOX.match(text):
+        text = text[box.end() :]
+    if emoji := _EMOJI.match(text):
+        text = text[emoji.end() :]
+    cells: list[str] = []
+    if text.startswith("|") or (text.count(" | ") > 1 and not bullet):
+        cells = re.split(r"(?<!\\)\|", text.removeprefix("|").removesuffix("|"))
+    elif "\t" in text and not (box or heading):
+        cells = text.split("\t")
+    return NotesLine(
+        text=_plain(text),
+        indent=indent,
+        level=len(heading[1] or heading[2]) if heading else 0,
+        is_bullet=bool(bullet or box) and not heading,
+        is_numbered=bool(bullet and bullet["number"]),
+        is_bold=bool(_BOLD.fullmatch(text)),
+        is_struck=bool(_STRUCK.match(text)),
+        is_apart=is_apart,
+        follows_rule=follows_rule,
+        checked=bool(box["done"]) if box and not heading else None,
+        cells=tuple(map(_plain, cells)),
+    )
+
+
+def _plain(text: str) -> str:
+    text = re.sub(_TICK, "✓", _BREAK.sub(" ", text)).replace("\ufe0f", "")
+    return " ".join(_MARKUP.sub("", _LINK.sub(r"\1", text)).split())
+
+
+def _continues(
+    group: list[NotesLine], line: NotesLine, width: int, *, is_mail: bool
+) -> bool:
+    """Whether a line continues the previous one, whose length was ``width``."""
+    first, last = group[0], group[-1]
+    is_new = line.is_apart or line.is_bullet or line.level or line.cells
+    is_over = first.level or first.cells or last.is_bold or last.text.endswith(":")
+    if is_new or is_over or _LABEL.match(line.text):
+        return False
+    if first.is_bullet and line.indent > first.indent:
+        return True
+    if last.text.rpartition(" ")[2] in words.FILLERS - {"it", "up", "out", "an", "all"}:
+        return width > _LONGEST_TITLE // 2
+    is_open = width in _WRAPPED and not last.text.endswith((".", "!", "?", ")"))
+    # After "ACTION: ..." in a wrapped e-mail, a capital is more often a name.
+    is_labelled = is_mail and _LABEL.match(first.text) and not first.is_bullet
+    is_same_sentence = last.text.endswith(",") or not line.text[0].isupper()
+    return is_open and bool(is_same_sentence or is_labelled)

@@ -1,0 +1,152 @@
+"""Find items marked by "ACTION:", "(Action Anna)", "Decision:" and similar."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from itertools import islice
+
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.actions import ActionReader, as_sentence
+from bot.domain.minutes.notes.models import (
+    MAX_ITEM_LENGTH,
+    MAX_ITEMS,
+    ProposedAction,
+    ProposedDecision,
+)
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+SENTENCE_END = re.compile(r"(?<=[\w)]{2}[.!?])(?<!\b[DM]r\.) (?=[A-ZÀ-Ý])")
+_MARKER = (
+    r"(?<![\w/-])(?P<open>[(\[<#@])?(?:new )?(?P<word>"
+    rf"(?P<decision>{words.DECISION})|{words.ACTION}|(?P<weak>{words.WEAK_ACTION})"
+    rf"|(?P<short>{words.ABBREVIATED_ACTION}))"
+    r"(?P<number> ?(?:#|[ad]-?|-)?\d[\d./-]{0,12})?(?![\w'])"
+)
+_COLON = re.compile(r"[)\]>]? ?(?::|[-=]+>|-+ |→)|(?P<bracket>[)\]>])")
+_NAMED = re.compile(
+    r" ?[(\[]([^()\[\]]{1,80})[)\]] ?:?"
+    r"| (?:for |on |pour |voor |für |para )?([^:]{1,60}):"
+)
+_CLOSING = {"(": ")", "[": "]"}
+
+
+@dataclass(frozen=True, slots=True)
+class _Marker:
+    """A marker's match, the offset of its item and the owners that it names."""
+
+    match: re.Match[str]
+    item_start: int
+    owners: tuple[str, ...] = ()
+
+
+def marked_items(
+    text: str, previous: str, reader: ActionReader
+) -> Iterator[ProposedAction | ProposedDecision]:
+    """Yield the marked items of a line; ``previous`` is the line before it."""
+    matches = islice(pattern(_MARKER).finditer(fold(text)), 5 * MAX_ITEMS)
+    markers = [marker for match in matches if (marker := _marker(text, match, reader))]
+    ends = [marker.match.start() for marker in markers[1:]] + [len(text)]
+    begin = 0
+    for marker, end in zip(markers, ends, strict=False):
+        before = text[begin : marker.match.start()].strip()
+        body, begin = text[marker.item_start : end].strip(), marker.item_start
+        closing = _CLOSING.get(marker.match["open"])
+        if closing and closing not in text[marker.match.end() : marker.item_start]:
+            # "(Action: Anna) More text" ends at the bracket, "[Action Anna] Do" not.
+            inside, _, after = body.partition(closing)
+            is_prefix = not before and reader.people.names(inside)
+            body = f"{inside}: {after.lstrip(' :-')}" if is_prefix and after else inside
+        sentence = SENTENCE_END.split(before or previous)[-1]
+        if marker.match["decision"]:
+            yield ProposedDecision(
+                text=as_sentence(body.removeprefix("that ") or sentence)
+            )
+        else:
+            several = reader.read_each(body, marker.owners)
+            yield from (
+                several if several[1:] else [_action(body, sentence, marker, reader)]
+            )
+
+
+def _action(
+    body: str, before: str, marker: _Marker, reader: ActionReader
+) -> ProposedAction:
+    named = () if marker.owners else reader.people.names(body)
+    if named or not body:  # "... will ask the board. Action: Anna"
+        action = reader.read(before)
+        return replace(action, owners=named or marker.owners or action.owners)
+    action = reader.read(body, marker.owners)
+    if number := re.fullmatch(r" a-(\d+)", marker.match["number"] or ""):
+        action = replace(action, number=int(number[1][:6]))
+    if not action.owners and before.endswith((":", "-", "]")):  # "Anna: TODO: ask"
+        return replace(action, owners=reader.people.names(before))
+    if marker.match["word"].startswith(("next", "follow", "task")):  # may be a remark
+        return replace(action, selected=bool(action.owners) or starts_with_verb(body))
+    return action
+
+
+def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | None:
+    """Return a marker; None if it is just a word, as in "call to action: join us"."""
+    start, end = match.span()
+    word, rest = text[slice(*match.span("word"))], text[end : end + MAX_ITEM_LENGTH]
+    before = text[max(0, start - 3) : start].rstrip()
+    starts_clause = bool(match["open"]) or not before[-1:].isalnum()
+    stands_out = starts_clause or word.isupper()
+    colon = _COLON.match(fold(rest))
+    is_word = (
+        (colon and colon["bracket"] and not match["open"])
+        or (match["short"] and not (word.isupper() and starts_clause))
+        or (match["weak"] and not (colon and starts_clause and not colon["bracket"]))
+        or not (stands_out or (word[0].isupper() and not match["decision"]))
+    )
+    if is_word:
+        return None
+    if colon:
+        is_doubtful = bool(match["short"] or (match["weak"] and match["number"]))
+        is_marked = (stands_out and not is_doubtful) or _is_task(
+            rest[colon.end() :].strip(), reader, is_doubtful=is_doubtful
+        )
+        return _Marker(match, end + colon.end()) if is_marked else None
+    named = None if match["decision"] else _NAMED.match(rest)
+    written = (named[1] or named[2]) if named else ""
+    is_handle = starts_clause and written.isalpha() and written not in words.NOT_NAMES
+    if named and (owners := reader.people.names(written, is_certain=is_handle)):
+        is_clear = named[1] or (stands_out and not match["short"])
+        if is_clear or reader.people.is_person(written):
+            return _Marker(match, end + named.end(), owners)
+    if starts_clause or word.isupper():
+        end += len(" on") if rest.startswith(" on ") else 1
+        body = text[end : end + MAX_ITEM_LENGTH].strip()
+        if rest.startswith((" ", ". ")) and _marks_alone(match, word, body, reader):
+            return _Marker(match, end)
+    return None
+
+
+def _marks_alone(
+    match: re.Match[str], word: str, body: str, reader: ActionReader
+) -> bool:
+    """Whether a word marks an item without a colon: "RESOLVED that", "Action Anna"."""
+    is_capitals = word.isupper() and not body[:40].isupper()
+    if match["decision"]:
+        is_opening = not match.start() and word.istitle() and word.endswith("ed")
+        return is_capitals or (is_opening and body.startswith(("that ", "to ")))
+    name = re.split(r"[)\]]", body)[0]
+    if match["short"] or word.endswith("s"):
+        return bool(match["open"]) and reader.people.is_person(name)
+    return bool(
+        (is_capitals and (body[:1].isupper() or starts_with_verb(body)))
+        or reader.people.is_person(name)
+        or (word[0].isupper() and match["open"] and reader.people.names(name))
+        or (word[0].isupper() and reader.read(body).owners)
+    )
+
+
+def _is_task(text: str, reader: ActionReader, *, is_doubtful: bool) -> bool:
+    """Whether the text after "AI:" or "Task 3:" is a task rather than a topic."""
+    if (is_doubtful and starts_with_verb(text)) or reader.people.is_person(text):
+        return True
+    owners, rest = reader.people.leading(text)
+    return bool(owners) and (
+        starts_with_verb(rest) or reader.people.is_known(owners[0])
+    )

@@ -1,0 +1,151 @@
+"""Parse a whole text: its type, the meeting it is about and its content."""
+
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
+from itertools import pairwise, takewhile
+
+from bot.domain.common import dates
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.notes import exports
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.actions import ActionReader
+from bot.domain.minutes.notes.attendance import read_attendance
+from bot.domain.minutes.notes.items import ItemCollector
+from bot.domain.minutes.notes.lines import NotesLine, normalised, read_lines
+from bot.domain.minutes.notes.models import ParsedNotes, TextKind
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.sections import with_sections
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_HEAD_LINES = 15
+_HEAD_WIDTH = 200
+_DATE_LINE = 45
+_MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
+_DATE = re.compile(
+    r"\b(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d)"
+    r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
+    r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
+)
+_MARKED_LINE = (
+    rf"(?m)^[^\w\n]{{0,9}}(?:{words.ACTIONS}|{words.DECISION})[ *_]{{0,3}}(?::|$)"
+)
+_DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
+_SHORT_TEXT = 5000
+_SAMPLE = 60_000
+_ANY_DAY = date(2000, 1, 1)
+
+
+def parse_notes(
+    text: str, *, held_on: date, group: OwnerIndex | None = None
+) -> ParsedNotes:
+    """Return the attendance, decisions and actions that a text states.
+
+    Due dates such as "by Friday" count from the date in the notes, or else from
+    ``held_on``. With the ``group``, owners are recognised in more places.
+    """
+    text = normalised(text)
+    # Minutes with times before the speakers' names look much like a transcript.
+    has_items = pattern(_MARKED_LINE).search(fold(text))
+    if not has_items and (present := exports.participants(text)) is not None:
+        return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
+    if (present := exports.speakers(text, has_items=bool(has_items))) is not None:
+        return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
+    lines = read_lines(text)
+    # A quoted e-mail holds earlier notes, unless the message itself has none.
+    if quoted := _start_of_quote(lines):
+        notes = _parse(lines[:quoted], held_on, group)
+        if any(item.selected for item in notes.actions + notes.decisions):
+            return notes
+    return _parse(lines, held_on, group)
+
+
+def looks_like_notes(text: str) -> float:
+    """Score from 0 to 1 how much a text looks like the record of a meeting.
+
+    At 0.5 or above it is probably notes, an attendance report or a transcript.
+    """
+    notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
+    if notes.kind is not TextKind.NOTES:
+        return 1.0
+    lines = read_lines(normalised(text[:_SAMPLE]))
+    head = fold("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
+    is_table = 0 < sum(bool(line.cells) for line in lines) >= len(lines) - 2
+    actions = [action for action in notes.actions if action.selected and not is_table]
+    evidence = (
+        (0.35, pattern(rf"\b{words.TITLE}\b").search(head)),
+        (0.15, pattern(rf"\b{words.MEETING}\b").search(head) or notes.meeting),
+        (0.1, notes.held_on),
+        (0.35, notes.present),
+        (0.2, notes.absent),
+        (0.2, actions),
+        (0.3, any(action.owners for action in actions)),
+        (0.3, any(decision.selected for decision in notes.decisions)),
+    )
+    score = sum(weight for weight, holds in evidence if holds)
+    # Any long text has a list of next steps somewhere.
+    is_stray = len(text) > _SHORT_TEXT and not any(holds for _, holds in evidence[:4])
+    return min(1.0, round(score / 2 if is_stray else score, 2))
+
+
+def _start_of_quote(lines: Sequence[NotesLine]) -> int:
+    """Return the line where a quoted e-mail starts, or 0."""
+    texts = [fold(line.text[:_HEAD_WIDTH]) for line in lines]
+    for place, (text, following) in enumerate(pairwise(texts)):
+        is_header = pattern(rf"{words.MAIL_SENDER} ?:").match(text) and pattern(
+            rf"{words.MAIL_DATE} ?:"
+        ).match(following)
+        if place and (is_header or pattern(words.QUOTED_MAIL).fullmatch(text)):
+            return place
+    return 0
+
+
+def _parse(
+    lines: list[NotesLine], held_on: date, group: OwnerIndex | None
+) -> ParsedNotes:
+    present, absent = read_attendance(list(with_sections(lines)))
+    stated = _meeting_date(lines, held_on)
+    people = NameRecogniser(
+        "\n".join(line.text for line in lines), present + absent, group
+    )
+    items = ItemCollector(ActionReader(stated or held_on, people))
+    for section, line in with_sections(lines, people.is_person):
+        items.add(section, line)
+    numbers = (_MEETING.search(line) for line in _head(lines))
+    return ParsedNotes(
+        held_on=stated,
+        meeting=next((int(number[1]) for number in numbers if number), None),
+        present=present,
+        absent=absent,
+        decisions=items.decisions(),
+        actions=items.actions(),
+        is_truncated=items.is_truncated,
+    )
+
+
+def _head(lines: Sequence[NotesLine]) -> list[str]:
+    """Return the first lines, without those about other meetings or the e-mail."""
+    texts = (line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES])
+    head = list(takewhile(lambda t: not pattern(_MARKED_LINE).match(fold(t)), texts))
+    is_mail = any(pattern(rf"{words.MAIL_SENDER} ?:").match(fold(h)) for h in head)
+    skipped = rf"\b(?:{words.OTHER_MEETING}|{words.ACTION}|{_DEADLINE})\b"
+    skipped += rf"|^{words.MAIL_DATE} ?:.*\d:\d\d" if is_mail else ""
+    return [line for line in head if not pattern(skipped).search(fold(line))]
+
+
+def _meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
+    """Return the date at the top of the notes; without a year, the nearest one."""
+    now = dates.DateContext(day=max(around, _ANY_DAY) - timedelta(days=300))
+    label = pattern(rf"\b(?:{words.TITLE}|{words.MEETING}|{words.DATE}|when)\b")
+    head = _head(lines)
+    labelled = [line for line in head if label.search(fold(line))]
+    short = [line for line in head if len(line) <= _DATE_LINE]
+    for line in head[:1] + labelled + short:
+        for match in _DATE.finditer(line):
+            day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
+            for reading in (dates.read(day_first, now), dates.read(match[0], now)):
+                if isinstance(reading, dates.PastDate):
+                    return reading.instead or reading.day
+                if isinstance(reading, dates.ExactDate):
+                    return reading.day
+    return None

@@ -1,0 +1,206 @@
+"""Distinguish names from other words and find the owners of an action."""
+
+import re
+from collections.abc import Iterable
+
+from bot.domain.group.owners import (
+    MAX_NAME,
+    OwnerIndex,
+    means_everyone,
+    name_words,
+    split_owners,
+)
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.models import Attendee
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+EDGES = " ,;:|-\u2013\u2014→>="
+_BRACKETED = re.compile(r"[(\[]([^()\[\]]{1,150})[)\]]")
+TAIL = re.compile(rf"{_BRACKETED.pattern}\.?$")
+_ASIDE = re.compile(r" ?\([^()]*\)")
+_AFTER_OWNER = (
+    rf"(?P<label> ?:(?!//) ?| (?:-+|[-=]>|→) )|,? (?P<will>{words.WILL}):? "
+    rf"| (?={words.WILL_IN_SENTENCE} )"
+)
+_WITHIN = re.compile(
+    r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?)"
+    r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
+)
+_MOST_WORDS = 5
+
+
+class NameRecogniser:
+    """Recognises names in one text, using its attendees and the group's members."""
+
+    def __init__(
+        self, text: str, attendees: Iterable[Attendee], group: OwnerIndex | None
+    ) -> None:
+        self._group = group
+        self._known: dict[str, bool] = {}
+        self._names: set[str] = set()
+        self._first_names: set[str] = set()
+        for each in attendees:
+            parts = name_words(each.name) or [each.name]
+            self._first_names.add(parts[0])
+            initials = {"".join(part[0] for part in parts), parts[0][0] + parts[-1][0]}
+            self._names |= {parts[0], parts[-1], " ".join(parts)}
+            self._names.add(" ".join(name_words(each.organisation)))
+            self._names |= {letters.upper() for letters in initials}
+        self._lower_case = {
+            word for word in text.split() if word.islower()
+        } - words.TEAMS
+        self._capitalised = set(re.findall(r"(?<=[a-z,] )[A-Z]\w+", text))
+
+    @property
+    def has_attendees(self) -> bool:
+        """Whether the text lists who attended."""
+        return bool(self._names)
+
+    def is_known(self, name: str) -> bool:
+        """Whether a name matches an attendee or someone in the group."""
+        if name not in self._known:
+            parts = name_words(name)
+            is_short = parts and parts[0] in self._names and not parts[2:]
+            self._known[name] = (
+                means_everyone(name)
+                or bool(parts and {name, " ".join(parts)} & self._names)
+                or bool(is_short and name.istitle())
+                or self._is_in_group(name)
+            )
+        return self._known[name]
+
+    def is_person(self, heading: str) -> bool:
+        """Whether a heading consists of known names."""
+        owners = self.names(heading)
+        return bool(owners) and all(map(self.is_known, owners))
+
+    def names(self, written: str, *, is_certain: bool = False) -> tuple[str, ...]:
+        """Return the owners if the text consists only of names, otherwise nothing.
+
+        ``is_certain`` means that a label or column identifies the text as owners.
+        """
+        written = written.strip(EDGES + ".[]")
+        if len(written) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(written)):
+            return ()
+        parts = name_words(written)
+        is_stacked = is_certain and self._first_names.issuperset(parts)
+        if is_stacked and " ".join(parts) not in self._names:  # lines of a PDF's cell
+            written = written.replace(" ", ",") if written.istitle() else written
+        owners = split_owners(written)
+        if owners[1:] and self._is_in_group(written):
+            return (written,)  # "Health & Care Cluster"
+        return owners if is_certain or all(map(self._is_name, owners)) else ()
+
+    def leading(self, text: str) -> tuple[tuple[str, ...], str]:
+        """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""
+        if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
+            return owners, task(text[match.end() :])
+        start = fold(
+            text[:MAX_NAME].replace("Will", "Bill")
+        )  # the name Will is not a verb
+        for cut in pattern(_AFTER_OWNER).finditer(start):
+            head, rest = text[: cut.start()], text[cut.end() :]
+            if cut["will"] and rest.startswith("be ") and not self.is_person(head):
+                break  # "Survey to be sent out"
+            is_handle = (
+                head.isalnum()
+                and fold(head) not in words.NOT_NAMES
+                and starts_with_verb(rest)
+                and (head.islower() or bool(cut["will"]))
+            )
+            owners = self.names(head, is_certain=is_handle)
+            if owners and rest and not (cut["label"] and self._is_topic(head, rest)):
+                return owners, task(rest) if cut[0].strip() else text
+        return self._subject(text)
+
+    def within(self, text: str) -> tuple[str, ...]:
+        """Return the known owner in "Budget (Anna): ..." or "... - Anna will ask"."""
+        candidates = (self.names(m[1] or m[2]) for m in _WITHIN.finditer(text))
+        return next((o for o in candidates if o and all(map(self.is_known, o))), ())
+
+    def _is_in_group(self, name: str) -> bool:
+        match = self._group.resolve(name) if self._group else None
+        # Any word may be part of a cluster's name: "care", "innovation".
+        return bool(
+            match and match.is_known and not (match.is_partial and name.islower())
+        )
+
+    def _is_name(self, written: str) -> bool:
+        parts = _ASIDE.sub("", written).split()
+        if parts[1:] and fold(parts[0]) in words.ARTICLES:
+            parts = parts[1:]
+        is_phrase = not 0 < len(parts) <= _MOST_WORDS or re.search(r'[:?!"=]', written)
+        if is_phrase or fold(parts[0]) in words.NOT_NAMES:
+            return False
+        if self.is_known(written):
+            return True
+        if parts[-1].rpartition("-")[2] in words.TEAMS or (
+            parts[0] == "All" and written.endswith("s")
+        ):
+            return not words.FILLERS.intersection(parts[1:]) and parts[3:] == []
+        if not parts[1:] and self._is_ordinary(parts[0]):
+            return False
+        return all(
+            (part[0].isupper() and part.lower() not in words.VERBS)
+            or part[0] == "@"
+            or (part in words.NAME_PARTICLES and part != parts[-1])
+            for part in parts
+        )
+
+    def _is_ordinary(self, word: str) -> bool:
+        """Whether the text has this word in lower case too, and never as a name."""
+        return (
+            word.istitle()
+            and word.lower() in self._lower_case
+            and word not in self._capitalised
+        )
+
+    def _is_topic(self, head: str, rest: str) -> bool:
+        """Whether the words before a colon are a title, as in "Budget: ask (Anna)"."""
+        if self.is_person(head):
+            return False
+        if (aside := TAIL.search(head)) and self.is_person(aside[1]):
+            return not self.is_known(head[: aside.start()].strip())
+        tail = TAIL.search(rest)
+        owners = self.names(tail[1]) if tail else ()
+        is_set_off = ". (" in rest  # as Teams writes it
+        if any(is_set_off or self.is_known(o) or not o.isupper() for o in owners):
+            return True
+        will = pattern(rf" {words.WILL} ").search(rest[:MAX_NAME])
+        return bool(will and self.names(rest[: will.start()]))
+
+    def _subject(self, text: str) -> tuple[tuple[str, ...], str]:
+        """Find the owners of "@anna send it" and "Anna schickt die Folien"."""
+        parts = text[:MAX_NAME].split(" ")
+        for count in range(min(len(parts) - 1, 2 * _MOST_WORDS), 0, -1):
+            head, verb = " ".join(parts[:count]), parts[count]
+            is_mention = head.startswith("@")
+            is_report = verb == "also" or verb.endswith("ed")  # "Anna mentioned"
+            if is_report or not (
+                verb.islower() or is_mention or starts_with_verb(verb)
+            ):
+                continue
+            owners, rest = self.names(head), text[len(head) :]
+            if owners and all(o[0] == "@" or self.is_known(o) for o in owners):
+                return owners, task(rest) if is_mention or starts_with_verb(
+                    verb
+                ) else text
+            is_team = re.split("[ -]", head)[-1] in words.TEAMS
+            is_likely = is_team or (
+                head.istitle() and not self._names and not head.endswith("ing")
+            )
+            if owners and verb in words.VERBS and is_likely:
+                return owners, task(rest)
+        return (), text
+
+
+def starts_with_verb(text: str) -> bool:
+    """Whether a text starts like an instruction in English."""
+    return fold(text[:MAX_NAME]).strip().partition(" ")[0] in words.VERBS
+
+
+def task(text: str) -> str:
+    """Return what follows an owner, without a leading "to" or "will"."""
+    text = text.strip(EDGES)
+    will = pattern(rf"{words.WILL}:? ").match(fold(text))
+    return text[will.end() :] if will else text

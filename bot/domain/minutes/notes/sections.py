@@ -1,0 +1,221 @@
+"""Assign each line of the notes to a section."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import Enum, auto
+from functools import lru_cache
+
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_LONGEST_HEADING = 90
+_MOST_HEADING_WORDS = 10
+_MOST_TOPIC_WORDS = 6
+_ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
+_NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
+_NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
+_WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
+_FULL_NAME = re.compile(
+    r"(?:[A-ZÀ-Ž][\w.'-]* (?:[a-z]{2,3} ){0,2}){1,3}"
+    r"[A-ZÀ-Ž][\w'-]+ *(?:$|[(<,:\u2013-])"
+)
+_APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? from ")
+
+
+class NotesSection(Enum):
+    """The type of the lines under a heading.
+
+    MIXED is "Decisions and actions". LIKELY_ACTIONS has other words in its heading, as
+    in "Next steps for the survey", so it could also be a topic.
+    """
+
+    OTHER = auto()
+    PRESENT = auto()
+    ABSENT = auto()
+    ACTIONS = auto()
+    REVIEW = auto()
+    DECISIONS = auto()
+    MIXED = auto()
+    LIKELY_ACTIONS = auto()
+
+
+ATTENDANCE = frozenset({NotesSection.PRESENT, NotesSection.ABSENT})
+SectionLine = tuple[NotesSection, NotesLine | None]
+
+
+def _heading(core: str, *fillers: str) -> str:
+    filler = "|".join(fillers)
+    return rf"(?:(?:{filler}) )*{core}(?: (?:{filler}|{core}))*"
+
+
+_HEADINGS = (
+    (NotesSection.OTHER, words.OTHER_HEADING),
+    (NotesSection.ABSENT, _heading(words.ABSENT, words.ATTENDANCE_FILLERS)),
+    (NotesSection.PRESENT, _heading(words.PRESENT, words.ATTENDANCE_FILLERS)),
+    (NotesSection.DECISIONS, _heading(words.DECISIONS, words.HEADING_FILLERS)),
+    (
+        NotesSection.REVIEW,
+        rf"{words.REVIEW}|(?=.*\b{words.EARLIER}\b).*\b{words.ACTIONS}\b.*",
+    ),
+    (NotesSection.ACTIONS, _heading(words.ACTIONS, words.HEADING_FILLERS)),
+    (
+        NotesSection.MIXED,
+        _heading(words.ACTIONS, words.HEADING_FILLERS, words.DECISIONS),
+    ),
+)
+# "Review the action plan with Anna" is a task, so all other words must be ordinary.
+_REVIEW_WORDS = (
+    rf"{words.REVIEW}|(?:(?:{words.ACTIONS}|{words.EARLIER}|{words.HEADING_FILLERS}"
+    rf"|{words.MEETING}|{words.TITLE}|[a-z]{{1,3}})(?:'?s)?(?: |$))+"
+)
+
+
+@lru_cache(maxsize=1024)
+def _section_of(heading: str) -> NotesSection | None:
+    bare = " ".join(_WORD.findall(_ASIDE.sub("", fold(heading))))
+    bare = bare[number.end() :] if (number := _NUMBERING.match(bare)) else bare
+    if bare.count(" ") >= _MOST_HEADING_WORDS:
+        return None
+    for section, source in _HEADINGS:
+        if pattern(source).fullmatch(bare) and (
+            section is not NotesSection.REVIEW or pattern(_REVIEW_WORDS).fullmatch(bare)
+        ):
+            return section
+    return None
+
+
+def section_of(heading: str) -> NotesSection | None:
+    """Return the section that a heading introduces, or None if it is not recognised."""
+    is_heading = len(heading) <= _LONGEST_HEADING and not _NO_HEADING.search(heading)
+    return _section_of(heading) if is_heading else None
+
+
+@dataclass(slots=True)
+class _OpenSection:
+    """An open section. ``in_list`` means that its heading is an entry of an agenda."""
+
+    section: NotesSection
+    heading: NotesLine
+    in_list: bool
+    first: NotesLine | None = None
+    has_subheadings: bool = False
+
+    def take(self, line: NotesLine) -> None:
+        """Note how the list is laid out, from its first lines."""
+        first = self.first
+        is_heading = (
+            first and not first.is_bullet and (first.is_title or first.is_short)
+        )
+        if is_heading and line.is_bullet and self.section not in ATTENDANCE:
+            self.has_subheadings = True
+        if first is None or first.is_title:
+            self.first = line
+
+    def ends_at(self, line: NotesLine) -> bool:
+        heading = self.heading
+        if line.level:
+            return line.level <= heading.level or not heading.level
+        is_closing = pattern(rf"{words.NEXT_MEETING} ?:").match(fold(line.text))
+        if (line.follows_rule and self.first) or (is_closing and not line.is_bullet):
+            return True
+        if heading.level and self.section not in ATTENDANCE:
+            return False
+        is_outside = (
+            line.is_numbered >= heading.is_numbered
+            if line.is_bullet
+            else self.in_list and not line.cells
+        )
+        if heading.is_bullet and line.indent <= heading.indent and is_outside:
+            return True
+        return self._ends_list(line)
+
+    def _ends_list(self, line: NotesLine) -> bool:
+        first = self.first
+        if first is None or first.level:
+            return False
+        if self.has_subheadings:
+            return (
+                not (line.is_bullet or line.is_short)
+                or line.is_numbered > first.is_numbered
+            )
+        if first.is_bullet and line.is_bullet:
+            is_next_topic = line.is_numbered and not first.is_numbered
+            return line.indent < first.indent + is_next_topic
+        if first.is_bullet or first.cells:
+            return not line.cells and line.indent <= first.indent
+        if line.is_bullet and (first.is_title or not line.is_numbered):
+            return False
+        # Every Word paragraph is set apart, so rely on the wording instead.
+        if self.section in ATTENDANCE:
+            is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
+        else:
+            is_entry = first.is_apart and not line.is_short
+        return line.is_title or line.is_numbered or (line.is_apart and not is_entry)
+
+
+def with_sections(
+    lines: Sequence[NotesLine], is_person: Callable[[str], bool] = lambda _: False
+) -> Iterator[SectionLine]:
+    """Yield each line with its section; a known heading is yielded as None.
+
+    In a list of actions, a person's name is a subheading however it is formatted.
+    """
+    stack: list[_OpenSection] = []
+    for previous, line in zip([NotesLine(text=""), *lines], lines, strict=False):
+        section = _announced(line)
+        in_actions = stack and stack[-1].section is NotesSection.ACTIONS
+        if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
+            stack[-1].first = None
+            yield NotesSection.ACTIONS, line
+            continue
+        while stack and stack[-1].ends_at(line):
+            stack.pop()
+        if section is not None:
+            stack = [each for each in stack if line.level or each.heading.level]
+            in_list = previous.is_bullet and previous.is_numbered == line.is_numbered
+            stack.append(
+                _OpenSection(section, line, in_list and not line.text.endswith(":"))
+            )
+            yield section, None
+        elif labelled := list(_labelled(line)):
+            yield from labelled
+        else:
+            if stack:
+                stack[-1].take(line)
+            yield (stack[-1].section if stack else NotesSection.OTHER), line
+
+
+def _announced(line: NotesLine) -> NotesSection | None:
+    """Return the section that a line is the heading of."""
+    if sum(map(bool, line.cells)) > 1 or line.checked is False:
+        return None
+    section = section_of(line.text)
+    if section is None and line.is_title and line.text.count(" ") < _MOST_TOPIC_WORDS:
+        title = fold(line.text)
+        is_likely = pattern(rf"\b{words.ACTION_LIST}\b(?!.*: .)").search(title)
+        is_earlier = pattern(rf"\b{words.EARLIER}\b").search(title)
+        return NotesSection.LIKELY_ACTIONS if is_likely and not is_earlier else None
+    if line.is_bullet and not (line.is_numbered or line.is_title):
+        # Among list items these words are more often an item than a heading.
+        is_item = section in {NotesSection.OTHER, NotesSection.REVIEW} and line.indent
+        return None if is_item else section
+    return section
+
+
+def _labelled(line: NotesLine) -> Iterator[SectionLine]:
+    """Yield the names after "Present:" and the like, also from the cells of a row."""
+    cells = [cell for cell in line.cells if cell]
+    if len(cells) == len(("label", "names")) and section_of(cells[0]):
+        is_header = pattern(f"{words.NAME}|{words.ORGANISATION}").match(fold(cells[1]))
+        cells = [] if is_header else [f"{cells[0].rstrip(':')}: {cells[1]}"]
+    whole = _APOLOGY.sub(r"\1: ", line.text)
+    # "Present: Anna, Piet. Excused: Jon" has two lists.
+    cut = pattern(rf"[,.;] (?={words.ABSENT} ?:)").search(fold(whole))
+    parts = [whole[: cut.start()], whole[cut.end() :]] if cut else [whole]
+    for text in cells or parts:
+        label, *rest = re.split(r" ?[:;] ?| [-\u2013] ", text, maxsplit=1)
+        section = section_of(label) if rest else None
+        if section and section in ATTENDANCE:
+            yield section, NotesLine(text=rest[0], label=label)

@@ -1,0 +1,93 @@
+"""Parse actions and decisions from table rows."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
+from bot.domain.minutes.notes.markers import SENTENCE_END
+from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
+from bot.domain.minutes.notes.sections import NotesSection
+from bot.domain.minutes.notes.vocabulary import fold, pattern
+
+_COLUMNS = {
+    "owner": words.OWNER,
+    "due": words.DUE,
+    "status": words.STATUS,
+    "action": rf"(?:agreed |next )?{words.ACTIONS}",
+    "decision": words.DECISIONS,
+    "task": words.TASK,
+    "date": words.DATE,
+    "name": words.NAME,
+}
+_LONGEST_TITLE = 40
+_NUMBER = re.compile(r"(?:[A-Z]{1,3}[ -]?|#)?\d[\d./-]*")
+_REFERENCE = re.compile(r"A-0*(\d{1,6})")
+
+
+def read_header(cells: Sequence[str]) -> dict[str, int]:
+    """Map the recognised columns of a header row to their indexes."""
+    columns: dict[str, int] = {}
+    if any(len(cell) > _LONGEST_TITLE or _NUMBER.fullmatch(cell) for cell in cells):
+        return columns
+    for place, cell in enumerate(map(fold, cells)):
+        for name, source in _COLUMNS.items():
+            is_number = re.search(r"\b(?:no|nr|id|ref|number)\b|#", cell)
+            if not is_number and pattern(rf"{source}(?:\W.{{0,14}})?").fullmatch(cell):
+                columns.setdefault(name, place)
+                break
+    return columns
+
+
+def row_items(
+    cells: Sequence[str],
+    columns: Mapping[str, int],
+    section: NotesSection,
+    reader: ActionReader,
+) -> Iterator[ProposedAction | ProposedDecision]:
+    """Yield the items in a row of a table that has these columns."""
+    row = {name: cells[place] for name, place in columns.items() if place < len(cells)}
+    for kind in row.keys() & {"action", "decision"}:
+        if _NUMBER.fullmatch(row[kind]):  # "Action 3" beside its description
+            row[kind] = row.get("task", "")
+    if decision := row.get("decision") or (
+        section is NotesSection.DECISIONS and row.get("task")
+    ):
+        yield ProposedDecision(text=as_sentence(decision))
+    text = row.get("action", "")
+    owners = reader.people.names(
+        row.get("owner") or row.get("name", ""), is_certain=True
+    )
+    others = [cell for place, cell in enumerate(cells) if place not in columns.values()]
+    longest = row.get("task") or max(others, key=len, default="")
+    is_listed = section in {
+        NotesSection.ACTIONS,
+        NotesSection.REVIEW,
+        NotesSection.MIXED,
+    }
+    if "action" not in row:
+        is_plan = {"owner", "task"} <= row.keys() and ("due" in row or "status" in row)
+        text = longest if is_listed or is_plan else ""
+    elif "owner" not in row and (named := reader.people.names(text)) and longest:
+        # British minutes have a column "Action" with the owner's initials.
+        action = reader.read(SENTENCE_END.split(longest)[-1])
+        text, owners = action.text, named
+        row.setdefault("due", str(action.due or ""))
+    if not text:
+        return
+    due = reader.due(row.get("due") or row.get("date", ""))
+    reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
+    for action in reader.read_each(text, owners):
+        yield replace(
+            action,
+            due=due or action.due,
+            is_done=action.is_done or is_done(row.get("status", "")),
+            number=int(reference[1]) if reference else action.number,
+        )
+
+
+def as_list_item(cells: Sequence[str]) -> str:
+    """Return a row of a table without a header as a line of text."""
+    cells = cells[1:] if _NUMBER.fullmatch(cells[0]) and cells[0][:2] != "A-" else cells
+    return " - ".join(filter(None, cells))

@@ -1,0 +1,1 @@
+"""Models and rules for features that span all the others."""

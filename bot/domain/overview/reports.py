@@ -1,0 +1,264 @@
+"""The annual report: each cluster's attendance and contributions.
+
+Years are calendar years in the group's time zone. A cluster that has merged into
+another keeps its own row under its former name.
+"""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.group.clusters import Cluster, OrganisationStatus
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.practices import Attribution, Practice
+from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.whitepaper.selection import attribution, is_accepted
+
+FIRST_YEAR = 2000
+_YEAR = re.compile(r"[12]\d{3}", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Figures:
+    """Activity counts; ``recommendations`` are those based on a cluster's practices."""
+
+    attended: int = 0
+    submitted: int = 0
+    accepted: int = 0
+    closed_in_time: int = 0
+    closed_late: int = 0
+    recommendations: int = 0
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether all counts are zero."""
+        return self == Figures()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterYear:
+    """One cluster's year; ``now_part_of`` names its successors."""
+
+    name: str
+    country: str
+    figures: Figures
+    is_former: bool = False
+    now_part_of: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class YearReport:
+    """The report for one year.
+
+    ``others`` covers anything not attributed to a cluster: practices shared anonymously
+    or by guests, and actions owned by people without a cluster. ``total`` counts each
+    item once, even a recommendation based on several clusters' practices. ``undated``
+    counts recommendations adopted without a recorded decision, whose year is unknown.
+    ``until`` is the last day counted if the year is not over yet.
+    """
+
+    group: str
+    year: int
+    until: date | None
+    held: int
+    clusters: tuple[ClusterYear, ...]
+    others: Figures
+    total: Figures
+    undated: int = 0
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether there was no activity that year."""
+        return not self.held and self.total.is_empty
+
+    @property
+    def mean_attendance(self) -> float:
+        """The average number of clusters per meeting."""
+        return self.total.attended / self.held if self.held else 0.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SharedPractice:
+    """A practice with the date it was shared, for when it has no timestamp."""
+
+    practice: Practice
+    given_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClosedAction:
+    """A completed action item; ``cluster_id`` is None if no cluster owned it."""
+
+    done_on: date | None
+    due_on: date | None = None
+    cluster_id: int | None = None
+
+    @property
+    def is_late(self) -> bool:
+        """Whether it was completed after its due date, if it had one."""
+        return bool(self.done_on and self.due_on and self.done_on > self.due_on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportData:
+    """The input data for a report.
+
+    ``present`` maps meeting ids to cluster ids. ``decided_in`` and ``decided_on`` map
+    decision numbers to meeting ids and dates. ``heirs`` maps cluster ids to their
+    successors' ids.
+    """
+
+    group: str
+    zone: str
+    clusters: tuple[Cluster, ...] = ()
+    meetings: tuple[Meeting, ...] = ()
+    present: Mapping[int, Collection[int]]
+    practices: tuple[SharedPractice, ...] = ()
+    actions: tuple[ClosedAction, ...] = ()
+    recommendations: tuple[Recommendation, ...] = ()
+    decided_in: Mapping[int, int | None]
+    decided_on: Mapping[int, date | None] = field(default_factory=dict)
+    heirs: Mapping[int, Collection[int]]
+
+
+def read_year(text: str, today: date) -> int:
+    """Parse a year, defaulting to the current one.
+
+    Raises:
+        InvalidInputError: The text is not a year, or the year is out of range.
+    """
+    typed = text.strip()
+    if not typed:
+        return today.year
+    if not _YEAR.fullmatch(typed):
+        sentence = (
+            f"Please enter a four-digit year, for example /sig report {today.year}."
+        )
+        raise InvalidInputError({"year": sentence})
+    year = int(typed)
+    if year > today.year:
+        sentence = f"{year} hasn't started yet. The latest report is for {today.year}."
+        raise InvalidInputError({"year": sentence})
+    if year < FIRST_YEAR:
+        sentence = f"Reports aren't available for years before {FIRST_YEAR}."
+        raise InvalidInputError({"year": sentence})
+    return year
+
+
+def count_year(records: ReportData, year: int, *, today: date) -> YearReport:
+    """Compute a year's figures per cluster, for others, and in total."""
+    zone = ZoneInfo(records.zone)
+    held = {
+        each.id
+        for each in records.meetings
+        if each.status is MeetingStatus.HELD
+        and each.starts_at.astimezone(zone).year == year
+    }
+    adopted = [
+        each
+        for each in records.recommendations
+        if each.status is RecommendationStatus.ADOPTED
+    ]
+    years = _decision_years(records, zone)
+    of_year = [each for each in adopted if years.get(each.decision or 0) == year]
+    cluster_ids = {each.id for each in records.clusters}
+    counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
+    for name, clusters in _counted_items(records, year, held, of_year):
+        total[name] += 1
+        for cluster in {each if each in cluster_ids else None for each in clusters}:
+            counts[cluster][name] += 1
+    figures = {each: Figures(**counts[each]) for each in (None, *cluster_ids)}
+    return YearReport(
+        group=records.group,
+        year=year,
+        until=today if year == today.year else None,
+        held=len(held),
+        clusters=_rows(records, figures),
+        others=figures[None],
+        total=Figures(**total),
+        undated=sum(each.decision not in years for each in adopted),
+    )
+
+
+def _decision_years(records: ReportData, zone: ZoneInfo) -> dict[int, int]:
+    """Return each decision's year, from its meeting or else its own date."""
+    met = {each.id: each.starts_at.astimezone(zone).year for each in records.meetings}
+    own = {number: day.year for number, day in records.decided_on.items() if day}
+    return own | {
+        number: met[meeting]
+        for number, meeting in records.decided_in.items()
+        if meeting in met
+    }
+
+
+def _counted_items(
+    records: ReportData, year: int, held: set[int], adopted: list[Recommendation]
+) -> Iterator[tuple[str, list[int | None]]]:
+    """Yield (figure name, clusters credited) for each item counted in the year."""
+    for meeting in held:
+        for cluster in set(records.present.get(meeting, ())):
+            yield "attended", [cluster]
+    givers = {}
+    for shared in records.practices:
+        giver = givers[shared.practice.number] = _contributor(shared.practice)
+        years = _years(shared, ZoneInfo(records.zone))
+        yield from ((name, [giver]) for name in years if years[name] == year)
+    for action in records.actions:
+        if action.done_on and action.done_on.year == year:
+            name = "closed_late" if action.is_late else "closed_in_time"
+            yield name, [action.cluster_id]
+    for each in adopted:
+        yield "recommendations", [givers[e] for e in each.evidence if e in givers]
+
+
+def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
+    """Return the years of submission and acceptance.
+
+    Without a timestamp, as in imported lists, the date of the author's consent to
+    publish is used, since every submission requires it.
+    """
+    practice = shared.practice
+    submitted, accepted = (
+        each.astimezone(zone).year if each else None
+        for each in (practice.submitted_at, practice.accepted_at)
+    )
+    if submitted is None and shared.given_on:
+        submitted = shared.given_on.year
+    if accepted is None and is_accepted(practice):
+        accepted = submitted
+    return {"submitted": submitted, "accepted": accepted}
+
+
+def _contributor(practice: Practice) -> int | None:
+    """Return the contributing cluster, or None for an anonymous practice."""
+    if attribution(practice) is Attribution.ANONYMOUS:
+        return None
+    return practice.cluster_id
+
+
+def _rows(
+    records: ReportData, figures: Mapping[int | None, Figures]
+) -> tuple[ClusterYear, ...]:
+    """Return rows sorted by cluster name, omitting former clusters with no activity."""
+    names = {each.id: each.name for each in records.clusters}
+    ordered = sorted(records.clusters, key=lambda each: (each.name.casefold(), each.id))
+    rows = []
+    for cluster in ordered:
+        is_former = cluster.status is not OrganisationStatus.ACTIVE
+        if is_former and figures[cluster.id].is_empty:
+            continue
+        heirs = (names.get(heir, "") for heir in records.heirs.get(cluster.id, ()))
+        rows.append(
+            ClusterYear(
+                name=cluster.name,
+                country=cluster.country,
+                figures=figures[cluster.id],
+                is_former=is_former,
+                now_part_of=tuple(sorted(filter(None, heirs))) if is_former else (),
+            )
+        )
+    return tuple(rows)

@@ -1,0 +1,165 @@
+"""Finds the words of a group's vocabulary that a search word may stand for.
+
+The vocabulary is indexed by fragments of three and four letters. Words that share a
+fragment with the search word are then rated: inflections and cognates by their common
+beginning, typing mistakes by edit distance, compounds by containment.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
+from math import log
+from typing import NamedTuple
+
+from bot.domain.common.words import SearchQuery
+from bot.domain.overview.search.glossary import related_words
+
+# Evens out how European languages spell the same Latin and Greek roots.
+_SPELLINGS = (
+    (re.compile(r"ph"), "f"),
+    (re.compile(r"(?<=[trd])h|(?<=o)h(?=n)"), ""),
+    (re.compile(r"x"), "cs"),
+    (re.compile(r"[tcsz]{1,2}[ij](?=on|a)"), "ci"),
+    (re.compile(r"qu|[kz]"), "c"),
+    (re.compile(r"[yj]"), "i"),
+    (re.compile(r"w"), "v"),
+    (re.compile(r"(.)\1+"), r"\1"),
+)
+_ENDING = re.compile(r"(?<=...)(?:ies|ing|ers?|ed|es|(?<!s)s|e|y)$")
+_SHORT_WORD = 6
+_MIN_STEM = 4
+_MIN_PART = 5
+_MIN_SIMILARITY = 0.5
+_MIN_OVERLAP = 66
+_MIN_TYPO_SIMILARITY = 0.75
+_PART_SIMILARITY = 0.62
+_RELATED_SIMILARITY = 0.88
+_MAX_VARIANTS = 12
+
+
+class Variant(NamedTuple):
+    """A vocabulary word that counts as a match for search term number ``term``."""
+
+    term: int
+    word: str
+    weight: float
+    documents: int
+
+
+@lru_cache(maxsize=50_000)
+def _skeleton(word: str) -> str:
+    for pattern, replacement in _SPELLINGS:
+        word = pattern.sub(replacement, word)
+    return word
+
+
+def fragments(word: str) -> set[str]:
+    """Return the tokens by which a word is indexed; numbers only match themselves."""
+    if not word.isalpha() or len(word) < _MIN_STEM - 1:
+        return {f"1{word}"}
+    # A single mistake can spoil every four-letter fragment of a short word.
+    sizes = (3, 4) if len(word) <= _SHORT_WORD else (4,)
+    padded = f"0{_skeleton(word)}0"
+    return {padded[at : at + n] for n in sizes for at in range(len(padded) - n + 1)}
+
+
+def lookups(query: SearchQuery) -> tuple[set[str], set[str]]:
+    """Return the fragments and the whole words to look up in the vocabulary."""
+    tokens = {token for word in query.words for token in fragments(word)}
+    groups = (group for word in query.words for group in related_words(word))
+    related = {form for group in groups for word in group for form in _forms(word)}
+    return tokens, related | set(query.words)
+
+
+def _forms(word: str) -> Iterator[str]:
+    """Yield the regular English inflections of a word, and some that do not exist."""
+    stem = word.removesuffix("e")
+    yield from (word, f"{word}s", f"{stem}es", f"{stem}ed", f"{stem}ing")
+    if word.endswith("y"):
+        yield f"{word[:-1]}ies"
+
+
+def similarity(typed: str, word: str) -> float:
+    """Rate from 0 to 1 how likely it is that the two words mean the same."""
+    from rapidfuzz.distance import OSA, Prefix  # noqa: PLC0415 - slow to import
+
+    if typed == word:
+        return 1
+    if not (typed.isalpha() and word.isalpha()):
+        return 0
+    if _ENDING.sub("", typed) == _ENDING.sub("", word):
+        return 0.95
+    first, second = _skeleton(typed), _skeleton(word)
+    shorter, longer = sorted((first, second), key=len)
+    if len(shorter) < _MIN_STEM:
+        return 0
+    ratings = [0.0]
+    stem = Prefix.similarity(first, second)
+    if stem >= max(_MIN_STEM, min(_MIN_PART, len(shorter) - 1)):
+        ratings.append(0.15 + 0.8 * 2 * stem / (len(first) + len(second)))
+    close = max(map(OSA.normalized_similarity, (typed, first), (word, second)))
+    if close >= _MIN_TYPO_SIMILARITY:
+        # People rarely mistype the first letter.
+        ratings.append(close * (0.95 if first[0] == second[0] else 0.7))
+    if len(shorter) >= _MIN_PART and shorter in longer:
+        ratings.append(_PART_SIMILARITY)
+    return max(ratings)
+
+
+def variants(
+    query: SearchQuery, vocabulary: Mapping[str, int], documents: int
+) -> list[Variant]:
+    """Return the weighted matches for each search term, heaviest first.
+
+    ``vocabulary`` says how many of the group's ``documents`` use each candidate word.
+    A compound with several known parts gives one term per part.
+    """
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - slow to import
+
+    words = sorted(vocabulary)
+    skeletons = list(map(_skeleton, words))
+    terms: list[dict[str, float]] = []
+    for typed in query.words:
+        close = process.extract_iter(
+            _skeleton(typed),
+            skeletons,
+            scorer=fuzz.partial_ratio,
+            score_cutoff=_MIN_OVERLAP,
+        )
+        ratings = {words[at]: similarity(typed, words[at]) for _, _, at in close}
+        for group in related_words(typed) or [()]:
+            for form in (form for word in group for form in _forms(word)):
+                if form in vocabulary:
+                    ratings[form] = max(ratings.get(form, 0), _RELATED_SIMILARITY)
+            terms.append(ratings)
+            ratings = {}
+    weighted = (
+        variant
+        for term, ratings in enumerate(terms)
+        for variant in _weighted(term, ratings, vocabulary, documents)
+    )
+    return sorted(weighted, key=lambda each: (-each.weight, each.word))
+
+
+def _weighted(
+    term: int, ratings: Mapping[str, float], vocabulary: Mapping[str, int], total: int
+) -> Iterator[Variant]:
+    """Weigh each word by its similarity and its inverse document frequency (BM25's).
+
+    The frequency includes that of the better matches, so that a rare misspelling never
+    outweighs the word itself.
+    """
+    best = sorted(ratings, key=lambda word: (-ratings[word], -vocabulary[word], word))
+    frequency = 0
+    for word in best[:_MAX_VARIANTS]:
+        if ratings[word] < max(_MIN_SIMILARITY, ratings[best[0]] - 0.3):
+            return
+        frequency = max(frequency, vocabulary[word])
+        rarity = log(1 + (max(total - frequency, 0) + 0.5) / (frequency + 0.5))
+        yield Variant(term, word, rarity * ratings[word] ** 2, vocabulary[word])
+
+
+def by_term(matches: Sequence[Variant]) -> list[set[str]]:
+    """Return the words of each search term."""
+    terms = dict.fromkeys(each.term for each in matches)
+    return [{each.word for each in matches if each.term == term} for term in terms]

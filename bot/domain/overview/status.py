@@ -1,0 +1,207 @@
+"""A group's status: what is scheduled, pending and missing."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.common.outbox import DeliveryLogEntry
+from bot.domain.common.references import RecordKind, label
+from bot.domain.group.clusters import Cluster, Network, OrganisationStatus
+from bot.domain.group.models import Sig, SigState
+from bot.domain.group.networks import is_ended
+from bot.domain.group.successions import transitive_closure
+from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
+from bot.domain.practices.models import IN_REVIEW, REMOVED, PracticeStatus
+from bot.domain.whitepaper import Gap
+
+QUIET_AFTER = timedelta(days=90)
+DELIVERY_WINDOW = timedelta(days=30)
+_ENDS_SOON = relativedelta(months=1)
+_NO_CONTRIBUTION = {PracticeStatus.DRAFT, *REMOVED}
+_COMING = {*UPCOMING, MeetingStatus.IN_PROGRESS}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeState:
+    """A practice's status and cluster."""
+
+    number: int
+    status: PracticeStatus
+    cluster_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionCounts:
+    """Counts of unfinished action items; no one is singled out in public."""
+
+    open: int = 0
+    overdue: int = 0
+    blocked: int = 0
+    without_owner: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LastEdition:
+    """The latest edition of the white paper."""
+
+    version: str
+    as_of: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeliveryStats:
+    """Message delivery statistics for the recent past.
+
+    ``sent`` counts all delivered messages, including the ``late`` ones. ``waiting``
+    counts those due but unsent, the oldest since ``waiting_since``. ``reasons`` counts
+    failures by Slack error code. ``troubles`` lists the latest problem deliveries.
+    """
+
+    sent: int = 0
+    late: int = 0
+    missed: int = 0
+    failed: int = 0
+    waiting: int = 0
+    waiting_since: datetime | None = None
+    reasons: tuple[tuple[str, int], ...] = ()
+    troubles: tuple[DeliveryLogEntry, ...] = ()
+
+    @property
+    def is_healthy(self) -> bool:
+        """Whether everything was delivered on time."""
+        return not (self.late or self.missed or self.failed or self.waiting)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PersonRef:
+    """A person, identified by Slack id or else by a description of their role."""
+
+    user_id: str | None = None
+    words: str = ""
+    expires_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LeaderStatus:
+    """The part of the status that only the chair and secretariat see.
+
+    ``proposals`` are the names of clusters proposed by newcomers.
+    """
+
+    delivery: DeliveryStats
+    without_cluster: tuple[PersonRef, ...] = ()
+    leaving: tuple[PersonRef, ...] = ()
+    proposals: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GroupStatus:
+    """A group's status on one day.
+
+    ``without_contributions`` lists the clusters that have not contributed. ``networks``
+    counts the active networks, and ``due_for_contact`` lists those without recent
+    contact. ``leaders`` is None if the reader may not see it.
+    """
+
+    sig: Sig
+    today: date
+    meeting: Meeting | None
+    practices: tuple[PracticeState, ...]
+    actions: ActionCounts
+    edition: LastEdition | None
+    missing: tuple[Gap, ...]
+    clusters: tuple[Cluster, ...]
+    silent: tuple[Cluster, ...]
+    networks: int
+    quiet: tuple[Network, ...]
+    leaders: LeaderStatus | None = None
+
+    @property
+    def is_archived(self) -> bool:
+        """Whether the group's channel is unusable."""
+        return self.sig.state is SigState.ARCHIVED
+
+    @property
+    def by_status(self) -> tuple[tuple[PracticeStatus, int], ...]:
+        """The number of practices in each status, in display order."""
+        statuses = [each.status for each in self.practices]
+        return tuple(
+            (each, statuses.count(each)) for each in _ORDER if each in statuses
+        )
+
+    @property
+    def waiting(self) -> tuple[str, ...]:
+        """The practices awaiting review, such as ``P-7``, oldest first."""
+        return tuple(
+            label(RecordKind.PRACTICE, each.number)
+            for each in self.practices
+            if each.status in IN_REVIEW
+        )
+
+
+_ORDER = (
+    PracticeStatus.PUBLISHED,
+    PracticeStatus.ACCEPTED,
+    PracticeStatus.SUBMITTED,
+    PracticeStatus.UNDER_REVIEW,
+    PracticeStatus.CHANGES_REQUESTED,
+    PracticeStatus.IDEA,
+    PracticeStatus.REJECTED,
+    PracticeStatus.SUPERSEDED,
+    PracticeStatus.WITHDRAWN,
+)
+
+
+def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
+    """Return the meeting in progress, or else the next one."""
+    coming = (
+        each for each in meetings if each.status in _COMING and each.ends_at > now
+    )
+    return min(coming, key=lambda each: (each.starts_at, each.number), default=None)
+
+
+def active(clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+    """Return the active clusters, sorted by name."""
+    current = (each for each in clusters if each.status is OrganisationStatus.ACTIVE)
+    return tuple(sorted(current, key=lambda each: (each.name.casefold(), each.id)))
+
+
+def without_contributions(
+    clusters: Iterable[Cluster],
+    practices: Iterable[PracticeState],
+    *,
+    heirs: Mapping[int, Collection[int]],
+) -> tuple[Cluster, ...]:
+    """Return the active clusters that have not contributed a practice.
+
+    A cluster's contributions also count for its successors; ``heirs`` maps cluster ids
+    to their successors' ids.
+    """
+    contributed = (each for each in practices if each.status not in _NO_CONTRIBUTION)
+    contributors = {
+        each.cluster_id for each in contributed if each.cluster_id is not None
+    }
+    credited = transitive_closure(contributors, lambda each: heirs.get(each, ()))
+    return tuple(each for each in active(clusters) if each.id not in credited)
+
+
+def active_networks(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
+    """Return the networks that have not ended."""
+    return tuple(each for each in networks if not is_ended(each, today))
+
+
+def due_for_contact(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
+    """Return the active networks not contacted for 90 days, longest first."""
+    overdue = (
+        each
+        for each in active_networks(networks, today)
+        if (each.last_contact_on or date.min) < today - QUIET_AFTER
+    )
+    return tuple(sorted(overdue, key=lambda each: each.last_contact_on or date.min))
+
+
+def expires_soon(expires_on: date | None, today: date) -> bool:
+    """Return whether access is still valid but expires within a month."""
+    return expires_on is not None and today <= expires_on <= today + _ENDS_SOON

@@ -1,0 +1,361 @@
+"""The fields of a practice, each declared once.
+
+Limits, labels in forms, cards and files, and the form's steps derive from here. Labels,
+hints and options are read back from offline forms and exports: when you change one, add
+the previous text to ``former_wording``.
+"""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from bot.domain.common.records import (
+    LANGUAGE,
+    NUTS,
+    SLUG,
+    EnumField,
+    FieldLabel,
+    IntegerField,
+    LongText,
+    MultiChoiceField,
+    NestedRecord,
+    NestedRecords,
+    PatternText,
+    ReferenceField,
+    ReferenceList,
+    ShortText,
+    TextList,
+    declared_fields,
+    form_options,
+)
+from bot.domain.practices.choices import (
+    TARGET_GROUPS,
+    Attribution,
+    EvidenceLevel,
+    GeographicScope,
+    PracticeStage,
+    PracticeType,
+    TransferReadiness,
+    TwinningRole,
+    Visibility,
+)
+
+FORMATTABLE = ("problem", "description", "evidence", "transfer")
+HIGHEST_TRL = 9
+_MONEY = IntegerField(0, 2**53)
+_CURRENCY = PatternText(r"[A-Z]{3}", "Enter a currency code such as EUR (ISO 4217).")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Funding:
+    """Funding in one currency (ISO 4217); amounts are never added across currencies."""
+
+    total: Annotated[
+        int | None,
+        _MONEY,
+        FieldLabel("Total budget", "A whole number, for example 1 200 000."),
+    ] = None
+    eu: Annotated[
+        int | None, _MONEY, FieldLabel("EU contribution", "In the same currency.")
+    ] = None
+    currency: Annotated[
+        str | None,
+        _CURRENCY,
+        FieldLabel("Currency", "Amounts in different currencies are never added up."),
+    ] = None
+    programme: Annotated[
+        str | None, ShortText(300), FieldLabel("Funding programme")
+    ] = None
+    grant: Annotated[str | None, ShortText(100), FieldLabel("Grant number")] = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Provenance:
+    """The source of a claim: a source's key, or None if the author is the source."""
+
+    field: Annotated[str | None, SLUG] = None
+    claim: Annotated[str, ShortText(500)]
+    status: Annotated[str, ShortText(40)]
+    source: Annotated[str | None, ReferenceField("source")] = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeContent:
+    """The content that the author writes. Any field may be empty in a draft.
+
+    Dates are ISO 8601 with reduced precision (``YYYY``, ``YYYY-MM``, ``YYYY-MM-DD``).
+    ``country`` is ISO 3166-1 alpha-2; ``themes`` and ``networks`` are slugs.
+    ``formatted`` names the fields that hold Markdown (``bot.domain.common.rich_text``);
+    all others are plain text, exactly as entered. ``looking_for`` describes what the
+    practice offers or seeks.
+    """
+
+    title: Annotated[
+        str,
+        ShortText(100),
+        FieldLabel(
+            "Title",
+            "One line that makes sense to an outsider, for example: Digital "
+            "prescriptions in all pharmacies.",
+            needed="a title",
+        ),
+    ] = ""
+    title_original: Annotated[
+        str | None,
+        ShortText(150),
+        FieldLabel(
+            "Original title",
+            "The name it goes by in its own language.",
+            heading="Original title",
+        ),
+    ] = None
+    language: Annotated[
+        str | None, LANGUAGE, FieldLabel("Language of the original title")
+    ] = None
+    summary: Annotated[
+        str,
+        ShortText(160),
+        FieldLabel("Summary", "One sentence: what is it and who benefits?"),
+    ] = ""
+    problem: Annotated[
+        str,
+        LongText(rich=500),
+        FieldLabel(
+            "What problem does it solve?",
+            "Two or three sentences.",
+            heading="Problem",
+        ),
+    ] = ""
+    description: Annotated[
+        str,
+        # The maximum length of a Slack message, so that pasted text always fits.
+        LongText(rich=40_000),
+        FieldLabel(
+            "Description",
+            "How it works, who is involved and what is new. Leave out anything that "
+            "could identify a patient.",
+            heading="Description",
+            needed="a description",
+        ),
+    ] = ""
+    organisation: Annotated[
+        str,
+        ShortText(150),
+        FieldLabel(
+            "Lead organisation",
+            "Who runs it? This doesn't have to be your own organisation.",
+        ),
+    ] = ""
+    country: Annotated[
+        str | None, ShortText(), FieldLabel("Country", needed="a country")
+    ] = None
+    nuts: Annotated[str | None, NUTS, FieldLabel("Region code")] = None
+    nuts_name: Annotated[str | None, ShortText(100), FieldLabel("Region")] = None
+    nuts_version: Annotated[
+        str | None, ShortText(10), FieldLabel("Version of the region code")
+    ] = None
+    scope: Annotated[
+        GeographicScope | None,
+        EnumField(GeographicScope),
+        FieldLabel("Geographical scope"),
+    ] = None
+    type: Annotated[
+        PracticeType | None, EnumField(PracticeType), FieldLabel("Type of practice")
+    ] = None
+    themes: Annotated[
+        tuple[str, ...],
+        ReferenceList("theme"),
+        FieldLabel("Themes"),
+    ] = ()
+    stage: Annotated[
+        PracticeStage | None, EnumField(PracticeStage), FieldLabel("Stage")
+    ] = None
+    start: Annotated[
+        str | None,
+        ShortText(when=True),
+        FieldLabel("Start", "As precise as you can: 2021, 2021-03 or 2021-03-15."),
+    ] = None
+    end: Annotated[
+        str | None,
+        ShortText(when=True),
+        FieldLabel("End", "Leave blank if it is still running."),
+    ] = None
+    stakeholders: Annotated[
+        str,
+        LongText(500),
+        FieldLabel(
+            "Stakeholders",
+            "Types of organisation, such as hospitals, companies or patient groups.",
+            asks="Who is involved?",
+        ),
+    ] = ""
+    target_groups: Annotated[
+        tuple[str, ...],
+        MultiChoiceField(TARGET_GROUPS),
+        FieldLabel("Target groups", heading="Target groups"),
+    ] = ()
+    resources: Annotated[
+        str,
+        LongText(300),
+        FieldLabel(
+            "Resources needed",
+            "Budget (with currency), staff and time.",
+            heading="Resources",
+        ),
+    ] = ""
+    funding: Annotated[Funding | None, NestedRecord(Funding), FieldLabel("Funding")] = (
+        None
+    )
+    evidence: Annotated[
+        str,
+        LongText(rich=500),
+        FieldLabel(
+            "How do you know it works?",
+            "At least one sentence, ideally with a figure and its year.",
+            heading="Evidence",
+            needed="one sentence of evidence",
+        ),
+    ] = ""
+    evidence_level: Annotated[
+        EvidenceLevel | None, EnumField(EvidenceLevel), FieldLabel("Type of evidence")
+    ] = None
+    difficulties: Annotated[
+        str,
+        LongText(300),
+        FieldLabel(
+            "What was difficult?",
+            "Others can learn from what went wrong, too.",
+            heading="Difficulties",
+        ),
+    ] = ""
+    transfer: Annotated[
+        str,
+        LongText(rich=1000),
+        FieldLabel(
+            "What could others adopt?",
+            "What would work elsewhere, what would not, and what others would need "
+            "first.",
+            heading="Transferability",
+        ),
+    ] = ""
+    transfer_readiness: Annotated[
+        TransferReadiness | None,
+        EnumField(TransferReadiness),
+        FieldLabel("Readiness for transfer"),
+    ] = None
+    trl: Annotated[
+        int | None,
+        IntegerField(1, HIGHEST_TRL),
+        FieldLabel("Technology readiness level"),
+    ] = None
+    twinning_role: Annotated[
+        TwinningRole | None,
+        EnumField(TwinningRole, nothing="none"),
+        FieldLabel(
+            "Are you offering or seeking experience?",
+            heading="Offering or seeking experience",
+        ),
+    ] = None
+    looking_for: Annotated[
+        str,
+        ShortText(200),
+        FieldLabel(
+            "What is offered or sought",
+            "For example: a hospital to trial it for six months. Please leave out "
+            "contact details.",
+            asks="What are you offering or looking for?",
+            heading="Offered or sought",
+        ),
+    ] = ""
+    networks: Annotated[
+        tuple[str, ...], ReferenceList("network"), FieldLabel("Networks")
+    ] = ()
+    links: Annotated[
+        tuple[str, ...],
+        TextList(),
+        FieldLabel(
+            "Links",
+            "Up to five web addresses, one per line, each starting with https://.",
+        ),
+    ] = ()
+    interest_disclosure: Annotated[
+        str,
+        ShortText(200),
+        FieldLabel(
+            "Disclosure of interest",
+            "Does any of the authors have a financial interest in it? If so, say who "
+            "and how.",
+        ),
+    ] = ""
+    attribution: Annotated[
+        Attribution, EnumField(Attribution), FieldLabel("Who should be credited?")
+    ] = Attribution.ORGANISATION
+    visibility: Annotated[
+        Visibility, EnumField(Visibility), FieldLabel("Who can read it?")
+    ] = Visibility.PUBLIC
+    valid_as_of: Annotated[
+        str | None,
+        ShortText(when=True),
+        FieldLabel(
+            "Information correct as of",
+            "When did you last check this information? For example 2021, 2021-03 or "
+            "2021-03-15.",
+        ),
+    ] = None
+    submitter_role: Annotated[
+        str,
+        ShortText(150),
+        FieldLabel(
+            "Submitter's role",
+            "Your role, for example project manager. Please leave out your name.",
+        ),
+    ] = ""
+    provenance: Annotated[
+        tuple[Provenance, ...],
+        NestedRecords(Provenance),
+        FieldLabel("Sources"),
+    ] = ()
+    formatted: Annotated[tuple[str, ...], MultiChoiceField(FORMATTABLE)] = ()
+
+
+FIELDS = {each.attribute: each for each in declared_fields(PracticeContent)}
+# The form's fields in order: two steps, and the optional details.
+STEP_1_FIELDS = (
+    *("title", "summary", "problem", "description", "organisation", "country"),
+    *("cluster", "themes", "stage", "start", "end"),
+)
+_STEP_2 = (
+    *("evidence", "evidence_level", "valid_as_of", "transfer", "transfer_readiness"),
+    *("difficulties", "resources", "links"),
+)
+_DETAILS = (
+    *("title_original", "language", "type", "scope", "nuts", "stakeholders"),
+    *("target_groups", "trl", "funding", "twinning_role", "looking_for"),
+    "interest_disclosure",
+)
+# Fields asked for with the consent or only offline, and those that only imports set.
+_NOT_IN_STEPS = (
+    *("attribution", "visibility", "submitter_role"),
+    *("nuts_name", "nuts_version", "networks", "provenance"),
+)
+# Any other labelled field is appended automatically: to step 2 if it is required or has
+# ``Asks(first=True)``, otherwise to the details.
+_OTHERS = {
+    name: asks.first or bool(FIELDS[name].label.needed)
+    for name, asks in form_options(PracticeContent).items()
+    if name not in STEP_1_FIELDS + _STEP_2 + _DETAILS + _NOT_IN_STEPS
+}
+STEP_2_FIELDS = (*_STEP_2, *(name for name in _OTHERS if _OTHERS[name]))
+DETAIL_FIELDS = (*_DETAILS, *(name for name in _OTHERS if not _OTHERS[name]))
+# The follow-up questions about a short practice, the most useful first.
+FOLLOW_UP_FIELDS = (
+    *("evidence", "resources", "transfer", "problem", "summary", "themes"),
+    *("country", "organisation", "description", "title"),
+    *(name for name in _OTHERS if FIELDS[name].label.needed),
+)
+# The sections shown below the summary, and the rating fields that qualify two of them.
+SECTION_FIELDS = (
+    *("problem", "description", "stakeholders", "target_groups", "resources"),
+    *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),
+    *("looking_for", "interest_disclosure", *_OTHERS),
+)
+LEVELS = {"evidence": "evidence_level", "transfer": "transfer_readiness"}

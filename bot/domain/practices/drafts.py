@@ -1,0 +1,233 @@
+"""Initial content for a new practice: from its cluster, a message or a file."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import fields, replace
+from typing import Any
+
+from bot.domain.common.encodings import decode_unambiguous
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.rich_text import (
+    BlockKind,
+    RichBlock,
+    RichDocument,
+    TextSpan,
+    from_markdown,
+    from_slack,
+    tidy,
+    to_plain_text,
+)
+from bot.domain.common.rich_text.blocks import NameLookup
+from bot.domain.common.text import MENTION, decode_slack, digest
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices.choices import GeographicScope
+from bot.domain.practices.content import FORMATTABLE, PracticeContent
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.models import Practice
+from bot.domain.practices.texts import plain_document, with_document
+from bot.domain.practices.validation import LIMITS, MAX_LINKS, is_web_link, with_region
+
+_EMPTY = PracticeContent()
+
+
+def cluster_defaults(cluster: Cluster | None) -> PracticeContent:
+    """Return the default content for a practice of this cluster."""
+    if cluster is None:
+        return _EMPTY
+    is_known = cluster.scope in {*GeographicScope}
+    return PracticeContent(
+        organisation=cluster.name,
+        country=cluster.country,
+        language=cluster.language,
+        nuts=cluster.nuts,
+        nuts_name=cluster.nuts_name,
+        nuts_version=cluster.nuts_version,
+        scope=GeographicScope(cluster.scope) if cluster.scope and is_known else None,
+    )
+
+
+def merge_content(content: PracticeContent, below: PracticeContent) -> PracticeContent:
+    """Merge two contents, taking empty fields from ``below``."""
+    values = {
+        each.name: getattr(content, each.name)
+        for each in fields(PracticeContent)
+        if getattr(content, each.name) != getattr(_EMPTY, each.name)
+    }
+    if content.nuts is not None:
+        values |= {"nuts_name": content.nuts_name, "nuts_version": content.nuts_version}
+    values["formatted"] = tuple(
+        name
+        for name in FORMATTABLE
+        if name in (content if name in values else below).formatted
+    )
+    return replace(below, **values)
+
+
+def with_defaults(
+    content: PracticeContent, cluster: PracticeContent
+) -> PracticeContent:
+    """Fill in empty fields from the defaults of the author's cluster.
+
+    The cluster's region is left out if the text names a place or another country.
+    """
+    if content.nuts_name or content.country not in {None, cluster.country}:
+        cluster = replace(with_region(cluster, None), scope=None)
+    return merge_content(content, cluster)
+
+
+Json = Mapping[str, Any]
+# Subtypes of messages with user content; the others are channel events
+# (https://docs.slack.dev/reference/events/message).
+_WRITTEN = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
+_MOST_NAMES = 20
+# Drafts made from a text continue in the short form, all others in the long one.
+_FROM_TEXT = "text-"
+_NO_TEXT = "This message has no text that I could save as a practice."
+
+
+def nonce_of_text(text: str, *, person_id: int) -> str:
+    """Return a nonce that maps the same text from the same person to one draft."""
+    return _FROM_TEXT + _hashed(text, str(person_id))[len(_FROM_TEXT) :]
+
+
+def is_from_text(draft: Practice) -> bool:
+    """Whether a draft was made from a text, a document or a message."""
+    return (draft.nonce or "").startswith(_FROM_TEXT)
+
+
+def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
+    """Return a nonce that maps the same file from the same person to one draft."""
+    return _hashed("file", content, str(person_id), str(place))
+
+
+def mentioned(message: Json) -> tuple[str, ...]:
+    """Return the ids of the users mentioned in a message."""
+    user_ids = [each[1] for each in MENTION.finditer(str(message.get("text") or ""))]
+    user_ids += _users(message.get("blocks") or ())
+    return tuple(dict.fromkeys(user_ids))[:_MOST_NAMES]
+
+
+def document_of_message(
+    message: Json, names: NameLookup = lambda _: None
+) -> RichDocument:
+    """Return the text of a Slack message as a document.
+
+    Raises:
+        InvalidInputError: The message has no text.
+    """
+    document = _document(message, names)
+    if not document or message.get("subtype") not in _WRITTEN:
+        raise InvalidInputError({"message": _NO_TEXT})
+    return document
+
+
+def practice_from(document: RichDocument, permalink: str = "") -> PracticeContent:
+    """Extract a practice from a formatted text, with a link to its message.
+
+    The description keeps its formatting, unless headings divide it among the fields.
+    """
+    content = extract_practice(to_plain_text(document))
+    rest = _without_title(document, content.title)
+    if _words(to_plain_text(rest)) == _words(content.description):
+        content = with_document(content, "description", rest)
+    if is_web_link(permalink):
+        content = replace(content, links=(*content.links[: MAX_LINKS - 1], permalink))
+    return content
+
+
+def _hashed(*parts: str) -> str:
+    return digest("\n".join(parts))[:40]
+
+
+def _users(value: Any) -> Iterator[str]:
+    if isinstance(value, Mapping):
+        if value.get("type") == "user" and value.get("user_id"):
+            yield str(value["user_id"])
+        yield from _users(list(value.values()))
+    elif isinstance(value, list | tuple):
+        for item in value:
+            yield from _users(item)
+
+
+def _document(message: Json, names: NameLookup) -> RichDocument:
+    """Return a message's rich text blocks, or else its plain text."""
+    rich = [
+        block
+        for block in message.get("blocks") or ()
+        if block.get("type") == "rich_text"
+    ]
+    document = tidy(part for block in rich for part in from_slack(block, names))
+    if document:
+        return document
+    text = MENTION.sub(
+        lambda mention: f"@{names(mention[1]) or 'member'}",
+        str(message.get("text") or ""),
+    )
+    return tidy([RichBlock(spans=(TextSpan(decode_slack(text)),))])
+
+
+def _words(text: str) -> list[str]:
+    return re.findall(r"\w+", text)
+
+
+def _without_title(document: RichDocument, title: str) -> RichDocument:
+    """Return the document without its first line, if that is the title."""
+    first = document[0]
+    line = first.text.partition("\n")[0]
+    if first.kind is not BlockKind.PARAGRAPH or _words(line) != _words(title):
+        return document
+    spans, length = [], len(line)
+    for span in first.spans:
+        spans.append(replace(span, text=span.text[length:]))
+        length = max(0, length - len(span.text))
+    return tidy((replace(first, spans=tuple(spans)), *document[1:]))
+
+
+# Four bytes per character, doubled to allow for Markdown syntax and links.
+MAX_BYTES = 8 * LIMITS["description"]
+_MARKDOWN = {"md", "markdown"}
+_PLAIN = {"txt", "text"}
+_SAVE_AS = "Please save it as Markdown (.md) or as plain text (.txt)."
+
+
+def require_text_file(name: str, size: int) -> None:
+    """Check a text file's name and size in bytes before it is downloaded.
+
+    Raises:
+        InvalidInputError: It has the wrong extension or is too large.
+    """
+    if _extension(name) not in _MARKDOWN | _PLAIN:
+        raise _file_error(f"I can only read .md and .txt files here. {_SAVE_AS}")
+    if size > MAX_BYTES:
+        raise _file_error(
+            f"This file is {size / 1000:,.0f} kB, and the limit is "
+            f"{MAX_BYTES // 1000} kB. Please shorten it."
+        )
+
+
+def read_text_file(name: str, data: bytes) -> RichDocument:
+    """Return a file's text, with formatting if it is Markdown.
+
+    Raises:
+        InvalidInputError: It is binary, empty or too long.
+    """
+    require_text_file(name, len(data))
+    text = decode_unambiguous(data, _SAVE_AS)
+    is_markdown = _extension(name) in _MARKDOWN
+    document = from_markdown(text) if is_markdown else plain_document(text)
+    length, limit = len(to_plain_text(document)), LIMITS["description"]
+    if not length:
+        raise _file_error("There is no text in this file.")
+    if length > limit:
+        raise _file_error(
+            f"This text has {length:,} characters, and the limit is {limit:,}."
+        )
+    return document
+
+
+def _extension(name: str) -> str:
+    return name.rpartition(".")[2].lower() if "." in name else ""
+
+
+def _file_error(sentence: str) -> InvalidInputError:
+    return InvalidInputError({"file": sentence})

@@ -1,0 +1,222 @@
+"""Parses and applies the filters of the practice list.
+
+``theme:ai country:EE status:accepted mine``, in any order. A value may have several
+words and runs up to the next filter; case and accents are ignored. Repeating a filter
+means "or"; different filters mean "and".
+"""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+
+from bot.domain.common import names
+from bot.domain.common.countries import COUNTRIES, from_nuts_prefix
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.text import normalise_line
+from bot.domain.group.clusters import Cluster, Theme
+from bot.domain.group.themes import successors
+from bot.domain.practices import former_wording
+from bot.domain.practices.models import DECIDED, Practice, PracticeStatus
+
+MINE = "mine"
+_EXAMPLE = "/practice list theme:ai country:EE status:accepted"
+_MOST = 20
+_LONGEST = 2000
+_SHOWN = 60
+_LISTED = 15
+_PLURALS = {"themes": "theme", "clusters": "cluster", "countries": "country"}
+# The filter names; each is followed by a colon.
+_NAMES = ("theme", "country", "cluster", "status")
+_AVAILABLE = f"You can filter by: {MINE}, {', '.join(f'{name}:…' for name in _NAMES)}."
+_FILTER = re.compile(r"(?:^|(?<=\s))([^\W\d_]+)\s*:\s*")
+_QUOTES = "\"'“”„‘’«»"  # noqa: RUF001 - people paste them
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FilterOptions:
+    """The themes and clusters that filters can refer to, including merged ones."""
+
+    themes: Sequence[Theme] = ()
+    clusters: Sequence[Cluster] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeFilters:
+    """Parsed filters; an empty one matches everything.
+
+    ``themes`` and ``countries`` map slugs and codes to labels; ``clusters`` maps ids to
+    key and name.
+    """
+
+    mine: bool = False
+    themes: Mapping[str, str] = field(default_factory=dict)
+    countries: Mapping[str, str] = field(default_factory=dict)
+    clusters: Mapping[int, tuple[str, str]] = field(default_factory=dict)
+    statuses: tuple[PracticeStatus, ...] = ()
+
+    @property
+    def text(self) -> str:
+        """The filters in command syntax, in a canonical order."""
+        parts = [MINE] if self.mine else []
+        parts += [f"theme:{slug}" for slug in self.themes]
+        parts += [f"country:{code}" for code in self.countries]
+        parts += [f"cluster:{key}" for key, _ in self.clusters.values()]
+        parts += [f"status:{status}" for status in self.statuses]
+        return " ".join(parts)
+
+    @property
+    def words(self) -> tuple[str, ...]:
+        """The filters as readable phrases."""
+        parts = (
+            ("theme", list(self.themes.values())),
+            ("country", list(self.countries.values())),
+            ("cluster", [name for _, name in self.clusters.values()]),
+            ("status", [status.word for status in self.statuses]),
+        )
+        phrases = [f"{name}: {' or '.join(values)}" for name, values in parts if values]
+        return ("yours", *phrases) if self.mine else tuple(phrases)
+
+    def matches(self, practice: Practice, *, person_id: int) -> bool:
+        """Return whether a practice matches, for the person who is asking."""
+        content = practice.content
+        return (
+            (not self.mine or practice.author_id == person_id)
+            and (not self.themes or not self.themes.keys().isdisjoint(content.themes))
+            and (not self.countries or content.country in self.countries)
+            and (not self.clusters or practice.cluster_id in self.clusters)
+            and (not self.statuses or practice.status in self.statuses)
+        )
+
+
+def parse(text: str, known: FilterOptions) -> PracticeFilters:
+    """Parse filters from command text.
+
+    Raises:
+        InvalidInputError: A filter or value is unknown; the message lists valid ones.
+    """
+    line = normalise_line(text)
+    if len(line) > _LONGEST:
+        raise _filter_error(f"That filter is too long. Try, for example, {_EXAMPLE}.")
+    matches = list(_FILTER.finditer(line))
+    if len(matches) > _MOST:
+        raise _filter_error(f"You can use up to {_MOST} filters at once.")
+    starts = [match.start() for match in matches] + [len(line)]
+    values: dict[str, list[str]] = {name: [] for name in _NAMES}
+    head = line[: starts[0]].split()
+    if other := next((word for word in head if word.casefold() != MINE), None):
+        message = f"I don't recognise the filter “{other[:_SHOWN]}”. {_AVAILABLE}"
+        raise _filter_error(f"{message} For example: {_EXAMPLE}.")
+    is_mine = bool(head)
+    for match, end in zip(matches, starts[1:], strict=True):
+        value = line[match.end() : end].strip()
+        # `country:EE mine`: the word may appear anywhere between filters.
+        if value.casefold().endswith(f" {MINE}"):
+            is_mine, value = True, value[: -len(MINE)].strip()
+        name = _PLURALS.get(match[1].casefold(), match[1].casefold())
+        if name not in values:
+            message = f"I don't recognise the filter “{match[1][:_SHOWN]}:”."
+            raise _filter_error(f"{message} {_AVAILABLE}")
+        values[name].append(value.strip(_QUOTES).strip())
+    themes = [_theme(value, known.themes) for value in values["theme"]]
+    clusters = [_cluster(value, known.clusters) for value in values["cluster"]]
+    return PracticeFilters(
+        mine=is_mine,
+        themes={theme.slug: theme.label for theme in themes},
+        countries={code: COUNTRIES[code] for code in map(_country, values["country"])},
+        clusters={each.id: (each.key, each.name) for each in clusters},
+        statuses=tuple(dict.fromkeys(map(_status, values["status"]))),
+    )
+
+
+def _theme(value: str, themes: Sequence[Theme]) -> Theme:
+    by_slug = {theme.slug: theme for theme in themes}
+    called = {theme.slug: (theme.slug, theme.label) for theme in themes}
+    there = [each.slug for each in themes if each.merged_into is None]
+    found = by_slug[_find("theme", value, called=called, there=there)]
+    return by_slug.get(successors(themes)[found.slug], found)
+
+
+def _cluster(value: str, clusters: Sequence[Cluster]) -> Cluster:
+    called = {e.key: (e.name, e.acronym, e.name_original) for e in clusters}
+    key = _find("cluster", value, called=called, there=[e.name for e in clusters])
+    return next(each for each in clusters if each.key == key)
+
+
+def _country(value: str) -> str:
+    code = from_nuts_prefix(value) if len(value) == len("EE") else ""
+    if code in COUNTRIES:
+        return code
+    called = {code: (name,) for code, name in COUNTRIES.items()}
+    near = [*names.similar(value, COUNTRIES.values()), "EE", "Estonia"]
+    return _find("country", value, called=called, there=near)
+
+
+def _status(value: str) -> PracticeStatus:
+    former = former_wording.OPTIONS["status"]
+    called = {str(each): (each.word, former.get(each)) for each in PracticeStatus}
+    return PracticeStatus(_find("status", value, called=called, there=[*called]))
+
+
+def _find(
+    name: str,
+    value: str,
+    *,
+    called: Mapping[str, Sequence[str | None]],
+    there: Sequence[str],
+) -> str:
+    """Resolve a value to a key; ``called`` has each key's names, the usual one first.
+
+    The error lists the options in ``there``, which for countries are only examples.
+    """
+    if value in called:
+        return value
+    is_country = name == "country"
+    ways = [(key, key) for key in called if not is_country]
+    ways += [(way, key) for key, known in called.items() for way in known if way]
+    matches = names.matches(value, ways) if names.keys(value) else ()
+    if len(matches) == 1:
+        return matches[0]
+    if matches:
+        fit = [str(called[key][0]) for key in matches]
+        raise _filter_error(
+            f"“{value[:_SHOWN]}” matches more than one {name}: {_listed(fit)}."
+        )
+    what = (
+        f"recognise the {name} “{value[:_SHOWN]}”"
+        if value
+        else f"know which {name} you mean"
+    )
+    prefix = "Try, for example," if is_country else "Choose from:"
+    advice = f"{prefix} {_listed(there)}." if there else "This group has none yet."
+    raise _filter_error(f"I don't {what}. {advice}")
+
+
+def _listed(found: Sequence[str]) -> str:
+    unique = list(dict.fromkeys(found))
+    more = len(unique) - _LISTED
+    return ", ".join(unique[:_LISTED]) + (f" and {more} more" if more > 0 else "")
+
+
+def _filter_error(sentence: str) -> InvalidInputError:
+    return InvalidInputError({"filters": sentence})
+
+
+_ALWAYS = datetime.min.replace(tzinfo=UTC)
+
+
+def not_yet_presented(
+    practices: Iterable[Practice], presented: Collection[int]
+) -> tuple[Practice, ...]:
+    """Return the accepted practices not yet presented, oldest first.
+
+    ``presented`` are the ids of practices that were on a meeting's agenda. Those
+    without an acceptance date predate that field and come first.
+    """
+    candidates = [
+        practice
+        for practice in practices
+        if practice.status in DECIDED and practice.id not in presented
+    ]
+    candidates.sort(key=lambda each: (each.accepted_at or _ALWAYS, each.number or 0))
+    return tuple(candidates)

@@ -1,0 +1,70 @@
+"""Optional follow-up questions about a short practice: what to ask, and when."""
+
+from dataclasses import dataclass
+from datetime import datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
+from bot.domain.practices.content import FOLLOW_UP_FIELDS, PracticeContent
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.models import Practice
+from bot.domain.practices.texts import readable_text
+
+# An author who has ignored this many questions in a row gets no more.
+MOST_UNANSWERED = 2
+# Wait a few days after the form; after half a year there is no point in asking.
+EARLIEST = timedelta(days=3)
+LATEST = timedelta(weeks=26)
+_TUESDAY = 1
+_MORNING = time(9)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FollowUpQuestion:
+    """A follow-up question about a practice.
+
+    ``name`` is the field. If it is None, the question is whether the practice may be
+    published under the ``licence``.
+    """
+
+    practice: Practice
+    licence: str
+    name: str | None = None
+
+
+def is_short(content: PracticeContent) -> bool:
+    """Return whether the main fields of the long form are missing."""
+    return not (content.problem and content.transfer and content.summary)
+
+
+def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
+    """Return the empty fields that neither the text nor the author has covered."""
+    content = practice.content
+    stated = extract_practice(readable_text(content, "description"))
+    skipped = {*practice.unknown, *(() if has_themes else ("themes",))}
+    skipped |= {e for e in ("resources", "transfer", "problem") if getattr(stated, e)}
+    if content.funding or stated.funding:
+        skipped.add("resources")
+    if content.nuts_name:
+        skipped.add("country")
+    return tuple(
+        e for e in FOLLOW_UP_FIELDS if e not in skipped and not getattr(content, e)
+    )
+
+
+def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
+    """Return when to ask next: always a Tuesday, so at most once a week."""
+    today = now.astimezone(zone).date()
+    ahead = (_TUESDAY - today.weekday()) % 7
+    moment = datetime.combine(today + timedelta(days=ahead), _MORNING, zone)
+    return moment if moment > now else moment + timedelta(weeks=1)
+
+
+def is_time(shared_at: datetime, moment: datetime) -> bool:
+    """Return whether a practice is the right age for a question at that moment."""
+    return EARLIEST <= moment - shared_at <= LATEST
+
+
+def key_of(person_id: int, moment: datetime, zone: ZoneInfo) -> str:
+    """Return the outbox key that limits a person to one question a week overall."""
+    year, week, _ = moment.astimezone(zone).isocalendar()
+    return f"practice:question:{person_id}:{year}-W{week:02}"

@@ -1,0 +1,48 @@
+"""Images: charts generated for the paper, and uploads."""
+
+import hashlib
+import re
+from dataclasses import dataclass
+
+from bot.domain.common.errors import InvalidInputError
+
+LOGO = "logo.jpg"
+ALT_LIMIT = 200
+MAX_BYTES = 10_000_000
+# Images from Word files are named by content hash, which deduplicates them.
+PASTED = re.compile(r"picture-[0-9a-f]{12}\.jpg")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Picture:
+    """An image; ``name`` is its path in the Markdown: ``![alt](coverage.png)``.
+
+    ``alt`` is its text alternative (WCAG 2.2, 1.1.1). Generated images are PNG, uploads
+    JPEG.
+    """
+
+    name: str
+    alt: str
+    content: bytes
+
+    @property
+    def is_uploaded(self) -> bool:
+        """Whether it was uploaded rather than generated."""
+        return self.name.endswith(".jpg")
+
+
+def name_of(number: int) -> str:
+    """Return the file name of a practice's image, or of the logo for number 0."""
+    return f"p-{number}.jpg" if number else LOGO
+
+
+def pasted_name(content: bytes) -> str:
+    """Return the file name for an image pasted into an edited section."""
+    return f"picture-{hashlib.sha256(content).hexdigest()[:12]}.jpg"
+
+
+def require_size(size: int) -> None:
+    """Raise ``InvalidInputError`` if an image is too large."""
+    if size > MAX_BYTES:
+        message = f"Please choose an image of up to {MAX_BYTES // 1_000_000} MB."
+        raise InvalidInputError({"file": message})

@@ -1,0 +1,307 @@
+"""The questions of the offline form, and the parsing of their answers."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from bot.domain.common import country_names, languages, money, names
+from bot.domain.common.encodings import EncodingCandidate
+from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.records import EnumField, IntegerField
+from bot.domain.common.text import normalise, normalise_line
+from bot.domain.practices import former_wording
+from bot.domain.practices.content import FIELDS, PracticeContent
+from bot.domain.practices.validation import (
+    check_details,
+    check_length,
+    check_limits,
+    is_web_link,
+    read_funding,
+    read_links,
+    tidy,
+)
+
+
+class AnswerKind(StrEnum):
+    """The type of answer that a question expects."""
+
+    LINE = "line"
+    TEXT = "text"
+    CHOICE = "choice"
+    CHOICES = "choices"
+    LINKS = "links"
+    DATE = "date"
+    AMOUNT = "amount"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FormQuestion:
+    """A question of the offline form.
+
+    ``words`` maps stored values to option labels; long lists are not ``is_listed``.
+    ``limit`` counts characters, or choices.
+    """
+
+    name: str
+    label: str
+    kind: AnswerKind = AnswerKind.TEXT
+    help: str = ""
+    limit: int | None = None
+    is_required: bool = False
+    words: Mapping[str, str] = field(default_factory=dict)
+    is_listed: bool = True
+
+    @property
+    def hints(self) -> tuple[str, ...]:
+        """The help lines shown under the question."""
+        lines = [self.help] if self.help else []
+        if self.kind is AnswerKind.CHOICE and self.is_listed:
+            lines.append(f"Choose one: {'; '.join(self.words.values())}.")
+        if self.kind is AnswerKind.CHOICES:
+            most = f"up to {self.limit}" if self.limit else "any"
+            listed = "; ".join(self.words.values())
+            lines.append(f"Choose {most}, one per line: {listed}.")
+        if self.is_required:
+            lines.append("Needed before it can be submitted.")
+        return tuple(lines)
+
+    @property
+    def all_labels(self) -> tuple[str, ...]:
+        """Its label in this release and in earlier ones."""
+        return self.label, *former_wording.LABELS.get(self.name, ())
+
+    @property
+    def all_hints(self) -> tuple[str, ...]:
+        """Its help lines in this release and in earlier ones."""
+        return *self.hints, *former_wording.HINTS.get(self.name, ())
+
+
+def index_questions(questions: Sequence[FormQuestion]) -> Mapping[str, FormQuestion]:
+    """Index the questions by name and by current and former label, normalised."""
+    return {
+        key: question
+        for question in reversed(questions)
+        for name in (question.name, *question.all_labels)
+        for key in names.keys(name)
+    }
+
+
+def find(heading: str, known: Mapping[str, FormQuestion]) -> FormQuestion | None:
+    """Return the question that a heading refers to."""
+    return next((known[key] for key in names.keys(heading) if key in known), None)
+
+
+# A form has about thirty questions, so more errors than this have a common cause.
+MOST_PROBLEMS = 60
+MOST_PRACTICES = 20
+
+
+# The answers for one practice, by question name.
+RawAnswers = Mapping[str, RawAnswer]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SplitForm:
+    """A file's raw answers, structural errors and notes on ignored content."""
+
+    practices: Sequence[RawAnswers] = ()
+    problems: Sequence[FileProblem] = ()
+    notes: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParsedPractice:
+    """A practice parsed from a form, and the labels of missing required answers."""
+
+    content: PracticeContent
+    missing: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParsedForm:
+    """The result of parsing a form; nothing may be stored if it has problems.
+
+    ``digest`` is the file's hash, and ``notes`` are warnings. If there are ``ways``,
+    the user must choose which of these encodings is right.
+    """
+
+    digest: str
+    practices: Sequence[ParsedPractice] = ()
+    problems: Sequence[FileProblem] = ()
+    notes: Sequence[str] = ()
+    ways: Sequence[EncodingCandidate] = ()
+
+    @property
+    def is_valid(self) -> bool:
+        """Whether the form can be imported."""
+        return bool(self.practices) and not self.problems and not self.ways
+
+
+_LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
+# Fields whose options have many alternative names.
+_NAMED: Mapping[str, Callable[[str], Sequence[str]]] = {
+    "country": country_names.find_codes,
+    "language": languages.find_codes,
+    "funding_currency": money.find_currencies,
+    "trl": _LEVEL.findall,
+}
+# Answers that mean "not applicable".
+_NOTHING = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
+_GOES_ON = {"ongoing", "continuing", "goeson"}
+_AND = (["and"], ["&"])
+_IN_TEXTS = {AnswerKind.LINE, AnswerKind.TEXT}
+_MONEY = "funding_"
+# Bullet characters, including those from Word's symbol fonts.
+_BULLET = re.compile(r"^\s*(?:[-\u2013—*•+·◦▪‣§o\uf0b7\uf0a7]|\d+[.)])\s+")
+_SHOWN = 60
+# The maximum number of words in one option, and in one line.
+_LONGEST = 12
+_MOST_WORDS = 300
+
+
+def parse_answers(
+    filled: RawAnswers, questions: Sequence[FormQuestion]
+) -> tuple[ParsedPractice, list[FileProblem]]:
+    """Convert raw answers into a practice, and return it with any errors."""
+    reader = _AnswerParser(filled, questions)
+    values = {question.name: reader.read(question) for question in questions}
+    funding_values = {
+        name.removeprefix(_MONEY): values.pop(name)
+        for name in [*values]
+        if name.startswith(_MONEY)
+    }
+    funding, errors = read_funding(funding_values, values.get("country"))
+    content = tidy(PracticeContent(**values, funding=funding))
+    errors = check_limits(content) | check_details(content) | errors
+    # Report a missing currency at the amount, which has a position in the file.
+    message = errors.get("funding_currency")
+    if message and "funding_currency" not in filled:
+        has_total = "funding_total" in filled
+        errors.setdefault("funding_total" if has_total else "funding_eu", message)
+    for name, sentence in errors.items():
+        reader.complain(name, sentence)
+    labels = {question.name: question.label for question in questions}
+    problems = [
+        FileProblem(filled[name].place, labels.get(name, name), message)
+        for name, message in reader.problems.items()
+    ]
+    missing = tuple(
+        question.label
+        for question in questions
+        if question.is_required
+        and not getattr(content, question.name)
+        and question.name not in reader.problems
+    )
+    return ParsedPractice(content=content, missing=missing), sorted(problems)
+
+
+@dataclass(slots=True)
+class _AnswerParser:
+    answers: Mapping[str, RawAnswer]
+    questions: Sequence[FormQuestion]
+    problems: dict[str, str] = field(default_factory=dict)
+
+    def complain(self, name: str, said: str) -> None:
+        """Record the first error of an answer; unanswered questions have none."""
+        if name in self.answers:
+            self.problems.setdefault(name, said)
+
+    def read(self, question: FormQuestion) -> Any:
+        """Return the value of one answer; an invalid one is recorded and omitted."""
+        given = self.answers.get(question.name, RawAnswer(FilePosition(), "")).text
+        if question.kind is AnswerKind.TEXT:
+            return normalise(given)
+        line = normalise_line(given)
+        nothing = _NOTHING | _GOES_ON if question.kind is AnswerKind.DATE else _NOTHING
+        if question.kind not in _IN_TEXTS and not names.keys(line) - nothing:
+            line = line if money.find_currencies(line) else ""  # a symbol such as €
+        if question.kind is AnswerKind.LINKS:
+            return read_links(given) if line else ()
+        if question.kind is AnswerKind.CHOICES:
+            return self._choices(question, given) if line else ()
+        if question.kind is AnswerKind.CHOICE:
+            return self._choice(question, line.rstrip(".")) if line else None
+        if question.kind is AnswerKind.LINE and question.limit:
+            self.problems |= check_length(question.name, line, question.limit)
+        known = FIELDS.get(question.name)
+        return line or (known.default if known else "")
+
+    def _choice(self, question: FormQuestion, line: str) -> Any:
+        options = _matching_options(question, line)
+        if len(options) == 1:
+            return _stored(question.name, options[0])
+        if options:
+            listed = " or ".join(question.words[each] for each in options)
+            self.complain(question.name, f"Please specify which you mean: {listed}.")
+        else:
+            self.complain(question.name, self._not_known(question, line))
+        return None
+
+    def _choices(self, question: FormQuestion, given: str) -> tuple[str, ...]:
+        chosen: dict[str, None] = {}
+        for line in normalise(given).split("\n"):
+            words = normalise_line(_BULLET.sub("", line)).split()[:_MOST_WORDS]
+            while words:  # one line may hold several options, with any separator
+                ends = range(min(len(words), _LONGEST), 0, -1)
+                prefixes = (
+                    (end, _matching_options(question, " ".join(words[:end])))
+                    for end in ends
+                )
+                end, values = next((each for each in prefixes if each[1]), (0, ()))
+                if not values:
+                    rest = " ".join(words).rstrip(".;")
+                    self.complain(question.name, self._not_known(question, rest))
+                    return tuple(chosen)
+                chosen |= dict.fromkeys(values)
+                words = words[end + (words[end : end + 1] in _AND) :]
+        if question.limit and len(chosen) > question.limit:
+            self.complain(question.name, f"Choose up to {question.limit}.")
+        return tuple(chosen)
+
+    def _not_known(self, question: FormQuestion, typed: str) -> str:
+        """Return an error that lists the options, or the question this may answer."""
+        shown = typed if len(typed) <= _SHOWN else typed[: _SHOWN - 1] + "…"
+        message = f"I don't recognise “{shown}”."
+        others = [each for each in self.questions if _could_answer(each, typed)]
+        if len(others) == 1:
+            return f"{message} Is it the answer to “{others[0].label}”?"
+        every = question.words.values()
+        listed = list(every) if question.is_listed else names.similar(typed, every)
+        return f"{message} Choose from: {'; '.join(listed)}." if listed else message
+
+
+def _stored(name: str, slug: str) -> Any:
+    """Convert an option's slug to the field's type."""
+    match FIELDS[name].kind if name in FIELDS else None:
+        case EnumField(of=of):
+            return of(slug)
+        case IntegerField():
+            return int(slug)
+    return slug
+
+
+def _matching_options(question: FormQuestion, typed: str) -> Sequence[str]:
+    """Return the options that the text could refer to."""
+    if typed in question.words:
+        return (typed,)
+    if question.name in _NAMED:
+        meant = _NAMED[question.name](typed)
+        if meant or not question.is_listed:
+            return meant
+    spellings = [(slug, slug) for slug in question.words]
+    spellings += [(words, slug) for slug, words in question.words.items()]
+    former = former_wording.OPTIONS.get(question.name, {})
+    spellings += [(label, slug) for slug, label in former.items()]
+    match = names.same_as(typed, spellings)
+    return (match,) if match else ()
+
+
+def _could_answer(question: FormQuestion, typed: str) -> bool:
+    """Return whether the text would be a valid answer to this question."""
+    if question.kind is AnswerKind.LINKS:
+        return is_web_link(typed)
+    if question.name == "funding_total":
+        return money.is_budget(typed)
+    return bool(question.words) and bool(_matching_options(question, typed))

@@ -1,0 +1,251 @@
+r"""Parses the form as Markdown: a heading for each question, the answer below it.
+
+``# Practice`` starts a practice, ``## Title`` a question, and ``> Help:`` a help line.
+Every other line is part of an answer; a leading ``\`` escapes these three forms.
+
+Editors wrap long lines, Pandoc joins block quotes and escapes punctuation, and Word
+substitutes smart quotes. Such changes are detected in the help lines, whose original
+text is known, and then undone in the answers.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+
+from bot.domain.common import names
+from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.text import normalise_line
+from bot.domain.practices import former_wording
+from bot.domain.practices.offline_form.answers import (
+    MOST_PRACTICES,
+    MOST_PROBLEMS,
+    FormQuestion,
+    RawAnswers,
+    SplitForm,
+    find,
+    index_questions,
+)
+
+HELP = "> Help:"
+# The instructions above the questions; they name the group.
+INTRODUCTION = (
+    "Thank you for sharing a practice with {group}.",
+    "Write your answers below the questions, and do not change the headings (##).",
+    "Leave blank anything you do not know.",
+    "Please do not include contact details or anything that could identify a patient.",
+    (
+        "Then return this file to the sender, who will confirm whether it may be "
+        "published."
+    ),
+    "To add another practice, copy everything from “# Practice” and paste it below.",
+    "If a line of your answer starts with #, put a \\ in front of it.",
+)
+_GAP = r"[\s>]+"
+_NEXT = r"(?:[ \t]*\n[ \t]*>)?[ \t]*"
+# Unrecognised help, from an older form: its line and any wrapped continuation.
+_OTHER = r"[^\n]*(?:(?<=[^\n]{40})(?<![.?!])\n(?![ \t]*(?:\n|#|>[ \t]*Help:))[^\n]+)*"
+# Anything after the help in the same block quote was typed by the user.
+_REST = r"(?P<rest>[^\n]*(?:\n[ \t]*>(?![ \t]*Help:)[^\n]*)*)"
+_BENT = {"'": "['\u2018\u2019]"} | dict.fromkeys('"“”', '["“”„]')
+_SIGNS = re.compile(r"\W+")
+_QUOTED = re.compile(r"^[ \t]*>[ \t]?", re.MULTILINE)
+_BROKEN = re.compile(r"\n(?![ \t]*>?[ \t]*(?:Help:|$))")
+_ESCAPED_HELP = re.compile(r"\\[#\"'\[<]")
+# Undoes Pandoc's changes to URLs, dashes, list markers and punctuation.
+_CHANGED = {
+    r"<(https?://[^\s<>]+)>": r"\1",
+    r"(?<![-\\])---(?!-)": "—",
+    r"(?<![-\\])--(?!-)": "\u2013",
+    r"^( *(?:\d+\.|-)) {2,3}(?=\S)": r"\1 ",
+    r"\\([!-/:-@\[-`{-~\n])": r"\1",
+}
+_NAMED = re.compile(r"^#.*\{#[\w-]+\}\s*$", re.MULTILINE)  # ## Title {#title}
+_ITEM = re.compile(r"\s*(?:[-*+•>#|]|\d+\\?[.)]|$)")
+BEGIN = "Practice"
+_BEGINS = names.keys(BEGIN)
+# Pandoc appends an identifier to headings: ## Title {#title}.
+_END = r"[\s#]*(?:\{[#.][^}]*\}\s*)?"
+_TITLE = re.compile(rf" {{0,3}}#[^\S\n]+(.*?){_END}")
+_HEADING = re.compile(rf" {{0,3}}##[^\S\n]+(?:\d+\\?[.)]\s)?(.*?){_END}")
+_ESCAPED = re.compile(r"^(\s*(?:\d+(?=\\[.)]))?)\\(?=[#>\\.)])")
+_LINE = re.compile(r"\s*(-{3,}|={3,})\s*")
+_LONGEST_HEADING = 100
+_SHOWN = 60
+_Lines = list[tuple[int, str]]
+# By question: the line number of its heading, and the lines of its answer.
+_Practice = dict[str, tuple[int, _Lines]]
+
+
+@dataclass(slots=True)
+class _Reformatting:
+    """How an editor reformatted a form: the wrapping ``width``, and escaping."""
+
+    width: int = 0
+    is_escaped: bool = False
+
+    def undone(self, text: str) -> str:
+        """Undo the reformatting of an answer."""
+        whole: list[str] = []
+        above = ""
+        for line in text.split("\n"):
+            # A line break is deliberate if the next word would have fitted.
+            is_full = len(above) + len(line.strip().partition(" ")[0]) >= self.width
+            is_one = above and self.width and is_full and above[-1] != "\\"
+            if is_one and not _ITEM.match(line):
+                whole[-1] = whole[-1].rstrip()
+                whole += [" ", line.strip()]
+            else:
+                whole += ["\n", line]
+            above = line.rstrip()
+        text = "".join(whole[1:])
+        for changed, was in _CHANGED.items() if self.is_escaped else ():
+            text = re.sub(changed, was, text, flags=re.MULTILINE)
+        return text
+
+
+def _without_help(
+    text: str, questions: Sequence[FormQuestion]
+) -> tuple[str, _Reformatting]:
+    """Blank out the help lines, and detect from them how the file was reformatted."""
+    treated = _Reformatting(is_escaped=_NAMED.search(text) is not None)
+
+    def emptied(match: re.Match[str]) -> str:
+        said = match[0][: match.start("rest") - match.start()].rstrip()
+        if _BROKEN.search(said):
+            treated.width = max(treated.width, *map(len, said.split("\n")))
+        treated.is_escaped |= _ESCAPED_HELP.search(said) is not None
+        rest = _QUOTED.sub("", match["rest"])
+        typed, _, more = rest.partition("\n")
+        if typed.strip() and more and treated.width and not _ITEM.match(more):
+            rest = f"\n{typed.rstrip()} {more}"
+        return "\n" * said.count("\n") + rest
+
+    hints = tuple(hint for question in questions for hint in question.all_hints)
+    known = (*INTRODUCTION, *former_wording.INTRODUCTION, *hints)
+    return _help(known).sub(emptied, text), treated
+
+
+@lru_cache(maxsize=8)
+def _help(known: Sequence[str]) -> re.Pattern[str]:
+    """Return a pattern that matches help lines and any text typed after them."""
+    ways = "|".join(map(_tolerant_pattern, sorted({*known}, key=len, reverse=True)))
+    one = rf"Help:(?:{_GAP}(?:{ways})|{_OTHER})"
+    begin = r"^[ \t]*(?:>[ \t]*)+"
+    return re.compile(f"{begin}{one}(?:{_NEXT}{one})*{_REST}", re.MULTILINE)
+
+
+def _tolerant_pattern(hint: str) -> str:
+    """Return a pattern for a hint that allows rewrapping, smart quotes and escapes."""
+    pattern = ""
+    for word in hint.split():
+        if word == "{group}.":
+            pattern += rf"{_GAP}[\s\S]{{1,300}}?\.(?={_NEXT}(?:Help:|$))"
+            continue
+        signs = (_BENT.get(sign, re.escape(sign)) for sign in word)
+        way = _GAP + "".join(rf"\\?{sign}" for sign in signs)
+        pattern += f"(?:{way})?" if _SIGNS.fullmatch(word) else way
+    return pattern.removeprefix(_GAP)
+
+
+def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
+    """Return the raw answers by practice and question, and any structural errors."""
+    text, treated = _without_help(text, questions)
+    reader = _MarkdownParser(index_questions(questions))
+    for number, line in enumerate(_headed(text.split("\n"), reader.known), start=1):
+        if len(reader.problems) >= MOST_PROBLEMS:
+            break
+        reader.take(number, line)
+    filled = [_answers(practice, treated) for practice in reader.practices]
+    return SplitForm(practices=[*filter(None, filled)], problems=reader.problems)
+
+
+def _headed(lines: Sequence[str], known: Mapping[str, FormQuestion]) -> Sequence[str]:
+    """Return the lines with headings restored, if an editor removed the ##."""
+    headings = (match[1] for line in lines if (match := _HEADING.fullmatch(line)))
+    if any(find(heading, known) for heading in headings):
+        return lines
+    headed: list[str] = []
+    for line in lines:
+        label = line if len(line) <= _LONGEST_HEADING else ""
+        if names.keys(label) & _BEGINS:
+            headed.append(f"# {BEGIN}")
+        elif question := find(label, known):
+            headed.append(f"## {question.label}")
+        else:  # drop a heading's underline
+            is_line = _LINE.fullmatch(line) and headed and headed[-1].startswith("#")
+            headed.append("" if is_line else line)
+    return headed
+
+
+@dataclass(slots=True)
+class _MarkdownParser:
+    known: Mapping[str, FormQuestion]
+    practices: list[_Practice] = field(default_factory=list)
+    problems: list[FileProblem] = field(default_factory=list)
+    answer: _Lines | None = None
+    is_lost: bool = False
+
+    def take(self, number: int, line: str) -> None:
+        """Process the next line of the file."""
+        title, heading = _TITLE.fullmatch(line), _HEADING.fullmatch(line)
+        if title and names.keys(title[1]) & _BEGINS:
+            self._begin(number)
+        elif heading:
+            self._ask(number, heading[1])
+        elif self.answer is not None:
+            self.answer.append((number, _ESCAPED.sub(r"\1", line)))
+        elif line.strip() and not self.is_lost:
+            self.is_lost = True
+            message = (
+                "This text comes before the first question, so I can't tell where it "
+                "belongs."
+            )
+            self.problems.append(FileProblem(FilePosition(number), "", message))
+
+    def _begin(self, number: int) -> None:
+        if len(self.practices) == MOST_PRACTICES:
+            message = f"A file can contain up to {MOST_PRACTICES} practices."
+            self.problems.append(FileProblem(FilePosition(number), "", message))
+        self.practices.append({})
+        self.answer, self.is_lost = None, False
+
+    def _ask(self, number: int, heading: str) -> None:
+        question, typed = find(heading, self.known), ""
+        if (
+            question is None
+        ):  # the answer may follow on the same line: ## Title: Remote checks
+            asked, _, typed = heading.partition(":")
+            question = find(asked, self.known) if typed else None
+        if question is None:
+            shown = normalise_line(heading)[:_SHOWN]
+            message = (
+                f"I don't recognise the question “{shown}”. If this line is part of "
+                "your answer, put a \\ in front of it."
+            )
+            self.problems.append(FileProblem(FilePosition(number), "", message))
+            self.answer = []
+            return
+        if not self.practices:
+            self.practices.append({})
+        answers = self.practices[-1]
+        if question.name in answers:
+            earlier = answers[question.name][0]
+            message = (
+                f"This question appears twice. The first time is in line {earlier}."
+            )
+            self.problems.append(
+                FileProblem(FilePosition(number), question.label, message)
+            )
+        self.answer = [(number, typed)] if typed else []
+        answers[question.name] = (number, self.answer)
+
+
+def _answers(practice: _Practice, treated: _Reformatting) -> RawAnswers:
+    answers = {}
+    for name, (_, lines) in practice.items():
+        first_line = next((number for number, text in lines if text.strip()), None)
+        if first_line is not None:
+            text = treated.undone("\n".join(text for _, text in lines))
+            answers[name] = RawAnswer(FilePosition(first_line), text)
+    return answers

@@ -1,0 +1,148 @@
+"""Parses the form as a table: one row per question, one column per practice.
+
+The columns may be in any order, and those that are not answers may be missing.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from bot.domain.common import names, tables
+from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.tables import DelimitedTable
+from bot.domain.common.text import normalise_line
+from bot.domain.practices.offline_form.answers import (
+    MOST_PRACTICES,
+    MOST_PROBLEMS,
+    FormQuestion,
+    SplitForm,
+    find,
+    index_questions,
+)
+
+QUESTION, HELP, ANSWER = HEADER = ("Question", "Help", "Answer")
+_SHOWN = 60
+_LONGEST_NAME = 100
+# This much of a hint distinguishes it from an answer, even if its end has changed.
+_HINT_PREFIX = 20
+
+
+def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
+    """Return the raw answers by practice and question, and any structural errors."""
+    known = index_questions(questions)
+
+    def asked(cell: str) -> FormQuestion | None:
+        return find(cell, known) if len(cell) <= _LONGEST_NAME else None
+
+    def is_name(cell: str) -> bool:
+        return asked(cell) is not None or cell.strip().title() == QUESTION
+
+    table = tables.read(text, is_name)
+    if table.broken is not None:
+        message = (
+            "I can't read the table from this row on, because a quotation mark is "
+            "missing."
+        )
+        place = FilePosition(table.broken + 1, table.cell(table.broken, 0))
+        return SplitForm(problems=[FileProblem(place, "", message)])
+    if not table.met and text.strip():
+        message = (
+            "I can't find any of the form's questions in this table. One column must "
+            f"list them, from “{questions[0].label}” to “{questions[-1].label}”."
+        )
+        return SplitForm(problems=[FileProblem(FilePosition(), "", message)])
+    placing = _TableParser(table)
+    for at, row in enumerate(table.rows):
+        label = row[table.names] if table.names < len(row) else ""
+        placing.take(at, label, asked(label))
+        if len(placing.problems) >= MOST_PROBLEMS:
+            break
+    return placing.found()
+
+
+@dataclass(slots=True)
+class _TableParser:
+    """Assigns the cells of a table to questions and practices."""
+
+    table: DelimitedTable
+    heads: Sequence[str] = ()
+    current: FormQuestion | None = None
+    first: dict[str, FilePosition] = field(default_factory=dict)
+    practices: dict[int, dict[str, RawAnswer]] = field(default_factory=dict)
+    problems: list[FileProblem] = field(default_factory=list)
+    notes: dict[str, None] = field(default_factory=dict)
+
+    def take(self, at: int, label: str, question: FormQuestion | None) -> None:
+        """Process the next row; one without a label continues the question above."""
+        place = self._place(at, self.table.names)
+        cells = [*self.table.rows[at]]
+        if names.are_same(label, QUESTION):
+            self.heads = cells
+            if not self.first:  # rows above the header are the table's title
+                self.problems.clear()
+        elif question and question.name in self.first:
+            message = (
+                f"This question appears twice. See also: {self.first[question.name]}."
+            )
+            self.problems.append(FileProblem(place, question.label, message))
+            self.current = None
+        elif question or not label.strip():
+            self.current = question or self.current
+            if question:
+                self.first[question.name] = place
+            for column, cell in enumerate(cells):
+                if column != self.table.names and cell.strip() and self.current:
+                    self._answer(self.current, self._place(at, column), column, cell)
+        elif self.first or sum(bool(cell.strip()) for cell in cells) > 1:
+            shown = normalise_line(label)[:_SHOWN]
+            message = (
+                f"I don't recognise the question “{shown}”. Please leave the "
+                "questions unchanged and write your answers next to them."
+            )
+            self.problems.append(FileProblem(place, "", message))
+            self.current = None
+
+    def found(self) -> SplitForm:
+        """Return each practice's raw answers, and any structural errors."""
+        if len(self.practices) > MOST_PRACTICES:
+            message = f"A file can contain up to {MOST_PRACTICES} practices."
+            self.problems.append(FileProblem(FilePosition(), "", message))
+        practices = [self.practices[at] for at in sorted(self.practices)]
+        return SplitForm(
+            practices=practices, problems=self.problems, notes=[*self.notes]
+        )
+
+    def _answer(
+        self, asked: FormQuestion, place: FilePosition, column: int, cell: str
+    ) -> None:
+        line = normalise_line(cell)
+        if any(hint[:_HINT_PREFIX] in line for hint in asked.all_hints):
+            return
+        head = self.heads[column] if column < len(self.heads) else ""
+        if self.heads and column >= len(self.heads):
+            message = (
+                "This is beyond the last column. If an answer contains the column "
+                "separator, put that answer in quotation marks."
+            )
+            self.problems.append(FileProblem(place, asked.label, message))
+        elif names.are_same(head, HELP):
+            message = f"This is in the “{HELP}” column. Please move it to “{ANSWER}”."
+            self.problems.append(FileProblem(place, asked.label, message))
+        elif head.strip() and not _is_answer(head) and any(map(_is_answer, self.heads)):
+            message = (
+                f"I skipped the column “{head}”. If it contains a practice, rename it "
+                f"“{ANSWER}”."
+            )
+            self.notes[message] = None
+        else:
+            answers = self.practices.setdefault(column, {})
+            above = answers.get(asked.name)
+            text = f"{above.text}\n{cell}" if above else cell
+            answers[asked.name] = RawAnswer(above.place if above else place, text)
+
+    def _place(self, row: int, column: int) -> FilePosition:
+        return FilePosition(row + 1, self.table.cell(row, column))
+
+
+def _is_answer(head: str) -> bool:
+    """Return whether a heading marks an answer column: Answer, Answers, Answer 2."""
+    return any(key.startswith(ANSWER.lower()) for key in names.keys(head))

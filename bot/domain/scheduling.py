@@ -1,0 +1,206 @@
+"""The agenda as displayed: its items, the standing items and the timing."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+
+from bot.domain.actions import ActionItem
+from bot.domain.group.clusters import Network
+from bot.domain.group.networks import needs_contact
+from bot.domain.meetings import (
+    AgendaItem,
+    AgendaState,
+    Meeting,
+    MeetingStatus,
+    MinutesStatus,
+)
+from bot.domain.meetings.agendas import (
+    DEFAULT_MINUTES,
+    OPEN,
+    TAKES_SPACE,
+    AgendaKind,
+    StandingItemKind,
+    accepted_items,
+    in_state,
+    is_correctable,
+)
+from bot.domain.practices import Practice
+
+_BLANK = AgendaItem(
+    position=0, kind=AgendaKind.DISCUSSION, title="", minutes=DEFAULT_MINUTES
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StandingItem:
+    """A standing agenda item, derived from the group's open business and not stored."""
+
+    kind: StandingItemKind
+    minutes: int = 5
+    meeting: Meeting | None = None
+    actions: tuple[ActionItem, ...] = ()
+    overdue: int = 0
+    networks: tuple[Network, ...] = ()
+    done: tuple[ActionItem, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenBusiness:
+    """The group's open business, from which the standing items are derived.
+
+    ``practice`` is the suggested practice of the month, ``today`` is in the group's
+    time zone and ``done`` holds the actions completed since the last meeting.
+    """
+
+    meetings: tuple[Meeting, ...] = ()
+    actions: tuple[ActionItem, ...] = ()
+    done: tuple[ActionItem, ...] = ()
+    networks: tuple[Network, ...] = ()
+    practice: Practice | None = None
+    today: date
+
+
+def standing_items(
+    meeting: Meeting, situation: OpenBusiness
+) -> tuple[StandingItem, ...]:
+    """Return the standing items that the meeting's agenda does not already cover."""
+    if meeting.status not in OPEN:
+        return ()
+    candidates = _approval(meeting, situation), _review(situation), _liaison(situation)
+    planned = {each.kind for each in accepted_items(meeting)}
+    return tuple(each for each in candidates if each and each.kind not in planned)
+
+
+def suggestion(meeting: Meeting, situation: OpenBusiness) -> Practice | None:
+    """Suggest a practice to present, unless a presentation is already planned."""
+    is_planned = any(
+        each.practice is not None or each.kind == AgendaKind.PRACTICE_PRESENTATION
+        for each in in_state(meeting, *TAKES_SPACE)
+    )
+    is_open = meeting.status in OPEN
+    return situation.practice if is_open and not is_planned else None
+
+
+def last_held(known: Iterable[Meeting], before: Meeting) -> Meeting | None:
+    """Return the last meeting that was held before another one."""
+    held = (each for each in known if each.status is MeetingStatus.HELD)
+    earlier = [each for each in held if each.starts_at < before.starts_at]
+    return max(earlier, key=lambda each: (each.starts_at, each.number), default=None)
+
+
+def _approval(meeting: Meeting, situation: OpenBusiness) -> StandingItem | None:
+    """Return the item for approving the last minutes, if they have been circulated."""
+    last = last_held(situation.meetings, meeting)
+    if last is None or last.minutes_status is not MinutesStatus.CIRCULATED:
+        return None
+    return StandingItem(kind=StandingItemKind.MINUTES, meeting=last)
+
+
+def _review(situation: OpenBusiness) -> StandingItem | None:
+    """Return the review of actions, sorted by due date."""
+    waiting = [each for each in situation.actions if each.is_open]
+    if not waiting and not situation.done:
+        return None
+    waiting.sort(key=lambda each: (each.due_on or date.max, each.number))
+    return StandingItem(
+        kind=StandingItemKind.ACTIONS,
+        minutes=10,
+        actions=tuple(waiting),
+        overdue=sum(each.is_overdue(situation.today) for each in waiting),
+        done=situation.done,
+    )
+
+
+def _liaison(situation: OpenBusiness) -> StandingItem | None:
+    silent = [
+        each for each in situation.networks if needs_contact(each, situation.today)
+    ]
+    return (
+        StandingItem(kind=StandingItemKind.NETWORKS, networks=(*silent,))
+        if silent
+        else None
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaTiming:
+    """The minutes allocated to the agenda and the minutes available."""
+
+    planned: int
+    available: int
+
+    @property
+    def overrun(self) -> int:
+        """The number of minutes by which the agenda overruns."""
+        return max(0, self.planned - self.available)
+
+
+def timing(meeting: Meeting, openings: Iterable[StandingItem] = ()) -> AgendaTiming:
+    """Add up the accepted and standing items."""
+    planned = sum(each.minutes for each in accepted_items(meeting))
+    planned += sum(each.minutes for each in openings)
+    return AgendaTiming(planned=planned, available=meeting.duration_minutes)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Presenter:
+    """A presenter: a Slack user if possible, otherwise a name or role."""
+
+    name: str
+    user_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Agenda:
+    """A meeting's agenda as one reader sees it. ``presenters`` is keyed by party key.
+
+    ``suggestion`` is a practice that could be presented. ``own`` holds the ids of the
+    reader's proposals. ``is_open`` means it can be edited and ``is_running`` that the
+    meeting is in progress. ``is_full`` means the reader may see the group's other
+    records. ``is_stale`` means the reader's change was rejected because the agenda had
+    changed.
+    """
+
+    meeting: Meeting
+    timing: AgendaTiming
+    openings: tuple[StandingItem, ...] = ()
+    suggestion: Practice | None = None
+    presenters: Mapping[str, Presenter] = field(default_factory=dict)
+    own: frozenset[int] = frozenset()
+    is_open: bool = False
+    is_running: bool = False
+    is_full: bool = True
+    may_order: bool = False
+    is_stale: bool = False
+
+    @property
+    def is_correctable(self) -> bool:
+        """Whether the agenda of this past meeting can still be corrected."""
+        return is_correctable(self.meeting)
+
+    @property
+    def points(self) -> tuple[AgendaItem, ...]:
+        """The accepted and completed items, in order."""
+        return accepted_items(self.meeting)
+
+    @property
+    def proposed(self) -> tuple[AgendaItem, ...]:
+        """The items waiting for the chair's decision."""
+        return in_state(self.meeting, AgendaState.PROPOSED)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaItemOptions:
+    """The options for the agenda item modal, as names by key.
+
+    ``item`` has no id while it is new, and ``person`` is the presenter's Slack user id.
+    If ``is_full`` is False, the reader may not see the clusters and networks.
+    """
+
+    meeting: Meeting
+    item: AgendaItem = _BLANK
+    person: str | None = None
+    clusters: Mapping[str, str] = field(default_factory=dict)
+    networks: Mapping[str, str] = field(default_factory=dict)
+    is_full: bool = True
+    may_order: bool = False

@@ -1,0 +1,270 @@
+"""Surveys: the group asks its clusters a question, and each gives one answer.
+
+A cluster's latest answer counts, whichever of its members gave it. Merged clusters
+share one answer. After a split, the original answer is kept and the successors are
+asked again.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from typing import Annotated
+from zoneinfo import ZoneInfo
+
+from bot.domain.common import dates
+from bot.domain.common.dates import DateContext, ExactDate
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.records import (
+    CLUSTER,
+    KEY,
+    Flag,
+    JsonKey,
+    LongText,
+    NestedRecords,
+    ShortText,
+    Timestamp,
+)
+from bot.domain.common.references import RecordKind, label
+from bot.domain.group.successions import Lineage
+from bot.domain.meetings.holidays import next_working_day
+
+TEXT_LIMIT = 300
+ANSWER_LIMIT = 1000
+MAX_DURATION = timedelta(days=366)
+_DEFAULT_DURATION = timedelta(days=14)
+_REMINDED_BEFORE = timedelta(days=2)
+# For a short survey, the reminder is sent only in the last third of the period.
+_PART = 3
+# Answers longer than this are listed individually instead of being charted.
+_SHORT = 60
+_UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
+# Option values used by the survey modals.
+NAMED, PRACTICES, QUESTION = "named", "practices", "question"
+_PRACTICES = re.compile(r"practices (?:about|on|for) (.+)", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SurveyAnswer:
+    """A cluster's latest answer; empty text means "nothing this time".
+
+    ``cluster`` is the cluster's key. ``is_named`` is set if the respondent agreed to be
+    named next to the answer.
+    """
+
+    cluster: Annotated[str, CLUSTER]
+    text: Annotated[str, LongText(ANSWER_LIMIT)] = ""
+    is_named: Annotated[bool, Flag(), JsonKey("may_name")] = False
+    said_at: Annotated[datetime, Timestamp()]
+    person_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SurveyPractice:
+    """A practice shared in response to a survey, and the cluster it came from."""
+
+    number: int
+    title: str
+    cluster: str
+    said_at: datetime
+
+    @property
+    def ref(self) -> str:
+        """The reference, such as P-7."""
+        return label(RecordKind.PRACTICE, self.number)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Survey:
+    """A survey of all clusters; ``nonce`` identifies the form that created it.
+
+    If ``is_for_practices`` is set, the text is a theme and practices are the answers.
+    """
+
+    id: int = 0
+    nonce: Annotated[str, KEY, JsonKey("id")]
+    text: Annotated[str, ShortText(TEXT_LIMIT)]
+    opened_at: Annotated[datetime, Timestamp()]
+    closes_at: Annotated[datetime, Timestamp()]
+    is_for_practices: Annotated[bool, Flag(), JsonKey("for_practices")] = False
+    is_withdrawn: Annotated[bool, Flag(), JsonKey("withdrawn")] = False
+    author_id: int | None = None
+    answers: Annotated[
+        tuple[SurveyAnswer, ...], NestedRecords(SurveyAnswer, by="cluster")
+    ] = ()
+    practices: tuple[SurveyPractice, ...] = ()
+    version: int = 1
+
+    @property
+    def words(self) -> tuple[SurveyAnswer, ...]:
+        """All answers, counting a shared practice as an answer."""
+        from_practices = (
+            SurveyAnswer(cluster=each.cluster, said_at=each.said_at)
+            for each in self.practices
+            if each.cluster
+        )
+        return (*self.answers, *from_practices)
+
+    def is_open(self, now: datetime) -> bool:
+        """Return whether the survey accepts answers."""
+        return not self.is_withdrawn and now < self.closes_at
+
+    @property
+    def reminded_at(self) -> datetime:
+        """When clusters that have not answered are reminded."""
+        length = self.closes_at - self.opened_at
+        return self.closes_at - min(_REMINDED_BEFORE, length / _PART)
+
+    def last_day(self, zone: str) -> date:
+        """Return the closing date in the group's time zone."""
+        moment = self.closes_at - timedelta(microseconds=1)
+        return moment.astimezone(ZoneInfo(zone)).date()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnswerGroup:
+    """An answer, and the keys of all clusters that gave it."""
+
+    text: str
+    clusters: tuple[str, ...]
+
+    @property
+    def is_short(self) -> bool:
+        """Whether the answer is short or common enough to be counted."""
+        return len(self.text) <= _SHORT or len(self.clusters) > 1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SurveyView:
+    """A survey as one reader sees it: one answer per cluster, oldest first.
+
+    ``silent`` lists the clusters that have not answered. ``names`` maps cluster keys to
+    names, and ``named`` maps person ids to the Slack accounts of those who agreed to be
+    named. ``own`` is the answer of the reader's cluster; ``may_answer`` and
+    ``may_lead`` are the reader's permissions.
+    """
+
+    sig_id: int
+    call: Survey
+    last_day: date
+    is_open: bool
+    said: tuple[SurveyAnswer, ...] = ()
+    silent: tuple[str, ...] = ()
+    names: Mapping[str, str] = field(default_factory=dict)
+    named: Mapping[int, str] = field(default_factory=dict)
+    own: SurveyAnswer | None = None
+    may_answer: bool = False
+    may_lead: bool = False
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the reader can answer and their cluster has not yet done so."""
+        return self.may_answer and self.own is None
+
+    @property
+    def seats(self) -> int:
+        """The number of clusters surveyed."""
+        return len(self.said) + len(self.silent)
+
+    @property
+    def answer_groups(self) -> list[AnswerGroup]:
+        """The answers grouped by text, most common first.
+
+        Case and final punctuation are ignored.
+        """
+        by_text: dict[str, list[SurveyAnswer]] = {}
+        for each in self.said:
+            plain = " ".join(each.text.casefold().split()).rstrip(" .!")
+            by_text.setdefault(plain, []).append(each)
+        wordings = (
+            AnswerGroup(
+                text=same[0].text, clusters=tuple(each.cluster for each in same)
+            )
+            for same in by_text.values()
+        )
+        return sorted(wordings, key=lambda each: (not each.text, -len(each.clusters)))
+
+    def percent(self, clusters: int) -> int:
+        """Return a number of clusters as a percentage of the respondents."""
+        return round(100 * clusters / len(self.said))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SurveyDefaults:
+    """Initial values for the new survey modal."""
+
+    text: str
+    until: date
+    is_for_practices: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SurveyDraft:
+    """An unsent survey and its recipients.
+
+    ``asked`` maps cluster names to Slack accounts. A cluster without an account cannot
+    be reached unless it is listed in ``by_mail``.
+    """
+
+    call: Survey
+    last_day: date
+    asked: Mapping[str, str | None]
+    by_mail: Collection[str] = ()
+
+
+def latest_answers(
+    answers: Iterable[SurveyAnswer], clusters: Collection[str], lineage: Lineage
+) -> tuple[tuple[SurveyAnswer, ...], tuple[str, ...]]:
+    """Return the latest answer per cluster, and the keys of those without one."""
+    last: dict[str, SurveyAnswer] = {}
+    for each in sorted(answers, key=lambda each: (each.said_at, each.cluster)):
+        voice = lineage.voice(each.cluster) or each.cluster
+        last.pop(voice, None)
+        last[voice] = each
+    silent = lineage.voices(clusters) - last.keys()
+    return tuple(last.values()), tuple(sorted(silent))
+
+
+def parse_command(text: str, today: date) -> SurveyDefaults:
+    """Parse command text such as ``practices about home care until 15 January``.
+
+    Without a future date, the survey closes in two weeks, avoiding weekends.
+    """
+    day = next_working_day(today + _DEFAULT_DURATION - timedelta(days=1), ())
+    ends = _UNTIL.fullmatch(text)
+    parsed = dates.read(ends[2], DateContext(day=today)) if ends else None
+    if ends and isinstance(parsed, ExactDate) and parsed.day > today:
+        text, day = ends[1], parsed.day
+    theme = _PRACTICES.fullmatch(text)
+    return SurveyDefaults(
+        text=theme[1] if theme else text, until=day, is_for_practices=bool(theme)
+    )
+
+
+def read_day(typed: FormReader, today: date) -> date:
+    """Read the closing date, recording any validation errors in ``typed``."""
+    day = typed.day("until", missing="Please select a closing date.")
+    if day is None:
+        return today
+    if day <= today:
+        typed.add_error("until", "Please allow at least one day for answers.")
+    if day > today + MAX_DURATION:
+        typed.add_error("until", "Please select a date within the next year.")
+    return day
+
+
+def require_open(call: Survey, now: datetime) -> None:
+    """Check that the survey accepts answers.
+
+    Raises:
+        InvalidTransitionError: It has closed or been withdrawn.
+    """
+    if call.is_withdrawn:
+        raise InvalidTransitionError(
+            "This survey has been withdrawn, so there's no need to answer."
+        )
+    if not call.is_open(now):
+        raise InvalidTransitionError(
+            "This survey has closed. See the results with /sig ask list."
+        )

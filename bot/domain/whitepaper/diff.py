@@ -1,0 +1,234 @@
+"""Fast diff and three-way merge of long texts.
+
+`difflib` is quadratic: a draft with thousands of edited practices took minutes. Long
+lists are therefore first split at items that occur exactly once in both (patience
+diff), and only the short runs in between go to `difflib`.
+"""
+
+import re
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Hashable, Iterator, Sequence
+from difflib import SequenceMatcher
+from enum import StrEnum
+from typing import NamedTuple
+
+Items = Sequence[Hashable]
+# This many pairs are compared in well under a second. Longer runs with no unique item
+# are reported as one change.
+_PAIRS = 100_000
+_MIN_SIMILARITY = 50  # per cent; less means a different paragraph
+_MOST_COMPARED = 10_000
+
+
+class DiffRange(NamedTuple):
+    """A range in the old list and the corresponding range in the new one."""
+
+    start: int
+    end: int
+    new_start: int
+    new_end: int
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether either range is empty."""
+        return self.start == self.end or self.new_start == self.new_end
+
+
+def changed_ranges(old: Items, new: Items) -> Iterator[DiffRange]:
+    """Yield the ranges in which the lists differ, in order."""
+    at, new_at = 0, 0
+    end = DiffRange(len(old), len(old), len(new), len(new))
+    for same in (*equal_ranges(old, new), end):
+        if (at, new_at) != (same.start, same.new_start):
+            yield DiffRange(at, same.start, new_at, same.new_start)
+        at, new_at = same.end, same.new_end
+
+
+def pair_paragraphs(
+    old: Sequence[str],
+    new: Sequence[str],
+    words: tuple[Sequence[str], Sequence[str]] | None = None,
+) -> Iterator[DiffRange]:
+    """Yield the smallest ranges of old paragraphs and the new ones replacing them.
+
+    An edited paragraph is matched by similarity, using its ``words`` if given.
+    """
+    for span in changed_ranges(old, new):
+        if span.is_empty:
+            yield span
+        elif span.end - span.start == span.new_end - span.new_start:
+            for at in range(span.end - span.start):
+                here, there = span.start + at, span.new_start + at
+                yield DiffRange(here, here + 1, there, there + 1)
+        else:
+            yield from _match_by_similarity(*(words or (old, new)), span)
+
+
+def _match_by_similarity(
+    old: Sequence[str], new: Sequence[str], span: DiffRange
+) -> Iterator[DiffRange]:
+    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
+
+    at = span.new_start
+    for here in range(span.start, span.end):
+        last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
+        scores = {there: ratio(old[here], new[there]) for there in range(at, last)}
+        best = max(scores, key=scores.__getitem__, default=at)
+        if scores.get(best, 0) < _MIN_SIMILARITY:
+            yield DiffRange(here, here + 1, at, at)
+            continue
+        if best > at:
+            yield DiffRange(here, here, at, best)
+        yield DiffRange(here, here + 1, best, best + 1)
+        at = best + 1
+    if at < span.new_end:
+        yield DiffRange(span.end, span.end, at, span.new_end)
+
+
+def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
+    """Return the ranges in which the lists are equal, in order."""
+    matches, pending = list[DiffRange](), [DiffRange(0, len(old), 0, len(new))]
+    while pending:
+        first, last, new_first, new_last = start, end, new_start, new_end = (
+            pending.pop()
+        )
+        while start < end and new_start < new_end and old[start] == new[new_start]:
+            start, new_start = start + 1, new_start + 1
+        while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
+            end, new_end = end - 1, new_end - 1
+        matches += [
+            DiffRange(first, start, new_first, new_start),
+            DiffRange(end, last, new_end, new_last),
+        ]
+        span = DiffRange(start, end, new_start, new_end)
+        if (end - start) * (new_end - new_start) > _PAIRS:
+            pending += _split_at_anchors(old, new, span)
+        elif not span.is_empty:
+            matches += _difflib_matches(old, new, span)
+    return sorted(each for each in matches if not each.is_empty)
+
+
+def _difflib_matches(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:
+    parts = old[span.start : span.end], new[span.new_start : span.new_end]
+    for same in SequenceMatcher(None, *parts, autojunk=False).get_matching_blocks():
+        at, new_at = span.start + same.a, span.new_start + same.b
+        yield DiffRange(at, at + same.size, new_at, new_at + same.size)
+
+
+def _split_at_anchors(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:
+    """Split a range at the items that occur exactly once in both lists."""
+    anchors = _longest_increasing(_pairs(old, new, span))
+    ends = [*anchors[1:], (span.end, span.new_end)]
+    if anchors:
+        yield DiffRange(span.start, anchors[0][0], span.new_start, anchors[0][1])
+    for (at, new_at), (end, new_end) in zip(anchors, ends, strict=False):
+        yield DiffRange(at, end, new_at, new_end)
+
+
+def _pairs(old: Items, new: Items, span: DiffRange) -> list[tuple[int, int]]:
+    """Return the index pairs of items unique to both ranges, in old-list order."""
+    once = Counter(old[span.start : span.end])
+    new_once = Counter(new[span.new_start : span.new_end])
+    places = {new[at]: at for at in range(span.new_start, span.new_end)}
+    return [
+        (at, places[old[at]])
+        for at in range(span.start, span.end)
+        if once[old[at]] == 1 and new_once[old[at]] == 1
+    ]
+
+
+def _longest_increasing(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Return the longest subsequence of pairs that is increasing in both lists.
+
+    Patience sorting: M. L. Fredman, "On computing the length of longest increasing
+    subsequences", Discrete Mathematics 11 (1975).
+    """
+    tops, piles = list[int](), list[int]()
+    before = list[int | None]()
+    for index, (_, new_at) in enumerate(pairs):
+        pile = bisect_left(tops, new_at)
+        before.append(piles[pile - 1] if pile else None)
+        tops[pile : pile + 1] = [new_at]
+        piles[pile : pile + 1] = [index]
+    result, index_now = list[tuple[int, int]](), piles[-1] if piles else None
+    while index_now is not None:
+        result.append(pairs[index_now])
+        index_now = before[index_now]
+    return result[::-1]
+
+
+def merge(base: str, ours: str, theirs: str) -> str | None:
+    """Merge two sets of changes to a base text, or return None on a conflict.
+
+    Texts are compared line by line, as in version control. Changes to adjacent lines
+    also conflict, since only a person can tell whether they fit together. An identical
+    change on both sides is applied once.
+    """
+    if theirs in {ours, base}:
+        return ours
+    if ours == base:
+        return theirs
+    lines = _lines(base)
+    changes = {
+        (start, end, tuple(text[new_start:new_end]))
+        for text in (_lines(ours), _lines(theirs))
+        for start, end, new_start, new_end in changed_ranges(lines, text)
+    }
+    merged, done = list[str](), -1
+    for start, end, new in sorted(changes):
+        if start <= done:
+            return None
+        merged += [*lines[max(done, 0) : start], *new]
+        done = end
+    return "".join(merged + lines[done:])
+
+
+def _lines(text: str) -> list[str]:
+    # Not splitlines(), which also splits at U+2028 and form feeds.
+    return text.replace("\n", "\n\0").split("\0")
+
+
+WORD = re.compile(r"\s+|\w+|[^\w\s]")
+# Longer texts are compared by line, since a word diff would take minutes.
+_MOST_WORDS = 6000
+
+
+class DiffKind(StrEnum):
+    """The kind of a diff segment."""
+
+    SAME = "same"
+    ADDED = "added"
+    REMOVED = "removed"
+
+
+class DiffSegment(NamedTuple):
+    """A diff segment."""
+
+    change: DiffKind
+    text: str
+
+
+def diff_texts(before: str, after: str) -> tuple[DiffSegment, ...]:
+    """Return the diff of two texts.
+
+    The segments that are not added reproduce ``before``, and those not removed
+    reproduce ``after``, byte for byte.
+    """
+    old, new = WORD.findall(before), WORD.findall(after)
+    if len(old) + len(new) > _MOST_WORDS:
+        old, new = before.splitlines(keepends=True), after.splitlines(keepends=True)
+    return diff_tokens(old, new)
+
+
+def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ...]:
+    """Return the diff of two tokenised texts."""
+    segments, at = [], 0
+    for start, end, new_start, new_end in changed_ranges(old, new):
+        segments += [(DiffKind.SAME, old[at:start]), (DiffKind.REMOVED, old[start:end])]
+        segments.append((DiffKind.ADDED, new[new_start:new_end]))
+        at = end
+    segments.append((DiffKind.SAME, old[at:]))
+    return tuple(
+        DiffSegment(change, "".join(words)) for change, words in segments if words
+    )

@@ -1,0 +1,259 @@
+"""The paper's own records, and the snapshot that a document is built from."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from enum import StrEnum
+from functools import cached_property
+from typing import Annotated
+
+from bot.domain.common.records import (
+    KEY,
+    LANGUAGE,
+    PARTY,
+    REVISION,
+    SLUG,
+    Day,
+    DbColumn,
+    EnumField,
+    Flag,
+    JsonKey,
+    NestedRecords,
+    ShortText,
+    Timestamp,
+    Verbatim,
+)
+from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import (
+    Cluster,
+    ExternalStakeholder,
+    FactSource,
+    Network,
+    OrganisationStatus,
+    Theme,
+)
+from bot.domain.group.successions import Lineage, Succession
+from bot.domain.matching import Offer
+from bot.domain.meetings import Decision, Meeting, MeetingStatus
+from bot.domain.practices import Practice
+from bot.domain.practices.images import Picture
+from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.whitepaper.credit import Contributor
+
+
+class SectionMode(StrEnum):
+    """Whether a section is generated, hand-written or both."""
+
+    GENERATED = "generated"
+    HANDWRITTEN = "handwritten"
+    MIXED = "mixed"
+
+
+class SectionState(StrEnum):
+    """A section's progress; ``sections.py`` defines the transitions."""
+
+    EMPTY = "empty"
+    DRAFT = "draft"
+    IN_REVIEW = "in_review"
+    AGREED = "agreed"
+
+
+# The paper statuses that the code acts on; the others are only labels.
+DRAFTING, PUBLISHED = "drafting", "published"
+TITLE_PAGE = "title_page"
+SUMMARY = "executive_summary"
+# The key prefix of a theme's introduction; no other key has a hyphen there.
+THEME_PREFIX = "theme-"
+_KEY_LIMIT = 80
+# Drafts prompt for these, but a paper is complete without them.
+_SUGGESTED = {"introduction", "analysis", "outlook", "annex_glossary"}
+# These appear in the paper only once they have been written.
+_OPTIONAL = {"foreword", "annex_instruments"}
+
+
+def opening_key(theme: Theme) -> str:
+    """Return the key of the section that holds a theme's introduction."""
+    return f"{THEME_PREFIX}{theme.slug}"[:_KEY_LIMIT]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Section:
+    """A section of the paper.
+
+    ``body`` is the hand-written Markdown, byte for byte, and ``revision`` counts its
+    versions. ``owner`` is a person's or cluster's key, and ``owner_name`` its printed
+    form. ``template`` renders the generated part, and defaults to the key. A removed
+    section is left out of the paper but keeps its text.
+    """
+
+    id: int = 0
+    key: Annotated[str, ShortText(80)]
+    title: Annotated[str, ShortText(150)]
+    position: int
+    mode: Annotated[SectionMode, EnumField(SectionMode)]
+    owner: Annotated[str | None, PARTY] = None
+    owner_name: str | None = None
+    due_on: Annotated[date | None, Day(), JsonKey("due")] = None
+    locked: Annotated[bool, Flag()] = False
+    body: Annotated[str | None, Verbatim(), JsonKey("body_md")] = None
+    revision: Annotated[int, REVISION] = 1
+    state: Annotated[SectionState, EnumField(SectionState)] = SectionState.EMPTY
+    template: Annotated[str | None, SLUG] = None
+    is_removed: Annotated[bool, Flag(), JsonKey("removed")] = False
+
+    @property
+    def is_protected(self) -> bool:
+        """Whether the section has a hand-written part."""
+        return self.mode is not SectionMode.GENERATED
+
+    @property
+    def has_words(self) -> bool:
+        """Whether the section has hand-written text."""
+        return bool((self.body or "").strip())
+
+    @property
+    def is_unwritten(self) -> bool:
+        """Whether the section should be written by hand and is still empty."""
+        needs_text = self.mode is SectionMode.HANDWRITTEN or (
+            self.mode is SectionMode.MIXED and self.key == SUMMARY
+        )
+        return needs_text and not self.has_words and not self.is_optional
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether the section is unwritten and required rather than just suggested."""
+        return self.is_unwritten and (bool(self.due_on) or self.key not in _SUGGESTED)
+
+    @property
+    def is_opening(self) -> bool:
+        """Whether this is a theme's introduction, printed among the practices."""
+        return self.key.startswith(THEME_PREFIX)
+
+    @property
+    def is_optional(self) -> bool:
+        """Whether drafts show no prompt for the section."""
+        return self.key in _OPTIONAL or self.is_opening
+
+    @property
+    def is_left_out(self) -> bool:
+        """Whether the section is omitted: removed, or optional and empty."""
+        is_begun = self.mode is not SectionMode.HANDWRITTEN or self.has_words
+        return self.is_removed or (self.is_optional and not is_begun)
+
+    def is_overdue(self, today: date) -> bool:
+        """Whether the section is past its due date and not agreed."""
+        is_late = self.due_on is not None and self.due_on < today
+        return is_late and self.state is not SectionState.AGREED
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Paper:
+    """The paper's title page details and its ordered sections."""
+
+    id: int = 0
+    key: Annotated[str | None, KEY, JsonKey("id")] = None
+    title: Annotated[str, ShortText(200)]
+    subtitle: Annotated[str, ShortText(200)] = ""
+    contact: Annotated[str | None, ShortText(200)] = None
+    language: Annotated[str, LANGUAGE] = "en"
+    licence: Annotated[str, ShortText(40)] = "CC-BY-4.0"
+    status: Annotated[str, SLUG] = "drafting"
+    version: Annotated[str, ShortText(20), DbColumn("label")] = "0.1"
+    sections: Annotated[tuple[Section, ...], NestedRecords(Section)] = ()
+
+    @property
+    def is_published(self) -> bool:
+        """Whether the latest edition is published, with no draft since."""
+        return self.status == PUBLISHED
+
+
+class EditionState(StrEnum):
+    """The status of an edition."""
+
+    DRAFT = "draft"
+    PUBLISHED = "published"
+    WITHDRAWN = "withdrawn"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Edition:
+    """An immutable edition; ``sha256`` is the checksum of its Markdown.
+
+    ``fingerprint`` identifies the content without number and date, so that redrafting
+    unchanged content gives the same edition. ``said`` is the reason for withdrawal.
+    ``settled_at`` is when it was published or withdrawn.
+    """
+
+    id: int = 0
+    version: Annotated[str, ShortText(20), DbColumn("label")]
+    as_of: Annotated[date, Day()]
+    sha256: Annotated[str, ShortText(64)]
+    fingerprint: Annotated[str, ShortText(64)]
+    summary: Annotated[str, Verbatim(None)] = ""
+    markdown: Annotated[str, Verbatim(None)] = ""
+    state: Annotated[EditionState, EnumField(EditionState)] = EditionState.DRAFT
+    said: Annotated[str, Verbatim()] = ""
+    settled_at: Annotated[datetime | None, Timestamp()] = None
+
+    @property
+    def is_published(self) -> bool:
+        """Whether the edition is published, as opposed to a draft or withdrawn."""
+        return self.state is EditionState.PUBLISHED
+
+
+@dataclass(frozen=True, kw_only=True)
+class Snapshot:
+    """All the data for the paper, read in one transaction.
+
+    ``practices`` holds every numbered practice, printable or not; the assembly selects
+    and counts. Lists have a stable order (number, position). ``decisions`` are those
+    taken outside meetings. ``pictures`` are the images in hand-written text.
+    """
+
+    group_name: str
+    objectives: str
+    paper: Paper
+    themes: tuple[Theme, ...] = ()
+    clusters: tuple[Cluster, ...] = ()
+    externals: tuple[ExternalStakeholder, ...] = ()
+    networks: tuple[Network, ...] = ()
+    practices: tuple[Practice, ...] = ()
+    recommendations: tuple[Recommendation, ...] = ()
+    meetings: tuple[Meeting, ...] = ()
+    sources: tuple[FactSource, ...] = ()
+    editions: tuple[Edition, ...] = ()
+    successions: tuple[Succession, ...] = ()
+    offers: tuple[Offer, ...] = ()
+    schemes: tuple[FundingScheme, ...] = ()
+    decisions: tuple[Decision, ...] = ()
+    contributors: tuple[Contributor, ...] = ()
+    pictures: tuple[Picture, ...] = ()
+
+    @cached_property
+    def lineage(self) -> Lineage:
+        """The clusters' mergers and splits, with their current names."""
+        return Lineage(self.successions, {e.key: e.name for e in self.clusters})
+
+    @cached_property
+    def current(self) -> Sequence[Cluster]:
+        """The group's current clusters; merged clusters count as one."""
+        active = (e for e in self.clusters if e.status is OrganisationStatus.ACTIVE)
+        return [each for each in active if not self.lineage.has_ended(each.key)]
+
+    @property
+    def held(self) -> Sequence[Meeting]:
+        """The meetings that took place."""
+        return [each for each in self.meetings if each.status is MeetingStatus.HELD]
+
+    @property
+    def adopted(self) -> Sequence[Recommendation]:
+        """The adopted recommendations by number."""
+        by_number = sorted(self.recommendations, key=lambda each: each.number)
+        return [
+            each for each in by_number if each.status is RecommendationStatus.ADOPTED
+        ]
+
+    @property
+    def newest(self) -> Edition | None:
+        """The latest edition."""
+        return self.editions[-1] if self.editions else None

@@ -1,0 +1,388 @@
+"""Plans the import of an edited draft, without changing anything.
+
+Pure: the same file, edition and sections give the same plan. The edition's text is the
+common ancestor of the file's text and the stored text.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from itertools import groupby
+from typing import Self
+
+from bot.domain.whitepaper.diff import changed_ranges, equal_ranges, merge
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.markers import (
+    EditedDraft,
+    OutsideText,
+    Region,
+    import_error,
+    split,
+)
+from bot.domain.whitepaper.models import TITLE_PAGE, Edition, Section
+
+UNPLACED = "unplaced"
+_ANCHOR = re.compile(r"\{#(?P<id>[A-Za-z0-9_-]+)\}")
+_SECTION = "sec-"
+_BLANK = re.compile(r"\n(?:[ \t]*\n)+")
+_ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
+_EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
+_SPACE_AT_END = re.compile(r"[ \t]$", re.MULTILINE)
+
+
+class MergeOutcome(StrEnum):
+    """The outcome of importing an edited section.
+
+    ``changed``: it replaces the text. ``merged``: it is merged with concurrent edits.
+    ``conflict``: others changed the same lines. ``locked`` and ``gone``: the section
+    accepts no text. In the last three cases both versions are kept.
+    """
+
+    CHANGED = "changed"
+    MERGED = "merged"
+    CONFLICT = "conflict"
+    LOCKED = "locked"
+    GONE = "gone"
+
+    @property
+    def is_clean(self) -> bool:
+        """Whether the text can be imported without a user's decision."""
+        return self in {MergeOutcome.CHANGED, MergeOutcome.MERGED}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BodyEdit:
+    """An edited section: ``base`` as exported, ``current`` as stored, ``edited``.
+
+    ``result`` is the text after the import, and ``revision`` is that of ``current``.
+    ``chapter`` is its heading in a paper written outside Convenor. ``is_new`` means the
+    outline has no such section yet.
+    """
+
+    key: str
+    title: str
+    fate: MergeOutcome
+    base: str
+    current: str
+    edited: str
+    result: str
+    revision: int
+    chapter: str = ""
+    is_new: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GeneratedEdit:
+    """An edit to generated text, or a suggestion: reported but not imported.
+
+    ``anchor`` is the id of the heading above it, such as ``p-7`` or
+    ``sec-methodology``, and determines what to edit instead. ``section`` is its
+    section's key. Word files have authors instead of line numbers: ``by`` made the
+    tracked change or wrote the comment ``said``, in any part of the paper.
+    """
+
+    line: int = 0
+    before: str = ""
+    after: str = ""
+    anchor: str = ""
+    section: str = TITLE_PAGE
+    by: str = ""
+    said: str = ""
+
+    def below(self, anchors: Iterable[str]) -> Self:
+        """Return this location advanced past the headings with these ids."""
+        anchor, section = self.anchor, self.section
+        for anchor in anchors:
+            if anchor.startswith(_SECTION):
+                section = anchor.removeprefix(_SECTION)
+        return replace(self, anchor=anchor, section=section)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaperImportPlan:
+    """The changes that an import makes; ``unplaced`` is text outside all regions.
+
+    A paper written outside Convenor may also set ``title`` and ``subtitle``, add
+    ``sections`` or make them writable, and change their ``order``.
+    """
+
+    version: str
+    bodies: tuple[BodyEdit, ...] = ()
+    generated: tuple[GeneratedEdit, ...] = ()
+    unplaced: str = ""
+    losses: tuple[Loss, ...] = ()
+    title: str = ""
+    subtitle: str = ""
+    sections: tuple[Section, ...] = ()
+    order: tuple[str, ...] = ()
+
+    @property
+    def taken(self) -> tuple[BodyEdit, ...]:
+        """The edits that apply cleanly."""
+        return tuple(each for each in self.bodies if each.fate.is_clean)
+
+    @property
+    def conflicts(self) -> tuple[BodyEdit, ...]:
+        """The edits that need a user's decision."""
+        return tuple(each for each in self.bodies if not each.fate.is_clean)
+
+    @property
+    def changes_nothing(self) -> bool:
+        """Whether the import would leave everything as it is."""
+        return not (self.bodies or self.unplaced or self.title or self.subtitle)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _EditorQuirks:
+    """Side effects that the user's text editor had on every line."""
+
+    strips: bool
+    wraps: bool
+
+    def same(self, before: str, after: str) -> bool:
+        """Whether two texts differ only by these side effects."""
+        if before == after:
+            return True
+        if self.wraps:
+            return _words(before) == _words(after)
+        return self.strips and _stripped(before) == _stripped(after)
+
+    def undone(self, before: str, after: str) -> str:
+        """Restore the trailing spaces of unedited lines.
+
+        Two trailing spaces are a line break in Markdown, so they matter.
+        """
+        if not self.strips:
+            return after
+        old, new = before.split("\n"), after.split("\n")
+        stripped = [line.rstrip() for line in old]
+        for same in equal_ranges(stripped, new):
+            new[same.new_start : same.new_end] = old[same.start : same.end]
+        return "\n".join(new)
+
+
+def plan_import(
+    incoming: EditedDraft,
+    edition: Edition,
+    sections: Sequence[Section],
+    *,
+    is_exact: bool = True,
+) -> PaperImportPlan:
+    """Plan the import of a file against the current ``sections``.
+
+    Unless ``is_exact``, the edition only approximates the exported one. An extra
+    paragraph may then be an old record, so it is reported rather than imported.
+
+    Raises:
+        ImportRejectedError: The file's regions do not match the edition's.
+    """
+    parts = split(edition.markdown)
+    regions = [part for part in parts if isinstance(part, Region)]
+    texts = [part for part in parts if isinstance(part, str)]
+    _require_same_regions(incoming, regions)
+    incoming = _with_prompts_answered(incoming, regions, texts)
+    habits = _detect_quirks(incoming, edition.markdown, texts)
+    by_key = {section.key: section for section in sections}
+    pairs = zip(incoming.bodies, regions, strict=True)
+    edits = [
+        _body_edit(region, habits.undone(region.body, body.body), by_key.get(body.key))
+        for body, region in pairs
+        if not habits.same(region.body, body.body)
+    ]
+    generated, added = [], []
+    unplaced_text = (by_key[UNPLACED].body or "") if UNPLACED in by_key else ""
+    for each in _edits_outside_regions(incoming.texts, texts, habits):
+        if isinstance(each, GeneratedEdit):
+            generated.append(each)
+        elif not is_exact:
+            generated.append(GeneratedEdit(line=each.line, after=each.text))
+        elif each.text not in unplaced_text:
+            added.append(each.text)
+    # An empty section always shows its default text.
+    composed = {each.key for each in regions if each.is_composed}
+    emptied = [e for e in edits if e.key in composed and not e.edited.strip()]
+    losses = [Loss(LossKind.COMPOSED, each.title) for each in emptied]
+    return PaperImportPlan(
+        version=edition.version,
+        bodies=tuple(e for e in edits if e.edited != e.current and e not in emptied),
+        losses=(*losses, *([] if is_exact else [Loss(LossKind.NO_BASE)])),
+        generated=tuple(generated),
+        unplaced="\n\n".join(added),
+    )
+
+
+def is_prompt(block: str) -> bool:
+    """Whether a paragraph is the prompt that precedes an empty region."""
+    return block.startswith("*To be written") and block.endswith("*")
+
+
+def without_prompt(text: str, prompt: str) -> str:
+    """Return what was typed over or beside a prompt, without the prompt's italics."""
+    blocks = []
+    for block in text.replace(prompt, "").split("\n\n"):
+        is_italic = _ITALIC.fullmatch(block)
+        plain = _EMPHASIS.sub("", block) if is_italic else block
+        blocks.append(
+            plain.replace(prompt.strip("*"), "").strip() if is_italic else plain
+        )
+    return "\n\n".join(filter(str.strip, blocks)).strip()
+
+
+def _with_prompts_answered(
+    incoming: EditedDraft, regions: Sequence[Region], exported: Sequence[str]
+) -> EditedDraft:
+    """Move text typed in place of a prompt into the prompt's region."""
+    texts, bodies = [*incoming.texts], [*incoming.bodies]
+    for at, region in enumerate(regions):
+        prompt = exported[at].rstrip().rpartition("\n")[2]
+        anchor = f"{{#{_SECTION}{region.key}}}"
+        above, separator, below = texts[at].text.partition(anchor)
+        if separator and is_prompt(prompt) and below.split() != prompt.split():
+            typed = [without_prompt(below.strip(), prompt), bodies[at].body]
+            bodies[at] = replace(bodies[at], body="\n\n".join(filter(None, typed)))
+            texts[at] = OutsideText(
+                texts[at].line, f"{above}{separator}\n\n{prompt}\n\n"
+            )
+    return replace(incoming, texts=tuple(texts), bodies=tuple(bodies))
+
+
+def _require_same_regions(incoming: EditedDraft, regions: Sequence[Region]) -> None:
+    expected = {region.key: region for region in regions}
+    problems = list(_marker_problems(incoming, expected))
+    present = {body.key for body in incoming.bodies}
+    before = "at the start"
+    for region in regions:
+        if region.key not in present:
+            problems.append(
+                f"The section {region.key} is missing. It should be {before}."
+            )
+        before = f"after the section {region.key}"
+    if not problems and [body.key for body in incoming.bodies] != list(expected):
+        problems.append(
+            "The sections have been reordered. Please keep the original order in the "
+            "file, and use /whitepaper outline to move them."
+        )
+    if problems:
+        raise import_error(*problems)
+
+
+def _marker_problems(
+    incoming: EditedDraft, expected: Mapping[str, Region]
+) -> Iterator[str]:
+    for body in incoming.bodies:
+        region = expected.get(body.key)
+        if region is None:
+            yield (
+                f"Line {body.line}: edition {incoming.version} has no section "
+                f"{body.key}."
+            )
+        elif (body.revision, body.sha) != (region.revision, region.sha):
+            yield (
+                f"Line {body.line}: the rev or sha value in the marker for {body.key} "
+                "has been changed."
+            )
+
+
+def _detect_quirks(
+    incoming: EditedDraft, markdown: str, texts: Sequence[str]
+) -> _EditorQuirks:
+    """Infer the text editor's side effects from the generated parts."""
+    now = [text.text for text in incoming.texts]
+    everything = [*now, *(body.body for body in incoming.bodies)]
+    had_spaces = _SPACE_AT_END.search(markdown) is not None
+    has_spaces = any(_SPACE_AT_END.search(text) for text in everything)
+    return _EditorQuirks(
+        strips=had_spaces and not has_spaces,
+        wraps=any(
+            _stripped(before) != _stripped(after) and _words(before) == _words(after)
+            for before, after in zip(texts, now, strict=True)
+        ),
+    )
+
+
+def _stripped(text: str) -> str:
+    return "\n".join(line.rstrip() for line in text.strip("\n").split("\n"))
+
+
+def _words(text: str) -> list[list[str]]:
+    """Return the words of each paragraph, to compare regardless of line wrapping."""
+    return [block.split() for block in _BLANK.split(text.strip())]
+
+
+def _body_edit(region: Region, edited: str, section: Section | None) -> BodyEdit:
+    current = (section.body or "") if section else region.body
+    if region.is_composed and not current.strip():
+        current = region.body
+    merged = merge(region.body, current, edited)
+    fate = _merge_outcome(region.body, current, merged, section)
+    return BodyEdit(
+        key=region.key,
+        title=section.title if section else region.key,
+        fate=fate,
+        base=region.body,
+        current=current,
+        edited=edited,
+        result=merged if fate.is_clean and merged is not None else current,
+        revision=section.revision if section else 0,
+    )
+
+
+def _merge_outcome(
+    base: str, current: str, merged: str | None, section: Section | None
+) -> MergeOutcome:
+    if section is None or not section.is_protected:
+        return MergeOutcome.GONE
+    if section.locked:
+        return MergeOutcome.LOCKED
+    if merged is None:
+        return MergeOutcome.CONFLICT
+    return MergeOutcome.CHANGED if current == base else MergeOutcome.MERGED
+
+
+def _blocks(text: str, line: int) -> list[OutsideText]:
+    """Split a text into blocks at blank lines."""
+    blocks = []
+    for is_text, group in groupby(text.split("\n"), lambda each: bool(each.strip())):
+        lines = [*group]
+        blocks += [OutsideText(line, "\n".join(lines))] if is_text else []
+        line += len(lines)
+    return blocks
+
+
+def _edits_outside_regions(
+    now: Sequence[OutsideText], before: Sequence[str], habits: _EditorQuirks
+) -> Iterator[GeneratedEdit | OutsideText]:
+    """Yield the edits and added blocks outside the editable regions."""
+    place = GeneratedEdit()
+    for text, exported in zip(now, before, strict=True):
+        if not habits.same(exported, text.text):
+            old, new = _blocks(exported, 1), _blocks(text.text, text.line)
+            yield from _changes(old, new, place)
+        place = place.below(_ANCHOR.findall(exported))
+
+
+def _changes(
+    old: Sequence[OutsideText], new: Sequence[OutsideText], place: GeneratedEdit
+) -> Iterator[GeneratedEdit | OutsideText]:
+    words = ([tuple(block.text.split()) for block in each] for each in (old, new))
+    seen = 0
+    for start, end, new_start, new_end in changed_ranges(*words):
+        if start == end:
+            yield from new[new_start:new_end]
+            continue
+        place = place.below(_ANCHOR.findall("\n".join(_lines(old[seen : start + 1]))))
+        seen = start + 1
+        # Trim the unchanged lines at both ends.
+        before, after = _lines(old[start:end]), _lines(new[new_start:new_end])
+        for edge in (0, -1):
+            while before and after and before[edge] == after[edge]:
+                del before[edge], after[edge]
+        line = new[min(new_start, len(new) - 1)].line if new else 0
+        yield replace(
+            place, line=line, before="\n".join(before), after="\n".join(after)
+        )
+
+
+def _lines(blocks: Sequence[OutsideText]) -> list[str]:
+    return [line for block in blocks for line in block.text.split("\n")]

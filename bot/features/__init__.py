@@ -1,0 +1,86 @@
+"""The list of features. Each module here says what one feature adds to the bot."""
+
+from slack_bolt import Ack, App
+
+from bot.deps import Deps
+from bot.domain.common.outbox import MessageKind
+from bot.features import (
+    actions,
+    decisions,
+    email,
+    funding,
+    group,
+    imports,
+    inbox,
+    matching,
+    meetings,
+    mergers,
+    minutes,
+    overview,
+    polls,
+    practices,
+    recommendations,
+    scheduling,
+    surveys,
+    whitepaper,
+)
+from bot.slack import callers, middleware, replies
+from bot.slack.listeners import ANYTHING, Listeners
+from bot.slack.router import Router
+
+# Listeners are bound and periodic jobs run in this order.
+FEATURES = (
+    group.FEATURE,
+    funding.FEATURE,
+    practices.FEATURE,
+    meetings.FEATURE,
+    actions.FEATURE,
+    scheduling.FEATURE,
+    decisions.FEATURE,
+    mergers.FEATURE,
+    polls.FEATURE,
+    surveys.FEATURE,
+    matching.FEATURE,
+    recommendations.FEATURE,
+    inbox.FEATURE,
+    whitepaper.FEATURE,
+    minutes.FEATURE,
+    email.FEATURE,
+    imports.FEATURE,
+    overview.FEATURE,
+)
+RENDERERS = {kind: f for each in FEATURES for kind, f in each.renderers.items()}
+UPDATES = {kind: f for each in FEATURES for kind, f in each.updates.items()}
+FALLBACKS = {kind: f for each in FEATURES for kind, f in each.fallbacks.items()}
+# Not Slack messages: their carrier renders them itself.
+CARRIER_KINDS = frozenset(
+    {
+        MessageKind.MEETING_FILE,
+        MessageKind.MEETING_MAIL,
+        MessageKind.CALL_FILES,
+        MessageKind.LETTER,
+    }
+)
+
+
+def register(app: App, deps: Deps) -> Listeners:
+    """Register every feature, then a catch-all for requests that none of them handles.
+
+    Slack redelivers an unacknowledged event three times, and failed deliveries can cost
+    an app its subscriptions.
+    """
+    middleware.register(app)
+    replies.register(app)
+    listeners = Listeners(
+        app, rights=callers.permissions_lookup(deps), meter=deps.meter
+    )
+    for feature in FEATURES:
+        for bind in feature.listeners:
+            bind(Router(listeners, deps))
+    app.event(ANYTHING)(_ignore)
+    app.action(ANYTHING)(_ignore)
+    return listeners
+
+
+def _ignore(ack: Ack) -> None:
+    ack()

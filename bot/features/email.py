@@ -1,0 +1,10 @@
+"""Taking part by email."""
+
+from bot.features.base import Feature
+from bot.services.email import notifications
+from handlers import email as email_handlers
+
+FEATURE = Feature(
+    listeners=(email_handlers.register,),
+    jobs=(notifications.plan_all,),
+)

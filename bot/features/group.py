@@ -1,0 +1,67 @@
+"""The group: setup, members, clusters, themes and networks."""
+
+from functools import partial
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.features.base import Feature, renderer
+from bot.services.group import form_drafts, members, setup
+from handlers.group import clusters as clusters_handlers
+from handlers.group import form_drafts as form_drafts_handlers
+from handlers.group import members as members_handlers
+from handlers.group import networks as networks_handlers
+from handlers.group import onboarding as onboarding_handlers
+from handlers.group import setup as setup_handlers
+from handlers.group import themes as themes_handlers
+from storage.common.database import Database
+from templates.common.messages import Post
+from templates.group import members as people
+from templates.group import messages as group_notices
+
+
+def _greeting(db: Database, message: OutboxMessage) -> Post | None:
+    is_free = setup.is_free(db, message.recipient)
+    return group_notices.greeting() if is_free else None
+
+
+_group = partial(renderer, setup.for_message)
+
+
+_proposal = partial(renderer, members.proposal_for_message)
+
+
+FEATURE = Feature(
+    listeners=(
+        setup_handlers.register,
+        onboarding_handlers.register,
+        members_handlers.register,
+        clusters_handlers.register,
+        networks_handlers.register,
+        themes_handlers.register,
+        form_drafts_handlers.register,
+    ),
+    renderers={
+        MessageKind.BOT_GREETING: _greeting,
+        MessageKind.GROUP_SET_UP: _group(group_notices.group_created),
+        MessageKind.CHANNEL_ARCHIVED: _group(group_notices.archived),
+        MessageKind.CHANNEL_DELETED: _group(group_notices.deleted),
+        MessageKind.CHANNEL_LEFT: _group(group_notices.left),
+        MessageKind.CHANNEL_SHARED: _group(group_notices.shared),
+        MessageKind.CHAIRS_CHANNEL_LOST: _group(group_notices.chairs_channel_lost),
+        MessageKind.CLUSTER_PROPOSED: _proposal(people.proposed),
+        MessageKind.CLUSTER_PROPOSAL_REFRESH: _proposal(people.proposed),
+        MessageKind.CLUSTER_PROPOSAL_DECIDED: _proposal(people.decided),
+        MessageKind.EXTERNAL_INVITED: renderer(
+            members.invitation_for_message, people.invited
+        ),
+        MessageKind.EXTERNAL_ENDING: renderer(
+            members.ending_for_message, people.access_expiring
+        ),
+        MessageKind.CHAIR_GONE: renderer(
+            members.chairless_for_message, people.chair_deactivated
+        ),
+    },
+    updates={
+        MessageKind.CLUSTER_PROPOSAL_REFRESH: members.question_of,
+    },
+    jobs=(form_drafts.delete_expired,),
+)

@@ -1,0 +1,16 @@
+"""Uploaded files, pasted text and spreadsheets."""
+
+from bot.features.base import Feature
+from handlers.imports import practices as practices_handlers
+from handlers.imports import reimport as reimport_handlers
+from handlers.imports import spreadsheets as spreadsheets_handlers
+from handlers.imports import uploads as uploads_handlers
+
+FEATURE = Feature(
+    listeners=(
+        reimport_handlers.register,
+        spreadsheets_handlers.register,
+        uploads_handlers.register,
+        practices_handlers.register,
+    ),
+)

@@ -1,0 +1,58 @@
+"""Live meetings, notes and minutes."""
+
+from bot.domain.common.outbox import MessageKind
+from bot.features.base import Feature, renderer
+from bot.services import minutes
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.minutes import live
+from bot.services.minutes.notes import drafts
+from handlers.minutes import approval as approval_handlers
+from handlers.minutes import live as live_handlers
+from templates import minutes as minutes_views
+from templates.minutes import live as thread
+from templates.minutes import notes as notes_views
+from templates.minutes import requests
+
+FEATURE = Feature(
+    listeners=(
+        live_handlers.register,
+        approval_handlers.register,
+    ),
+    renderers={
+        MessageKind.MINUTES_MISSING: renderer(
+            meeting_reminders.missing_minutes_for_message, requests.request
+        ),
+        MessageKind.MEETING_STARTED: renderer(
+            live.started_for_message, thread.thread_header
+        ),
+        MessageKind.MEETING_CLOSED: renderer(
+            live.ended_for_message, thread.thread_header
+        ),
+        MessageKind.MEETING_ENDED: renderer(
+            live.ended_for_message, thread.closing_summary
+        ),
+        MessageKind.MEETING_NOTE: renderer(
+            live.note_for_message, thread.noted_in_thread
+        ),
+        MessageKind.MEETING_NOTE_REFRESH: renderer(
+            live.note_for_message, thread.noted_in_thread
+        ),
+        MessageKind.NOTES_FORWARDED: renderer(
+            drafts.forwarded_for_message, notes_views.forwarded
+        ),
+        MessageKind.MINUTES_CIRCULATED: renderer(
+            minutes.for_message, minutes_views.public
+        ),
+        MessageKind.MINUTES_REFRESH: renderer(
+            minutes.for_message, minutes_views.public
+        ),
+        MessageKind.MINUTES_CORRECTION: renderer(
+            minutes.correction_for_message, minutes_views.correction
+        ),
+    },
+    updates={
+        MessageKind.MEETING_CLOSED: live.thread_message,
+        MessageKind.MEETING_NOTE_REFRESH: live.note_message,
+        MessageKind.MINUTES_REFRESH: minutes.circulated_message,
+    },
+)

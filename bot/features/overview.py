@@ -1,0 +1,60 @@
+"""What spans all features: Home, search, digest, status, privacy, conversation."""
+
+from functools import partial
+
+from bot.domain.common.outbox import MessageKind
+from bot.features.base import Feature, renderer
+from bot.services.actions import notifications as action_notifications
+from bot.services.group import setup
+from bot.services.overview import backups, delivery, digests, heartbeat
+from bot.slack import shortcuts as shortcuts_handlers
+from handlers.overview import conversation as conversation_handlers
+from handlers.overview import digests as digests_handlers
+from handlers.overview import home as home_handlers
+from handlers.overview import practice_cards as practice_cards_handlers
+from handlers.overview import privacy as privacy_handlers
+from handlers.overview import search as search_handlers
+from handlers.overview import status as status_handlers
+from templates.common import jobs, notices
+from templates.common.messages import sentence
+from templates.overview import conversation, privacy
+from templates.overview import digests as digest_views
+
+_group = partial(renderer, setup.for_message)
+
+
+FEATURE = Feature(
+    listeners=(
+        privacy_handlers.register,
+        status_handlers.register,
+        practice_cards_handlers.register,
+        digests_handlers.register,
+        home_handlers.register,
+        search_handlers.register,
+        shortcuts_handlers.register,
+        conversation_handlers.register,
+    ),
+    renderers={
+        MessageKind.MEMBER_GREETING: _group(conversation.welcome),
+        MessageKind.ACTION_DIGEST: renderer(digests.for_message, digest_views.digest),
+        MessageKind.ACTION_DIGEST_REFRESH: renderer(
+            digests.for_message, digest_views.digest
+        ),
+        # Only earlier releases wrote this one; a row may still be waiting.
+        MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(jobs.INTERRUPTED),
+        MessageKind.ABSENCE: renderer(heartbeat.for_message, notices.outage),
+        MessageKind.BACKUP_FAILED: renderer(
+            backups.for_message, lambda status: notices.backup_failed(status.last_good)
+        ),
+        MessageKind.RETENTION: lambda _, message: privacy.retention_report(
+            message.object_id
+        ),
+        MessageKind.DELIVERY_FAILED: renderer(
+            delivery.failures, lambda e: notices.delivery_failed(*e[0], reason=e[1])
+        ),
+    },
+    updates={
+        MessageKind.ACTION_DIGEST_REFRESH: action_notifications.earlier_of,
+    },
+    jobs=(lambda db, clock: delivery.expire_held_messages(db, clock()),),
+)

@@ -1,0 +1,102 @@
+"""Best practices: sharing, follow-up questions, reviews and images."""
+
+from collections.abc import Callable
+from functools import partial
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.practices import Practice, Review, remarks_of
+from bot.features.base import Feature, MessageRenderer, renderer
+from bot.services import practices
+from bot.services.practices import reviews
+from handlers import practices as practices_handlers
+from handlers.practices import images as images_handlers
+from handlers.practices import reviews as reviews_handlers
+from storage.common.database import Database
+from templates.common.messages import Post
+from templates.practices import cards, follow_ups, imports
+from templates.practices import notifications as practice_notifications
+from templates.practices import reviews as review_messages
+
+
+def _edited(db: Database, message: OutboxMessage) -> Post | None:
+    """Tell an author about an editor's change; for an idea, also ask for consent."""
+    if question := practices.completed(db, message):
+        return follow_ups.completed(question)
+    return _practice(practice_notifications.edited)(db, message)
+
+
+def _review(view: Callable[[Practice, Review], Post]) -> MessageRenderer:
+    return renderer(reviews.task_of, lambda task: view(task.practice, task.review))
+
+
+_practice = partial(renderer, practices.for_message)
+
+
+_reviewed = partial(renderer, reviews.summary_for_message)
+
+
+_announced = _reviewed(
+    lambda summary: cards.announcement(
+        summary.practice, summary.asked, has_reviewers=summary.has_reviewers
+    )
+)
+
+
+FEATURE = Feature(
+    listeners=(
+        practices_handlers.register,
+        images_handlers.register,
+        reviews_handlers.register,
+    ),
+    renderers={
+        MessageKind.PRACTICE_SUBMITTED: _announced,
+        MessageKind.PRACTICE_REFRESH: _announced,
+        MessageKind.PRACTICE_ACCEPTED: _practice(practice_notifications.accepted),
+        MessageKind.PRACTICE_TAKEN_UP: _practice(practice_notifications.review_started),
+        MessageKind.PRACTICE_CHANGES: _reviewed(
+            lambda summary: practice_notifications.changes_requested(
+                summary.practice, remarks_of(summary.reviews)
+            )
+        ),
+        MessageKind.PRACTICE_NUDGE: _practice(practice_notifications.changes_reminder),
+        MessageKind.PRACTICE_EDITED: _edited,
+        MessageKind.PRACTICE_REJECTED: _practice(practice_notifications.rejected),
+        MessageKind.PRACTICE_WITHDRAWN: _practice(
+            practice_notifications.withdrawn_for_author
+        ),
+        MessageKind.PRACTICE_PUBLISHED: _practice(practice_notifications.published),
+        MessageKind.PRACTICE_SUPERSEDED: _practice(practice_notifications.superseded),
+        MessageKind.PRACTICE_QUESTION: renderer(
+            practices.question_of, follow_ups.weekly
+        ),
+        MessageKind.PRACTICE_PERMISSION: renderer(
+            practices.permission_of, follow_ups.permission
+        ),
+        MessageKind.PRACTICE_IMPORTED: renderer(
+            practices.imported_for_message, imports.for_sponsor
+        ),
+        MessageKind.REVIEW_ASKED: _review(review_messages.review_request),
+        MessageKind.REVIEW_NUDGE: _review(review_messages.review_reminder),
+        MessageKind.REVIEW_OVER: _review(
+            lambda practice, _: review_messages.review_cancelled(practice)
+        ),
+        MessageKind.REVIEW_MISSING: _reviewed(
+            lambda summary: (
+                review_messages.too_few_reviewers(
+                    summary.practice, len(summary.reviews)
+                )
+                if summary.has_reviewers
+                else review_messages.approval_request(summary.practice)
+            )
+        ),
+        MessageKind.REVIEW_ADVICE: _reviewed(
+            lambda summary: review_messages.decision_request(
+                summary.practice, summary.reviews
+            )
+        ),
+    },
+    updates={
+        MessageKind.PRACTICE_REFRESH: practices.announcement_of,
+    },
+    jobs=(practices.ask_all,),
+)

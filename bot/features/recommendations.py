@@ -1,0 +1,24 @@
+"""Recommendations and their consensus rounds."""
+
+from bot.domain.common.outbox import MessageKind
+from bot.features.base import Feature, renderer
+from bot.services.recommendations import rounds
+from handlers import recommendations as recommendations_handlers
+from templates import recommendations as advice
+
+FEATURE = Feature(
+    listeners=(recommendations_handlers.register,),
+    renderers={
+        MessageKind.ROUND_OPENED: renderer(rounds.for_message, advice.round_opened),
+        MessageKind.ROUND_REMINDER: renderer(rounds.for_message, advice.reminder),
+        MessageKind.ROUND_ENDED: renderer(rounds.for_message, advice.round_adopted),
+        MessageKind.ROUND_DISPUTED: renderer(rounds.for_message, advice.round_disputed),
+        MessageKind.RECOMMENDATION_PROPOSED: renderer(
+            rounds.for_message, advice.proposal_notice
+        ),
+        MessageKind.RECOMMENDATION_RULED: renderer(
+            rounds.for_message, advice.decision_announcement
+        ),
+    },
+    jobs=(rounds.close_overdue_rounds,),
+)

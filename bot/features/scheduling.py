@@ -1,0 +1,120 @@
+"""Scheduling meetings and series, their agendas and their reminders."""
+
+from collections.abc import Callable
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.group.models import Sig
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.reminders import ReminderStage
+from bot.domain.meetings.views import MeetingView
+from bot.features.base import Feature, MessageRenderer, renderer
+from bot.services.actions import notifications as action_notifications
+from bot.services.group.unit_of_work import MessageLoader
+from bot.services.meetings import calendars as enclosing
+from bot.services.meetings import notifications as meeting_notifications
+from bot.services.meetings import queries as meeting_queries
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings import rsvps
+from bot.services.scheduling import agendas, creation
+from handlers.scheduling import agendas as agendas_handlers
+from handlers.scheduling import meetings as meetings_handlers
+from storage.common.database import Database
+from templates.actions import reminders as action_reminders
+from templates.common.messages import Post
+from templates.meetings import calendars
+from templates.meetings import messages as meeting_notices
+from templates.scheduling import agendas as agenda_views
+
+
+def _rerender(db: Database, message: OutboxMessage) -> Post | None:
+    """Re-render the earlier message that this one updates."""
+    earlier = rsvps.earlier_of(db, message)
+    return FEATURE.renderers[earlier.kind](db, earlier) if earlier else None
+
+
+def _meeting(
+    view: Callable[[MeetingView], Post],
+    find: MessageLoader[Meeting] = meeting_notifications.for_message,
+) -> MessageRenderer:
+    def render(db: Database, message: OutboxMessage) -> Post | None:
+        meeting = find(db, message)
+        return (
+            view(meeting_queries.for_card(db, message.sig_id, meeting))
+            if meeting
+            else None
+        )
+
+    return render
+
+
+def _reminder(db: Database, message: OutboxMessage) -> Post | None:
+    reminder = meeting_reminders.for_message(db, message)
+    if reminder is None:
+        return None
+    if reminder.stage is ReminderStage.SOON and (
+        work := action_notifications.open_actions(db, message)
+    ):
+        return action_reminders.with_open_work(meeting_notices.reminder(reminder), work)
+    if reminder.stage is not ReminderStage.AGENDA:
+        return meeting_notices.reminder(reminder)
+    agenda = agendas.for_message(db, message)
+    return (
+        meeting_notices.agenda(reminder, agenda_views.posted(agenda))
+        if agenda
+        else None
+    )
+
+
+def _extend_series(db: Database, clock: Clock, sig: Sig) -> None:
+    with db.begin() as session:
+        creation.top_up(session, sig.id, clock())
+
+
+FEATURE = Feature(
+    listeners=(
+        meetings_handlers.register,
+        agendas_handlers.register,
+    ),
+    renderers={
+        MessageKind.MEETING_ANNOUNCED: _meeting(meeting_notices.announced),
+        MessageKind.MEETING_NUDGE: _meeting(
+            meeting_notices.rsvp_reminder, rsvps.unanswered
+        ),
+        MessageKind.MEETING_MOVED: _meeting(meeting_notices.moved),
+        MessageKind.MEETING_CHANGED: _meeting(meeting_notices.changed),
+        MessageKind.MEETING_REOPENED: _meeting(meeting_notices.reopened),
+        MessageKind.MEETING_CANCELLED: _meeting(meeting_notices.cancelled),
+        MessageKind.MEETING_OVERTAKEN: renderer(
+            meeting_notifications.superseded_for_message, meeting_notices.superseded
+        ),
+        MessageKind.MEETING_HOLIDAY: renderer(
+            meeting_notifications.question_for_message, meeting_notices.holiday_question
+        ),
+        MessageKind.SERIES_ANNOUNCED: renderer(
+            meeting_notifications.series_for_message, meeting_notices.series
+        ),
+        MessageKind.SERIES_ENDED: renderer(
+            meeting_notifications.series_for_message, meeting_notices.series_ended
+        ),
+        MessageKind.MEETING_REMINDER: _reminder,
+        MessageKind.MEETING_LINK_MISSING: renderer(
+            meeting_reminders.missing_link_for_message, meeting_notices.missing_link
+        ),
+        MessageKind.MEETING_FILE_NOTE: renderer(
+            enclosing.note_for_message, calendars.note
+        ),
+        MessageKind.MEETING_ANSWERS: _rerender,
+        MessageKind.AGENDA_PROPOSED: renderer(
+            agendas.proposal_of, agenda_views.proposals
+        ),
+    },
+    updates={
+        MessageKind.MEETING_ANSWERS: rsvps.earlier_of,
+        MessageKind.MEETING_OVERTAKEN: meeting_notifications.superseded_message,
+    },
+    group_jobs=(
+        _extend_series,
+        lambda db, clock, sig: meeting_reminders.plan_all(db, clock, [sig]),
+    ),
+)

@@ -1,0 +1,29 @@
+"""The white paper: drafts, comments, editions and exports."""
+
+from bot.domain.common.outbox import MessageKind
+from bot.features.base import Feature, renderer
+from bot.services.whitepaper import comment_periods, imports, publishing
+from handlers import whitepaper as whitepaper_handlers
+from templates.whitepaper import comments, editions
+
+FEATURE = Feature(
+    listeners=(whitepaper_handlers.register,),
+    renderers={
+        MessageKind.PRACTICE_PROPOSAL: renderer(
+            comment_periods.for_message, comments.proposal
+        ),
+        MessageKind.COMMENTS_OPENED: renderer(
+            comment_periods.opened_for_message, comments.period_announcement
+        ),
+        MessageKind.COMMENTS_REMINDER: renderer(
+            comment_periods.opened_for_message, comments.reminder
+        ),
+        MessageKind.COMMENT_ANSWERED: renderer(
+            comment_periods.answer_for_message, comments.reply_notification
+        ),
+        MessageKind.EDITION_WITHDRAWN: renderer(
+            publishing.for_message, editions.withdrawal_announcement
+        ),
+    },
+    jobs=(imports.purge_expired_imports,),
+)

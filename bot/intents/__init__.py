@@ -1,0 +1,254 @@
+"""Intent recognition: turns a request in plain words into a command."""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from functools import lru_cache, partial
+from typing import NamedTuple
+
+from bot.domain.common.text import normalise_line
+from bot.intents import classifier
+from bot.intents.catalogue import (
+    GREETING,
+    INTENTS,
+    OTHER_LANGUAGE,
+    UNCLEAR,
+    Effect,
+    fill,
+)
+from bot.intents.classifier import Prediction
+from bot.intents.context import Context, complete
+from bot.intents.slots import REFERENCE
+
+__all__ = [
+    "Choice",
+    "Commands",
+    "Recognition",
+    "Wish",
+    "recognise",
+    "wanted",
+    "with_references",
+]
+
+# The subcommands of each slash command; an intent without one is never recognised.
+Commands = Mapping[str, Collection[str]]
+_LONGEST = 300
+# The probability above which an intent is acted on, and above which it is offered.
+_SURE = {Effect.READS: 0.45, Effect.CHANGES: 0.4, Effect.DESTROYS: 0.8}
+_OFFERED = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+_LEAD = 2
+# Only where a request follows it.
+_SALUTATION = re.compile(
+    r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
+    r"|szanown|h[ae]llo|h(?:i|ey|oi|ola)\b|good (?:morning|afternoon)|guten|bonjour"
+    r"|ciao|buen[oa]s|buongiorno|goede|dzień dobry|cześć)[^,.!?]{0,20}[,!]+)"
+    r" (?=\S+ \S+ \S)",
+    re.IGNORECASE,
+)
+# "Don't cancel it" has all the words of a request to cancel.
+_NEGATED = re.compile(
+    r"\b(?:don.?t|not|never|no|non|nie|niet|nicht|ne|n)\W(?:(?:to|want to|pas) )?"
+    r"(?:cancel|call|end|close|drop|delet|remov|withdr|reject|o?publi|ann?ul|supprim"
+    r"|odwo|absag|lösch|veröff)",
+    re.IGNORECASE,
+)
+_REFUSAL = re.compile(
+    r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
+)
+_LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
+_SHORT_REQUEST = 4
+# Typed without a slash, only these run without confirmation.
+_SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
+# Letters that none of the supported languages uses.
+_FOREIGN_LETTERS = re.compile(r"\b[a-z]*[ãõåøæðþčšžřěůľťďňőűășțāēīūėįųļņğışđα-ωа-я]")
+
+
+class Wish(NamedTuple):
+    """A command and its arguments; with ``asks_first`` the user must confirm it."""
+
+    command: str
+    about: str = ""
+    asks_first: bool = False
+
+    @property
+    def line(self) -> str:
+        """The command line."""
+        return f"{self.command} {self.about}".strip()
+
+
+class Choice(NamedTuple):
+    """A command and its description; ``unmatched`` is a date with no meeting on it."""
+
+    wish: Wish
+    label: str
+    unmatched: str = ""
+
+
+class Recognition(NamedTuple):
+    """The intent of a request and its command, if it has one.
+
+    If the intent is ``UNCLEAR``, the choices are the nearest ones.
+    """
+
+    intent: str
+    choices: Sequence[Choice] = ()
+
+    @property
+    def is_sure(self) -> bool:
+        """Whether the request was understood."""
+        return self.intent not in {UNCLEAR, OTHER_LANGUAGE}
+
+
+def wanted(text: str, commands: Commands) -> Sequence[Wish]:
+    """Return what a message asks for: two if either may be meant, none if unclear."""
+    recognition = recognise(text, commands)
+    wishes = tuple(choice.wish for choice in recognition.choices)
+    if recognition.is_sure or len(wishes) > 1:
+        return wishes
+    return tuple(wish._replace(asks_first=True) for wish in wishes)
+
+
+def recognise(
+    text: str, commands: Commands, context: Context | None = None
+) -> Recognition:
+    """Recognise a request; after a slash command, only that command's intents count."""
+    line = with_references(normalise_line(text[: _LONGEST * 4])[:_LONGEST].strip(" ¿¡"))
+    if typed := _typed_command(line.strip(" .,;:!?"), commands):
+        return Recognition(typed.line, [Choice(typed, f"Run {typed.line}")])
+    if line.startswith("/"):
+        command, _, line = line.partition(" ")
+        if command not in commands:
+            return Recognition(UNCLEAR)
+        commands = {command: commands[command]}
+    return _classify(_SALUTATION.sub("", line), commands, context)
+
+
+def _classify(line: str, commands: Commands, context: Context | None) -> Recognition:
+    words = classifier.words_of(line)
+    if not any(len(word) > 1 for word in words):
+        return Recognition(GREETING)
+    kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
+    possible = partial(_fits, kinds=kinds, commands=commands)
+    typed = f"/{line.lower()}"
+    exact = typed if typed in INTENTS else classifier.phrase_intent(words)
+    if exact and possible(exact):
+        predictions = [Prediction(exact, 1.0)]
+    elif REFERENCE.fullmatch(line.strip(" .?!")):
+        name = next(
+            (n for n in INTENTS if n.endswith(" show") and possible(n)), UNCLEAR
+        )
+        predictions = [Prediction(name, 1.0)]
+    else:
+        predictions = classifier.classify(words, possible)
+    predictions = [each for each in predictions if not _is_denied(each.intent, line)]
+    predictions.append(Prediction(UNCLEAR, 0))
+    best = predictions[0]
+    if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
+        return Recognition(OTHER_LANGUAGE)
+    if _is_likely(predictions) and _is_familiar(line, best):
+        choices = [_choice(best, line, context)] if best.intent in INTENTS else []
+        return Recognition(best.intent, choices)
+    if not any(word in classifier.model().vocabulary for word in words):
+        return Recognition(UNCLEAR)
+    nearest = (_choice(p, line, context) for p in predictions[:4] if _is_near(p))
+    distinct = {choice.wish: choice for choice in nearest}
+    return Recognition(UNCLEAR, list(distinct.values())[:2])
+
+
+def _is_denied(name: str, line: str) -> bool:
+    """Whether a negation rules out an intent that would be hard to undo."""
+    if name == "/practice accept":
+        return bool(_REFUSAL.search(line))
+    destroys = name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
+    return destroys and bool(_NEGATED.search(line))
+
+
+def _is_likely(predictions: Sequence[Prediction]) -> bool:
+    """Whether the best intent is probable enough, and well ahead of the next."""
+    best, *others = predictions
+    intent = INTENTS.get(best.intent)
+    is_ahead = not others or best.probability > _LEAD * others[0].probability
+    return (
+        is_ahead and best.probability > _SURE[intent.effect if intent else Effect.READS]
+    )
+
+
+def with_references(line: str) -> str:
+    """Write references in their usual form; "p7" is one only in a short request."""
+    dash = r"[-\u2010-\u2015]"
+    if re.fullmatch(r"\w \d+\W*", line):
+        dash = " "
+    elif len(line.split()) <= _SHORT_REQUEST:
+        dash += "?"
+    pattern = _LOOSE_REFERENCE.format(dash)
+    return re.sub(
+        pattern, lambda m: f"{m[1].upper()}-{m[2]}", line, flags=re.IGNORECASE
+    )
+
+
+def _typed_command(line: str, commands: Commands) -> Wish | None:
+    """Read a command, with or without its slash: ``practice search diabetes``."""
+    name, _, rest = line.partition(" ")
+    has_slash, name, rest = name.startswith("/"), name.lower().lstrip("/"), rest.strip()
+    if name == "help":
+        name, rest = rest.lower().lstrip("/"), "help"
+    word, *arguments = rest.lower().split() or [""]
+    for command in (f"/{name}", f"/{name.removesuffix('s')}"):
+        if word and command in commands and word in {"help", *commands[command]}:
+            if has_slash or (
+                word in _SAFE_WORDS and (word == "search" or not arguments[1:])
+            ):
+                return Wish(command, rest)
+            # "Meeting start time?" is a question, not a command.
+            if f"{command} {word}" not in INTENTS and not arguments[1:]:
+                return Wish(command, rest, asks_first=True)
+    return None
+
+
+def _fits(name: str, kinds: frozenset[str], commands: Commands) -> bool:
+    if name not in INTENTS:
+        return not kinds or name in {UNCLEAR, OTHER_LANGUAGE}
+    command, word, *_ = (*name.removesuffix("…").split(), "")
+    return word in commands.get(command, ()) and _accepts(name, kinds)
+
+
+@lru_cache(maxsize=4096)
+def _accepts(name: str, kinds: frozenset[str]) -> bool:
+    return INTENTS[name].accepts(kinds)
+
+
+def _is_foreign(line: str, words: Sequence[str]) -> bool:
+    """Whether a request seems to be in a language without training sentences."""
+    model = classifier.model()
+    spoken = [word for word in words if word.isalpha() and len(word) > 1]
+    signs = sum(word in model.foreign for word in spoken)
+    signs += len(_FOREIGN_LETTERS.findall(line))
+    return bool(signs) and signs * 2 >= sum(word in model.vocabulary for word in spoken)
+
+
+def _is_familiar(line: str, best: Prediction) -> bool:
+    """Whether at least half of the words are known; free text need not be."""
+    texts = [line]
+    if best.intent in INTENTS and "{text}" in INTENTS[best.intent].line:
+        slot = classifier.tag(line, best.intent, is_required=False)
+        texts.append(line.replace(slot, "", 1))
+    for text in texts:
+        words = [word for word in classifier.words_of(text) if len(word) > 1]
+        if words and 2 * sum(w in classifier.model().vocabulary for w in words) >= len(
+            words
+        ):
+            return True
+    return False
+
+
+def _is_near(prediction: Prediction) -> bool:
+    intent = INTENTS.get(prediction.intent)
+    return intent is not None and prediction.probability > _OFFERED[intent.effect]
+
+
+def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:
+    # The last full stop of "6.1." is part of the date.
+    line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
+    intent, slots = complete(INTENTS[prediction.intent], line, context)
+    command, _, about = fill(intent.line, slots).partition(" ")
+    wish = Wish(command, about, asks_first=intent.effect is not Effect.READS)
+    return Choice(wish, fill(intent.label, slots), slots.get("unmatched", ""))

@@ -1,0 +1,189 @@
+"""The intent classifier and the tagger that finds the free-text slot of a request.
+
+Both are linear models trained on the sentences in the neighbouring ``.txt`` files.
+Each sentence is listed under its intent; square brackets mark the slot, and ``[]`` says
+that there is none. ``make wishes`` trains the models and writes ``learned.gz``.
+"""
+
+import gzip
+import hashlib
+import json
+import math
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import cache
+from itertools import pairwise
+from pathlib import Path
+from typing import NamedTuple
+
+from bot.intents.slots import REFERENCE, URL, fold, word_class
+
+HERE = Path(__file__).parent
+MODEL_FILE = HERE / "learned.gz"
+TOKEN = re.compile(
+    rf"<@[^<>]*>|@\w+|{URL.pattern}|{REFERENCE.pattern}|[✅✔:?,]|\d+\.\d+"
+    r"|[^\W_]+(?:['\u2019](?:t|s|re|ll|ve|m|d)\b)?",
+    re.IGNORECASE,
+)
+UNKNOWN = "<unknown>"
+# Weights are stored as integers, in these parts of one.
+PRECISION = 10
+_CANNOT = re.compile(r"\bcan ?not\b", re.IGNORECASE)
+_STEM = 4
+# Fragments of a word cover inflection and typing mistakes, but there are many of them.
+_FRAGMENT_VALUE = 0.4
+
+
+class Model(NamedTuple):
+    """The trained weights; ``source`` is the hash of the training sentences.
+
+    ``weights`` maps a feature to pairs of an intent's index and its weight.
+    ``phrases`` maps the shortest training sentences to their intents.
+    ``vocabulary`` holds the words of the supported languages, ``foreign`` those seen
+    only in others, and ``frame_words`` those seen outside a slot.
+    """
+
+    source: str
+    intents: Sequence[str]
+    weights: Mapping[str, Sequence[Sequence[int]]]
+    span_weights: Mapping[str, int]
+    phrases: Mapping[str, str]
+    vocabulary: Collection[str]
+    foreign: Collection[str]
+    frame_words: Collection[str]
+
+
+class Prediction(NamedTuple):
+    """An intent and its probability."""
+
+    intent: str
+    probability: float
+
+
+class SpanFeatures(NamedTuple):
+    """A token's features as the first, as any and as the last token of a slot."""
+
+    first: Sequence[str]
+    inside: Sequence[str]
+    last: Sequence[str]
+
+
+def normalise(token: str) -> str:
+    """Fold case and accents; numbers, mentions, links and references become classes."""
+    if token.startswith(("@", "<@")):
+        return "@"
+    if URL.match(token):
+        return "<url>"
+    if REFERENCE.match(token):
+        return f"<{token[0].lower()}>"
+    if token[0].isdecimal():
+        return "#.#" if "." in token else "#"
+    return fold(token).replace("'", "") if token[0].isalnum() else token
+
+
+def words_of(sentence: str) -> list[str]:
+    """Return the normalised tokens of a sentence."""
+    tokens = TOKEN.finditer(_CANNOT.sub("can't", sentence))
+    return [normalise(token[0]) for token in tokens]
+
+
+def features(words: Sequence[str]) -> dict[str, float]:
+    """Return the classifier's features: words, stems, bigrams and word fragments."""
+    values: dict[str, float] = {}
+    for word in words:
+        padded = f"_{word}_"
+        for start in range(len(word) - 1 if len(word) > _STEM else 0):
+            values[f"~{padded[start : start + _STEM]}"] = _FRAGMENT_VALUE
+    stems = [word_class(word) or word[:_STEM] for word in words if word != ","]
+    bigrams = map(" ".join, pairwise(["^", *stems, "$"]))
+    return values | dict.fromkeys([*words, *(f"{s}*" for s in stems), *bigrams], 1.0)
+
+
+def classify(
+    words: Sequence[str], is_possible: Callable[[str], bool]
+) -> list[Prediction]:
+    """Return the possible intents, the likeliest first."""
+    trained, values = model(), features(words)
+    scores = [0] * len(trained.intents)
+    for feature in values:
+        for index, weight in trained.weights.get(feature, ()):
+            scores[index] += weight
+    # Unknown features count here too, so unfamiliar text lowers the confidence.
+    scale = math.hypot(*values.values()) * PRECISION
+    odds = {
+        intent: math.exp(score / scale)
+        for intent, score in zip(trained.intents, scores, strict=True)
+        if is_possible(intent)
+    }
+    total = sum(odds.values())
+    ranked = sorted(odds, key=odds.__getitem__, reverse=True)
+    return [Prediction(intent, odds[intent] / total) for intent in ranked]
+
+
+def phrase_intent(words: Sequence[str]) -> str | None:
+    """Return the intent of a stock phrase, which has too few words to classify."""
+    # "A-4 done?" is a question, unlike "A-4 done".
+    phrase = " ".join(words)
+    return model().phrases.get(phrase if "<" in phrase else phrase.removesuffix(" ?"))
+
+
+def span_features(
+    tokens: Sequence[str], intent: str, frame_words: Collection[str]
+) -> list[SpanFeatures]:
+    """Return the tagger's features of each token, in general and for this intent."""
+    plain = map(normalise, tokens)
+    known = [word_class(w) or (w if w in frame_words else UNKNOWN) for w in plain]
+    padded, rows = ["^", "^", *known, "$", "$"], []
+    for index, token in enumerate(tokens):
+        earlier, before, word, after, later = padded[index : index + 5]
+        case = f"{token[0].isupper()} {before == '^'}"
+        groups = (
+            (f"b {before}", f"bb {earlier} {before}", f"f {word}", f"fc {case}"),
+            (f"i {word}", f"ii {before} {word}", f"ic {case}"),
+            (f"a {after}", f"aa {after} {later}", f"l {word}", f"la {word} {after}"),
+        )
+        both = ([*group, *(f"{intent} {name}" for name in group)] for group in groups)
+        rows.append(SpanFeatures(*both))
+    return rows
+
+
+def best_span(
+    rows: Sequence[SpanFeatures], weights: Mapping[str, int], *, is_required: bool
+) -> range:
+    """Return the tokens of the best slot; an optional one needs a positive score."""
+    best, span = -math.inf if is_required else 0, range(0)
+    running, start = -math.inf, 0
+    for index, row in enumerate(rows):
+        first, inside, last = (sum(weights.get(n, 0) for n in group) for group in row)
+        if first > running:
+            running, start = first, index
+        running += inside
+        if running + last > best:
+            best, span = running + last, range(start, index + 1)
+    return span
+
+
+def tag(sentence: str, intent: str, *, is_required: bool) -> str:
+    """Return the free-text slot of a request as written; empty if it has none."""
+    trained, tokens = model(), list(TOKEN.finditer(sentence))
+    rows = span_features([token[0] for token in tokens], intent, trained.frame_words)
+    span = best_span(rows, trained.span_weights, is_required=is_required)
+    if not span:
+        return ""
+    return sentence[tokens[span[0]].start() : tokens[span[-1]].end()].strip(" ,:")
+
+
+def source_hash() -> str:
+    """Return the hash of the training sentences."""
+    texts = (path.read_bytes() for path in sorted(HERE.glob("*.txt")))
+    return hashlib.sha256(b"".join(texts)).hexdigest()
+
+
+@cache
+def model() -> Model:
+    """Load the trained model, once."""
+    source, intents, weights, span_weights, phrases, *word_lists = json.loads(
+        gzip.decompress(MODEL_FILE.read_bytes())
+    )
+    word_sets = map(frozenset, word_lists)
+    return Model(source, intents, weights, span_weights, phrases, *word_sets)

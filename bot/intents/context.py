@@ -1,0 +1,286 @@
+"""Fills an intent's slots from a request and from what is happening in the group."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from typing import NamedTuple
+
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.meetings import Meeting
+from bot.intents import classifier, slots
+from bot.intents.catalogue import INTENTS, Intent
+
+Slots = dict[str, str]
+_ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance")
+# In these a date does not say which meeting is meant.
+_UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
+# The reason or evidence for these runs to the end of the request.
+_WITH_REASON = ("/meeting cancel", "/action cancel", "/action block", "/action done")
+_STATEMENTS = (
+    "/action …",
+    "/decision …",
+    "/meeting note …",
+    "/sig ask",
+    "/practice new",
+)
+_LAST_WORDS = re.compile(
+    r"(?: (?!pl|thanks|to |teil|einrei|delen|indien"
+    r"|da |para |à |bitte|svp|stp|por |per |graag)"
+    r"\w+){1,2}(?=[.,;!?]|$)"
+)
+# With a topic, these lists become a search in this source.
+_SEARCHES = {
+    "/decision list": "decisions",
+    "/whitepaper recommendations": "recommendations",
+}
+_REPLIES = {
+    "yes": "Confirm that you're attending",
+    "no": "Reply that you're not attending",
+    "maybe": "Reply “maybe” to",
+    "substitute": "Send a substitute to",
+}
+_TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
+_SECTIONS = {
+    "introduction": r"intro|einleitung|inleiding|wstep",
+    "summary": r"zusammenfassung|resume|sintesi|samenvatting|streszcz",
+    "conclusions": r"conclus|fazit|wniosk",
+    "method": r"met[h]?od",
+}
+
+
+class ClusterName(NamedTuple):
+    """A member cluster's name and country code."""
+
+    name: str
+    country: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Context:
+    """What the user can see of the group; each list of meetings has the nearest first.
+
+    ``due_dates`` are those of the action items that the request mentions.
+    """
+
+    today: date
+    upcoming: Sequence[Meeting] = ()
+    past: Sequence[Meeting] = ()
+    cancelled: Sequence[Meeting] = ()
+    clusters: Sequence[ClusterName] = ()
+    due_dates: Mapping[str, date] = field(default_factory=dict)
+
+
+def complete(
+    intent: Intent, line: str, context: Context | None
+) -> tuple[Intent, Slots]:
+    """Return the slots of a request, and the intent that they narrow it down to.
+
+    Without a context, dates stay in words and no meeting is looked up.
+    """
+    references = slots.REFERENCE.findall(line)
+    values = {reference[0]: reference for reference in reversed(references)}
+    if re.search("text|section|clusters", intent.line) or intent.name in _SEARCHES:
+        values["text"] = _free_text(intent, line)
+    # A date inside the free text belongs to that text.
+    english = slots.in_english(line.replace(values.get("text") or "\0", " _ "))
+    values |= _simple_slots(intent, line, values.get("text", ""))
+    values |= _time_slots(intent, english, values, context)
+    if "{M}" in intent.line or intent.name == "/meeting rsvp":
+        values |= _meeting_slots(intent, english, values, context)
+    if "{cluster}" in intent.line:
+        values["cluster"] = _cluster(line, context) or (
+            "" if slots.find_country(line) else values.get("text", "")
+        )
+    if intent.name.endswith(" supersede") and len(references) > 1:
+        order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
+        old, values["successor"] = references[:2][::order]
+        values[old[0]] = old
+    values["other"] = next((each for each in references if each[0] != "A"), "")
+    return INTENTS[_narrowed(intent, values)], values
+
+
+def _free_text(intent: Intent, line: str) -> str:
+    """Return the tagged text, completed where the tagger stopped short."""
+    text = classifier.tag(line, intent.name, is_required=intent.needs_text)
+    before, _, rest = line.rpartition(text or "\0")
+    if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
+        return ""  # evidence is a clause of its own
+    if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
+        return ""
+    if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
+        return text + rest
+    is_dated = intent.name in {"/action …", "/sig ask"}
+    if text and is_dated and slots.find_dates(slots.in_english(rest)):
+        return text + rest
+    last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
+    return text + last_words[0] if text and last_words else text
+
+
+def _narrowed(intent: Intent, values: Slots) -> str:
+    name = intent.name
+    if name in _SEARCHES and values["text"]:
+        return "/sig search …"
+    if name == "/meeting rsvp" and values["reply"] and "meeting_day" in values:
+        return "/meeting reply"
+    if name == "/sig pause" and values.get("when"):
+        return "/sig pause until"
+    if name == "/meeting cancel" and "unmatched" in values:
+        return "/meeting list"  # never offer to cancel a meeting that was not named
+    if "{section}" in intent.line and not values["section"]:
+        return "/whitepaper outline"
+    is_nameless = name == "/sig networks contact" and not values["text"]
+    return "/sig networks" if is_nameless else name
+
+
+def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
+    values = {
+        slot: slots.keyword(slot, line)
+        for slot in ("overdue", "format", "label", "side")
+        if f"{{{slot}}}" in intent.line
+    }
+    if intent.name == "/meeting rsvp":
+        values["reply"] = slots.keyword("reply", line)
+        values["replying"] = _REPLIES.get(values["reply"], "")
+    elif intent.name == "/practice export" and values["format"] not in {"json", "md"}:
+        values["format"] = "csv"
+    elif intent.name == "/whitepaper export" and values["format"] in {"", "json"}:
+        values["format"] = "html"
+    elif intent.name == "/practice list":
+        values["country"] = slots.find_country(line)
+    elif intent.name in {"/action …", "/sig ask"}:
+        values["text"] = slots.with_english_deadline(text)
+    known = (
+        name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text))
+    )
+    return values | {
+        "section": next(known, text),
+        "source": _SEARCHES.get(intent.name, ""),
+        "posting": "an offer" if values.get("side") == "new" else "a request",
+        "url": next(iter(slots.URL.findall(line)), ""),
+        "poll": next(iter(re.findall(r"(?i)\bpoll #?(\d{1,4})\b", line)), "list"),
+        "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
+        "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
+    }
+
+
+def _time_slots(
+    intent: Intent, english: str, values: Slots, context: Context | None
+) -> Slots:
+    """Return the slots for dates and durations, except those that select a meeting."""
+    phrases = [match[0] for match in slots.find_dates(english)]
+    duration = slots.find_duration(english)
+    minutes = duration.hours * 60 + duration.minutes if duration else 0
+    times = {"minutes": str(minutes or "")}
+    if intent.name == "/meeting schedule":
+        day = slots.find_recurrence(english) or _day(phrases[:1], context)
+        times["when"] = f"{day} {slots.find_time(english)}".strip()
+    elif intent.name in {"/action due", "/action snooze", "/sig pause"}:
+        times["when"] = _day(phrases[-1:], context)
+        if duration and context and not phrases:
+            is_extension = intent.name == "/action due" and " in " not in english
+            due = context.due_dates.get(values["A"]) if is_extension else None
+            times["when"] = _long((due or context.today) + duration)
+    elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
+        first_day = re.search(r"\b(\d\d?) (?:and|or|to|-) \d\d? ([A-Z]\w+)", english)
+        start = [" ".join(first_day.groups())] if first_day else phrases[:1]
+        times["since"] = _day(start, context)
+    elif context and intent.name == "/sig recap":
+        since = slots.find_day(english, context.today, is_past=True)
+        times["since"] = _long(since) if since else ""
+    elif context and re.search(r"\blast year", english):
+        times["year"] = str(context.today.year - 1)
+    return times
+
+
+def _meeting_slots(
+    intent: Intent, english: str, values: Slots, context: Context | None
+) -> Slots:
+    """Select the meeting that is meant and, for rescheduling, its new time."""
+    matches = [] if intent.name in _UNDATED else slots.find_dates(english)
+    candidates = _candidates(intent, context)
+    target = None
+    if intent.name == "/meeting move" and matches:
+        last = matches[-1]
+        is_target = len(matches) > 1 or _TARGET.search(english, 0, last.start())
+        is_source = english.startswith("'s", last.end()) or _on(
+            last[0], candidates, context
+        )
+        if is_target or "M" in values or not is_source:
+            target = matches.pop()[0]
+    selected = {"meeting": values.get("M", "the next meeting")}
+    if "M" in values:
+        candidates = [meeting for meeting in candidates if meeting.ref == values["M"]]
+    elif matches and context:
+        if dated := _on(matches[0][0], candidates, context):
+            candidates = dated
+        else:
+            selected["unmatched"] = matches[0][0]
+    meeting = candidates[0] if candidates and intent.name not in _UNDATED else None
+    if meeting:
+        day = _long(meeting.starts_local)
+        selected |= {"M": meeting.ref, "meeting": f"{meeting.ref} ({day})"}
+        selected["meeting_day"] = day
+    if intent.name == "/meeting move":
+        selected["when"] = _new_time(english, target, meeting, context)
+    return selected
+
+
+def _candidates(intent: Intent, context: Context | None) -> Sequence[Meeting]:
+    if context is None:
+        return ()
+    if intent.name == "/meeting reopen":
+        return context.cancelled
+    return context.past if intent.name in _ABOUT_THE_PAST else context.upcoming
+
+
+def _on(
+    phrase: str, meetings: Sequence[Meeting], context: Context | None
+) -> list[Meeting]:
+    return [
+        meeting
+        for meeting in meetings
+        if context
+        and slots.describes(phrase, meeting.starts_local.date(), context.today)
+    ]
+
+
+def _new_time(
+    english: str, target: str | None, meeting: Meeting | None, context: Context | None
+) -> str:
+    time, shift = slots.find_time(english), slots.find_duration(english)
+    if meeting and not target and shift:
+        sign = -1 if slots.keyword("earlier", english) else 1
+        start: datetime = meeting.starts_local + shift * sign
+        return f"{_long(start)} {time or f'{start:%H:%M}'}"
+    if meeting and target in slots.WEEKDAYS:
+        # A weekday alone is the one in the meeting's own week, unless that has passed.
+        day = meeting.starts_local.date()
+        day += timedelta(days=slots.WEEKDAYS.index(target) - day.weekday())
+        if context and day >= context.today:
+            return f"{_long(day)} {time}".strip()
+    if meeting and target in {"next week", "next month"} and context:
+        day = meeting.starts_local.date()
+        step = relativedelta(weeks=1 if target == "next week" else 4)
+        return f"{_long(day + step)} {time}".strip()
+    return f"{_day([target] if target else [], context)} {time}".strip()
+
+
+def _day(phrases: Sequence[str], context: Context | None) -> str:
+    """Return the first of the phrases as a full date, or in words without a context."""
+    day = slots.resolve(phrases[0], context.today) if phrases and context else None
+    return _long(day) if day else "".join(phrases[:1])
+
+
+def _long(day: date) -> str:
+    return f"{day.day} {day:%B %Y}"
+
+
+def _cluster(line: str, context: Context | None) -> str:
+    """Return the cluster that is named, or the only one in a country that is named."""
+    clusters, folded = context.clusters if context else (), slots.fold(line)
+    named = [each for each in clusters if slots.fold(each.name) in folded]
+    country = slots.find_country(line)
+    meant = named or [each for each in clusters if country and each.country == country]
+    return meant[0].name if len(meant) == 1 else ""

@@ -1,0 +1,321 @@
+"""Slots with a fixed form: references, dates, times, durations and keywords.
+
+The words of dates in the seven supported languages are translated into English first,
+so one set of patterns reads them all and the commands get dates that they can parse.
+"""
+
+import re
+from calendar import day_name, month_name
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import date, timedelta
+from functools import lru_cache
+
+from anyascii import anyascii
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.common import dates
+from bot.domain.common.countries import CONTINENTS, COUNTRIES
+
+REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
+URL = re.compile(r"<https?://[^<>]*>|https?://[^\s<>]+")
+MONTHS, WEEKDAYS = tuple(month_name)[1:], tuple(day_name)
+
+
+def _table(lines: str) -> Mapping[str, re.Pattern[str]]:
+    """Parse lines of a value and its words; ``*`` stands for any ending."""
+    rows = (line.split(": ") for line in lines.strip().splitlines())
+    return {
+        value: re.compile(
+            rf"\b(?:{'|'.join(words.split())})\b".replace("*", r"\w*").replace("_", " ")
+        )
+        for value, words in rows
+    }
+
+
+_CALENDAR = _table("""
+January: jan janu* janvier janner enero gennaio stycz*
+February: feb febr* febu* fevrier febbraio luty lutego lutym
+March: march marz maerz mars marzo maart marzec marca marcu marcowe
+April: apr april* avril abril kwiecien kwietni*
+May: may mai mayo maggio mei maj maja maju
+June: jun june juni juin junio giugno czerw*
+July: jul july juli juillet julio luglio lipiec lipca lipcu
+August: aug august* aout agosto sierp*
+September: sep sept septem* septiembre settembre wrze*
+October: oct o[ck]tob* octubre ottobre pazdziernik*
+November: nov novem* noviembre listopad*
+December: dec de[cz]em* dicembre diciembre grud*
+Monday: mondays? montags? lundi lunes lunedi maandag poniedzial*
+Tuesday: tue tues tuesdays? dienstags? mardi martes martedi dinsdag wtor*
+Wednesday: wed wednesdays? mittwochs? mercredi miercoles mercoledi woensdag srod[aey]
+Thursday: thu thurs thursdays? donnerstags? jeudi jueves giovedi donderdag czwart[ek]*
+Friday: fri fridays? freitags? vendredi viernes venerdi vrijdag piatek piatku
+Saturday: saturday samstag samedi sabado sabato zaterdag sobot*
+Sunday: sunday sonntag dimanche domingo domenica zondag niedziel*
+today: today tonight heute aujourd hoy oggi vandaag dzis dzisiaj
+tomorrow: tomm?orr?ows? tmrw morgen demain manana domani jutr[oa] jutrzejs*
+yesterday: yesterday gestern ayer ieri gisteren wczoraj
+Easter: easter ostern paques pascua pasqua pasen wielkanoc*
+Christmas: christmas xmas weihnachten noel navidad natale kerst
+minute: mins? minut*
+hour: hours? hrs? stunden? heures? horas? or[ae] uur godzin*
+day: days? tage?n? jours? dias? giorn[oi] dag dagen dzien dni
+week: weeks? wochen? semaines? semanas? settiman[ae] weken tydzien tygodni*
+month: months? monat[es]?n? mois mes meses mes[ei] maand maanden miesiac* miesiecy
+next: next nachste* prochaine? proxim[oa] prossim[oa] volgende nastepn* przyszl*
+end: end ende fin finales fine eind einde koniec konca
+every: every each jede[nr]? chaque cada ogni elke iedere kazd* monthly weekly
+1st: first erste[nr]? premier primer primo eerste pierwsz*
+2nd: second zweite[nr]? deuxieme segundo secondo tweede drug[ia]
+3rd: third dritte[nr]? troisieme tercer terzo derde trzeci*
+4th: fourth vierte[nr]? quatrieme cuarto quarto vierde
+last: last letzte[nr]? dernier ultimo laatste ostatni
+1: one an eine[nr]? une? un[ao] een jeden
+2: two zwei deux dos due twee dwa dwie dwoch
+3: three drei trois tres tre drie trzy trzech
+4: four vier quatre cuatro quattro cztery
+5: five funf cinq cinco cinque vijf piec
+6: six sechs seis zes szesc
+10: ten zehn dix diez dieci tien dziesiec
+15: fifteen funfzehn quinze quince quindici vijftien pietnascie
+20: twenty zwanzig vingt veinte venti twintig dwadziescia
+30: thirty dreissig trente treinta trenta dertig trzydziesci
+half: half halbe demi media mezz pol
+""")
+_UNITS = ("minute", "hour", "day", "week", "month")
+_MONTH, _WEEKDAY, _UNIT = ("|".join(each) for each in (MONTHS, WEEKDAYS, _UNITS))
+# Applied in order, after the translation.
+_REWRITES = tuple(
+    (re.compile(pattern), replacement)
+    for pattern, replacement in (
+        (r"\bhalf[ -](?:1 )?hour", "30 minute"),
+        (r"\b1h30\b", "90 minute"),
+        (r"\b(?:a )?fortnight", "2 week"),
+        (r"\bmonatsende\b", "end month"),
+        (rf"\b(?:a(?= (?:day|week|month))|another) ({_UNIT})\b", r"1 \1"),
+        (rf"\b(o|za|na) ({_UNIT})\b", r"\1 1 \2"),  # Polish has no article
+        (rf"\b(?:(?:of|de|del|des|du|van|the|la|di) )+(?={_MONTH}|month|week)", ""),
+        (rf"\b(week|month|{_WEEKDAY}) next\b(?! week)", r"next \1"),
+        (rf"(\d)(?:st|nd|rd|th|er|\.)? ?({_MONTH})", r"\1 \2"),
+        (rf"(?<!\d )\b({_MONTH}) (\d\d?)(?:st|nd|rd|th)?\b(?![:.]\d)", r"\2 \1"),
+        (r"\b(i|we|you|it|abbiamo|non) May\b|^May (?=i|we)", r"\1"),
+        (r"\b(guten|good) tomorrow|\bgood day", ""),
+    )
+)
+_DATE = re.compile(
+    rf"\b(?:(?:(?:{_WEEKDAY}),? )?\d\d? (?:{_MONTH})(?: 20\d\d)?|20\d\d-\d\d-\d\d"
+    r"|\d\d?[./]\d\d?[./](?:20)?\d\d|\d\d?\.\d\d?\.(?!\d)|\d\d?/\d\d?"
+    rf"|end (?:next )?(?:week|month|{_MONTH})|(?:{_WEEKDAY}) next week"
+    rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|the \d\d?(?:st|nd|rd|th)"
+    rf"|today|tomorrow|yesterday|Easter|Christmas|{_MONTH})(?!\w)"
+)
+_CLOCK = r"\d\d?(?:[:hu]\d\d ?(?:[ap]m|h|uhr)?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"
+_TIME = re.compile(
+    rf"\b(?P<clock>{_CLOCK}(?: ?- ?{_CLOCK})?(?: (?:[cew]es?t|utc|gmt|bst|uk time)\b)?)"
+    r"|\b(?:om|a) (?P<with_unit>\d\d?) hour\b(?! (?:later|earlier))"
+    rf"|\b(?:at|um|alle|om|o|las) (?P<bare>\d\d?(?:\.\d\d)?)\b"
+    rf"(?![:.]\d| ?(?:{_UNIT}|{_MONTH}|[ap]m|h\b|uhr))"
+)
+_DURATION = re.compile(rf"\b(\d{{1,3}}(?:[.,]5)?)[ -]?(?:\w+ )??({_UNIT})\b")
+_RECURRENCE = re.compile(
+    rf"\b(?:(?P<nth>1st|2nd|3rd|4th|last) |(?P<weeks>2) week \w+ )?(?P<day>{_WEEKDAY})"
+)
+_KEYWORDS = {
+    # The first value that matches wins.
+    "reply": _table("""
+: who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
+substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
+substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
+maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
+maybe : misschien moze
+no: no(?!_problem) not cant cannot wont unable miss skip decline out off absen* nicht
+no : nein absage* fehle pas non assente salto niet verhinderd afmelden afwezig af nie
+yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confirm* ja
+yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
+yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
+no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
+"""),
+    "overdue": _table("""
+overdue: overdue late behind past_due uberfallig* retard atrasad* vencid* ritardo
+overdue : scadut* te_laat achter* over_tijd zalegl* przeterminowan* po_terminie opozni*
+"""),
+    "format": _table("""
+pdf: pdf print* druck* imprim* stampa* druku
+docx: word* docx
+md: markdown md
+canvas: canvas
+json: json
+"""),
+    "label": _table("""
+promising: promising vielversprechend* promet* veelbelovend obiecuj*
+lessons: lessons?
+good: as_(a_)?good
+"""),
+    "side": _table("""
+new: offer* provide* available bieten biete* propos* offr* ofrec* disposizione bieden
+new : aanbod oferuj* zaoferowac udostepni*
+need: .
+"""),
+    "earlier": _table("""
+earlier: earlier forward sooner fruher vorzieh* vorverleg* plus_tot avance* adelant*
+earlier : antes anticip* prima eerder vervroeg* wczesniej
+"""),
+    "reversed": _table("""
+reversed: replaces supersedes overrides place_of ersetzt remplace sustituye reemplaza
+reversed : sostituisce vervangt zastepuje
+"""),
+}
+_DEMONYMS = _table("""
+DK: danish dan(isch|ois|es)* deen* denemarken dunsk* dinamarca danimarca danemark
+NL: dutch holland* nederland* niederl* pays-bas oland* holend*
+FR: french fran[ckz]* frans*
+PL: polish pol(en|n|ogne|on|ac|sk)* poolse?
+ES: spanish spa[ang]* espa[gn]* hiszpan*
+FI: finnish finn* finl* finse?
+SE: swedish schwed* sued* suec* sve[dz]* zwe* szwe*
+DE: german deutsch* allem* aleman* tedesc* duits* niem*
+IT: ital* wlo[sc]*
+EE: eston* estland estnisch*
+IE: irish irl* ierland
+GR: greek gr[ei]e?c*
+CH: swiss schweiz* suisse
+GB: british uk
+LT: lit(hu|au|uan|ouw|ew|w)*
+LV: latvian lett[lo]* letland
+""")
+_DEADLINE = re.compile(
+    r"(.+?) (?:entro|do|voor|uiterlijk|antes del?|para el) ((?:\S+ ){0,4}\S+)"
+)
+
+
+def fold(text: str) -> str:
+    """Return text in lower case and without accents."""
+    return anyascii(text).lower()
+
+
+@lru_cache(maxsize=65536)
+def _translate(word: str) -> str:
+    return next((name for name, words in _CALENDAR.items() if words.match(word)), word)
+
+
+def word_class(word: str) -> str:
+    """Return the class of a folded word that is part of a date; otherwise nothing."""
+    english = _translate(word)
+    if english in MONTHS or english in WEEKDAYS:
+        return "<month name>" if english in MONTHS else "<weekday>"
+    return f"<{english}>" if english in _UNITS else ""
+
+
+def in_english(text: str) -> str:
+    """Return folded text with its date words in English and no links or refs."""
+    text = fold(REFERENCE.sub("_", URL.sub("_", text)))
+    text = re.sub(r"[a-z]+", lambda word: _translate(word[0]), text)
+    for pattern, replacement in _REWRITES:
+        text = pattern.sub(replacement, text)
+    return text
+
+
+def find_dates(english: str) -> list[re.Match[str]]:
+    """Return the dates in a text that ``in_english`` has prepared."""
+    return list(_DATE.finditer(english))
+
+
+def find_time(english: str) -> str:
+    """Return the time of day in such a text, with its end and zone if it has them."""
+    match = _TIME.search(english)
+    if match is None or match["clock"]:
+        return re.sub(r"^(\d\d?) ?(h|uhr)$", r"\1:00", match["clock"]) if match else ""
+    hour, _, minute = (match["with_unit"] or match["bare"]).partition(".")
+    # No one meets at three in the morning.
+    return f"{int(hour) + 12 * (int(hour) < 7)}:{minute or '00'}"  # noqa: PLR2004
+
+
+def find_duration(english: str) -> relativedelta | None:
+    """Return the length of time in such a text: "10 minutes", "two more weeks"."""
+    match = _DURATION.search(_TIME.sub("", english))
+    if match is None:
+        return None
+    amount = float(match[1].replace(",", "."))
+    if match[2] == "month":
+        return relativedelta(months=int(amount))
+    return relativedelta() + timedelta(**{f"{match[2]}s": amount})
+
+
+def find_recurrence(english: str) -> str:
+    """Return how a meeting repeats, such as "every 2nd Tuesday"; otherwise nothing."""
+    match = _RECURRENCE.search(english)
+    if match is None or not re.search(r"\b(every|recurring|regular)\b", english):
+        return ""
+    which = match["nth"] or ("other" if match["weeks"] or "other" in english else "")
+    return " ".join(filter(None, ("every", which, match["day"])))
+
+
+def keyword(slot: str, text: str) -> str:
+    """Return the value that the words of a request select for a slot, if any."""
+    return _first_value(_KEYWORDS[slot], fold(text).replace("'", ""))
+
+
+def find_country(text: str) -> str:
+    """Return the code of a country that is named: "Estonia", "the Danish cluster"."""
+    folded = fold(text)
+    if code := _first_value(_DEMONYMS, folded):
+        return code
+    stems = {word[:5] for word in re.findall(r"[a-z]{5,}", folded)}
+    european = CONTINENTS["Europe"]
+    return next((code for code in european if COUNTRIES[code][:5].lower() in stems), "")
+
+
+def _first_value(table: Mapping[str, re.Pattern[str]], folded: str) -> str:
+    # Spaces after a value let its words continue on another line of the table.
+    return next((v.strip() for v, words in table.items() if words.search(folded)), "")
+
+
+def with_english_deadline(text: str) -> str:
+    """Rewrite a closing deadline such as "entro il 15 marzo" as "by 15 March"."""
+    match = _DEADLINE.fullmatch(text)
+    english = in_english(match[2]) if match else ""
+    phrases = find_dates(english)
+    if match and phrases and phrases[0].end() == len(english):
+        return f"{match[1]} by {phrases[0][0].replace('end ', 'end of ')}"
+    return text
+
+
+def resolve(phrase: str, today: date, *, is_past: bool = False) -> date | None:
+    """Return the day that a phrase of ``find_dates`` means; of a month, the first."""
+    if is_past:
+        days = (today - timedelta(days=back) for back in range(366))
+        phrase = f"1 {phrase}" if phrase in MONTHS else phrase
+        return next((day for day in days if describes(phrase, day, today)), None)
+    words = f"1 {phrase}" if phrase in MONTHS else phrase.replace("end ", "end of ")
+    match dates.read(f"by {words}", dates.DateContext(day=today)):
+        case dates.ExactDate(day=day):
+            return day
+        case dates.AmbiguousDate(days=days_meant):
+            return days_meant[-1 if phrase == "next week" else 0]
+        case dates.PastDate(day=day, instead=next_year):
+            return next_year or day
+    return None
+
+
+def find_day(text: str, today: date, *, is_past: bool = False) -> date | None:
+    """Return the day that a text names, or that a duration in it leads to."""
+    english = in_english(text)
+    if phrases := find_dates(english):
+        return resolve(phrases[-1][0], today, is_past=is_past)
+    duration = find_duration(english)
+    return today + duration * (-1 if is_past else 1) if duration else None
+
+
+def describes(phrase: str, day: date, today: date) -> bool:
+    """Whether a phrase of ``find_dates`` fits a day: "March" fits any day in March."""
+    if phrase == "next week":
+        return (day - timedelta(weeks=1)).isocalendar()[:2] == today.isocalendar()[:2]
+    if phrase == "next month":
+        return day.replace(day=1) == today + relativedelta(months=1, day=1)
+    words = set(re.findall(r"[A-Z]\w+|\d+", phrase)) - {"Easter", "Christmas"}
+    if words and not re.search(r"\d[./-]", phrase):
+        return words <= set(f"{day:%A %-d %d %B %Y}".split())
+    with suppress(ValueError):
+        return day == resolve(phrase, today)
+    return False

@@ -1,0 +1,99 @@
+"""Completes erasures: removes names from the bot's messages and compacts the database.
+
+Progress is stored, so a restart or a rate limit only delays it.
+"""
+
+import logging
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError
+
+from bot.deps import Deps
+from bot.domain.common.privacy import Erasure, PersonIdentifiers
+from bot.slack import errors
+from bot.slack.errors import RetryPolicy
+from storage.overview.privacy import erasure as erasure_rows
+from templates.common.messages import Post
+
+logger = logging.getLogger(__name__)
+_PAGE = 200
+
+
+def finish(deps: Deps) -> None:
+    """Continue all unfinished erasures, as far as Slack allows."""
+    with deps.db.read() as session:
+        waiting = erasure_rows.unfinished(session)
+    done = [each for each in waiting if _redact_messages(deps, each)]
+    if done and deps.db.compact():
+        with deps.db.begin() as session:
+            for each in done:
+                erasure_rows.finish(session, each.id)
+
+
+def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
+    workspace = deps.workspaces.of(erasure.team_id)
+    if workspace is None:
+        return True  # the app is uninstalled, so no message can be edited
+    if workspace.bot_user_id is None:
+        return False
+    places = dict(erasure.places)
+    editor = _Redactor(workspace.client, workspace.bot_user_id, erasure.signs, places)
+    try:
+        for channel in erasure.places:
+            editor.read(channel)
+    except errors.CALL_ERRORS as error:
+        logger.info("An erasure will continue later: %s", type(error).__name__)
+    with deps.db.begin() as session:
+        erasure_rows.save_progress(session, erasure.id, places)
+    return not places
+
+
+@dataclass(frozen=True, slots=True)
+class _Redactor:
+    client: WebClient
+    bot: str
+    signs: PersonIdentifiers
+    places: dict[str, str]
+
+    def read(self, channel: str) -> None:
+        """Redact a channel and its threads, newest message first."""
+        try:
+            for page in self.client.conversations_history(
+                channel=channel, latest=self.places[channel] or None, limit=_PAGE
+            ):
+                for message in page["messages"]:
+                    self._thread(channel, message)
+                    self.places[channel] = message["ts"]
+        except SlackApiError as error:
+            _skip_or_raise(error)
+        del self.places[channel]
+
+    def _thread(self, channel: str, first: Mapping[str, Any]) -> None:
+        try:
+            self._edit(channel, first)
+            if first.get("reply_count"):
+                for page in self.client.conversations_replies(
+                    channel=channel, ts=first["ts"], limit=_PAGE
+                ):
+                    for message in page["messages"]:
+                        self._edit(channel, message)
+        except SlackApiError as error:
+            _skip_or_raise(error)
+
+    def _edit(self, channel: str, message: Mapping[str, Any]) -> None:
+        before = [message.get("text") or "", message.get("blocks")]
+        text, blocks = after = self.signs.taken_out(before)
+        if message.get("user") == self.bot and after != before:
+            content = Post(text=text).content() | {"blocks": blocks}
+            self.client.chat_update(channel=channel, ts=message["ts"], **content)
+
+
+def _skip_or_raise(error: SlackApiError) -> None:
+    """Skip a permanent error; re-raise a temporary one to retry next time."""
+    refusal = errors.classify(error)
+    if refusal.passes or refusal.meaning is RetryPolicy.OFF:
+        raise error
+    logger.warning("Messages may still name a deleted person: %s", refusal.code)

@@ -1,0 +1,54 @@
+"""The group's page in Slack: a canvas that is rewritten when its content changes."""
+
+import logging
+from dataclasses import replace
+
+from slack_sdk import WebClient
+
+from bot.deps import Deps
+from bot.domain.common.text import digest
+from bot.domain.email.outlook import Outlook
+from bot.domain.group.models import GroupPage, Sig
+from bot.services.email import outlook
+from bot.slack import errors
+from storage.common.database import Database
+from templates.email import outlook as outlook_views
+
+logger = logging.getLogger(__name__)
+_TITLE = "Our group"
+_GONE = {"canvas_not_found", "canvas_deleted"}
+
+
+def refresh(deps: Deps, sig: Sig) -> None:
+    """Update a group's page; a failure is retried in the next round."""
+    page_and_outlook = outlook.page_of(*deps.given, sig)
+    if page_and_outlook and (workspace := deps.workspaces.of(sig.team_id)):
+        write(deps.db, workspace.client, *page_and_outlook)
+
+
+def write(db: Database, client: WebClient, page: GroupPage, found: Outlook) -> str:
+    """Create or update the page; return the error code, or "" on success."""
+    text = outlook_views.page(found)
+    if digest(text) == page.fingerprint:
+        return ""
+    try:
+        canvas_id = _save_canvas(client, page, {"type": "markdown", "markdown": text})
+    except errors.CALL_ERRORS as error:
+        why = errors.error_code(error)
+        logger.info("The page of group %s could not be updated: %s", page.sig_id, why)
+        if why in _GONE or not page.canvas_id:
+            outlook.save_page(db, replace(page, canvas_id=""))
+        return why
+    outlook.save_page(db, replace(page, canvas_id=canvas_id, fingerprint=digest(text)))
+    return ""
+
+
+def _save_canvas(client: WebClient, page: GroupPage, content: dict[str, str]) -> str:
+    if page.canvas_id:
+        change = {"operation": "replace", "document_content": content}
+        client.canvases_edit(canvas_id=page.canvas_id, changes=[change])
+        return page.canvas_id
+    response = client.canvases_create(
+        title=_TITLE, document_content=content, channel_id=page.channel_id
+    )
+    return str(response["canvas_id"])

@@ -1,0 +1,62 @@
+"""Slow periodic jobs, which must not delay messages."""
+
+import threading
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from bot.deps import Deps
+from bot.domain.group.models import Sig
+from bot.jobs import erasures, group_pages
+from bot.jobs.periodic import PeriodicJobs, PeriodicTask
+from bot.services.overview import backups, privacy
+from bot.services.overview.search import refresh_index
+
+
+class MaintenanceJobs(PeriodicJobs):
+    """Runs in its own thread; ``folder`` is for the nightly backups, if enabled."""
+
+    def __init__(self, deps: Deps, folder: Path | None) -> None:
+        super().__init__(*deps.given)
+        self._deps, self._folder = deps, folder
+        self._started_on: dict[str, date] = {}
+        self._retry_backup_at: datetime | None = None
+        self._lock = threading.Lock()
+
+    def works(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
+        context, retention = self._deps.given, self._deps.keeping
+        works: list[PeriodicTask] = [
+            partial(refresh_index, self._deps.db),
+            *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
+            partial(erasures.finish, self._deps),
+            self._back_up,
+            partial(
+                self._daily,
+                "sweep",
+                partial(privacy.delete_expired, *context, retention),
+            ),
+        ]
+        for work in works:
+            yield partial(self._locked, work)
+
+    def _locked(self, work: PeriodicTask) -> None:
+        """Serialise ``run`` with the background thread."""
+        with self._lock:
+            work()
+
+    def _back_up(self) -> None:
+        """Back up once a day; after a failure, try again every hour."""
+        now, days = self.clock(), self._deps.keeping.backups
+        is_retry = self._retry_backup_at is not None and self._retry_backup_at <= now
+        if is_retry or self._started_on.get("backup") != now.date():
+            self._started_on["backup"] = now.date()
+            self._retry_backup_at = now + timedelta(hours=1)
+            if backups.nightly(*self._deps.given, self._folder, days=days):
+                self._retry_backup_at = None
+
+    def _daily(self, name: str, work: PeriodicTask) -> None:
+        today = self.clock().date()
+        if self._started_on.get(name) != today:
+            self._started_on[name] = today
+            work()

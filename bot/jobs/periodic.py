@@ -1,0 +1,63 @@
+"""Runs the periodic jobs of all features."""
+
+import random
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import partial
+
+from bot.domain.common.clock import Clock
+from bot.domain.group.models import Sig
+from bot.features import FEATURES
+from storage.common.database import Database
+from storage.group import sigs
+
+PeriodicTask = Callable[[], object]
+GROUPS_PER_ROUND = 20
+
+
+@dataclass(slots=True)
+class PeriodicJobs:
+    """Yields the periodic jobs at most once per ``every``, however often it is polled.
+
+    Groups are processed in batches, so that a round never delays messages for long.
+    """
+
+    db: Database
+    clock: Clock
+    every: timedelta = timedelta(seconds=30)
+    done_at: datetime | None = None
+    waiting: list[int] = field(default_factory=list)
+
+    def when_due(self) -> Iterator[PeriodicTask]:
+        """Yield the jobs if the interval has passed or the clock was set back."""
+        now = self.clock()
+        if self.done_at and self.done_at <= now < self.done_at + self.every:
+            return
+        self.done_at = now
+        with self.db.read() as session:
+            if not self.waiting:
+                self.waiting = [*sigs.ids(session)]
+                # So that several processes, or a restarted one, begin with different
+                # groups.
+                random.shuffle(self.waiting)
+            groups = sigs.all_sigs(session, self.waiting[:GROUPS_PER_ROUND])
+        del self.waiting[:GROUPS_PER_ROUND]
+        yield from self.works(groups)
+
+    def works(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
+        """Yield each job separately, so that one failure does not block the others."""
+        for sig in groups:
+            for feature in FEATURES:
+                for group_job in feature.group_jobs:
+                    yield partial(group_job, self.db, self.clock, sig)
+        for feature in FEATURES:
+            for job in feature.jobs:
+                yield partial(job, self.db, self.clock)
+
+    def run(self) -> None:
+        """Run all jobs now, for all groups."""
+        with self.db.read() as session:
+            groups = sigs.all_sigs(session)
+        for work in self.works(groups):
+            work()

@@ -1,0 +1,75 @@
+"""A background thread that is woken by requests and by the scheduler."""
+
+import logging
+import threading
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+
+from bot.domain.common.errors import NotSavedError
+
+logger = logging.getLogger(__name__)
+
+
+class BackgroundWorker:
+    """Runs ``deliver`` in its own thread whenever it is woken or ticked.
+
+    On a tick, the jobs that ``prepare`` yields run first; a failing job blocks neither
+    the other jobs nor delivery. ``first`` and ``then`` are called before and after each
+    round.
+    """
+
+    def __init__(
+        self,
+        deliver: Callable[[], object],
+        prepare: Callable[[], Iterable[Callable[[], object]]] = tuple,
+        *,
+        first: Callable[[], object] = tuple,
+        then: Callable[[], object] = tuple,
+    ) -> None:
+        self._deliver = deliver
+        self._prepare = prepare
+        self._first, self._then = first, then
+        self._pool = ThreadPoolExecutor(1, thread_name_prefix="courier")
+        self._waiting = threading.Event()
+        self._ticked = threading.Event()
+
+    def wake(self) -> None:
+        """Request a round; requests made before it begins are merged."""
+        if not self._waiting.is_set():
+            self._waiting.set()
+            try:
+                self._pool.submit(self._run)
+            except RuntimeError:
+                return  # shutting down: the rows wait for the next start
+
+    def tick(self) -> None:
+        """Request a round that includes the ``prepare`` jobs."""
+        self._ticked.set()
+        self.wake()
+
+    def close(self) -> None:
+        """Finish the current round and start no more."""
+        self._pool.shutdown(wait=True, cancel_futures=True)
+
+    def _run(self) -> None:
+        self._first()
+        self._waiting.clear()
+        if self._ticked.is_set():
+            self._ticked.clear()
+            _guarded("Planning", self._plan)
+        _guarded("Delivery", self._deliver)
+        self._then()
+
+    def _plan(self) -> None:
+        for work in self._prepare():
+            _guarded("Planning", work)
+
+
+def _guarded(name: str, work: Callable[[], object]) -> None:
+    try:
+        work()
+    except NotSavedError:
+        logger.warning("The database is not writable; %s is postponed.", name.lower())
+    except Exception:
+        # Top of the thread: there is no caller to report the error to.
+        logger.exception("%s failed.", name)

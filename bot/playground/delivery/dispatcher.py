@@ -1,0 +1,156 @@
+"""Dispatch payloads to the bot, retry events, and record each outcome."""
+
+import asyncio
+import threading
+import time
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Protocol
+
+from bot.playground.faults import Faults
+from bot.playground.models import Json
+from bot.playground.transport import LoopbackServer
+
+COMMAND, INTERACTIVE, EVENT = "slash_commands", "interactive", "events_api"
+# Slack's retry reasons.
+TIMEOUT, CONNECTION, HTTP_ERROR = "http_timeout", "connection_failed", "http_error"
+
+
+@dataclass(slots=True, kw_only=True, eq=False)
+class DeliveryAttempt:
+    """One attempt to deliver a payload; `state` holds the outcome.
+
+    `acked`: acknowledged in time. `timed_out`: not acknowledged in time; `late` is set
+    if the acknowledgement came afterwards. `failed`: the bot was unreachable or
+    returned an error; `failure` is Slack's reason code.
+    """
+
+    kind: str
+    payload: Json
+    attempt: int = 0
+    reason: str = ""
+    id: str = field(default_factory=lambda: str(uuid.uuid4()))
+    state: str = "pending"
+    failure: str = ""
+    answer: Json | None = None
+    late: bool = False
+    retry_unwanted: bool = False
+    seconds: float = 0.0
+    _settled: threading.Event = field(default_factory=threading.Event)
+
+    @property
+    def acked(self) -> bool:
+        """Whether the bot acknowledged in time."""
+        return self.state == "acked"
+
+    def settle(self, answer: Json) -> None:
+        """Record a timely acknowledgement."""
+        self.state, self.answer = "acked", answer
+        self._settled.set()
+
+    def fail(self, failure: str) -> None:
+        """Record a failure and its reason."""
+        self.failure = failure
+        self.state = "timed_out" if failure == TIMEOUT else "failed"
+        self._settled.set()
+
+    async def expect(self, coming: asyncio.Future[Json | str], seconds: float) -> None:
+        """Wait up to `seconds` for the bot's response or a failure reason."""
+        start = time.monotonic()
+        await asyncio.wait({coming}, timeout=seconds)
+        if not coming.done():
+            self.fail(TIMEOUT)
+            coming.add_done_callback(self._note_late)
+        elif isinstance(answer := coming.result(), str):
+            self.fail(answer)
+        else:
+            self.seconds = time.monotonic() - start
+            self.settle(answer)
+
+    def _note_late(self, future: asyncio.Future[Json | str]) -> None:
+        if not future.cancelled() and isinstance(answer := future.result(), dict):
+            self.answer, self.late = answer, True
+
+    def wait(self, timeout: float | None = None) -> bool:
+        """Wait for the attempt to end, and return whether it was acknowledged."""
+        self._settled.wait(timeout)
+        return self.acked
+
+    def again(self) -> "DeliveryAttempt":
+        """Return the next attempt to deliver the same payload."""
+        return DeliveryAttempt(
+            kind=self.kind,
+            payload=self.payload,
+            attempt=self.attempt + 1,
+            reason=self.failure or TIMEOUT,
+        )
+
+
+class PayloadTransport(Protocol):
+    """A transport to the bot: Socket Mode or signed HTTP."""
+
+    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit, part of the contract
+        """Send a payload and record the outcome on the delivery."""
+
+
+class PayloadDispatcher:
+    """Sends payloads over a transport and records every attempt."""
+
+    # Slack's acknowledgement timeout, in seconds.
+    timeout = 3.0
+    # https://docs.slack.dev/apis/events-api#retries
+    retry_delays: tuple[float, ...] = (0.0, 60.0, 300.0)
+
+    def __init__(
+        self,
+        carrier: PayloadTransport,
+        wire: LoopbackServer,
+        faults: Faults,
+        changed: Callable[[], None],
+    ) -> None:
+        self.deliveries: list[DeliveryAttempt] = []
+        self._carrier = carrier
+        self._wire = wire
+        self._faults = faults
+        self._changed = changed
+
+    def interact(self, kind: str, payload: Json) -> DeliveryAttempt:
+        """Deliver a command or interaction and block until it is acknowledged."""
+        delivery = DeliveryAttempt(kind=kind, payload=payload)
+        self._wire.run(self._attempt(delivery))
+        return delivery
+
+    def notify(self, payload: Json) -> DeliveryAttempt:
+        """Deliver an event in the background, retrying until it is acknowledged.
+
+        Returns the first attempt immediately.
+        """
+        delivery = DeliveryAttempt(kind=EVENT, payload=payload)
+        self._wire.spawn(self._insist(delivery))
+        return delivery
+
+    def redeliver(self, delivery: DeliveryAttempt) -> DeliveryAttempt:
+        """Deliver the same payload once more and wait for the ack."""
+        second = delivery.again()
+        self._wire.run(self._attempt(second))
+        return second
+
+    async def _insist(self, delivery: DeliveryAttempt) -> None:
+        await self._attempt(delivery)
+        for delay in self.retry_delays:
+            if delivery.acked or delivery.retry_unwanted:
+                return
+            await self._wire.pause(delay)
+            delivery = delivery.again()
+            await self._attempt(delivery)
+
+    async def _attempt(self, delivery: DeliveryAttempt) -> None:
+        self.deliveries.append(delivery)
+        work = [self._carrier.carry(delivery, self.timeout)]
+        if self._faults.take("duplicate"):
+            twin = DeliveryAttempt(kind=delivery.kind, payload=delivery.payload)
+            self.deliveries.append(twin)
+            work.append(self._carrier.carry(twin, self.timeout))
+        await asyncio.gather(*work)
+        self._changed()

@@ -1,0 +1,291 @@
+"""Translate the demo page's requests into actions of the simulated user."""
+
+import base64
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from bot.playground.models import Json, SlackFile
+from bot.playground.page.fields import changed, parse_value, suggestions
+from bot.playground.page.messages import SLACKBOT
+from bot.playground.page.screen import DIRECT, HOME, UserScreen
+from bot.playground.page.surface import Surface, SurfaceElement
+from bot.playground.page.text import Tree
+from bot.playground.people import ActionOutcome, ClientRefusalError, typing
+from bot.playground.people.forms import find_field
+from bot.playground.people.interactions import Target, blocks_of
+from bot.playground.schema import elements
+
+
+class MalformedError(ValueError):
+    """A request that the page would never send."""
+
+
+@dataclass(frozen=True)
+class PageAction(UserScreen):
+    """A request from the page: the user's screen and the request body."""
+
+    body: Json
+
+    def text(self, name: str, default: str | None = None) -> str:
+        """Return a required string from the body.
+
+        Raises:
+            MalformedError: It is missing or not a string.
+        """
+        value = self.body.get(name, default)
+        if not isinstance(value, str):
+            raise MalformedError(f"{name} must be a string")
+        return value
+
+    def optional(self, name: str) -> str | None:
+        """Return an optional string from the body."""
+        return self.text(name) if self.body.get(name) is not None else None
+
+    def items(self, name: str) -> list[Json]:
+        """Return a list of objects from the body."""
+        value = self.body.get(name, [])
+        if not isinstance(value, list) or not all(isinstance(i, dict) for i in value):
+            raise MalformedError(f"{name} must be a list of objects")
+        return value
+
+    def field(self) -> tuple[str, str]:
+        """Return the block id and action id of the target field."""
+        return self.text("block_id"), self.text("action_id")
+
+    def channel(self) -> str:
+        """Return the id of the channel or direct message."""
+        if self.place not in {DIRECT, HOME}:
+            if self.place not in {channel.id for channel in self.person.channels()}:
+                raise ClientRefusalError("you aren't in this channel")
+            return self.place
+        if self.person.is_outsider:
+            raise ClientRefusalError(
+                "people from other workspaces can't message the app"
+            )
+        return self.slack.workspace.direct_channel(self.person.id).id
+
+    def target(self) -> Target:
+        """Return the message, modal or Home tab that the action applies to."""
+        if view_id := self.optional("view"):
+            return self.view(view_id)
+        ts = self.text("ts")
+        for message in self.person.messages(self.channel()):
+            if message.ts == ts:
+                return message
+        raise ClientRefusalError("that message no longer exists")
+
+    def view(self, view_id: str) -> Json:
+        """Return an open view: the top modal or the Home tab."""
+        for view in (self.person.view, self.person.home):
+            if view is not None and view["id"] == view_id:
+                return view
+        raise ClientRefusalError("that form has been closed")
+
+    def entry(self, target: Target) -> SurfaceElement:
+        """Return the target element and its current value."""
+        values = self.person.chosen(target)
+        surface = Surface(prefix="", reader=self.reader, values=values)
+        return SurfaceElement(*find_field(blocks_of(target), self.field()), surface)
+
+    def entered(self) -> Target:
+        """Apply the page's form values and return the target."""
+        self.enter(target := self.target())
+        return target
+
+    def enter(self, target: Target) -> dict[str, str]:
+        """Apply the page's form values, and return any errors by block id."""
+        pairs = elements(blocks_of(target))
+        by_ids = {(b["block_id"], e["action_id"]): e for b, e in pairs}
+        errors = {}
+        for item in self.items("values"):
+            ids = (str(item.get("block_id")), str(item.get("action_id")))
+            if ids not in by_ids:
+                continue  # the bot has just removed it
+            try:
+                value = parse_value(
+                    by_ids[ids], item.get("value"), zone=self.reader.zone
+                )
+                if by_ids[ids]["type"] == "rich_text_input":
+                    value = self._written(target, ids, value)
+                self.person.enter(target, ids, value)
+            except ClientRefusalError as error:
+                errors[ids[0]] = _sentence(error)
+        return errors
+
+    def _written(self, target: Target, ids: tuple[str, str], text: str | None) -> Any:
+        """Parse typed rich text, or return the stored value if it is unchanged.
+
+        Re-parsing unchanged text would turn literal formatting characters into
+        formatting.
+        """
+        values = self.person.chosen(target)
+        before = values.get(ids[0], {}).get(ids[1], {}).get("rich_text_value")
+        if text == (typing.to_markup(before) or None):
+            return before
+        return typing.from_markup(self.slack.workspace, text) if text else None
+
+
+def perform(act: PageAction, verb: str) -> Json:
+    """Perform an action, wait for the app, and return the outcome.
+
+    Raises:
+        MalformedError: The verb is unknown or the request is incomplete.
+    """
+    if verb not in _VERBS:
+        raise MalformedError(f"unknown action: {verb}")
+    try:
+        result = _VERBS[verb](act)
+    except ClientRefusalError as error:
+        result = ActionOutcome(ok=False, error="cannot", text=_sentence(error))
+    outcome = result if isinstance(result, ActionOutcome) else ActionOutcome(ok=True)
+    response = {
+        name: getattr(outcome, name) for name in ("ok", "error", "text", "errors")
+    }
+    return response | {"tree": result} if isinstance(result, list) else response
+
+
+def _sentence(error: ClientRefusalError) -> str:
+    text = str(error)
+    return f"{text[:1].upper()}{text[1:].rstrip('.')}."
+
+
+def _send(act: PageAction) -> ActionOutcome:
+    text, thread = act.text("text").strip(), act.optional("thread_ts")
+    if not text:
+        raise ClientRefusalError("there's nothing to send")
+    if not text.startswith("/"):
+        act.person.say(act.channel(), text, thread_ts=thread)
+        return ActionOutcome(ok=True)
+    name, *rest = text.split(maxsplit=1)
+    if thread:
+        raise ClientRefusalError(f"{name} doesn't work in threads")
+    place = act.channel()
+    outcome = act.person.command(name, "".join(rest), channel=place)
+    if not outcome.ok:  # Slackbot reports this ephemerally
+        act.slack.workspace.post(
+            act.slack.workspace.channels[place],
+            user=SLACKBOT,
+            text=typing.escaped(outcome.text or f"{name} failed: {outcome.error}"),
+            ephemeral_to=act.person.id,
+        )
+    return outcome
+
+
+def _press(act: PageAction) -> ActionOutcome:
+    target = act.entered()
+    block_id, action_id = act.field()
+    value = act.optional("value")
+    return act.person.press(target, action_id, value=value, block_id=block_id)
+
+
+def _choose(act: PageAction) -> ActionOutcome:
+    target = act.entered()
+    entry = act.entry(target)
+    value = parse_value(entry.element, changed(entry, act.body), zone=act.reader.zone)
+    return act.person.choose(target, act.field(), value)
+
+
+def _submit(act: PageAction) -> ActionOutcome:
+    view = act.view(act.text("view"))
+    if errors := act.enter(view):
+        open_view = act.slack.workspace.find_view(view_id=view["id"])
+        if open_view is not None:
+            with act.slack.workspace.change():
+                open_view.errors = errors
+        return ActionOutcome(ok=False, error="unfinished_form", errors=errors)
+    return act.person.submit()
+
+
+def _close(act: PageAction) -> ActionOutcome:
+    act.view(act.text("view"))
+    return act.person.close_view(everything=act.body.get("all") is True)
+
+
+def _options(act: PageAction) -> list[Tree]:
+    target = act.entered()
+    options = act.person.options(act.field(), act.text("query"), target=target)
+    return suggestions(act.entry(target), options)
+
+
+def _attach(act: PageAction) -> ActionOutcome:
+    target = act.entered()
+    files = [_attached_file(act, item) for item in act.items("files")]
+    return act.person.choose(target, act.field(), files)
+
+
+def _upload(act: PageAction) -> None:
+    for item in act.items("files"):
+        thread = act.optional("thread_ts")
+        act.person.upload(act.channel(), _name(item), _bytes(item), thread_ts=thread)
+
+
+def _pass_day(act: PageAction) -> None:
+    if act.slack.next_day is None:
+        raise ClientRefusalError("this workspace's clock can't be moved forward")
+    act.slack.next_day()
+
+
+def _shortcut(act: PageAction) -> ActionOutcome:
+    callback_id, ts = act.text("callback_id"), act.optional("ts")
+    if ts is None:
+        return act.person.shortcut(callback_id)
+    return act.person.message_shortcut(callback_id, act.channel(), ts)
+
+
+def _open(act: PageAction) -> ActionOutcome:
+    if act.text("tab") == HOME:
+        return act.person.open_home()
+    # Send this event only to apps that subscribe to it.
+    if "app_home_opened" in (act.slack.installation.events or ()):
+        return act.person.open_messages_tab()
+    return ActionOutcome(ok=True)
+
+
+def _join(act: PageAction) -> None:
+    channel = act.text("channel")
+    if channel not in {place.id for place in act.joinable()}:
+        raise ClientRefusalError(
+            "only workspace members who aren't in the channel yet can join"
+        )
+    act.person.join(channel)
+
+
+def _attached_file(act: PageAction, item: Json) -> SlackFile:
+    """Return a new file, or one that this user attached earlier."""
+    if "id" not in item:
+        return act.person.new_file(_name(item), _bytes(item))
+    file = act.slack.workspace.files.get(str(item["id"]))
+    if file is None or file.user != act.person.id:
+        raise ClientRefusalError("that file isn't yours")
+    return file
+
+
+def _name(item: Json) -> str:
+    name = item.get("name")
+    if not isinstance(name, str) or not name:
+        raise MalformedError("a file needs a name")
+    return name.replace("/", "_")
+
+
+def _bytes(item: Json) -> bytes:
+    try:
+        return base64.b64decode(item.get("data", ""), validate=True)
+    except (ValueError, TypeError):
+        raise MalformedError("a file's data must be base64") from None
+
+
+_VERBS: dict[str, Callable[[PageAction], ActionOutcome | list[Tree] | None]] = {
+    "send": _send,
+    "press": _press,
+    "choose": _choose,
+    "submit": _submit,
+    "close": _close,
+    "options": _options,
+    "attach": _attach,
+    "upload": _upload,
+    "shortcut": _shortcut,
+    "open": _open,
+    "join": _join,
+    "pass_day": _pass_day,
+}

@@ -1,0 +1,364 @@
+"""A simulated user's interactions with buttons, menus, forms and modals."""
+
+import copy
+from collections.abc import Iterator, Mapping
+from functools import partial
+from typing import Any
+
+from bot.playground import validation as playground_validation
+from bot.playground.api.views import apply_response_action
+from bot.playground.context import SimulatorContext
+from bot.playground.delivery import payloads
+from bot.playground.delivery.dispatcher import INTERACTIVE
+from bot.playground.methods import SlackError
+from bot.playground.models import (
+    Channel,
+    Json,
+    SlackFile,
+    SlackMessage,
+    SlackView,
+    User,
+)
+from bot.playground.people import forms
+from bot.playground.people.outcome import (
+    CONNECTION_TROUBLE,
+    ActionOutcome,
+    ClientRefusalError,
+    outcome,
+)
+from bot.playground.schema import SLOTS, choices, elements, state_of
+
+
+class Viewer:
+    """Read access to what one user can see."""
+
+    def __init__(self, user_id: str, site: SimulatorContext) -> None:
+        self.id = user_id
+        self._site = site
+        self._space = site.workspace
+        self._courier = site.courier
+
+    @property
+    def user(self) -> User:
+        """The user's account."""
+        return self._space.users[self.id]
+
+    @property
+    def is_outsider(self) -> bool:
+        """Whether the user belongs to a different workspace from the app."""
+        return not self.user.belongs_to(self._space.team_id)
+
+    @property
+    def has_commands(self) -> bool:
+        """False for outsiders and single-channel guests, who have no commands."""
+        return not self.is_outsider and not self.user.is_ultra_restricted
+
+    def messages(self, channel: str) -> list[SlackMessage]:
+        """Return the messages that the user sees in a channel, oldest first."""
+        return self._space.visible_to(self.id, channel)
+
+    def direct_messages(self) -> list[SlackMessage]:
+        """Return the direct messages with the bot."""
+        return self.messages(self._space.direct_channel(self.id).id)
+
+    @property
+    def view(self) -> Json | None:
+        """The top modal with its current values, or None."""
+        with self._space.look():
+            stack = self._space.stack(self.id)
+            return self._space.view_json(stack[-1]) if stack else None
+
+    @property
+    def view_errors(self) -> dict[str, str]:
+        """The errors shown in the top modal, by block id."""
+        with self._space.look():
+            stack = self._space.stack(self.id)
+            return dict(stack[-1].errors) if stack else {}
+
+    @property
+    def home(self) -> Json | None:
+        """The Home tab, or None if the bot has not published one."""
+        with self._space.look():
+            home = self._space.homes.get(self.id)
+            return self._space.view_json(home) if home else None
+
+    def channels(self) -> list[Channel]:
+        """Return the user's channels, excluding direct messages."""
+        with self._space.look():
+            channels = self._space.channels.values()
+            return [c for c in channels if self.id in c.members and not c.is_im]
+
+    def canvases(self) -> list[Json]:
+        """Return the canvases that the user can access."""
+        with self._space.look():
+            own_ids = {c.id for c in self.channels()} | {self.id}
+            every = self._space.canvases.values()
+            return [dict(c) for c in every if c["access"].keys() & own_ids]
+
+    def download(self, file: SlackFile) -> bytes:
+        """Return the content of a file that is shared with the user.
+
+        Raises:
+            CannotError: The file is not shared with them.
+        """
+        with self._space.look():
+            places = [self._space.channels[c] for c in file.channels]
+            if not any(self.id in place.members for place in places):
+                raise ClientRefusalError(
+                    f"{file.name} is not shared with {self.user.name}"
+                )
+            return file.data
+
+    def _place(self, channel: str | None) -> Channel:
+        if channel is None:
+            return self._space.direct_channel(self.id)
+        place = self._space.channels.get(channel)
+        if place is None or self.id not in place.members:
+            raise ClientRefusalError(f"{self.user.name} is not in channel {channel}")
+        if place.archived:
+            raise ClientRefusalError(f"channel {channel} is archived")
+        return place
+
+    def _message(self, channel: str, ts: str) -> SlackMessage:
+        message = self._space.find_message(channel, ts, reader=self.id)
+        if message is None:
+            raise ClientRefusalError(f"message {ts} no longer exists in {channel}")
+        return message
+
+
+Target = SlackMessage | Json  # a message, or a modal or Home tab as JSON
+Pressable = tuple[Json, Json, Json | None]  # block, element, overflow option
+
+
+class Interactor(Viewer):
+    """A user's interactions with what the bot has displayed.
+
+    Each action blocks until the bot acknowledges it or Slack's timeout expires.
+    Anything that Slack's client would not allow raises `CannotError`.
+    """
+
+    def __init__(self, user_id: str, site: SimulatorContext) -> None:
+        super().__init__(user_id, site)
+        # Selections in messages; modals and Home tabs store their own.
+        self._chosen: dict[str, dict[str, dict[str, Json]]] = {}
+        # The bot's suggestions for each menu, by block id and action id.
+        self._suggested: dict[tuple[str, str], list[Json]] = {}
+
+    def press(
+        self,
+        target: Target,
+        what: str,
+        *,
+        value: str | None = None,
+        block_id: str | None = None,
+        confirm: bool = True,
+    ) -> ActionOutcome:
+        """Click a button or overflow option, identified by text or action id.
+
+        `value` and `block_id` distinguish buttons with the same name. `confirm` answers
+        the confirmation dialog, if there is one.
+        """
+        buttons = list(_pressable(target))
+        matches = [
+            (block, element, option)
+            for block, element, option in buttons
+            if what in (element["action_id"], _caption(element, option))
+            and value in (None, (option or element).get("value"))
+            and block_id in (None, block["block_id"])
+        ]
+        if len(matches) != 1:
+            captions = [
+                _caption(element, option) for _block, element, option in buttons
+            ]
+            raise ClientRefusalError(
+                f"{len(matches)} buttons called {what!r} among {captions}"
+            )
+        block, element, option = matches[0]
+        if element.get("confirm") and not confirm:
+            return ActionOutcome(ok=True)
+        keys = ("type", "action_id", "text", "value", "style")
+        action = {key: element[key] for key in keys if key in element}
+        return self._act(
+            target, block, action | ({"selected_option": option} if option else {})
+        )
+
+    def choose(
+        self, target: Target, what: forms.FieldSelector, value: Any
+    ) -> ActionOutcome:
+        """Change a menu, date or other element of a message, modal or Home tab."""
+        block, element = forms.find_field(blocks_of(target), what)
+        state = self._keep(target, block, element, value)
+        if block["type"] == "input" and not block.get("dispatch_action"):
+            return ActionOutcome(ok=True)
+        return self._act(target, block, {"action_id": element["action_id"], **state})
+
+    def chosen(self, target: Target) -> dict[str, dict[str, Json]]:
+        """Return the user's current values, by block id and action id."""
+        if isinstance(target, SlackMessage):
+            return copy.deepcopy(self._state(target))
+        return dict(target["state"]["values"])
+
+    def enter(self, target: Target, what: forms.FieldSelector, value: Any) -> None:
+        """Enter a value that the bot receives only with the next click or submission.
+
+        Slack does the same while the cursor is still in a field. An option that the bot
+        suggested earlier can be passed as an object.
+        """
+        block, element = forms.find_field(blocks_of(target), what)
+        self._keep(target, block, element, value)
+
+    def fill(self, values: Mapping[str, Any], *, target: Target | None = None) -> None:
+        """Enter values by label, block id or action id, in the top modal by default.
+
+        Raises:
+            CannotError: A field or option does not exist, or a text is too long.
+        """
+        for name, value in values.items():
+            # Looked up each time, because the bot may update the modal after a
+            # selection.
+            self.choose(self._modal() if target is None else target, name, value)
+
+    def options(
+        self, block_id: forms.FieldSelector, query: str, *, target: Target | None = None
+    ) -> list[Json]:
+        """Return the bot's suggestions for a query typed into a menu."""
+        where = self._modal() if target is None else target
+        block, element = forms.find_field(blocks_of(where), block_id)
+        return self._suggest(where, block, element, query)
+
+    def submit(self) -> ActionOutcome:
+        """Submit the top modal."""
+        view = self._top()
+        if view.body.get("submit") is None:
+            raise ClientRefusalError("this modal has no submit button")
+        missing = forms.validation_errors(view)
+        with self._space.change():
+            view.errors = missing
+        if missing:
+            return ActionOutcome(ok=False, error="unfinished_form", errors=missing)
+        payload = payloads.view_submission(self._site, self.user, view)
+        delivery = self._courier.interact(INTERACTIVE, payload)
+        if not delivery.acked:
+            return outcome(delivery, text=CONNECTION_TROUBLE)
+        try:
+            errors = apply_response_action(self._site, view, delivery.answer or {})
+        except SlackError as error:
+            self._site.complaints.append(f"view_submission: {error}")
+            return ActionOutcome(ok=False, error=error.error, text=CONNECTION_TROUBLE)
+        return outcome(delivery, errors=errors)
+
+    def close_view(self, *, everything: bool = False) -> ActionOutcome:
+        """Click Cancel, or the cross that closes all modals."""
+        top = self._top()
+        everything = everything or bool(top.body.get("clear_on_close"))
+        closing = self._space.stack(self.id)[::-1] if everything else [top]
+        result = ActionOutcome(ok=True)
+        for view in closing:
+            self._space.close(view)
+            if view.body.get("notify_on_close"):
+                closed = partial(payloads.view_closed, self._site, self.user)
+                result = self._interact(closed(view, is_cleared=everything))
+        return result
+
+    def _interact(self, payload: Json) -> ActionOutcome:
+        return outcome(self._courier.interact(INTERACTIVE, payload))
+
+    def _act(self, target: Target, block: Json, action: Json) -> ActionOutcome:
+        action["block_id"] = block["block_id"]
+        action["action_ts"] = self._space.new_ts()
+        if isinstance(target, SlackMessage):
+            message = self._message(target.channel, target.ts)
+            payload = payloads.message_action(self._site, self.user, message, action)
+            payload["state"] = {"values": self._state(message)}
+        else:
+            view = self._live(target)
+            payload = payloads.view_action(self._site, self.user, view, action)
+        return self._interact(payload)
+
+    def _keep(self, target: Target, block: Json, element: Json, value: Any) -> Json:
+        block_id, action_id = block["block_id"], element["action_id"]
+        suggest = partial(self._on_offer, target, block, element)
+        state = forms.state_after_input(self._space, element, value, suggest=suggest)
+        with self._space.change():
+            if isinstance(target, SlackMessage):
+                self._state(target)[block_id][action_id] = state
+            else:
+                view = self._live(target)
+                # The page resends the whole form, so only a changed value clears its
+                # error.
+                if view.values[block_id][action_id] != state:
+                    view.values[block_id][action_id] = state
+                    view.errors.pop(block_id, None)
+        return state
+
+    def _state(self, message: SlackMessage) -> dict[str, dict[str, Json]]:
+        before = self._chosen.get(message.ts)
+        state = self._chosen[message.ts] = state_of(message.blocks, before)
+        return state
+
+    def _suggest(
+        self, target: Target, block: Json, element: Json, query: str
+    ) -> list[Json]:
+        if len(query) < element.get("min_query_length", 3):
+            raise ClientRefusalError("the query is too short for Slack to ask the app")
+        where = (
+            self._message(target.channel, target.ts)
+            if isinstance(target, SlackMessage)
+            else self._live(target)
+        )
+        ids = (block["block_id"], element["action_id"])
+        payload = payloads.suggestion(
+            self._site, self.user, where, ids=ids, value=query
+        )
+        delivery = self._courier.interact(INTERACTIVE, payload)
+        try:
+            options = playground_validation.check_options(delivery.answer)
+        except SlackError as error:
+            self._site.complaints.append(f"block_suggestion: {error}")
+            return []
+        self._suggested[ids] = [*self._suggested.get(ids, ()), *options]
+        return options
+
+    def _on_offer(
+        self, target: Target, block: Json, element: Json, wanted: Any
+    ) -> list[Json]:
+        if not isinstance(wanted, dict):
+            return self._suggest(target, block, element, str(wanted))
+        # An option object must come from an earlier suggestion or the initial value.
+        suggested = self._suggested.get((block["block_id"], element["action_id"]), [])
+        start = [element.get("initial_option"), *element.get("initial_options", ())]
+        return [*suggested, *filter(None, start)]
+
+    def _top(self) -> SlackView:
+        stack = self._space.stack(self.id)
+        if not stack:
+            raise ClientRefusalError("no modal is open")
+        return stack[-1]
+
+    def _modal(self) -> Json:
+        view = self._top()
+        return view.body | {"id": view.id}
+
+    def _live(self, view_json: Json) -> SlackView:
+        view = self._space.find_view(view_id=view_json["id"])
+        if view is None or view.user != self.id:
+            raise ClientRefusalError("that view is closed")
+        return view
+
+
+def blocks_of(target: Target) -> list[Json]:
+    """Return the blocks of a message or a view."""
+    return target.blocks if isinstance(target, SlackMessage) else target["blocks"]
+
+
+def _pressable(target: Target) -> Iterator[Pressable]:
+    for block, element in elements(blocks_of(target)):
+        if element["type"] == "overflow":
+            yield from ((block, element, option) for option in choices(element))
+        elif element["type"] not in SLOTS:
+            yield block, element, None
+
+
+def _caption(element: Json, option: Json | None) -> str:
+    text = (option or element).get("text") or {}
+    return str(text.get("text", ""))

@@ -1,0 +1,352 @@
+"""Update an action item: its status, due date, snooze, result and links."""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from bot.domain.actions import NUMBERED, ActionItem, ActionView
+from bot.domain.actions import rules as action_rules
+from bot.domain.actions.drafts import parse_day
+from bot.domain.actions.rules import (
+    ActionChange,
+    ActionEvent,
+    ActionNotification,
+    ActionResult,
+    still_applies,
+)
+from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.outbox import OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, is_reference, label, parse
+from bot.services.actions import common
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+)
+from bot.services.practices.queries import may_read
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage import practices as practice_rows
+from storage.actions import section_ids
+from storage.meetings import decisions as decision_rows
+
+_LEADERS = Permission.SCHEDULE_MEETINGS.roles
+
+
+@command(Permission.WORK_ACTION)
+def done(work: UserUnitOfWork, *, number: int, evidence: str = "") -> ActionResult:
+    """Mark an action item as done. A repeat reports who did so first."""
+    return _apply_event(work, number, ActionEvent.DONE, words=evidence)
+
+
+@command(Permission.WORK_ACTION)
+def start(work: UserUnitOfWork, *, number: int) -> ActionResult:
+    """Mark an action item as in progress."""
+    return _apply_event(work, number, ActionEvent.START)
+
+
+@command(Permission.WORK_ACTION)
+def reopen(work: UserUnitOfWork, *, number: int) -> ActionResult:
+    """Reopen a done or cancelled action item."""
+    return _apply_event(work, number, ActionEvent.REOPEN)
+
+
+@command(Permission.WORK_ACTION)
+def block(work: UserUnitOfWork, *, number: int, reason: str) -> ActionResult:
+    """Mark an action item as blocked and notify the chair and secretariat."""
+    return _apply_event(work, number, ActionEvent.BLOCK, words=reason)
+
+
+@command(Permission.WORK_ACTION)
+def unblock(work: UserUnitOfWork, *, number: int) -> ActionResult:
+    return _apply_event(work, number, ActionEvent.UNBLOCK)
+
+
+@command(Permission.WORK_ACTION)
+def cancel(work: UserUnitOfWork, *, number: int, reason: str) -> ActionResult:
+    """Cancel an action item, giving a reason."""
+    return _apply_event(work, number, ActionEvent.CANCEL, words=reason)
+
+
+@command(Permission.WORK_ACTION)
+def add_evidence(work: UserUnitOfWork, *, number: int, evidence: str) -> ActionResult:
+    """Save the result of an action item."""
+
+    def change(action: ActionItem) -> ActionItem:
+        return replace(action, evidence=action_rules.checked("evidence", evidence))
+
+    return apply_change(work, number, change, ActionChange.EVIDENCED)
+
+
+@command(Permission.WORK_ACTION)
+def snooze(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    until: date | None = None,
+    words: str = "",
+    moves_due: bool = False,
+) -> ActionResult:
+    """Snooze reminders until a date, or end the snooze if it is None.
+
+    ``words`` is a typed date phrase. ``moves_due`` also extends the due date if needed.
+    """
+    if words:
+        until = parse_day(words, today=common.caller_today(work), name="until")
+    change = partial(
+        action_rules.snoozed, until=until, today=work.today, moves_due=moves_due
+    )
+    return apply_change(work, number, change, ActionChange.SNOOZED)
+
+
+@command(Permission.WORK_ACTION)
+def set_due_date(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    due_on: date | None = None,
+    words: str = "",
+    version: int | None = None,
+) -> ActionResult:
+    """Set or clear the due date, and notify the owner if someone else did so.
+
+    ``words`` is a typed date phrase. ``version`` is the one that the modal was opened
+    with.
+    """
+    if words:
+        due_on = parse_day(words, today=common.caller_today(work), name="due_on")
+    change = partial(action_rules.due, on=due_on, today=work.today)
+    return apply_change(
+        work, number, change, ActionChange.MOVED, version=version, is_told=True
+    )
+
+
+@message_loader
+def for_notice(work: UnitOfWork, message: OutboxMessage) -> ActionNotification | None:
+    """Load a change notification, or return None if it no longer applies."""
+    view, verb = (
+        common.of_message(work, message),
+        ActionChange(message.key.split(":")[2]),
+    )
+    if view is None or not still_applies(view.action, verb):
+        return None
+    by = action_rows.latest_actor(work.session, work.sig.id, view.action.id, verb=verb)
+    account = common.slack_user_ids(work.session, work.sig.id).get(by or 0)
+    return ActionNotification(
+        shown=view, verb=verb, today=work.today, by_user_id=account
+    )
+
+
+def apply_change(
+    work: UserUnitOfWork,
+    number: int,
+    change: Callable[[ActionItem], ActionItem],
+    verb: ActionChange,
+    *,
+    version: int | None = None,
+    is_told: bool = False,
+) -> ActionResult:
+    """Apply a change idempotently, notifying those affected if ``is_told``."""
+    action_rows.lock(work.session, work.sig.id, number)
+    view = common.get_editable(work, number, version=version)
+    new = change(view.action)
+    if new == view.action:
+        return _unchanged(work, view, verb)
+    stored = common.store(work, new, verb)
+    if is_told:
+        common.notify(work, stored, verb, _recipients(work, stored, verb))
+    return ActionResult(shown=stored, today=work.today)
+
+
+def _recipients(
+    work: UnitOfWork, found: ActionView, verb: ActionChange
+) -> Iterator[int | None]:
+    """Yield who to notify: the owners, the creator and, if blocked, the chairs."""
+    yield from found.people
+    # A completed action from a meeting is reported at the next meeting instead.
+    is_reported = verb is ActionChange.DONE and found.action.meeting is not None
+    if verb is not ActionChange.MOVED and not is_reported:
+        yield found.action.recorded_by
+    if verb in {ActionChange.BLOCKED, ActionChange.UNBLOCKED}:
+        leaders = work.people_with(_LEADERS)
+        yield from (each.id for each in leaders)
+
+
+def _apply_event(
+    work: UserUnitOfWork, number: int, event: ActionEvent, *, words: str = ""
+) -> ActionResult:
+    by, verb = work.caller.person.id, action_rules.TRANSITIONS[event].verb
+    change = partial(
+        action_rules.apply_event, event=event, today=work.today, by=by, words=words
+    )
+    return apply_change(
+        work, number, change, verb, is_told=event is not ActionEvent.START
+    )
+
+
+def _unchanged(
+    work: UserUnitOfWork, found: ActionView, verb: ActionChange
+) -> ActionResult:
+    """Return the unchanged action, with who had already made the change if known."""
+    action, session, sig_id = found.action, work.session, work.sig.id
+    by = action.done_by if verb is ActionChange.DONE else None
+    by = by or action_rows.latest_actor(session, sig_id, action.id, verb=verb)
+    who = work.directory()
+    title = who.names.get(who.people.get(by or 0, ""), "")
+    return ActionResult(
+        shown=found,
+        today=work.today,
+        is_new=False,
+        by="you" if by == work.caller.person.id else title,
+        by_user_id=common.slack_user_ids(session, sig_id).get(by or 0),
+    )
+
+
+_LINK_HELP = (
+    "Link it to a meeting (M-4), a decision (D-5), a practice (P-7) or a white paper "
+    "section. For example: /action link A-13 D-5"
+)
+
+
+@command(Permission.WORK_ACTION)
+def link(work: UserUnitOfWork, *, number: int, to: str) -> ActionResult:
+    """Link an action item to another record."""
+    field, wanted = _resolve_link(work, to)
+    change = partial(_with_links, wanted={field: wanted})
+    return apply_change(work, number, change, ActionChange.LINKED)
+
+
+@command(Permission.WORK_ACTION)
+def unlink(work: UserUnitOfWork, *, number: int, to: str) -> ActionResult:
+    """Remove a link. Does nothing if the action does not have it."""
+
+    def change(action: ActionItem) -> ActionItem:
+        field, named = _parse_link(to)
+        is_held = getattr(action, field) == named
+        return _with_links(action, {field: None}) if is_held else action
+
+    return apply_change(work, number, change, ActionChange.UNLINKED)
+
+
+@command(Permission.WORK_ACTION)
+def relink(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    typed: Mapping[str, str],
+    version: int | None = None,
+) -> ActionResult:
+    """Replace an action item's links with those entered in the modal.
+
+    ``version`` is the one that the modal was opened with.
+    """
+    point = _agenda_item_id(work, typed)
+    wanted, problems = dict[str, int | str | None](), dict[str, str]()
+    for name in (*NUMBERED, "section"):
+        try:
+            wanted[name] = _field(work, name, typed.get(name, "").strip())
+        except (InvalidInputError, NotFoundError) as error:
+            problems[name] = str(error)
+    if problems:
+        raise InvalidInputError(problems)
+
+    def change(action: ActionItem) -> ActionItem:
+        if "point" in typed and action.meeting == wanted["meeting"]:
+            action = replace(action, agenda_item=point)
+        return _with_links(action, wanted)
+
+    return apply_change(work, number, change, ActionChange.LINKED, version=version)
+
+
+def _with_links(
+    action: ActionItem, wanted: Mapping[str, int | str | None]
+) -> ActionItem:
+    """Apply new links, clearing the agenda item if the meeting changes."""
+    values: dict[str, Any] = dict(wanted)
+    if values.get("meeting", action.meeting) != action.meeting:
+        values["agenda_item"] = None
+    return replace(action, **values)
+
+
+def _agenda_item_id(work: UserUnitOfWork, typed: Mapping[str, str]) -> int | None:
+    """Return the id of the selected agenda item, checking that it still exists."""
+    point = typed.get("point", "")
+    if not point:
+        return None
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    if point not in {str(each.id) for meeting in meetings for each in meeting.agenda}:
+        message = "This item is no longer on the agenda. Please select another."
+        raise InvalidInputError({"point": message})
+    return int(point)
+
+
+def _field(work: UserUnitOfWork, name: str, text: str) -> int | str | None:
+    """Parse one link field, returning None if it is empty.
+
+    Raises:
+        InvalidInputError: It refers to a different kind of record.
+        NotFoundError: The record does not exist.
+    """
+    if not text:
+        return None
+    if text.isdecimal() and name in NUMBERED:
+        text = label(NUMBERED[name], int(text))
+    field, value = _resolve_link(work, text)
+    if field != name:
+        raise InvalidInputError({name: f"That isn't a {name}."})
+    return value
+
+
+def _parse_link(text: str) -> tuple[str, int | str]:
+    """Parse a reference into its link field and value.
+
+    Raises:
+        InvalidInputError: It is empty or cannot be linked.
+    """
+    name = text.strip()
+    for field, kind in NUMBERED.items():
+        if is_reference(name, kind):
+            return field, parse(name, kind)
+    if not name or any(is_reference(name, kind) for kind in RecordKind):
+        raise InvalidInputError({"to": _LINK_HELP})
+    first, *rest = name.split(maxsplit=1)
+    return "section", rest[0] if rest and first.lower() == "section" else name
+
+
+def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
+    """Parse a reference and check that its record exists.
+
+    Raises:
+        InvalidInputError: It is empty or cannot be linked.
+        NotFoundError: The record does not exist.
+    """
+    field, named = _parse_link(text)
+    session, sig_id = work.session, work.sig.id
+    if isinstance(named, str):
+        keys = section_ids(session, sig_id)
+        key = next((each for each in keys if each.lower() == named.lower()), None)
+        if key is None:
+            raise NotFoundError(
+                f"The white paper has no section “{named}”. {_LINK_HELP}"
+            )
+        return field, key
+    if field == "decision":
+        decision_rows.find(session, sig_id, named)
+    elif field == "meeting":
+        held = meeting_rows.find(session, sig_id, named)
+        if held is None or not work.caller.actor.may_attend(named):
+            name = label(RecordKind.MEETING, named)
+            raise NotFoundError(
+                f"There's no meeting {name}. Use /meeting list to see them all."
+            )
+    else:
+        practice = practice_rows.get(session, sig_id, named)
+        if not may_read(work.clock, work.caller, practice):
+            raise NotFoundError(
+                f"I can't find a practice {practice.ref} that you have access to."
+            )
+    return field, named

@@ -1,0 +1,363 @@
+"""Create action items from a typed line, a Slack message or the modal."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionView, drafts
+from bot.domain.actions.drafts import (
+    MAX_CO_OWNERS,
+    MAX_DETAIL,
+    MAX_TITLE,
+    ActionDraft,
+    ActionFormOptions,
+    ActionProposal,
+    AssigneeWarning,
+    MessageDraft,
+    ParsedActionLine,
+    ParsedDueDate,
+    SavedAction,
+    SourceMessage,
+    find_due_date,
+)
+from bot.domain.actions.rules import ActionChange
+from bot.domain.common import dates
+from bot.domain.common.dates import DateContext, ExactDate, today_in
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.common.text import normalise_line
+from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.guests import has_expired
+from bot.domain.group.members import Member
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.services.actions import common, jobs, queries
+from bot.services.actions.common import caller_today
+from bot.services.group import owners
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.meetings import visible_meetings
+from bot.services.meetings.threads import open_meeting, thread_of
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage.common.mapping import record_of
+
+_MAX_MEETINGS = 50
+# An action created later than this is not linked to the last meeting.
+_FROM_A_MEETING = timedelta(days=7)
+_NO_TEXT = (
+    "Please describe the action, for example: /action @name send the list by 3 "
+    "December."
+)
+_WHO = {"owner": "The owner", "co_owners": "One of the co-owners"}
+_NOT_IN_GROUP = (
+    "{} isn't in the group. Ask them to type /sig members in the group's channel, or "
+    "select someone else."
+)
+_INACTIVE = (
+    "{} has been deactivated or no longer has access. Please select someone else."
+)
+_ONE_OWNER = "An action has one owner. Select either a person or a cluster."
+_NO_CLUSTER = "This cluster is no longer in the group. Please select another owner."
+_DATE_PASSED = "That date has passed. Select today or a later date."
+
+
+@query(Permission.RECORD_ACTION)
+def form_options(work: UserUnitOfWork, *, draft: ActionDraft) -> ActionFormOptions:
+    """Return a draft with the modal's options, linked to the current meeting."""
+    meetings = [
+        m for m in visible_meetings(work) if m.status is not MeetingStatus.CANCELLED
+    ]
+    meetings.sort(key=lambda each: (each.starts_at, each.number), reverse=True)
+    return ActionFormOptions(
+        draft=with_meeting(work, draft),
+        meetings=tuple(meetings[:_MAX_MEETINGS]),
+        clusters=ordered(work.active_clusters()),
+    )
+
+
+@command(Permission.RECORD_ACTION)
+def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAction:
+    """Create an action item. Idempotent on ``source``.
+
+    It is announced in the channel, in its meeting's thread if there is one. An action
+    for all clusters is stored once per cluster.
+    """
+    checked, session, sig_id = (
+        _checked(draft, caller_today(work)),
+        work.session,
+        work.sig.id,
+    )
+    is_new = work.claim_idempotency_key("action", source)
+    existing = action_rows.by_source(session, sig_id, source)
+    if existing is not None:
+        return SavedAction(shown=common.view_of(work, existing), is_new=False)
+    if not is_new:
+        raise InvalidInputError({"title": "That action has already been saved."})
+    item, keys = _item(work, checked), [checked.cluster or ""]
+    if checked.cluster == ALL_CLUSTERS:
+        keys = [each.key for each in ordered(work.active_clusters())]
+        item = replace(item, owner=next(iter(keys), None))
+    first = add(work, item, source=source)
+    for key in keys[1:]:
+        add(work, replace(item, owner=key))
+    _announce(work, first.shown)
+    return replace(first, shown=common.with_copies(work, [first.shown])[0])
+
+
+def add(
+    work: UserUnitOfWork, item: ActionItem, *, source: str | None = None
+) -> SavedAction:
+    """Store a validated action, notify its owners and plan its reminders."""
+    stored = common.view_of(
+        work, action_rows.add(work.session, work.sig.id, item, source=source)
+    )
+    work.audit("recorded", "action", stored.action_id)
+    members = work.roster()
+    sponsors = common.sponsors_of(stored, members) if stored.owner_user_id else set()
+    sponsors -= {work.caller.person.id}
+    common.notify(work, stored, ActionChange.SPONSORED, sponsors)
+    common.notify_owners(work, stored, members)
+    jobs.replan(work, [stored.action.number])
+    return SavedAction(shown=stored, told=len(sponsors))
+
+
+def is_assignable(member: Member, day: date) -> bool:
+    """Whether a member can be assigned an action."""
+    return member.is_active and not has_expired(member.place, day)
+
+
+def with_meeting(work: UserUnitOfWork, draft: ActionDraft) -> ActionDraft:
+    """Link an unlinked draft to the current or recent meeting."""
+    if draft.is_linked:
+        return draft
+    meeting = open_meeting(work)
+    if meeting is None or work.now > meeting.ends_at + _FROM_A_MEETING:
+        return draft
+    return replace(draft, meeting=meeting.number)
+
+
+def _checked(draft: ActionDraft, today: date) -> ActionDraft:
+    """Validate and normalise a draft.
+
+    Raises:
+        InvalidInputError: With one message per invalid field.
+    """
+    form = FormReader({"title": draft.title, "detail": draft.detail})
+    title = form.line("title", MAX_TITLE, missing=_NO_TEXT) or ""
+    detail = form.text("detail", MAX_DETAIL) or ""
+    if draft.owner and draft.cluster:
+        form.add_error("cluster", _ONE_OWNER)
+    if draft.due_on and draft.due_on < today:
+        form.add_error("due_on", _DATE_PASSED)
+    helpers = tuple(dict.fromkeys(draft.co_owners))
+    if len(helpers) > MAX_CO_OWNERS:
+        form.add_error(
+            "co_owners", f"An action can have up to {MAX_CO_OWNERS} co-owners."
+        )
+    form.raise_errors()
+    others = tuple(each for each in helpers if each != draft.owner)
+    return replace(draft, title=title, detail=detail, co_owners=others)
+
+
+def _item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
+    """Build the action item, resolving Slack user ids to keys.
+
+    Raises:
+        InvalidInputError: An assignee is not an active member of the group.
+    """
+    who = work.directory()
+    if draft.cluster and draft.cluster not in {ALL_CLUSTERS, *who.clusters.values()}:
+        raise InvalidInputError({"cluster": _NO_CLUSTER})
+    people = {each.person.user_id: each for each in work.roster()}
+
+    def key(field: str, account: str) -> str:
+        found = people.get(account)
+        if found is None or not is_assignable(found, work.today):
+            said = (_INACTIVE if found else _NOT_IN_GROUP).format(_WHO[field])
+            raise InvalidInputError({field: said})
+        return who.people[found.person.id]
+
+    return record_of(
+        ActionItem,
+        draft,
+        number=0,
+        owner=key("owner", draft.owner) if draft.owner else draft.cluster or None,
+        co_owners=tuple(key("co_owners", each) for each in draft.co_owners),
+        recorded_by=work.caller.person.id,
+    )
+
+
+def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
+    meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
+    about, thread = stored.action_id, thread_of(work, meeting.id) if meeting else None
+    kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(about)
+    work.post_news(kind, about, key=key, thread_key=thread)
+
+
+@query(Permission.RECORD_ACTION)
+def interpret(
+    work: UserUnitOfWork, *, typed: str, names: SlackNames | None = None
+) -> ActionProposal:
+    """Interpret a typed line without storing anything.
+
+    ``typed`` is in Slack markup, with mentions such as ``<@U1>``.
+    """
+    day = caller_today(work)
+    people = {e.person.user_id: e for e in work.roster() if e.person.user_id}
+    members, clusters = owners.named_members(work, names or {}), work.active_clusters()
+    line = drafts.read(
+        typed, clusters=clusters, members=members, names=_names(work, people)
+    )
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    parsed = dates.find(line.title, _date_context(work, meetings, work.now))
+    draft = with_meeting(work, _draft(line, parsed))
+    named = filter(None, (draft.owner, *draft.co_owners))
+    concerns = {each: _concern(people.get(each), day) for each in named}
+    return ActionProposal(
+        draft=draft,
+        whole=parsed.whole,
+        today=day,
+        when=parsed.reading,
+        cluster=line.cluster.name if line.cluster else "",
+        meeting=next((m for m in meetings if m.number == draft.meeting), None),
+        concerns={account: each for account, each in concerns.items() if each},
+        unknown=line.unknown,
+        is_sure=parsed.is_sure,
+        ambiguous=line.ambiguous,
+    )
+
+
+def _draft(line: ParsedActionLine, found: dates.DueDateMatch) -> ActionDraft:
+    sure = found.reading if isinstance(found.reading, ExactDate) else None
+    cluster = line.cluster.key if line.cluster else None
+    return ActionDraft(
+        title=found.title,
+        owner=line.owner,
+        co_owners=line.co_owners,
+        cluster=ALL_CLUSTERS if line.is_for_all else cluster,
+        due_on=sure.day if sure else None,
+    )
+
+
+def _names(work: UserUnitOfWork, people: Mapping[str, Member]) -> dict[str, str]:
+    """Map Slack user ids to display names, falling back on job titles."""
+    who = work.directory()
+    return {
+        account: each.person.display_name or who.names[who.people[each.person.id]]
+        for account, each in people.items()
+        if each.person.id in who.people
+    }
+
+
+def _concern(member: Member | None, today: date) -> AssigneeWarning | None:
+    if member is None:
+        return AssigneeWarning.NOT_HERE
+    if not is_assignable(member, today):
+        return AssigneeWarning.GONE
+    return AssigneeWarning.EXTERNAL if member.place.role is Role.EXTERNAL else None
+
+
+def _date_context(
+    work: UserUnitOfWork, meetings: Iterable[Meeting], moment: datetime
+) -> DateContext:
+    """Return the caller's date and next meeting date as of ``moment``.
+
+    For a past moment, that meeting may since have started.
+    """
+    states = {MeetingStatus.SCHEDULED}
+    if moment < work.now:
+        states |= {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
+    ahead = [
+        each
+        for each in meetings
+        if each.status in states
+        and each.starts_at > moment
+        and work.caller.actor.may_attend(each.number)
+    ]
+    first = min(ahead, key=lambda each: each.starts_at, default=None)
+    day = today_in(moment, work.caller.person.zone or work.sig.zone)
+    return DateContext(
+        day=day, next_meeting=first.starts_local.date() if first else None
+    )
+
+
+@query(Permission.RECORD_ACTION)
+def draft_from_message(
+    work: UserUnitOfWork,
+    *,
+    said: SourceMessage,
+    source: str,
+    names: SlackNames | None = None,
+) -> MessageDraft:
+    """Build a draft action item from a Slack message.
+
+    The message is parsed like a typed line, with dates such as "by Friday" relative to
+    the day it was written in the caller's time zone. People outside the group are left
+    out, as they would fail validation.
+    """
+    session, sig_id, day = work.session, work.sig.id, caller_today(work)
+    existing = action_rows.by_source(session, sig_id, source)
+    details = (
+        queries.details(work, common.view_of(work, existing)) if existing else None
+    )
+    roster = work.roster()
+    people = {str(m.person.user_id) for m in roster if is_assignable(m, day)}
+    line = drafts.read(
+        said.line,
+        clusters=work.active_clusters(),
+        members=owners.named_members(work, names or {}),
+        names={},
+    )
+    meetings = meeting_rows.all_meetings(session, sig_id)
+    written = _date_context(work, meetings, min(said.written_at, work.now))
+    today = _date_context(work, meetings, work.now)
+    until = find_due_date(line.title, written=written, today=today)
+    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
+    author = accounts.get(said.author, 0) if said.author else 0
+    said_by = work.directory().people.get(author)
+    draft = _drafted(_with_group_owners(line, said, people), until, said)
+    return MessageDraft(
+        draft=replace(draft, said_by=said_by), until=until, known=details
+    )
+
+
+def _with_group_owners(
+    line: ParsedActionLine, said: SourceMessage, people: Collection[str]
+) -> ParsedActionLine:
+    """Drop assignees outside the group, and infer the owner from a mention.
+
+    A mention within the text becomes the owner if it is the only group member
+    mentioned.
+    """
+    helpers = tuple(each for each in line.co_owners if each in people)
+    if line.owner:
+        owner = line.owner if line.owner in people else ""
+        return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
+    mentioned_members = [each for each in said.named if each in people]
+    is_one = line.cluster is None and len(mentioned_members) == 1
+    return replace(line, owner=mentioned_members[0] if is_one else "")
+
+
+def _drafted(
+    line: ParsedActionLine, until: ParsedDueDate, said: SourceMessage
+) -> ActionDraft:
+    """Build the draft, keeping the full text as its details if the title omits any.
+
+    A date phrase is only removed from the title if it is certainly a date.
+    """
+    parsed, is_dated = until.found, isinstance(until.found.reading, ExactDate)
+    title = parsed.title if is_dated and parsed.is_sure else parsed.whole
+    is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
+    only_names = not title and not is_dated
+    return replace(
+        _draft(line, parsed),
+        title=_cut(title, MAX_TITLE),
+        detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
+        permalink=said.permalink,
+    )
+
+
+def _cut(text: str, limit: int) -> str:
+    return text if len(text) <= limit else text[: limit - 1].rstrip() + "…"

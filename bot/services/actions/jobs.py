@@ -1,0 +1,134 @@
+"""Plan action reminders and weekly digests as outbox rows.
+
+Each row's key identifies the action, the date and the recipient. Replanning is
+therefore idempotent, a restart loses nothing and a new due date gets new reminders.
+"""
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.actions import reminders as rules
+from bot.domain.actions.reminders import ReminderTask
+from bot.domain.common.clock import Clock
+from bot.domain.common.message_limits import WEEK
+from bot.domain.common.outbox import MessageKind
+from bot.domain.group.members import Member
+from bot.domain.group.models import Sig
+from bot.services.group.unit_of_work import UnitOfWork
+from storage.actions import reminders as action_rows
+from storage.common.database import Database
+from storage.common.outbox_plans import OutboxPlan, apply_plan
+from storage.group.sigs import all_sigs
+
+REFRESH_SEPARATOR = "|"
+# Reminders older than this are no longer refreshed.
+_REFRESH_WINDOW = timedelta(days=14)
+_DAY = timedelta(days=1)
+_REMINDER, _DIGEST = MessageKind.ACTION_REMINDER, MessageKind.ACTION_DIGEST
+
+
+def replan(work: UnitOfWork, numbers: Collection[int] | None = None) -> None:
+    """Replan the reminders of the actions with these ``numbers``, or of all actions.
+
+    Reminders that were already delivered are refreshed. Call this in the transaction of
+    the change; it is idempotent.
+    """
+    members = work.roster()
+    tasks = action_rows.tasks(work.session, work.sig.id, numbers=numbers)
+    about = None if numbers is None else [each.id for each in tasks]
+    apply_plan(work.session, _reminders(work, tasks, members, about))
+    if numbers is not None:
+        _refresh(work, tasks, members)
+
+
+def replan_digests(work: UnitOfWork) -> None:
+    """Replan the group's weekly digests after someone pauses or resumes theirs."""
+    apply_plan(work.session, _digests(work, work.roster()))
+
+
+def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
+    """Plan upcoming reminders and digests for the given groups, or for all.
+
+    Only opens a write transaction for groups where something changes.
+    """
+    now = clock()
+    with db.read() as session:
+        groups = [
+            UnitOfWork(session=session, sig=sig, now=now)
+            for sig in only or all_sigs(session)
+        ]
+        changed = [work for work in groups if any(not p.is_empty for p in _plans(work))]
+    for each in changed:
+        with db.begin() as session:
+            for plan in _plans(replace(each, session=session)):
+                apply_plan(session, plan)
+
+
+def _plans(work: UnitOfWork) -> tuple[OutboxPlan, OutboxPlan]:
+    members = work.roster()
+    # The margin covers a weekend, and members' local dates differing from the group's.
+    last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + 3 * _DAY
+    tasks = action_rows.due_between(work.session, work.sig.id, work.today - _DAY, last)
+    return _reminders(work, tasks, members), _digests(work, members)
+
+
+def _reminders(
+    work: UnitOfWork,
+    tasks: Collection[ReminderTask],
+    members: Collection[Member],
+    about: Collection[int] | None = None,
+) -> OutboxPlan:
+    kind, now = _REMINDER, work.now
+    wanted = [
+        due.message(kind, work.sig, task.id, member.person.user_id)
+        for task in tasks
+        for member in rules.owners(task, members)
+        for due in rules.reminders(task, member, work.sig)
+        if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
+    ]
+    return action_rows.plan(
+        work.session, work.sig.id, wanted, kind=kind, about=about, now=now
+    )
+
+
+def _digests(work: UnitOfWork, members: Collection[Member]) -> OutboxPlan:
+    """Plan a digest for each member. Its content is loaded when it is sent."""
+    sig, now = work.sig, work.now
+    paused, kind = action_rows.pauses(work.session, sig.id), _DIGEST
+    wanted = [
+        due.message(kind, sig, member.person.id, member.person.user_id)
+        for member in members
+        if (due := rules.digest(member, sig, now))
+        and not rules.is_paused(paused, member, sig, due.due_at)
+    ]
+    return action_rows.plan(
+        work.session, sig.id, wanted, kind=kind, about=None, now=now
+    )
+
+
+def _refresh(
+    work: UnitOfWork, tasks: Collection[ReminderTask], members: Collection[Member]
+) -> None:
+    """Enqueue refreshes of the reminders and digests that the owners have received.
+
+    Each change gets its own row, because a pending one may be rendered before this
+    change is committed.
+    """
+    group = work.session, work.sig.id
+    for task in tasks:
+        owners = [each.person.id for each in rules.owners(task, members)]
+        for kind, about, age, refresh in (
+            (
+                _REMINDER,
+                [task.id],
+                _REFRESH_WINDOW,
+                MessageKind.ACTION_REMINDER_REFRESH,
+            ),
+            (_DIGEST, owners, WEEK, MessageKind.ACTION_DIGEST_REFRESH),
+        ):
+            for each in action_rows.sent(
+                *group, kind, about=about, since=work.now - age
+            ):
+                key = f"{each.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"
+                work.enqueue(refresh, each.object_id, to=each.recipient, key=key)

@@ -1,0 +1,206 @@
+"""Queries for action items: details, related actions, lists and alerts to the chair."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from bot.domain.actions import NUMBERED, ActionItem, ActionView
+from bot.domain.actions.lists import (
+    ESCALATE_AFTER,
+    ActionFilter,
+    ActionList,
+    ActionStatusFilter,
+    EscalatedActions,
+    matches,
+    read_filter,
+)
+from bot.domain.actions.rules import ActionDetails, RelatedRecords
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.outbox import OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, label
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.practices import Practice
+from bot.services.actions import common
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    message_loader,
+    query,
+)
+from bot.services.meetings import meeting_loader
+from bot.services.practices.queries import may_read
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage import practices as practice_rows
+from storage.meetings import decisions as decision_rows
+
+
+@query(Permission.READ_ACTIONS)
+def show(work: UserUnitOfWork, *, named: str | int) -> ActionDetails:
+    """Return an action item with its linked records."""
+    return details(work, common.get_visible(work, named))
+
+
+@query(Permission.WORK_ACTION)
+def editable(work: UserUnitOfWork, *, number: int) -> ActionDetails:
+    """Return an action item that the caller may edit, for a modal."""
+    return details(work, common.get_editable(work, number))
+
+
+def details(work: UserUnitOfWork, found: ActionView) -> ActionDetails:
+    """Return an action item with the linked records that the caller may see."""
+    session, sig_id, action = work.session, work.sig.id, found.action
+    decision = _decision(work, action)
+    meeting = _meeting(work, action.meeting or (decision.meeting if decision else None))
+    points = meeting.agenda if meeting else ()
+    titles = action_rows.section_titles(session, sig_id) if action.section else {}
+    said_by, _ = work.directory().find(action.said_by)
+    return ActionDetails(
+        shown=found,
+        today=work.today,
+        may_work=common.may_update(work, found),
+        meeting=meeting,
+        point=next((each for each in points if each.id == action.agenda_item), None),
+        decision=decision,
+        practice=_practice(work, action),
+        section=titles.get(action.section, action.section) if action.section else "",
+        said_by_user_id=common.slack_user_ids(session, sig_id).get(said_by or 0),
+    )
+
+
+@query(Permission.READ_ACTIONS)
+def related_to(
+    work: UserUnitOfWork, *, kind: RecordKind, number: int
+) -> RelatedRecords:
+    """Return the decisions and actions linked to a meeting, decision or practice.
+
+    A meeting includes its decisions and their actions. Guests only see their own
+    actions.
+    """
+    meeting = _meeting(work, number) if kind is RecordKind.MEETING else None
+    decisions = tuple[RecordedDecision, ...]()
+    if meeting and work.may(Permission.READ_DECISIONS):
+        decisions = decision_rows.of_meeting(work.session, meeting.id)
+    decided = {each.decision.number for each in decisions}
+    fields = [name for name, of in NUMBERED.items() if of is kind]
+
+    def belongs(action: ActionItem) -> bool:
+        is_own = any(getattr(action, name) == number for name in fields)
+        return is_own or action.decision in decided
+
+    return RelatedRecords(
+        actions=common.with_copies(work, _visible(work, belongs)),
+        decisions=decisions,
+        today=work.today,
+        points={each.id: each.title for each in meeting.agenda} if meeting else {},
+    )
+
+
+@query(Permission.READ_ACTIONS)
+def related_to_section(work: UserUnitOfWork, *, key: str) -> RelatedRecords:
+    """Return the actions linked to a white paper section."""
+    actions = _visible(work, lambda each: each.section == key)
+    return RelatedRecords(actions=actions, decisions=(), today=work.today)
+
+
+@query(Permission.READ_ACTIONS)
+def listed(work: UserUnitOfWork, *, chosen: ActionFilter) -> ActionList:
+    """Return the action items that match a filter. Guests only see their own."""
+    listing = _listed(work, chosen)
+    if chosen.is_mine or chosen.cluster:
+        return listing
+    return replace(listing, found=common.with_copies(work, listing.found))
+
+
+@query(Permission.READ_ACTIONS)
+def export(work: UserUnitOfWork, *, text: str = "") -> ActionList:
+    """Return the action items to export: all, or those that match a filter."""
+    return _listed(work, read_filter(text or ActionStatusFilter.ALL.value))
+
+
+def _decision(work: UserUnitOfWork, action: ActionItem) -> RecordedDecision | None:
+    if action.decision is None or not work.may(Permission.READ_DECISIONS):
+        return None
+    try:
+        return decision_rows.find(work.session, work.sig.id, action.decision)
+    except NotFoundError:
+        return None
+
+
+def _meeting(work: UserUnitOfWork, number: int | None) -> Meeting | None:
+    if number is None or not work.caller.actor.may_attend(number):
+        return None
+    return meeting_rows.find(work.session, work.sig.id, number)
+
+
+def _visible(
+    work: UserUnitOfWork, which: Callable[[ActionItem], bool]
+) -> Sequence[ActionView]:
+    return tuple(
+        e for e in common.views_where(work, which) if common.is_visible(work, e)
+    )
+
+
+def _listed(work: UserUnitOfWork, chosen: ActionFilter) -> ActionList:
+    """Return the matching action items, earliest due date first."""
+    sig_id, day = work.sig.id, work.today
+    actions = _visible(work, lambda each: matches(each, chosen, today=day))
+    key = common.cluster_named(work, chosen.cluster) if chosen.cluster else ""
+    number = None if actions else chosen.meeting
+    if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
+        name = label(RecordKind.MEETING, number)
+        raise NotFoundError(
+            f"There's no meeting {name}. Use /meeting list to see them all."
+        )
+    if chosen.is_mine:
+        actions = [each for each in actions if common.is_theirs(work, each)]
+    if key:
+        actions = [e for e in actions if key in {e.action.owner, *e.action.co_owners}]
+    return ActionList(
+        found=tuple(sorted(actions, key=lambda each: each.action.place)),
+        chosen=chosen,
+        today=day,
+        sig_id=sig_id,
+        cluster=work.directory().names.get(key, "") if key else "",
+    )
+
+
+def _practice(work: UserUnitOfWork, action: ActionItem) -> Practice | None:
+    if action.practice is None:
+        return None
+    practice = practice_rows.get(work.session, work.sig.id, action.practice)
+    return practice if may_read(work.clock, work.caller, practice) else None
+
+
+@meeting_loader
+def for_message(
+    work: UnitOfWork, meeting: Meeting, _: OutboxMessage
+) -> EscalatedActions | None:
+    """Return the open actions that a meeting carried over for the second time."""
+    ids = action_rows.carried_ids(work.session, meeting.id)
+    again = common.views_where(
+        work, lambda it: it.id in ids and it.carried == ESCALATE_AFTER
+    )
+    if still_open := [each for each in again if each.action.is_open]:
+        return EscalatedActions(
+            meeting=meeting.ref,
+            actions=common.with_copies(work, still_open),
+            today=work.today,
+        )
+    return None
+
+
+@message_loader
+def to_assign_for_message(
+    work: UnitOfWork, _: OutboxMessage
+) -> EscalatedActions | None:
+    """Return the open action items that need a new owner."""
+    inactive = {each.person.id for each in work.roster() if not each.is_active}
+    unowned = tuple(
+        each
+        for each in common.views_where(work, lambda each: each.is_open)
+        if not each.owner
+        or (each.owner_user_id is None and inactive.intersection(each.people[:1]))
+    )
+    return EscalatedActions(actions=unowned, today=work.today) if unowned else None

@@ -1,0 +1,72 @@
+"""A group's upcoming meetings and open work, and the canvas that shows them."""
+
+from datetime import timedelta
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.permissions import Permission
+from bot.domain.email.outlook import Outlook
+from bot.domain.group.models import GroupPage, Sig
+from bot.domain.whitepaper import EditionState
+from bot.services.actions import common
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import COMING
+from storage import meetings
+from storage.common.database import Database
+from storage.group import pages as page_rows
+from storage.whitepaper import editions
+
+_MEETINGS = 3
+_CREATION_TIMEOUT = timedelta(minutes=1)
+
+
+def load_outlook(work: UnitOfWork) -> Outlook:
+    """Return the next meetings, open actions and latest edition."""
+    session, sig_id = work.session, work.sig.id
+    scheduled = meetings.all_meetings(session, sig_id)
+    upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
+    to_do = common.views_where(work, lambda each: each.is_open)
+    newest = reversed(editions.all_editions(session, sig_id))
+    return Outlook(
+        meetings=sorted(upcoming, key=lambda each: each.starts_at)[:_MEETINGS],
+        actions=sorted(to_do, key=lambda each: each.action.place),
+        edition=next(
+            (e for e in newest if e.state is not EditionState.WITHDRAWN), None
+        ),
+    )
+
+
+@query(Permission.CHANGE_GROUP)
+def own_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+    """Return the group's canvas and its content, if it has one."""
+    return _page(work)
+
+
+@command(Permission.CHANGE_GROUP)
+def begin_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+    """Reserve a new canvas and return it with its content; None if one exists."""
+    page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
+    is_new = page_rows.reserve(
+        work.session, page, given_up=work.now - _CREATION_TIMEOUT
+    )
+    return (page, load_outlook(work)) if is_new else None
+
+
+def page_of(db: Database, clock: Clock, sig: Sig) -> tuple[GroupPage, Outlook] | None:
+    """Return a group's canvas and content; None if the group has changed channel."""
+    with db.read() as session:
+        return _page(UnitOfWork(session=session, sig=sig, now=clock()))
+
+
+def _page(work: UnitOfWork) -> tuple[GroupPage, Outlook] | None:
+    page = page_rows.page(work.session, work.sig.id)
+    return (
+        (page, load_outlook(work))
+        if page and page.channel_id == work.sig.channel_id
+        else None
+    )
+
+
+def save_page(db: Database, page: GroupPage) -> None:
+    """Save a canvas's id and fingerprint after writing to Slack."""
+    with db.begin() as session:
+        page_rows.save(session, page)

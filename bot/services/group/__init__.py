@@ -1,0 +1,1 @@
+"""Use cases for the group, its members, clusters and themes."""

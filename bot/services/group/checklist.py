@@ -1,0 +1,39 @@
+"""The checklist for a new group, and inviting the people in its channel."""
+
+from collections.abc import Collection
+
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
+from bot.domain.group.settings import FirstSteps
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from storage.group import checklist
+
+
+def of_group(work: UserUnitOfWork) -> FirstSteps:
+    """Return the group's progress through the checklist."""
+    has_cluster = work.caller.actor.cluster_id is not None
+    return checklist.first_steps(work.session, work.sig.id, has_cluster=has_cluster)
+
+
+@query(Permission.MANAGE_MEMBERS)
+def read(work: UserUnitOfWork) -> FirstSteps:
+    return of_group(work)
+
+
+@command(Permission.MANAGE_MEMBERS)
+def invite(work: UserUnitOfWork, *, user_ids: Collection[str]) -> int:
+    """Invite the users who have not joined, once each; return how many there are."""
+    members = {each.person.user_id for each in work.roster()}
+    invited = sorted({*user_ids} - members)
+    work.enqueue_all(
+        work.message(
+            MessageKind.MEMBER_GREETING,
+            work.sig.id,
+            to=user_id,
+            key=f"welcome:{work.sig.id}:{user_id}",
+        )
+        for user_id in invited
+    )
+    if invited:
+        work.audit("invited", "sig", work.sig.id)
+    return len(invited)

@@ -1,0 +1,193 @@
+"""Clusters that newcomers add. They take part at once, and vote once confirmed."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.common import names
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.group import members as rules
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.members import ClusterProposal, ProposalNotice, ProposedCluster
+from bot.domain.group.models import Person, ProposalState
+from bot.services.group.members import queries as member_queries
+from bot.services.group.members.queries import GroupSnapshot
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+)
+from storage.common.mapping import record_of
+from storage.group import cluster_proposals as proposal_rows
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+
+_MESSAGE_TTL = timedelta(days=60)
+_KEY = 40
+# Who decides: the secretariat and chairs or, failing that, the vice chairs.
+_DECIDERS = {Role.SECRETARIAT, Role.CHAIR}, {Role.VICE_CHAIR}
+_ENDS = {
+    MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
+    MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
+}
+_NEWER = "This proposal has since changed. Please use the latest message about it."
+
+
+def add_own_cluster(
+    work: UnitOfWork, group: GroupSnapshot, person: Person, typed: FormValues
+) -> tuple[Cluster, bool]:
+    """Return the cluster that a person describes, and whether it was created.
+
+    Unless the person leads the group, the leaders are asked to confirm its vote.
+    """
+    form = FormReader(typed)
+    proposed = rules.read_proposed(form)
+    form.raise_errors()
+    if listed := rules.same_cluster(proposed.name, group.active):
+        return listed, False
+    cluster, member = _add(work, proposed), group.find(person.id)
+    work.audit("added", "cluster", cluster.id)
+    if member is None or member.place.role not in Permission.MANAGE_CLUSTERS.roles:
+        proposal = proposal_rows.store(
+            work.session, work.sig.id, person.id, proposed=proposed, added=cluster.id
+        )
+        for each in rules.first_by_role(group.members, *_DECIDERS):
+            _notify(work, proposal, MessageKind.CLUSTER_PROPOSED, each)
+    return cluster, True
+
+
+@command(Permission.MANAGE_CLUSTERS)
+def accept_cluster(
+    work: UserUnitOfWork, *, proposal_id: int, version: int
+) -> ProposalNotice:
+    """Give a newcomer's cluster its vote; idempotent.
+
+    ``version`` is the version that the caller saw.
+    """
+    group = member_queries.lock(work.session, work.sig.id)
+    proposal = _pending_proposal(work, proposal_id, version, to=ProposalState.ACCEPTED)
+    if proposal.state is ProposalState.OPEN:
+        cluster_id = proposal.cluster_id or _add_late(work, group, proposal)
+        proposal = _decide(work, group, proposal, cluster_id)
+    return _news(work, proposal)
+
+
+def _add_late(work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal) -> int:
+    """Create the cluster for a proposal from a release that added it on approval."""
+    cluster = rules.same_cluster(proposal.cluster.name, group.active)
+    cluster = cluster or _add(work, proposal.cluster)
+    proposer = group.find(proposal.person_id)
+    if proposer and rules.is_asked_for_cluster(proposer.place):
+        place = rules.with_cluster(proposer.place, cluster.id, group.members)
+        member_rows.set_membership(work.session, place)
+    return cluster.id
+
+
+@command(Permission.MANAGE_CLUSTERS)
+def decline_cluster(
+    work: UserUnitOfWork, *, proposal_id: int, version: int
+) -> ProposalNotice:
+    """Remove a newcomer's cluster. Its members stay and may choose another one."""
+    group = member_queries.lock(work.session, work.sig.id)
+    proposal = _pending_proposal(work, proposal_id, version, to=ProposalState.DECLINED)
+    if proposal.state is ProposalState.OPEN:
+        added = group.cluster(proposal.cluster_id)
+        proposal = _decide(work, group, proposal, None)
+        if added is not None:
+            _remove(work, group, added)
+    return _news(work, proposal)
+
+
+def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
+    for member in group.members:
+        place = member.place
+        if place.cluster_id == cluster.id:
+            role = Role.MEMBER if place.role is Role.ALTERNATE else place.role
+            member_rows.set_membership(
+                work.session, replace(place, role=role, cluster_id=None)
+            )
+    cluster_rows.assign_cluster(work.session, None, cluster_id=cluster.id)
+    cluster_rows.remove_cluster(work.session, work.sig.id, cluster)
+
+
+@message_loader
+def proposal_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> ProposalNotice | None:
+    """Load the data for a message about a proposal, or None if it is obsolete."""
+    proposal = proposal_rows.get(work.session, work.sig.id, message.object_id)
+    is_question = message.kind is MessageKind.CLUSTER_PROPOSED
+    is_current = proposal.state is ProposalState.OPEN or not is_question
+    is_newest = message.key.split(":")[2] == f"v{proposal.asked_version}"
+    return _news(work, proposal) if is_newest and is_current else None
+
+
+# Finds the original request that a later message updates.
+question_of = earlier_message_loader(
+    lambda message: message.key.removesuffix(":refresh")
+)
+
+
+def _pending_proposal(
+    work: UserUnitOfWork, proposal_id: int, version: int, *, to: ProposalState
+) -> ClusterProposal:
+    """Return a proposal that is pending, or already in the target state."""
+    proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
+    if version != proposal.asked_version:
+        raise StaleVersionError(_NEWER)
+    if proposal.state not in {ProposalState.OPEN, to}:
+        was = "confirmed" if proposal.state is ProposalState.ACCEPTED else "declined"
+        message = (
+            f"{proposal.cluster.name} has already been {was}, so nothing has changed."
+        )
+        raise InvalidTransitionError(message)
+    return proposal
+
+
+def _add(work: UnitOfWork, proposed: ProposedCluster) -> Cluster:
+    taken = cluster_rows.taken_keys(work.session, work.sig.id)
+    key = names.unique_slug(f"cl-{names.slug(proposed.name, _KEY)}".rstrip("-"), taken)
+    new = record_of(Cluster, proposed, key=key)
+    return cluster_rows.add_cluster(work.session, work.sig.id, new)
+
+
+def _decide(
+    work: UserUnitOfWork,
+    group: GroupSnapshot,
+    proposal: ClusterProposal,
+    cluster_id: int | None,
+) -> ClusterProposal:
+    by = work.caller.person.id
+    decided = proposal_rows.decide(work.session, proposal, by=by, cluster_id=cluster_id)
+    proposer = member_rows.person(work.session, proposal.person_id)
+    _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_DECIDED, proposer)
+    for each in rules.first_by_role(group.members, *_DECIDERS):
+        _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, each)
+    work.audit(decided.state.value, "cluster_proposal", decided.id)
+    return decided
+
+
+def _news(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
+    session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
+    clusters = work.clusters()
+    place = member_rows.any_membership(session, work.sig.id, proposal.person_id)
+    return ProposalNotice(
+        sig=work.sig,
+        proposal=proposal,
+        proposer=member_rows.person(session, proposal.person_id),
+        has_voice=bool(cluster_id and place and place.cluster_id == cluster_id),
+        cluster=next((each for each in clusters if each.id == cluster_id), None),
+        decided_by=member_rows.person(session, by) if by else None,
+    )
+
+
+def _notify(
+    work: UnitOfWork, proposal: ClusterProposal, kind: MessageKind, to: Person
+) -> None:
+    key = f"proposal:{proposal.id}:v{proposal.asked_version}:{to.id}"
+    key += _ENDS.get(kind, "")
+    work.enqueue(kind, proposal.id, to=to.user_id, key=key, until=_MESSAGE_TTL)

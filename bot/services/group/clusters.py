@@ -1,0 +1,177 @@
+"""Cluster register use cases: list, show, add and edit."""
+
+from dataclasses import replace
+
+from bot.domain.common import names
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.permissions import Permission
+from bot.domain.group import cluster_profiles as rules
+from bot.domain.group.cluster_profiles import ClusterCard, ClusterList
+from bot.domain.group.clusters import Cluster, Network
+from bot.domain.group.registers import EditResult
+from bot.domain.group.registers import find as find_in
+from bot.services.group.registers import added_before
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from storage.common.database import lock_globally
+from storage.group import clusters as cluster_rows
+from storage.group import networks as network_rows
+
+_KEY = 40
+
+
+@query(Permission.READ_GROUP)
+def list_clusters(work: UserUnitOfWork) -> ClusterList:
+    """Return all clusters of the group."""
+    clusters = work.clusters()
+    active = sum(not rules.is_former(each) for each in clusters)
+    return ClusterList(
+        clusters=rules.ordered(clusters),
+        note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
+        may_add=work.may(Permission.MANAGE_CLUSTERS),
+    )
+
+
+@query(Permission.READ_GROUP)
+def find(work: UserUnitOfWork, *, name: str) -> ClusterCard:
+    """Find a cluster by key, name, acronym or part of one.
+
+    An active cluster wins over a former one with the same name.
+    """
+    clusters = rules.ordered(work.clusters())
+    words = [(word, e.name, e) for e in clusters for word in (e.key, *e.names)]
+    current = [
+        (word, title, each)
+        for word, title, each in words
+        if not rules.is_former(each) and names.are_same(name, word)
+    ]
+    return _card(work, find_in("cluster", name, current or words))
+
+
+@query(Permission.READ_GROUP)
+def read(work: UserUnitOfWork, *, record_id: int) -> ClusterCard:
+    return _card(work, cluster_rows.cluster(work.session, work.sig.id, record_id))
+
+
+@query(Permission.READ_GROUP)
+def own_cluster(work: UserUnitOfWork) -> ClusterCard:
+    """Return the caller's own cluster."""
+    cluster_id = work.caller.actor.cluster_id
+    if cluster_id is None:
+        raise NotFoundError(
+            "Which cluster? Add its name, for example: /sig clusters edit Medtech."
+        )
+    return _card(work, cluster_rows.cluster(work.session, work.sig.id, cluster_id))
+
+
+@query(Permission.READ_GROUP)
+def networks(work: UserUnitOfWork) -> tuple[Network, ...]:
+    """Return the networks that a profile can refer to."""
+    return network_rows.networks(work.session, work.sig.id)
+
+
+@query(Permission.READ_GROUP)
+def editable(work: UserUnitOfWork, *, record_id: int) -> Cluster:
+    """Return a cluster that the caller may edit: their own, or any for a leader."""
+    return _editable(work, cluster_rows.cluster(work.session, work.sig.id, record_id))
+
+
+@command(Permission.MANAGE_CLUSTERS)
+def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
+    """Add a cluster from step 1 of the form; idempotent per ``nonce``."""
+    lock_globally(work.session)
+    form, sig_id = FormReader(typed), work.sig.id
+    new = rules.read_basics(form, rules.BLANK)
+    if not work.claim_idempotency_key("cluster", nonce):
+        return added_before("cluster", new.name, work.clusters())
+    _check_names(work, form, new)
+    word = names.slug(new.acronym or new.name, _KEY) or "cluster"
+    key = names.unique_slug(f"cl-{word}", cluster_rows.taken_keys(work.session, sig_id))
+    added = cluster_rows.add_cluster(work.session, sig_id, replace(new, key=key))
+    work.audit("added", "cluster", added.id)
+    return added
+
+
+@command(Permission.READ_GROUP)
+def edit_basics(
+    work: UserUnitOfWork, *, record_id: int, version: int, typed: FormValues
+) -> EditResult[Cluster]:
+    """Save step 1 of the form: name, location and type."""
+    lock_globally(work.session)
+    form = FormReader(typed)
+    stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
+    changed = rules.read_basics(form, stored)
+    _check_names(work, form, changed)
+    return _save(work, stored, changed, version=version)
+
+
+@command(Permission.READ_GROUP)
+def edit_profile(
+    work: UserUnitOfWork, *, record_id: int, version: int, typed: FormValues
+) -> EditResult[Cluster]:
+    """Save step 2 of the form: the profile."""
+    form = FormReader(typed)
+    stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
+    slugs = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
+    changed = rules.read_profile(form, stored, networks=slugs, today=work.today)
+    form.raise_errors()
+    return _save(work, stored, changed, version=version)
+
+
+def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
+    networks = network_rows.networks(work.session, work.sig.id)
+    return ClusterCard(
+        record=cluster,
+        networks=tuple(each for each in networks if each.slug in cluster.networks),
+        people=cluster_rows.people_counts(work.session, work.sig.id).get(cluster.id, 0),
+        practices=cluster_rows.practice_counts(work.session, work.sig.id).get(
+            cluster.id, 0
+        ),
+        advice=rules.advice(cluster, work.today),
+        may_manage=_may_edit(work, cluster),
+    )
+
+
+def _save(
+    work: UserUnitOfWork, stored: Cluster, changed: Cluster, *, version: int
+) -> EditResult[Cluster]:
+    if changed == stored:
+        return EditResult(stored=stored)  # no change, or a repeated submission
+    if stored.version != version:
+        return EditResult(stored=stored, typed=changed)
+    cluster_rows.update_cluster(work.session, work.sig.id, changed)
+    work.audit("edited", "cluster", changed.id)
+    return EditResult(
+        stored=cluster_rows.cluster(work.session, work.sig.id, changed.id)
+    )
+
+
+def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> None:
+    """Validate the form, rejecting names that another cluster already has."""
+    others = [
+        (name, each)
+        for each in work.clusters()
+        if each.id != cluster.id
+        for name in (each.name, each.name_original)
+        if name
+    ]
+    for field in ("name", "name_original"):
+        value = getattr(cluster, field)
+        if value and (duplicate := names.same_as(value, others)):
+            past = ", a former cluster" if rules.is_former(duplicate) else ""
+            message = f"This name is already used by {duplicate.name}{past}."
+            form.add_error(field, f"{message} See /sig clusters show {duplicate.key}.")
+    form.raise_errors()
+
+
+def _editable(work: UserUnitOfWork, cluster: Cluster) -> Cluster:
+    if not _may_edit(work, cluster):
+        work.require(Permission.MANAGE_CLUSTERS)
+    return cluster
+
+
+def _may_edit(work: UserUnitOfWork, cluster: Cluster) -> bool:
+    if work.may(Permission.MANAGE_CLUSTERS):
+        return True
+    is_own = work.caller.actor.cluster_id == cluster.id and not rules.is_former(cluster)
+    return is_own and work.may(Permission.EDIT_OWN_CLUSTER)

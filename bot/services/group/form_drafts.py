@@ -1,0 +1,43 @@
+"""Stores unsubmitted input from larger forms."""
+
+from datetime import timedelta
+
+from bot.domain.common.clock import Clock
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from storage.common import form_drafts as form_draft_rows
+from storage.common.database import Database
+from storage.common.form_drafts import DraftValues
+
+_RETENTION = timedelta(days=30)
+
+
+@query(None)
+def find(work: UserUnitOfWork, *, form: str) -> DraftValues:
+    """Return the caller's unsubmitted input for a form."""
+    _, typed = form_draft_rows.find(
+        work.session, work.caller.person.id, work.sig.id, form
+    )
+    return typed
+
+
+@command(None)
+def save_draft(
+    work: UserUnitOfWork, *, form: str, view: str, typed: DraftValues
+) -> None:
+    """Save the caller's input, ignoring late events from a form already submitted."""
+    key = (work.session, work.caller.person.id, work.sig.id, form)
+    stored_view, before = form_draft_rows.find(*key)
+    if typed and (stored_view != view or before):
+        form_draft_rows.save(*key, view=view, typed={**before, **typed})
+
+
+@command(None)
+def discard(work: UserUnitOfWork, *, view: str) -> None:
+    """Discard the draft of a modal that the caller has submitted."""
+    form_draft_rows.clear(work.session, work.caller.person.id, view)
+
+
+def delete_expired(db: Database, clock: Clock) -> None:
+    """Delete drafts that have not been touched for 30 days."""
+    with db.begin() as session:
+        form_draft_rows.delete_before(session, clock() - _RETENTION)

@@ -1,0 +1,325 @@
+"""Membership and account changes, and the notifications they trigger.
+
+A guest's sponsor is warned a week before their access expires. When someone leaves, the
+chair and secretariat are asked to reassign their work.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from zoneinfo import available_timezones
+
+from sqlmodel import Session
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVersionError
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import LEADERS, Permission, Role
+from bot.domain.group import members as rules
+from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.guests import expiry_recipients, warning_due
+from bot.domain.group.members import (
+    ChairVacancy,
+    GuestNotice,
+    Member,
+    MemberEntry,
+    first_by_role,
+)
+from bot.domain.group.models import Membership, Person, PersonState
+from bot.services.group.members import queries
+from bot.services.group.members.queries import GroupSnapshot, SlackAccount
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from storage.common.database import Database
+from storage.common.outbox_plans import pending_rows, reconcile
+from storage.group import guests as external_rows
+from storage.group import members as member_rows
+
+# States in which a warning can no longer be replanned.
+_BEGUN = (MessageState.CLAIMED, MessageState.SENT, MessageState.MISSED)
+
+
+def record_change(work: UnitOfWork, verb: str, person_id: int) -> None:
+    """Log a membership change and replan the guest expiry warnings."""
+    work.audit(verb, "person", person_id)
+    replan(work)
+
+
+def replan(work: UnitOfWork) -> None:
+    """Replan a group's guest expiry warnings after any membership change.
+
+    The warnings are scheduled outbox rows, so they survive a restart. None is sent
+    twice for the same expiry date, even if the recipient changes.
+    """
+    session, sig = work.session, work.sig
+    group, states = queries.load(session, sig), external_rows.warnings(session, sig.id)
+    begun = {_about(key) for key, state in states.items() if state in _BEGUN}
+    wanted = [
+        each
+        for external in group.members
+        for each in _warnings(work, group, external, states)
+        if _about(each.key) not in begun
+    ]
+    waiting = pending_rows(session, sig.id, [MessageKind.EXTERNAL_ENDING])
+    planned = [row for row in waiting if _about(row.key) not in begun]
+    reconcile(session, wanted, planned, now=work.now)
+
+
+@message_loader
+def ending_for_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice | None:
+    """Return the guest for an expiry warning, or None if it is obsolete.
+
+    It is obsolete if the expiry date has changed or the guest has left.
+    """
+    entry = queries.entry(work, message.object_id)
+    holds = _last_day(entry.member) and _about(message.key) == _prefix(entry.member)
+    return GuestNotice(sig=work.sig, entry=entry) if holds else None
+
+
+def _last_day(member: Member) -> date | None:
+    is_external = member.place.role is Role.EXTERNAL
+    return member.place.expires_on if is_external and member.is_active else None
+
+
+def _warnings(
+    work: UnitOfWork, group: GroupSnapshot, external: Member, known: Iterable[str]
+) -> Iterator[OutboxMessage]:
+    """Yield one guest's expiry warning for each recipient.
+
+    No warning is sent for a date that was set less than a week ahead.
+    """
+    last, prefix, now = _last_day(external), _prefix(external), work.now
+    if last is None or group.sig.end_of(last) <= now:
+        return
+    was_planned = any(key.startswith(prefix) for key in known)
+    for reader in expiry_recipients(group.members, external.place):
+        due = warning_due(group.sig, reader, last)
+        if due > now or was_planned:
+            yield work.message(
+                MessageKind.EXTERNAL_ENDING,
+                external.person.id,
+                to=reader.user_id,
+                key=f"{prefix}{reader.id}",
+                due=max(due, now),
+                until=group.sig.end_of(last),
+            )
+
+
+def _prefix(external: Member) -> str:
+    membership = external.place
+    return (
+        f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
+    )
+
+
+def _about(key: str) -> str:
+    """Return the part of a key that identifies the guest and expiry date."""
+    return f"{key.rpartition(':')[0]}:"
+
+
+def ask_for_owners(work: UnitOfWork, reason: str) -> None:
+    """Ask the leaders, once per ``reason``, to assign the unowned actions."""
+    for person in work.people_with(LEADERS):
+        key = f"actions:{work.sig.id}:owners:{reason}:{person.user_id}"
+        kind = MessageKind.ACTIONS_TO_ASSIGN
+        work.enqueue(kind, work.sig.id, to=person.user_id, key=key)
+
+
+@contextmanager
+def asking_for_owners(work: UnitOfWork, reason: str) -> Iterator[None]:
+    """Ask for new owners if the enclosed change leaves any action unowned."""
+    before = member_rows.unowned(work.session, work.sig.id)
+    yield
+    if member_rows.unowned(work.session, work.sig.id) - before:
+        ask_for_owners(work, reason)
+
+
+def reassign_actions_of(work: UnitOfWork, person_id: int) -> None:
+    """Ask for new owners if someone who left had open actions."""
+    if member_rows.open_of(work.session, work.sig.id, person_id=person_id):
+        ask_for_owners(work, f"person:{person_id}:{int(work.now.timestamp())}")
+
+
+_STALE = (
+    "Someone else has just changed this person's role or cluster. Please close this "
+    "form and open it again."
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RoleFormData:
+    """The data behind the role form; ``entry`` is None for someone new."""
+
+    clusters: tuple[Cluster, ...]
+    entry: MemberEntry | None = None
+
+
+@query(Permission.MANAGE_MEMBERS)
+def role_form(work: UserUnitOfWork, *, user_id: str) -> RoleFormData:
+    """Return the role form's data for a Slack account."""
+    group = queries.load(work.session, work.sig)
+    entries = group.entries(m for m in group.members if m.person.user_id == user_id)
+    return RoleFormData(clusters=ordered(group.active), entry=next(entries, None))
+
+
+@query(Permission.MANAGE_MEMBERS)
+def to_remove(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
+    """Return a member for the removal confirmation, checking they can be removed."""
+    group = queries.load(work.session, work.sig)
+    rules.require_chair_left(group.members, person_id)
+    return group.entry(person_id)
+
+
+@query(None, after_access=True)
+def require_leavable(work: UserUnitOfWork) -> None:
+    """Check that the caller is not the last chair."""
+    rules.require_chair_left(work.roster(), work.caller.person.id)
+
+
+@command(Permission.MANAGE_MEMBERS)
+def change(
+    work: UserUnitOfWork,
+    *,
+    account: SlackAccount,
+    version: int,
+    role: Role,
+    cluster_id: int | None,
+) -> MemberEntry:
+    """Change someone's role or cluster, adding them if needed; idempotent.
+
+    ``version`` is the membership version shown in the form, or 0 for someone new.
+    """
+    group, person = queries.lock(work.session, work.sig.id), account.find(work.session)
+    member = group.find(person.id) if person else None
+    none = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
+    membership = member.place if member else none
+    if cluster_id not in {None, membership.cluster_id, *(e.id for e in group.active)}:
+        raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
+    is_outside = account.team_id != group.sig.team_id
+    wanted = rules.with_role(membership, role, cluster_id, is_outside=is_outside)
+    if member and (membership.role, membership.cluster_id) == (role, wanted.cluster_id):
+        return group.entry(membership.person_id)
+    if membership.version != version:
+        raise StaleVersionError(_STALE)
+    if role is not Role.CHAIR:
+        rules.require_chair_left(group.members, membership.person_id)
+    person = person or account.add(work.session)
+    member_rows.admit(work.session, replace(wanted, person_id=person.id))
+    record_change(work, "changed_role" if member else "added", person.id)
+    return queries.entry(work, person.id)
+
+
+@command(Permission.MANAGE_MEMBERS)
+def remove(work: UserUnitOfWork, *, person_id: int) -> Member:
+    """Remove someone from the group; idempotent.
+
+    Their practices are kept. They cannot rejoin unless they are restored.
+    """
+    return end_membership(work, person_id)
+
+
+@command(None, after_access=True)
+def leave(work: UserUnitOfWork) -> Member:
+    """Leave the group, which anyone but the last chair may do at any time."""
+    return end_membership(work, work.caller.person.id)
+
+
+@command(Permission.MANAGE_MEMBERS)
+def restore(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
+    """Restore the membership of someone who left or was removed; idempotent."""
+    queries.lock(work.session, work.sig.id)
+    if member_rows.any_membership(work.session, work.sig.id, person_id) is None:
+        if not member_rows.restore(work.session, work.sig.id, person_id):
+            raise NotFoundError("This person has no earlier membership to restore.")
+        record_change(work, "put_back", person_id)
+    return queries.entry(work, person_id)
+
+
+def end_membership(work: UnitOfWork, person_id: int) -> Member:
+    """End a membership, unless it is that of the last chair."""
+    group, by = queries.lock(work.session, work.sig.id), work.actor_id or person_id
+    if member := group.find(person_id):
+        rules.require_chair_left(group.members, person_id)
+        member_rows.end(work.session, work.sig.id, person_id, by=by, now=work.now)
+        record_change(work, "left" if by == person_id else "removed", person_id)
+        reassign_actions_of(work, person_id)
+        return member
+    # Already removed, for example by a second click.
+    membership = member_rows.former_membership(work.session, work.sig.id, person_id)
+    if membership is None:
+        raise NotFoundError(queries.NOT_A_MEMBER)
+    person = member_rows.person(work.session, person_id)
+    return Member(person=person, place=membership, joined_at=work.now)
+
+
+# Who is told when the last chair is deactivated: the first of these sets that has
+# anyone in it.
+_VACANCY_RECIPIENTS = (
+    {Role.SECRETARIAT},
+    {Role.VICE_CHAIR},
+    {Role.EDITOR},
+    {Role.REVIEWER, Role.MEMBER, Role.ALTERNATE},
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountEvent(SlackAccount):
+    """An account's state according to a Slack event."""
+
+    is_deactivated: bool
+
+
+def account_changed(db: Database, clock: Clock, news: AccountEvent) -> None:
+    """Record an account's deactivation, reactivation or new time zone; idempotent.
+
+    Deactivation is not an erasure request: the person gets the same membership back if
+    the account is reactivated.
+    """
+    with db.begin() as session:
+        person = news.find(session)
+        if person is None or person.state is PersonState.ERASED:
+            return
+        state = PersonState.LEFT if news.is_deactivated else PersonState.ACTIVE
+        zone = news.zone if news.zone in available_timezones() else person.zone
+        changed = replace(person, state=state, zone=zone)
+        if changed == person:
+            return
+        member_rows.save_person(session, changed)
+        if state is not person.state:
+            for sig_id in member_rows.groups_of(session, person.id):
+                _note(session, sig_id, changed, clock())
+
+
+@message_loader
+def chairless_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> ChairVacancy | None:
+    """Return the chair vacancy for a message, or None if it has been filled."""
+    members = work.roster()
+    if first_by_role(members, {Role.CHAIR}):
+        return None
+    leaders = {each.user_id for each in first_by_role(members, LEADERS)}
+    return ChairVacancy(sig=work.sig, can_appoint=message.recipient in leaders)
+
+
+def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
+    group = queries.lock(session, sig_id)
+    work = UnitOfWork(session=session, sig=group.sig, now=now)
+    is_back = person.state is PersonState.ACTIVE
+    record_change(work, "reactivated" if is_back else "deactivated", person.id)
+    if is_back:
+        return
+    reassign_actions_of(work, person.id)
+    was_chair = group.member(person.id).place.role is Role.CHAIR
+    if was_chair and not first_by_role(group.members, {Role.CHAIR}):
+        prefix = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
+        for reader in first_by_role(group.members, *_VACANCY_RECIPIENTS):
+            key = f"{prefix}:{reader.id}"
+            work.enqueue(MessageKind.CHAIR_GONE, person.id, to=reader.user_id, key=key)

@@ -1,0 +1,237 @@
+"""Joining a group: the privacy notice, and selecting or adding a cluster."""
+
+from dataclasses import dataclass, replace
+
+from sqlmodel import Session
+
+from bot.domain.common import privacy
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.form_input import FormValues
+from bot.domain.common.permissions import Role
+from bot.domain.group import members as rules
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.models import Membership, Person, PersonState, Sig
+from bot.services.group.callers import Caller, Origin, Profile, sig_of
+from bot.services.group.cluster_proposals import add_own_cluster
+from bot.services.group.members import queries
+from bot.services.group.members.queries import SlackAccount
+from bot.services.group.unit_of_work import UnitOfWork
+from storage.common import audit
+from storage.common.database import Database
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WelcomeData:
+    """The data behind the welcome modal.
+
+    ``chairs`` are the contacts for privacy questions. ``cluster`` is the one the person
+    already represents.
+    """
+
+    sig: Sig
+    chairs: tuple[Person, ...]
+    clusters: tuple[Cluster, ...]
+    is_new: bool
+    asks_cluster: bool
+    shows_notice: bool
+    cluster: Cluster | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JoinResult:
+    """The result of joining.
+
+    ``cluster`` is the person's cluster and ``voice`` its representative, if that is
+    someone else. ``has_proposed`` is set if they added the cluster, ``has_changed`` if
+    their membership changed, and ``is_repeated`` for a duplicate submission.
+    """
+
+    caller: Caller
+    cluster: Cluster | None = None
+    voice: Person | None = None
+    has_proposed: bool = False
+    has_changed: bool = False
+    is_repeated: bool = False
+
+
+def require_may_join(profile: Profile) -> None:
+    """Check that someone may join without an invitation.
+
+    Raises:
+        NotAllowedError: They are a bot, a Slack guest or from another workspace.
+    """
+    if profile.is_bot or profile.is_guest or profile.is_outside:
+        raise NotAllowedError(
+            "Guests need an invitation from a member cluster, so please ask the "
+            "group's chair. You're still welcome to post in the channel."
+        )
+
+
+def arrival(db: Database, origin: Origin) -> WelcomeData:
+    """Return what someone must be asked and shown before continuing.
+
+    Raises:
+        NotAllowedError: The person was removed from the group.
+        SetupNeededError: Neither the channel nor the person identifies a group.
+    """
+    with db.read() as session:
+        sig, person = sig_of(session, origin), _account(origin).find(session)
+        membership = _membership(session, sig, origin, person)
+        clusters = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
+        return WelcomeData(
+            sig=sig,
+            chairs=member_rows.members_with(session, sig.id, [Role.CHAIR]),
+            clusters=cluster_rows.active(session, sig.id),
+            is_new=membership is None,
+            asks_cluster=rules.is_asked_for_cluster(membership),
+            shows_notice=person is None or not privacy.has_seen(person.notice_version),
+            cluster=clusters.get(membership.cluster_id or 0) if membership else None,
+        )
+
+
+def search_clusters(db: Database, origin: Origin, typed: str) -> tuple[Cluster, ...]:
+    """Return the active clusters that match a search.
+
+    Guests and uninvited outsiders get no results.
+
+    Raises:
+        SetupNeededError: Neither the channel nor the person identifies a group.
+    """
+    with db.read() as session:
+        sig, person = sig_of(session, origin), _account(origin).find(session)
+        membership = (
+            member_rows.any_membership(session, sig.id, person.id) if person else None
+        )
+        if membership.role is Role.EXTERNAL if membership else origin.is_outside:
+            return ()
+        clusters = cluster_rows.active(session, sig.id)
+    return rules.matching(clusters, typed)
+
+
+def join(
+    db: Database,
+    clock: Clock,
+    origin: Origin,
+    *,
+    nonce: str,
+    zone: str | None = None,
+    cluster_id: int | None = None,
+    proposed: FormValues | None = None,
+) -> JoinResult:
+    """Add someone who has seen the privacy notice to the group; idempotent.
+
+    ``nonce`` identifies the form, which Slack may deliver twice.
+
+    Raises:
+        InvalidInputError: The cluster is no longer listed, or the new one is invalid.
+        NotAllowedError: The person was removed, or needs an invitation.
+        SetupNeededError: Neither the channel nor the person identifies a group.
+    """
+    with db.begin() as session:
+        sig, account = sig_of(session, origin), _account(origin, zone)
+        group, person = queries.lock(session, sig.id), account.find(session)
+        membership = _membership(session, sig, origin, person)
+        if cluster_id not in {None, *(each.id for each in group.active)}:
+            raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
+        person = person or account.add(session)
+        work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
+        is_added = False
+        if proposed is not None and rules.is_asked_for_cluster(membership):
+            cluster, is_added = add_own_cluster(work, group, person, proposed)
+            group, cluster_id = queries.load(session, sig), cluster.id
+        has_changed = membership is None or bool(
+            cluster_id and membership.cluster_id is None
+        )
+        if membership is None:
+            membership = Membership(
+                sig_id=sig.id, person_id=person.id, role=Role.MEMBER
+            )
+            work.audit("joined", "person", person.id)
+        if has_changed:
+            updated = rules.with_cluster(membership, cluster_id, group.members)
+            member_rows.admit(session, updated)
+        if has_changed and cluster_id:
+            filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
+            cluster_rows.assign_cluster(session, cluster_id, **filters)
+        person = record_notice_seen(work, person)
+        actor = member_rows.actor(session, sig.id, person.id)
+        if actor is None:
+            raise NotAllowedError(
+                "You're not currently a member of this group. Please ask its chair."
+            )
+        voter = rules.representatives(member_rows.roster(session, sig.id)).get(
+            actor.cluster_id or 0
+        )
+        return JoinResult(
+            caller=Caller(sig=sig, person=person, actor=actor),
+            cluster=group.cluster(actor.cluster_id),
+            voice=group.member(voter).person if voter and voter != person.id else None,
+            has_proposed=is_added,
+            has_changed=has_changed,
+            is_repeated=not audit.claim_idempotency_key(
+                session, f"welcome:{nonce}", work.now
+            ),
+        )
+
+
+def reactivate(db: Database, clock: Clock, origin: Origin) -> Caller | None:
+    """Reactivate a deactivated person who makes a request; otherwise return None.
+
+    Slack also sends an event, but a request already proves that the account works.
+    """
+    with db.read() as session:
+        sig, person = sig_of(session, origin), _account(origin).find(session)
+    if person is None or person.state is not PersonState.LEFT:
+        return None
+    with db.begin() as session:
+        if member_rows.any_membership(session, sig.id, person.id) is None:
+            return None
+        person = member_rows.save_person(
+            session, replace(person, state=PersonState.ACTIVE)
+        )
+        work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
+        work.audit("returned", "person", person.id)
+        actor = member_rows.actor(session, sig.id, person.id)
+    return Caller(sig=sig, person=person, actor=actor) if actor else None
+
+
+def _account(origin: Origin, zone: str | None = None) -> SlackAccount:
+    return SlackAccount(team_id=origin.home_team_id, user_id=origin.user_id, zone=zone)
+
+
+def _membership(
+    session: Session, sig: Sig, origin: Origin, person: Person | None
+) -> Membership | None:
+    """Return someone's membership, or None if they are free to join.
+
+    Raises:
+        NotAllowedError: They were removed, or need an invitation.
+    """
+    membership = (
+        member_rows.any_membership(session, sig.id, person.id) if person else None
+    )
+    if membership is None and origin.is_outside:
+        require_may_join(Profile(is_outside=True))
+    if (
+        membership is None
+        and person
+        and member_rows.was_removed(session, sig.id, person.id)
+    ):
+        message = (
+            f"You're no longer a member of {sig.name}. To rejoin, please ask its chair."
+        )
+        raise NotAllowedError(message)
+    return membership
+
+
+def record_notice_seen(work: UnitOfWork, person: Person) -> Person:
+    """Record that a person has been shown the current privacy notice."""
+    if privacy.has_seen(person.notice_version):
+        return person
+    work.audit("saw_notice", "person", person.id)
+    version, now = privacy.NOTICE_VERSION, work.now
+    seen = replace(person, notice_version=version, notice_seen_at=now)
+    return member_rows.save_person(work.session, seen)

@@ -1,0 +1,85 @@
+"""Looks up owners and attendees by name.
+
+The names in Slack profiles are not stored: callers fetch them and pass them in.
+"""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from bot.domain.group.guests import has_expired
+from bot.domain.group.members import Member
+from bot.domain.group.owners import Owner, OwnerIndex
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
+from storage.group import guests
+from storage.group.directory import Directory
+
+# Full names by Slack user id.
+SlackNames = Mapping[str, str]
+
+
+@query(None)
+def accounts(work: UserUnitOfWork) -> tuple[str, ...]:
+    """Return the Slack ids of the group's people, to look up their names."""
+    return tuple(
+        e.person.user_id for e in work.roster() if e.is_active and e.person.user_id
+    )
+
+
+def index_of(work: UnitOfWork, names: SlackNames) -> OwnerIndex:
+    """Return the index of everyone who can currently be assigned an action."""
+    return OwnerIndex(named_members(work, names), work.active_clusters())
+
+
+def named_members(work: UnitOfWork, names: SlackNames) -> list[Member]:
+    """Return the group's current members, with their Slack names filled in."""
+    members = []
+    for each in work.roster():
+        name = names.get(each.person.user_id or "") or each.person.display_name
+        if not has_expired(each.place, work.today):
+            members.append(
+                replace(each, person=replace(each.person, display_name=name))
+            )
+    return members
+
+
+def key_of(owner: Owner, who: Directory) -> str:
+    """Return the key under which an action stores this owner."""
+    if owner.person:
+        return who.people[owner.person.id]
+    return owner.cluster.key if owner.cluster else ""
+
+
+def label_of(owner: Owner) -> str:
+    """Return a label that distinguishes candidates: a person with their cluster."""
+    if owner.person and owner.cluster:
+        return f"{owner.name or 'Member'} ({owner.cluster.name})"
+    return owner.name or "Member"
+
+
+def clusters_by_key(work: UnitOfWork) -> dict[str, str]:
+    """Return the cluster of each person who has one, and of each cluster, by key."""
+    who = work.directory()
+    people = {
+        who.people[each.person.id]: who.clusters[each.place.cluster_id]
+        for each in work.roster()
+        if each.place.cluster_id and each.person.id in who.people
+    }
+    return people | {key: key for key in who.clusters.values()}
+
+
+def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, str]:
+    """Return how minutes name the owners with these keys.
+
+    A person appears as their organisation, or else their role, but never by name:
+    consent to be named with a practice does not cover minutes.
+    """
+    who, session, sig_id = work.directory(), work.session, work.sig.id
+    names, organisations = dict(who.names), guests.organisations(session, sig_id)
+    for each in work.roster():
+        person, key = each.person, who.people.get(each.person.id)
+        if key is None or key not in keys:
+            continue
+        cluster = who.clusters.get(each.place.cluster_id or 0, "")
+        organisation = organisations.get(person.id) or who.names.get(cluster)
+        names[key] = organisation or names[key]
+    return names

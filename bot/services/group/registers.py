@@ -1,0 +1,161 @@
+"""Generic register use cases: list, find, add, edit and remove."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from typing import Generic, TypeVar
+
+from bot.domain.common import names
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader, FormValues, read_form
+from bot.domain.common.permissions import Permission
+from bot.domain.group.clusters import Cluster, RegisterRecord, Theme
+from bot.domain.group.registers import EditResult, RecordCard, RecordList
+from bot.domain.group.registers import find as find_in
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from storage.common.database import lock_globally
+from storage.common.queries import first_or_raise
+from storage.group.registers import RegisterTable
+
+N = TypeVar("N", bound=RegisterRecord | Theme | Cluster)
+R = TypeVar("R", bound=RegisterRecord | Theme)
+ExtraReader = Callable[[UserUnitOfWork, FormReader, R], R]
+_KEY = 40
+_ALREADY_SUBMITTED = (
+    "This form has already been submitted; see /sig {}s. To add another, open a new "
+    "form."
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegisterSpec(Generic[R]):
+    """A register's table, blank record and required permission.
+
+    ``also`` reads and validates anything beyond the declared fields. ``cards``, if
+    given, returns the records in display order with related data.
+    """
+
+    rows: RegisterTable[R]
+    blank: R
+    manage: Permission
+    also: ExtraReader[R] = lambda _work, _typed, record: record
+    cards: Callable[[UserUnitOfWork], Iterable[RecordCard[R]]] | None = None
+
+    def shown(self, work: UserUnitOfWork) -> tuple[RecordCard[R], ...]:
+        """Return the cards of the group's records."""
+        if self.cards:
+            return tuple(self.cards(work))
+        records = self.rows.all(work.session, work.sig.id)
+        by_name = sorted(records, key=lambda each: each.name.casefold())
+        may_manage = work.may(self.manage)
+        return tuple(RecordCard(record=each, may_manage=may_manage) for each in by_name)
+
+    def read(self, work: UserUnitOfWork, typed: FormValues, *, known: R) -> R:
+        """Return the record updated from its form, rejecting a duplicate name."""
+        form = FormReader(typed)
+        new = self.also(work, form, read_form(form, known))
+        there = self.rows.all(work.session, work.sig.id)
+        others = [(each.name, each) for each in there if each.id != new.id]
+        if found := names.same_as(new.name, others):
+            look = f"See /sig {self.rows.noun}s show {found.slug}."
+            form.add_error("name", f"This name is already used by {found.name}. {look}")
+        form.raise_errors()
+        return new
+
+    def save(
+        self,
+        work: UserUnitOfWork,
+        stored: R,
+        changed: R,
+        *,
+        version: int,
+        verb: str = "edited",
+    ) -> EditResult[R]:
+        """Save a change unless the record has been modified since ``version``."""
+        if changed == stored:
+            return EditResult(stored=stored)  # no change, or a repeated submission
+        if stored.version != version:
+            return EditResult(stored=stored, typed=changed)
+        saved = self.rows.save(work.session, changed)
+        work.audit(verb, self.rows.noun, saved.id)
+        return EditResult(stored=saved)
+
+
+@query(Permission.READ_GROUP)
+def list_records(
+    work: UserUnitOfWork, *, register: RegisterSpec[R]
+) -> RecordList[RecordCard[R]]:
+    """Return all records of the group."""
+    return RecordList(cards=register.shown(work), may_manage=work.may(register.manage))
+
+
+@query(Permission.READ_GROUP)
+def find(
+    work: UserUnitOfWork, *, register: RegisterSpec[R], name: str
+) -> RecordCard[R]:
+    """Find a record by slug, name or part of one."""
+    cards = register.shown(work)
+    words = [(word, e.record.name, e) for e in cards for word in e.record.called]
+    return find_in(register.rows.noun, name, words)
+
+
+@query(Permission.READ_GROUP)
+def read(
+    work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int
+) -> RecordCard[R]:
+    found = [each for each in register.shown(work) if each.record.id == record_id]
+    return first_or_raise(found, register.rows.missing)
+
+
+@command(Permission.READ_GROUP)
+def add(
+    work: UserUnitOfWork, *, register: RegisterSpec[R], nonce: str, typed: FormValues
+) -> R:
+    """Add a record; idempotent per ``nonce``."""
+    work.require(register.manage)
+    lock_globally(work.session)
+    sig_id, noun = work.sig.id, register.rows.noun
+    existing = register.rows.all(work.session, sig_id)
+    if not work.claim_idempotency_key(noun, nonce):
+        return added_before(noun, FormReader(typed).raw("name"), existing)
+    new = register.read(work, typed, known=register.blank)
+    slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun
+    slug = names.unique_slug(slug, {each.slug for each in existing})
+    last = max((each.position for each in existing), default=0)
+    new = replace(new, slug=slug, position=last + 1)
+    added = register.rows.add(work.session, sig_id, new)
+    work.audit("added", noun, added.id)
+    return added
+
+
+@command(Permission.READ_GROUP)
+def edit(
+    work: UserUnitOfWork,
+    *,
+    register: RegisterSpec[R],
+    record_id: int,
+    version: int,
+    typed: FormValues,
+) -> EditResult[R]:
+    """Update a record from its form."""
+    work.require(register.manage)
+    lock_globally(work.session)
+    stored = register.rows.lock(work.session, work.sig.id, record_id)
+    changed = register.read(work, typed, known=stored)
+    return register.save(work, stored, changed, version=version)
+
+
+@command(Permission.READ_GROUP)
+def remove(work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int) -> R:
+    work.require(register.manage)
+    record = register.rows.lock(work.session, work.sig.id, record_id)
+    register.rows.remove(work.session, record)
+    work.audit("removed", register.rows.noun, record.id)
+    return record
+
+
+def added_before(noun: str, name: str, known: Iterable[N], *, field: str = "name") -> N:
+    """Return the record created by an earlier submission of the same form."""
+    record = names.same_as(name, [(each.name, each) for each in known])
+    if record is None:
+        raise InvalidInputError({field: _ALREADY_SUBMITTED.format(noun)})
+    return record

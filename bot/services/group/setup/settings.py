@@ -1,0 +1,169 @@
+"""A group's settings, from the server configuration and from its leaders."""
+
+import logging
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from sqlmodel import Session
+
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.group import settings as group_settings
+from bot.domain.group.models import Sig
+from bot.domain.group.settings import SettingsValues
+from bot.services.group.members import SlackAccount
+from bot.services.group.setup.commands import (
+    add_default_themes,
+    make_chair,
+    require_chairs_channel,
+    require_new_name,
+    save_objectives,
+)
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from storage.common.database import Database, lock_globally
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
+
+logger = logging.getLogger(__name__)
+
+
+def set_up(
+    db: Database,
+    *,
+    team_id: str,
+    channel_id: str,
+    chairs: Sequence[str],
+    name: str,
+    zone: str,
+    is_shared: bool = False,
+) -> Sig:
+    """Ensure that the configured channel has a group with the configured chairs.
+
+    An imported group without a channel moves in, as does the only configured group if
+    the configured channel has changed. This is idempotent and does not undo later
+    changes: a group moved in Slack stays there, a chair dropped from the configuration
+    remains chair, and one who stepped down in Slack is reinstated only if the group has
+    no chair.
+    """
+    new = Sig(
+        name=name,
+        zone=zone,
+        team_id=team_id,
+        channel_id=channel_id,
+        is_shared=is_shared,
+    )
+    with db.begin() as session:
+        lock_globally(session)  # two processes may start at once
+        sig = (
+            sig_rows.by_channel(session, team_id, channel_id)
+            or sig_rows.by_configured_channel(session, team_id, channel_id)
+            or _move_in(session, new)
+        )
+        sig_rows.note_configured(session, sig.id, channel_id)
+        has_chair = member_rows.members_with(session, sig.id, (Role.CHAIR,))
+        for account in (SlackAccount(team_id=team_id, user_id=each) for each in chairs):
+            # For people it already knows, the group's own decision stands.
+            if not (has_chair and account.find(session)):
+                make_chair(session, sig, account)
+    return sig
+
+
+def _move_in(session: Session, new: Sig) -> Sig:
+    """Assign the channel to a group without one, the only group, or a new group."""
+    team_id, channel_id = str(new.team_id), str(new.channel_id)
+    here = sig_rows.configured(session, team_id)
+    waiting = sig_rows.without_channel(session)
+    if waiting is None and len(here) == 1:
+        waiting = here[0]
+        logger.warning(
+            "CONVENOR_CHANNEL changed: group %s moves from channel %s to %s.",
+            waiting.id,
+            waiting.channel_id,
+            channel_id,
+        )
+    sig = waiting or sig_rows.add(session, new)
+    add_default_themes(session, sig)
+    return sig_rows.bind(
+        session, sig.id, team_id=team_id, channel_id=channel_id, is_shared=new.is_shared
+    )
+
+
+def only(db: Database, sig_id: int | None = None) -> Sig:
+    """Return the group with this id, or the only group.
+
+    Raises:
+        NotFoundError: There is no group, or there are several and no id was given.
+    """
+    with db.read() as session:
+        if sig := sig_rows.chosen(session, sig_id):
+            return sig
+    raise NotFoundError("There is no group yet. Run: convenor import FILE.json")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GroupSettings:
+    """A group's settings, and when its objectives were last changed, if known."""
+
+    sig: Sig
+    objectives_since: date | None = None
+
+
+@query(Permission.CHANGE_GROUP)
+def read(work: UserUnitOfWork) -> GroupSettings:
+    return _settings(work.session, sig_rows.get(work.session, work.sig.id))
+
+
+@query(Permission.CHANGE_GROUP)
+def conflict(
+    work: UserUnitOfWork,
+    *,
+    version: int,
+    typed: SettingsValues,
+    fields: Collection[str],
+) -> Sig | None:
+    """Return the stored group if someone else has saved it since ``version``.
+
+    Input that matches what is stored is a repeated submission, not a conflict.
+    """
+    stored = sig_rows.get(work.session, work.sig.id)
+    is_new = group_settings.apply_settings(typed, fields, to=stored) != stored
+    return stored if is_new and stored.version != version else None
+
+
+@command(Permission.CHANGE_GROUP)
+def save(
+    work: UserUnitOfWork,
+    *,
+    version: int,
+    typed: SettingsValues,
+    fields: Collection[str],
+) -> GroupSettings:
+    """Save the named fields, leaving the other settings unchanged."""
+    session = work.session
+    lock_globally(session)  # the name must stay unique
+    before = sig_rows.lock(session, work.sig.id)
+    wanted = group_settings.apply_settings(typed, fields, to=before)
+    if wanted == before:
+        return _settings(session, before)
+    if wanted.name != before.name:
+        require_new_name(session, str(before.team_id), wanted)
+    if wanted.chairs_channel_id != before.chairs_channel_id:
+        require_chairs_channel(session, wanted)
+    if before.objectives not in {"", wanted.objectives}:
+        sig_rows.keep_objectives(session, before)
+    after = sig_rows.save(session, replace(wanted, version=version))
+    if after.objectives != before.objectives:
+        save_objectives(work, after)
+    if (after.licence, after.language) != (before.licence, before.language):
+        sig_rows.apply_to_paper(session, after)
+    work.audit("changed_settings", "sig", after.id)
+    return _settings(session, after)
+
+
+def _settings(session: Session, sig: Sig) -> GroupSettings:
+    revisions = sig_rows.objectives(session, sig.id)
+    is_known = bool(revisions) and revisions[-1].text == sig.objectives
+    return GroupSettings(
+        sig=sig, objectives_since=revisions[-1].set_on if is_known else None
+    )

@@ -1,0 +1,301 @@
+"""The unit of work, and the decorators for use cases and outbox message loaders."""
+
+from collections.abc import Callable, Collection, Iterable
+from contextlib import AbstractContextManager, suppress
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from functools import update_wrapper
+from typing import (
+    Concatenate,
+    ParamSpec,
+    Protocol,
+    Required,
+    Self,
+    TypedDict,
+    TypeVar,
+    Unpack,
+)
+
+from sqlmodel import Session
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission, Role, may, require
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.members import Member
+from bot.domain.group.models import Person, Sig
+from bot.services.group.callers import Caller, require_access, require_permission, today
+from storage.common import audit, outbox
+from storage.common.database import Database
+from storage.group import clusters, members, sigs
+from storage.group.directory import Directory, directory
+
+P = ParamSpec("P")
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+# An announcement or thank-you is out of date after three days.
+ANNOUNCEMENT_TTL = timedelta(days=3)
+
+
+class _DeliveryOptions(TypedDict, total=False):
+    """Delivery options: a message is sent once per ``key``, now or when ``due``.
+
+    ``until`` is its expiry, as a time or as a duration after it is due.
+    """
+
+    key: Required[str]
+    due: datetime | None
+    until: datetime | timedelta | None
+    thread_key: str | None
+
+
+class _AddressedOptions(_DeliveryOptions):
+    to: str | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnitOfWork:
+    """An open transaction for one group.
+
+    ``actor_id`` is the person acting, or None for background work.
+    """
+
+    session: Session
+    sig: Sig
+    now: datetime
+    actor_id: int | None = None
+
+    @property
+    def today(self) -> date:
+        """Today's date in the group's time zone."""
+        return today(self.clock, self.sig)
+
+    def clock(self) -> datetime:
+        """Return ``now``, for rules that take a clock."""
+        return self.now
+
+    def roster(self) -> tuple[Member, ...]:
+        """Return all members of the group, in the order they joined."""
+        return members.roster(self.session, self.sig.id)
+
+    def people_with(self, roles: Collection[Role]) -> tuple[Person, ...]:
+        """Return the active people who have one of these roles."""
+        return members.members_with(self.session, self.sig.id, roles)
+
+    def clusters(self) -> tuple[Cluster, ...]:
+        """Return the group's clusters, including former ones."""
+        return clusters.clusters(self.session, self.sig.id)
+
+    def active_clusters(self) -> tuple[Cluster, ...]:
+        """Return the clusters that still exist under their own name."""
+        return clusters.active(self.session, self.sig.id)
+
+    def directory(self) -> Directory:
+        """Return the keys and display names of the group's people and clusters."""
+        return directory(self.session, self.sig.id)
+
+    def claim_idempotency_key(self, kind: str, nonce: str) -> bool:
+        """Claim an idempotency key; False if it has been claimed before."""
+        key = f"{kind}:{self.sig.id}:{nonce}"
+        return audit.claim_idempotency_key(self.session, key, self.now)
+
+    def audit(self, verb: str, kind: str, record_id: int) -> None:
+        """Write an entry to the audit log."""
+        audit.record(
+            self.session,
+            self.sig.id,
+            self.actor_id,
+            verb=verb,
+            object_kind=kind,
+            object_id=record_id,
+            now=self.now,
+        )
+
+    def message(
+        self, kind: MessageKind, about: int, **how: Unpack[_AddressedOptions]
+    ) -> OutboxMessage:
+        """Build an outbox message about a record, without enqueuing it."""
+        due, until = how.get("due") or self.now, how.get("until")
+        return OutboxMessage(
+            key=how["key"],
+            kind=kind,
+            sig_id=self.sig.id,
+            object_id=about,
+            recipient=how["to"] or "",
+            due_at=due,
+            not_after=due + until if isinstance(until, timedelta) else until,
+            thread_key=how.get("thread_key"),
+        )
+
+    def enqueue_all(self, messages: Iterable[OutboxMessage]) -> None:
+        """Enqueue messages in one statement, skipping those without a recipient."""
+        outbox.enqueue(self.session, *(each for each in messages if each.recipient))
+
+    def enqueue(
+        self, kind: MessageKind, about: int, **how: Unpack[_AddressedOptions]
+    ) -> OutboxMessage:
+        """Enqueue one message and return it."""
+        message = self.message(kind, about, **how)
+        self.enqueue_all([message])
+        return message
+
+    def notify_channel(
+        self, kind: MessageKind, about: int, **how: Unpack[_DeliveryOptions]
+    ) -> OutboxMessage:
+        """Enqueue a message to the group's channel."""
+        return self.enqueue(kind, about, to=self.sig.channel_id, **how)
+
+    def post_news(
+        self, kind: MessageKind, about: int, **how: Unpack[_DeliveryOptions]
+    ) -> None:
+        """Enqueue a message to the group's channel that expires after three days."""
+        how["until"] = ANNOUNCEMENT_TTL
+        self.notify_channel(kind, about, **how)
+
+    def notify_user(
+        self,
+        person: Person,
+        kind: MessageKind,
+        about: int,
+        **how: Unpack[_DeliveryOptions],
+    ) -> None:
+        """Enqueue a direct message, delayed until the person's quiet hours end."""
+        how["due"] = self.sig.when_awake(how.get("due") or self.now, person.zone)
+        self.enqueue(kind, about, to=person.user_id, **how)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UserUnitOfWork(UnitOfWork):
+    """A unit of work on behalf of a member of the group."""
+
+    caller: Caller
+
+    @classmethod
+    def for_caller(cls, caller: Caller, session: Session, now: datetime) -> Self:
+        """Create one for a caller in an open transaction."""
+        actor_id = caller.person.id
+        return cls(
+            session=session, sig=caller.sig, now=now, actor_id=actor_id, caller=caller
+        )
+
+    def may(self, permission: Permission) -> bool:
+        """Whether the caller has the permission today."""
+        return may(self.caller.actor, permission, today=self.today)
+
+    def require(self, permission: Permission) -> None:
+        """Raise ``NotAllowedError`` unless the caller has the permission."""
+        require(self.caller.actor, permission, today=self.today)
+
+
+class UseCase(Protocol[P, T_co]):
+    """An operation that a member of the group requests."""
+
+    def __call__(
+        self,
+        db: Database,
+        clock: Clock,
+        caller: Caller,
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> T_co:
+        """Run it, or raise ``NotAllowedError``."""
+
+
+UseCaseBody = Callable[Concatenate[UserUnitOfWork, P], T]
+
+
+def query(
+    permission: Permission | None, *, after_access: bool = False
+) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
+    """Turn a function into a use case with a permission check and a read transaction.
+
+    With no permission, any member whose access has not expired may call it.
+    ``after_access`` also allows those whose access has, for their own data.
+    """
+    return _use_case(permission, lambda db: db.read(), after_access=after_access)
+
+
+def command(
+    permission: Permission | None, *, after_access: bool = False
+) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
+    """Turn a function into a use case with a permission check that may write."""
+    return _use_case(permission, lambda db: db.begin(), after_access=after_access)
+
+
+def _use_case(
+    permission: Permission | None,
+    opened: Callable[[Database], AbstractContextManager[Session]],
+    *,
+    after_access: bool,
+) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
+    def make(does: UseCaseBody[P, T]) -> UseCase[P, T]:
+        def run(
+            db: Database,
+            clock: Clock,
+            caller: Caller,
+            *args: P.args,
+            **kwargs: P.kwargs,
+        ) -> T:
+            if permission is not None:
+                require_permission(clock, caller, permission)
+            elif not after_access:
+                require_access(clock, caller)
+            with opened(db) as session:
+                return does(
+                    UserUnitOfWork.for_caller(caller, session, clock()), *args, **kwargs
+                )
+
+        return named_after(run, does)
+
+    return make
+
+
+def named_after(run: T, does: Callable[..., object]) -> T:
+    """Give a wrapper the wrapped function's name, but keep its own signature."""
+    update_wrapper(run, does)  # type: ignore[arg-type]  # a function, too
+    vars(run).pop("__wrapped__")
+    return run
+
+
+class MessageLoader(Protocol[T_co]):
+    """Loads an outbox message's data; None if it is obsolete or its record is gone."""
+
+    def __call__(
+        self, db: Database, message: OutboxMessage, *, now: datetime | None = None
+    ) -> T_co | None:
+        """Load it as of ``now``, which defaults to the message's due time."""
+
+
+def message_loader(
+    find: Callable[[UnitOfWork, OutboxMessage], T | None], *, may_save: bool = False
+) -> MessageLoader[T]:
+    """Turn a function into a message loader that runs in its group's transaction."""
+
+    def run(
+        db: Database, message: OutboxMessage, *, now: datetime | None = None
+    ) -> T | None:
+        with suppress(NotFoundError), db.begin() if may_save else db.read() as session:
+            sig = sigs.get(session, message.sig_id)
+            return find(
+                UnitOfWork(session=session, sig=sig, now=now or message.due_at), message
+            )
+        return None
+
+    return named_after(run, find)
+
+
+def writing_message_loader(
+    find: Callable[[UnitOfWork, OutboxMessage], T | None],
+) -> MessageLoader[T]:
+    """Make a message loader that may write, for a deadline that closes something."""
+    return message_loader(find, may_save=True)
+
+
+def earlier_message_loader(
+    key_of: Callable[[OutboxMessage], str],
+) -> MessageLoader[OutboxMessage]:
+    """Return a loader for the earlier message that another one updates."""
+    return message_loader(
+        lambda work, message: outbox.by_key(work.session, key_of(message))
+    )

@@ -1,0 +1,1 @@
+"""Use cases for uploaded files and spreadsheets."""

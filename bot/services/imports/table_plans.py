@@ -1,0 +1,357 @@
+"""Plan a table import without saving anything."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date, datetime
+from functools import cached_property
+from typing import Any
+
+from bot.domain.actions import ALL_CLUSTERS, ActionStatus
+from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
+from bot.domain.common import names, zones
+from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.permissions import Permission
+from bot.domain.common.reimport import RecordChange
+from bot.domain.common.text import digest, shortened
+from bot.domain.group import cluster_profiles as cluster_rules
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.owners import Owner, OwnerIndex, means_everyone
+from bot.domain.imports import meetings as meeting_rows
+from bot.domain.imports.spreadsheets.columns import EMAIL_ADDRESS, TableKind
+from bot.domain.imports.spreadsheets.detection import DetectedTable
+from bot.domain.imports.spreadsheets.plans import PlannedRow, PlannedTable
+from bot.domain.imports.spreadsheets.rows import RowReader
+from bot.domain.meetings import UPCOMING
+from bot.domain.meetings.calendars import NAME_LIMIT, parse_email_address
+from bot.domain.meetings.planning import (
+    FormValues,
+    MeetingFormat,
+    meeting_form_values,
+    read_meeting,
+)
+from bot.domain.practices import PracticeContent, tidy
+from bot.domain.practices.offline_form import FormQuestion
+from bot.domain.practices.validation import check_lengths, require_valid
+from bot.services.group.owners import SlackNames, named_members
+from bot.services.group.unit_of_work import UserUnitOfWork, query
+from storage import actions, meetings, practices
+from storage.imports import rows as row_rows
+
+PERMISSIONS = {
+    TableKind.PRACTICES: Permission.SUBMIT_PRACTICE,
+    TableKind.ACTIONS: Permission.RECORD_ACTION,
+    TableKind.MEMBERS: Permission.MANAGE_CLUSTERS,
+    TableKind.DATES: Permission.SCHEDULE_MEETINGS,
+}
+ALREADY_EXISTS = "It already exists."
+SAME_TIME = "There's already a meeting at that time."
+_MODES = {
+    MeetingFormat.ONLINE: "online",
+    MeetingFormat.PLACE: "in person",
+    MeetingFormat.HYBRID: "hybrid",
+}
+
+
+@query(None)
+def plan(
+    work: UserUnitOfWork,
+    *,
+    tables: Sequence[DetectedTable],
+    questions: Sequence[FormQuestion],
+    defaults: FormValues,
+    has_mail: bool = False,
+    slack_names: SlackNames | None = None,
+) -> tuple[PlannedTable, ...]:
+    """Plan every row; ``defaults`` fill in missing meeting fields."""
+    planner = _ImportPlanner(
+        work, questions, defaults, slack_names or {}, has_mail=has_mail
+    )
+    return tuple(
+        PlannedTable(
+            kind=table.kind,
+            is_guess=table.is_guess,
+            sheet=table.sheet,
+            columns=tuple(table.columns),
+            left=tuple(table.left),
+            rows=planner.rows(table),
+        )
+        for table in tables
+    )
+
+
+def action_change(row: PlannedRow) -> RecordChange:
+    """Convert a planned action item into the change that creates it."""
+    types: dict[str, Any] = {"title": str, "detail": str, "due_on": date.fromisoformat}
+    types |= {"owner": str, "status": ActionStatus}
+    values = {e: read(row.values[e]) for e, read in types.items() if e in row.values}
+    return RecordChange(title=values["title"], values=values, cells={})
+
+
+class _ImportPlanner:
+    """Loads the group once and tracks what earlier rows will add to it."""
+
+    def __init__(
+        self,
+        work: UserUnitOfWork,
+        questions: Sequence[FormQuestion],
+        defaults: FormValues,
+        slack_names: SlackNames,
+        *,
+        has_mail: bool,
+    ) -> None:
+        self.work, self.questions, self.defaults = work, questions, defaults
+        self.has_mail = has_mail
+        self.seen: set[str] = set()
+        self.new_clusters: set[str] = set()
+        self._owners: dict[str, list[str | None]] = {}
+        self._roster, self._directory = (
+            named_members(work, slack_names),
+            work.directory(),
+        )
+        self._all_clusters = work.clusters()
+
+    def rows(self, table: DetectedTable) -> tuple[PlannedRow, ...]:
+        work, planned_rows = self.work, []
+        try:
+            work.require(PERMISSIONS[table.kind])
+        except ConvenorError as error:
+            return tuple(
+                PlannedRow(number=row.number, summary="", refusal=str(error))
+                for row in table.rows
+            )
+        read = {
+            TableKind.PRACTICES: self._practice,
+            TableKind.ACTIONS: self._action,
+            TableKind.MEMBERS: self._member,
+            TableKind.DATES: self._meeting,
+        }[table.kind]
+        for row in table.rows:
+            reader = RowReader(table, row, work.today)
+            key = digest(repr((work.sig.id, table.kind, sorted(row.cells.items()))))
+            planned = PlannedRow(number=row.number, key=key, summary=reader.name())
+            try:
+                reader.require_not_struck()
+                self._require_new(table.kind, key)
+                planned = replace(read(reader, planned), doubts=tuple(reader.doubts))
+                self.seen.add(key)
+            except ConvenorError as error:
+                planned = replace(planned, refusal=str(error))
+            planned_rows.append(planned)
+        return tuple(planned_rows)
+
+    def _require_new(self, kind: TableKind, key: str) -> None:
+        session, sig_id = self.work.session, self.work.sig.id
+        # Clusters are matched by name instead, so a later import can still invite the
+        # contact.
+        is_known = key in self.seen or (
+            kind is not TableKind.MEMBERS and row_rows.imported_at(session, key)
+        )
+        # The keys of imported rows expire, but the records remain.
+        if is_known or (
+            kind is TableKind.PRACTICES and practices.by_nonce(session, sig_id, key)
+        ):
+            raise InvalidInputError({"row": ALREADY_EXISTS})
+
+    def _practice(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
+        cluster = self._cluster(row["cluster"] or row["organisation"])
+        is_own = cluster and cluster.id == self.work.caller.actor.cluster_id
+        if not (is_own or self.work.may(Permission.ACCEPT_PRACTICE)):
+            cluster = None
+        if cluster is None:
+            row.keep("cluster", "isn't a cluster you can submit practices for")
+        content = tidy(row.practice(self.questions))
+        if not content.title:
+            raise InvalidInputError({"title": "It has no title."})
+        require_valid(check_lengths(content))
+        other = None if is_own else cluster
+        destination = f"a draft for {other.name}" if other else "your draft"
+        return replace(
+            planned,
+            summary=", ".join((f"{content.title}: {destination}", *_facts(content))),
+            values={"cluster_id": other.id if other else None},
+            practice=content,
+        )
+
+    def _action(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
+        status, due = row.status(), row.due()
+        owner, name = self._owner(row)
+        title = row.label("title", is_kept=True)
+        if not title:
+            raise InvalidInputError({"title": "It has no title."})
+        if len(title) > MAX_TITLE:
+            row.keep("title", "is too long")
+        if status is not ActionStatus.OPEN and owner in {None, ALL_CLUSTERS}:
+            row.keep("status", "needs a single owner" if owner else "needs an owner")
+            status = ActionStatus.OPEN
+        detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.kept)))
+        if len(detail) > MAX_DETAIL:
+            message = (
+                f"Its details have {len(detail)} characters; the limit is {MAX_DETAIL}."
+            )
+            raise InvalidInputError({"detail": message})
+        title, is_open = shortened(title, MAX_TITLE), status is ActionStatus.OPEN
+        facts = (name, due and f"due {due:%-d %B %Y}", not is_open and "in progress")
+        values = {"title": title, "detail": detail, "due_on": due and str(due)}
+        values |= {"owner": owner, "status": None if is_open else status.value}
+        planned = replace(
+            planned,
+            summary=f"{title}: {', '.join(each for each in facts if each)}",
+            values={name: value for name, value in values.items() if value},
+        )
+        source = f"table:{self.work.caller.person.id}:{action_change(planned).digest}"
+        is_known = actions.by_source(self.work.session, self.work.sig.id, source)
+        if is_known or source in self.seen:
+            raise InvalidInputError({"row": ALREADY_EXISTS})
+        self.seen.add(source)
+        return planned
+
+    def _owner(self, row: RowReader) -> tuple[str | None, str]:
+        """Return the owner's key and name; extra or unknown names are kept as text."""
+        written, directory = row["owner"], self._directory
+        if means_everyone(written):
+            return ALL_CLUSTERS, "all clusters"
+        if written not in self._owners:
+            self._owners[written] = self._match(written)
+        keys = self._owners[written]
+        if len(keys) != 1 or keys[0] is None:
+            is_first = keys and keys[0]
+            reason = (
+                "names several owners" if is_first else "doesn't match anyone I know"
+            )
+            row.keep("owner", reason)
+        if not keys or keys[0] is None:
+            return None, "no owner yet"
+        person_id = directory.find(keys[0])[0]
+        person = next(
+            (e.person for e in self._roster if e.person.id == person_id), None
+        )
+        return keys[0], (person and person.display_name) or directory.names[keys[0]]
+
+    def _match(self, written: str) -> list[str | None]:
+        directory = self._directory
+
+        def key_of(owner: Owner | None) -> str | None:
+            person, cluster = (owner.person, owner.cluster) if owner else (None, None)
+            return directory.key_of(
+                person.id if person else None, cluster.id if cluster else None
+            )
+
+        exact = [
+            key
+            for key, name in directory.names.items()
+            if names.are_same(name, written)
+            or written == key
+            or (written.startswith("@") and key.endswith(f".{written[1:]}"))
+        ]
+        if len(exact) == 1:
+            return [*exact]
+        return [key_of(each.owner) for each in self._index.resolve_each(written)]
+
+    def _member(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
+        name, facts = row.label("cluster"), []
+        row.require_member()
+        cluster = self._cluster(name)
+        values: dict[str, object] = {"name": cluster.name if cluster else name}
+        is_new = cluster is None and self.new_clusters.isdisjoint(names.keys(name))
+        contact = self._contact(row)
+        if is_new:
+            values["cluster"] = typed = self._new_cluster(row, name)
+            place = ", ".join(filter(None, (typed["city"], typed["country"])))
+            facts += [f"a new cluster ({place})", typed["website"]]
+        elif not contact:
+            raise InvalidInputError({"cluster": ALREADY_EXISTS})
+        elif row["country"] or row["city"] or row["website"]:
+            row.doubts.append("the cluster already exists, so its details won't change")
+        if contact:
+            values["contact"] = contact
+            who = f"{contact['name']} ({contact['email']})"
+            facts.append(f"{who} will be invited to take part by email")
+        summary = f"{values['name']}: {'; '.join(filter(None, facts))}"
+        return replace(planned, summary=summary, values=values)
+
+    def _new_cluster(self, row: RowReader, name: str) -> dict[str, str]:
+        country = row.country("country", "city") or ""
+        typed = {"name": name, "country": country, "city": row["city"]}
+        typed["website"] = row.address("website")
+        form = FormReader(typed)
+        cluster_rules.read_basics(form, cluster_rules.BLANK)
+        if former := names.same_as(name, ((e.name, e) for e in self._all_clusters)):
+            form.add_error("name", f"{former.name} is a former member of the group.")
+        form.raise_errors()
+        if row["website"] and not typed["website"]:
+            row.doubt("website", "isn't a web address and will be skipped")
+        if row["country"] and not row.country("country"):
+            row.doubt("country", "isn't a country, so I used the city instead")
+        self.new_clusters.update(names.keys(name))
+        return typed
+
+    def _contact(self, row: RowReader) -> dict[str, str] | None:
+        addresses = EMAIL_ADDRESS.findall(row["email"])
+        if addresses and self.has_mail:
+            with suppress(InvalidInputError):
+                name = shortened(row["person"], NAME_LIMIT) or "Contact"
+                contact = {"name": name, "email": parse_email_address(addresses[0])}
+                if addresses[1:]:
+                    row.doubt("email", "has several addresses; I'll invite the first")
+                return contact
+        if row["email"] or row["person"]:
+            reason = (
+                "there's no email address" if self.has_mail else "email isn't set up"
+            )
+            row.doubts.append(f"the contact will be skipped because {reason}")
+        return None
+
+    def _meeting(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
+        zone = self.work.sig.zone
+        typed = {**self.defaults, **meeting_rows.read(row, zone=zone), "zone": zone}
+        form = FormReader(typed)
+        meeting = read_meeting(form, now=self.work.now).meeting
+        form.raise_errors()
+        if meeting.starts_at in self._starts:
+            raise InvalidInputError({"day": SAME_TIME})
+        self._starts.add(meeting.starts_at)
+        facts = (
+            f"{meeting.starts_local:%-d %B %Y, %H:%M} {zones.zone_label(zone)}",
+            f"{meeting.duration_minutes} minutes",
+            _MODES[MeetingFormat(meeting.mode)],
+            meeting.place,
+            meeting.join_url,
+        )
+        summary = f"{meeting.title}: {', '.join(filter(None, facts))}"
+        return replace(planned, summary=summary, values=meeting_form_values(meeting))
+
+    def _cluster(self, name: str) -> Cluster | None:
+        matches = {
+            e.id: e for key in names.keys(name) for e in self._named.get(key, ())
+        }
+        return matches.popitem()[1] if len(matches) == 1 else None
+
+    @cached_property
+    def _named(self) -> Mapping[str, list[Cluster]]:
+        by_name: dict[str, list[Cluster]] = {}
+        for cluster in self.work.active_clusters():
+            for key in {key for name in cluster.names for key in names.keys(name)}:
+                by_name.setdefault(key, []).append(cluster)
+        return by_name
+
+    @cached_property
+    def _index(self) -> OwnerIndex:
+        return OwnerIndex(self._roster, self.work.active_clusters())
+
+    @cached_property
+    def _starts(self) -> set[datetime]:
+        existing = meetings.all_meetings(self.work.session, self.work.sig.id)
+        return {each.starts_at for each in existing if each.status in UPCOMING}
+
+
+def _facts(content: PracticeContent) -> list[str]:
+    """Return a practice's parsed values, so that the user can check them."""
+    funding = content.funding
+    amount = funding and funding.total and f"{funding.total:,} {funding.currency}"
+    dates = (
+        content.start and f"from {content.start}",
+        content.end and f"to {content.end}",
+    )
+    return [each for each in (content.country, *dates, amount) if each]

@@ -1,0 +1,290 @@
+"""Creates, edits, closes, reopens and lists offers and requests."""
+
+from dataclasses import dataclass, replace
+from datetime import date
+
+from bot.domain.common.contact_details import contact_details, fingerprint
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import normalise_line
+from bot.domain.group.clusters import Theme
+from bot.domain.matching import (
+    Offer,
+    OfferFilter,
+    OfferInput,
+    OfferKind,
+    OfferState,
+    check_offer_input,
+    default_until,
+)
+from bot.domain.matching.pairs import ClusterSuccessors, OfferListEntry
+from bot.domain.practices import Practice, PracticeStatus, Visibility
+from bot.services.group.callers import Caller
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.matching.introductions import belongs_to, contact, refresh_requests
+from storage import matching as matching_rows
+from storage import practices as practice_rows
+from storage.group import themes as theme_rows
+
+_MOST_CHOICES = 100
+_ACCEPTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
+_GONE = {
+    PracticeStatus.WITHDRAWN,
+    PracticeStatus.REJECTED,
+    PracticeStatus.SUPERSEDED,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfferFormOptions:
+    """The form's theme options and default expiry date."""
+
+    themes: tuple[Theme, ...]
+    until: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfferSaveResult:
+    """The result of submitting the form: the stored offer, or a reason to ask again.
+
+    ``warned`` are possible contact details; ``newer`` is what someone else has saved
+    since the form was opened.
+    """
+
+    offer: Offer | None = None
+    warned: tuple[str, ...] = ()
+    newer: Offer | None = None
+
+
+@query(Permission.STATE_OFFER)
+def choices(work: UserUnitOfWork) -> OfferFormOptions:
+    """Return the form's options."""
+    _cluster_of(work.caller)
+    themes = theme_rows.themes(work.session, work.sig.id)
+    return OfferFormOptions(themes=themes, until=default_until(work.today))
+
+
+@query(Permission.STATE_OFFER)
+def practices_to_choose(work: UserUnitOfWork, *, typed: str) -> tuple[Practice, ...]:
+    """Return the practices that can be linked to an offer and match the search."""
+    wanted = normalise_line(typed).casefold()
+    matches = (
+        each
+        for each in _possible_practices(work)
+        if wanted in f"{each.ref} {each.content.title}".casefold()
+    )
+    return tuple(matches)[:_MOST_CHOICES]
+
+
+@command(Permission.STATE_OFFER)
+def state(
+    work: UserUnitOfWork, *, nonce: str, statement: OfferInput, confirmed: str = ""
+) -> OfferSaveResult:
+    """Create an offer or request; ``nonce`` makes this idempotent.
+
+    ``confirmed`` is the fingerprint of a text for which the contact details warning has
+    already been shown.
+    """
+    cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
+    offer = matching_rows.first(work.session, work.sig.id, nonce=nonce)
+    if offer is None:
+        _require_valid(work, statement)
+        if warned := _unconfirmed_contacts(statement, confirmed):
+            return OfferSaveResult(warned=warned)
+        blank = Offer(
+            sig_id=work.sig.id,
+            nonce=nonce,
+            kind=statement.kind or OfferKind.NEED,
+            cluster_id=cluster_id,
+            person_id=person_id,
+            text="",
+            until=work.today,
+            stated_on=work.today,
+        )
+        offer = matching_rows.add_offer(work.session, statement.onto(blank))
+        work.audit("stated", "offer", offer.id)
+    if offer.person_id != person_id:
+        raise NotAllowedError("This form belongs to someone else.")
+    return OfferSaveResult(offer=offer)
+
+
+@query(Permission.STATE_OFFER)
+def editable(work: UserUnitOfWork, *, offer_id: int) -> Offer:
+    """Return an offer or request that the caller may edit."""
+    offer = matching_rows.offer(work.session, work.sig.id, offer_id)
+    _require_ours(work, offer)
+    return offer
+
+
+@command(Permission.STATE_OFFER)
+def change(
+    work: UserUnitOfWork,
+    *,
+    offer_id: int,
+    version: int,
+    statement: OfferInput,
+    confirmed: str = "",
+) -> OfferSaveResult:
+    """Save changes to an offer or request; its kind cannot change.
+
+    If its contact has left, the caller becomes the contact.
+    """
+    before = matching_rows.lock_offer(work.session, work.sig.id, offer_id)
+    known = _require_ours(work, before)
+    statement = replace(statement, kind=before.kind)
+    _require_valid(work, statement, before=before)
+    after = statement.onto(before)
+    if before.version != version:
+        is_same = after == before  # the same form, delivered twice
+        return (
+            OfferSaveResult(offer=before) if is_same else OfferSaveResult(newer=before)
+        )
+    if warned := _unconfirmed_contacts(statement, confirmed):
+        return OfferSaveResult(warned=warned)
+    if contact(work, before, known) is None:
+        after = replace(after, person_id=work.caller.person.id)
+    return OfferSaveResult(offer=_store(work, before, after, "changed"))
+
+
+@command(None)
+def close(work: UserUnitOfWork, *, offer_id: int) -> Offer:
+    """Close the caller's offer or request, or anyone's as a leader; idempotent."""
+    is_leader = work.may(Permission.MANAGE_CLUSTERS)
+    if not is_leader:
+        work.require(Permission.STATE_OFFER)
+    before = matching_rows.lock_offer(work.session, work.sig.id, offer_id)
+    if not is_leader:
+        _require_ours(work, before)
+    if before.state is OfferState.CLOSED:
+        return before
+    return _store(work, before, replace(before, state=OfferState.CLOSED), "closed")
+
+
+@command(Permission.STATE_OFFER)
+def reopen(work: UserUnitOfWork, *, offer_id: int) -> Offer:
+    """Reopen an offer or request, extending it if it has expired."""
+    before = matching_rows.lock_offer(work.session, work.sig.id, offer_id)
+    _require_ours(work, before)
+    if before.is_open(work.today):
+        return before
+    return _store(work, before, before.reopen(work.today), "reopened")
+
+
+@query(Permission.READ_GROUP)
+def listed(work: UserUnitOfWork, *, shown: OfferFilter) -> tuple[OfferListEntry, ...]:
+    """Return the offers and requests that match the filter, newest first.
+
+    The list for the caller's own cluster ends with the closed ones.
+    """
+    may_state = work.may(Permission.STATE_OFFER)
+    may_lead = work.may(Permission.MANAGE_CLUSTERS)
+    known = matching_rows.cluster_holders(work.session, work.sig.id)
+    lines = []
+    for offer in matching_rows.offers(work.session, work.sig.id):
+        is_ours, is_open = _is_ours(work, offer, known), offer.is_open(work.today)
+        if not _belongs(offer, shown, is_ours=is_ours, is_open=is_open):
+            continue
+        may_change = is_ours and may_state
+        line = OfferListEntry(
+            offer=offer,
+            is_open=is_open,
+            may_change=may_change,
+            may_close=is_open and (may_change or may_lead),
+        )
+        lines.append(line)
+    return tuple(sorted(lines, key=lambda line: not line.is_open))
+
+
+@query(None)
+def of_practice(work: UserUnitOfWork, *, practice_id: int) -> tuple[Offer, ...]:
+    """Return the open offers and requests linked to a practice.
+
+    Guests get none: these are for members only, even on a public practice.
+    """
+    if not work.may(Permission.READ_GROUP):
+        return ()
+    return tuple(
+        each
+        for each in matching_rows.offers(work.session, work.sig.id)
+        if each.practice_id == practice_id and each.is_open(work.today)
+    )
+
+
+def _cluster_of(caller: Caller) -> int:
+    """Return the id of the cluster that the caller represents.
+
+    Raises:
+        NotAllowedError: The caller has no cluster.
+    """
+    if caller.actor.cluster_id is None:
+        raise NotAllowedError(
+            "Offers and requests belong to a cluster, and I don't know which one you "
+            "represent. Please ask the chair or secretariat to set it in /sig members."
+        )
+    return caller.actor.cluster_id
+
+
+def _belongs(offer: Offer, shown: OfferFilter, *, is_ours: bool, is_open: bool) -> bool:
+    if shown is OfferFilter.OURS:
+        return is_ours
+    kinds = {OfferFilter.NEEDS: OfferKind.NEED, OfferFilter.OFFERS: OfferKind.OFFER}
+    return is_open and offer.kind is kinds.get(shown, offer.kind)
+
+
+def _is_ours(work: UserUnitOfWork, offer: Offer, known: ClusterSuccessors) -> bool:
+    is_mine = offer.person_id == work.caller.person.id
+    return is_mine or belongs_to(offer, work.caller.actor.cluster_id, known)
+
+
+def _require_ours(work: UserUnitOfWork, offer: Offer) -> ClusterSuccessors:
+    known = matching_rows.cluster_holders(work.session, work.sig.id)
+    if not _is_ours(work, offer, known):
+        raise NotAllowedError(f"Only members of {offer.cluster_name} can change this.")
+    return known
+
+
+def _require_valid(
+    work: UserUnitOfWork, statement: OfferInput, *, before: Offer | None = None
+) -> None:
+    slugs = [theme.slug for theme in theme_rows.themes(work.session, work.sig.id)]
+    problems = check_offer_input(statement, day=work.today, themes=slugs)
+    kept, chosen = before.practice_id if before else None, statement.practice_id
+    if chosen not in {None, kept} and chosen not in {
+        each.id for each in _possible_practices(work)
+    }:
+        problems["practice"] = (
+            "Please select one of your cluster's practices, or an accepted public "
+            "practice."
+        )
+    if problems:
+        raise InvalidInputError(problems)
+
+
+def _possible_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
+    """Return practices of the caller's cluster, and what is accepted and public."""
+    known = matching_rows.cluster_holders(work.session, work.sig.id)
+    mine = work.caller.actor.cluster_id
+    return tuple(
+        each
+        for each in practice_rows.numbered(work.session, work.sig.id)
+        if (each.status in _ACCEPTED and each.content.visibility is Visibility.PUBLIC)
+        or (
+            each.status not in _GONE
+            and mine is not None
+            and each.cluster_id is not None
+            and mine in known.get(each.cluster_id, {each.cluster_id})
+        )
+    )
+
+
+def _unconfirmed_contacts(statement: OfferInput, confirmed: str) -> tuple[str, ...]:
+    if fingerprint(statement.text) == confirmed:
+        return ()
+    return contact_details(statement.text)
+
+
+def _store(work: UserUnitOfWork, before: Offer, after: Offer, verb: str) -> Offer:
+    stored = matching_rows.save_offer(work.session, before, after)
+    refresh_requests(work, stored)
+    work.audit(verb, "offer", stored.id)
+    return stored

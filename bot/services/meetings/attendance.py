@@ -1,0 +1,133 @@
+"""Meeting attendance: read by members, recorded by the chair or secretariat."""
+
+from dataclasses import replace
+
+from bot.domain.common.errors import InvalidTransitionError, NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.meetings import attendance as rules
+from bot.domain.meetings.attendance import AttendanceRecord, AttendanceSheet
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.meetings import (
+    get_by_number,
+    quorum_count,
+    resolve_meeting,
+    visible_meetings,
+)
+from bot.services.meetings.rsvps import forecast_of
+from storage import meetings
+from storage.common.database import lock_globally
+from storage.group import guests as guest_rows
+from storage.group import successions
+from storage.meetings import attendance as attendance_rows
+from storage.meetings import rsvps as rsvp_rows
+
+_NONE = "No meeting has started yet, so there's no attendance to record."
+
+
+@query(Permission.READ_RSVP)
+def get_sheet(work: UserUnitOfWork, *, text: str) -> AttendanceSheet:
+    """Return the attendance of the named meeting, or of the latest one."""
+    return _sheet(work, _resolve_meeting(work, text))
+
+
+@query(Permission.MARK_ATTENDANCE)
+def editable_sheet(work: UserUnitOfWork, *, text: str) -> AttendanceSheet:
+    """Return the attendance for the modal: as recorded, or suggested from the RSVPs."""
+    return _sheet(work, _markable(work, _resolve_meeting(work, text)))
+
+
+@command(Permission.MARK_ATTENDANCE)
+def record(
+    work: UserUnitOfWork, *, number: int, digest: str, typed: FormValues
+) -> EditResult[AttendanceRecord]:
+    """Save the attendance exactly as entered in the modal.
+
+    ``digest`` is the fingerprint of what was stored when the modal was opened.
+    """
+    session, sig_id, form = work.session, work.sig.id, FormReader(typed)
+    lock_globally(session)
+    meeting = _markable(work, get_by_number(work, number))
+    stored, clusters = rules.of_meeting(meeting), _clusters(work, meeting)
+    marked = rules.read(form, clusters=clusters, externals=_externals(work, meeting))
+    form.raise_errors()
+    if marked == stored:
+        return EditResult(stored=stored)  # a repeated submission
+    if stored.digest != digest:
+        return EditResult(stored=stored, typed=marked)
+    attendance_rows.save(session, sig_id, meeting.id, marked.attendance)
+    meetings.change(session, sig_id, replace(meeting, guests=marked.guests))
+    work.audit("marked attendance", "meeting", meeting.id)
+    return EditResult(stored=marked)
+
+
+def _resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
+    """Return the named meeting, or the one that started most recently."""
+    if text.strip():
+        return resolve_meeting(work, text)
+    begun = [
+        each
+        for each in visible_meetings(work)
+        if not rules.reason_not_editable(each, now=work.now)
+    ]
+    if not begun:
+        raise NotFoundError(_NONE)
+    return max(begun, key=lambda each: (each.starts_at, each.number))
+
+
+def _markable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
+    if reason := rules.reason_not_editable(meeting, now=work.now):
+        raise InvalidTransitionError(reason)
+    return meeting
+
+
+def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
+    clusters, guests = _clusters(work, meeting), _externals(work, meeting)
+    stored = marked = rules.of_meeting(meeting)
+    if stored == AttendanceRecord():
+        people = work.directory().people
+        answers = rsvp_rows.of_meeting(work.session, meeting.id)
+        keys = (people.get(e.person_id, "") for e in answers if e.answer is Rsvp.YES)
+        coming = tuple(key for key in keys if key in guests)
+        expected = forecast_of(work, meeting)
+        marked = rules.suggested(expected, clusters=clusters, externals=coming)
+    may_mark = work.may(Permission.MARK_ATTENDANCE)
+    return AttendanceSheet(
+        meeting=meeting,
+        stored=stored,
+        marked=marked,
+        count=quorum_count(work, meeting.attendance.present),
+        clusters=clusters,
+        externals=guests,
+        may_mark=may_mark and not rules.reason_not_editable(meeting, now=work.now),
+    )
+
+
+def _clusters(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
+    """Return the clusters that could have attended, including former ones."""
+    lineage = successions.lineage(work.session, work.sig.id)
+    attendance = meeting.attendance
+    noted = {*attendance.present, *attendance.apologies, *attendance.absent}
+    active = [e.key for e in ordered(work.active_clusters())]
+    ended = sorted(noted - set(active))
+    return {key: lineage.name(key) for key in (*active, *ended)}
+
+
+def _externals(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
+    """Map the keys of guests who could have attended to their display names."""
+    who = work.directory()
+    organisations = guest_rows.organisations(work.session, work.sig.id)
+    names = {}
+    for member in work.roster():
+        place, key = member.place, who.people.get(member.person.id)
+        is_external = place.role is Role.EXTERNAL
+        is_invited = place.meetings is None or meeting.number in place.meetings
+        was_there = key in meeting.attendance.external_present
+        if key and ((is_external and is_invited) or was_there):
+            name = member.person.display_name or "Guest"
+            organisation = organisations.get(member.person.id)
+            names[key] = f"{name}, {organisation}" if organisation else name
+    return names

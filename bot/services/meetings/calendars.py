@@ -1,0 +1,264 @@
+"""Send a meeting's calendar file: with announcements, on request and by email.
+
+Each outbox key contains the meeting's sequence number, so every change sends one file
+and a superseded file is never sent.
+"""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.domain.common import outbox as messages
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import Permission, may
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.calendars import (
+    CalendarFileRequest,
+    Invitation,
+    needs_calendar_update,
+    uid_of,
+)
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
+from bot.services.meetings import get_by_id, meeting_loader, resolve_meeting
+from storage import meetings
+from storage import meetings as meeting_rows
+from storage.common import outbox
+from storage.common.database import Database
+from storage.group import mailboxes, members
+from storage.meetings import calendars as calendar_rows
+from storage.meetings.calendars import EmailRecipient
+
+# Recipient schemes that tell the worker to deliver a file or an email.
+FILE = messages.FILE
+MAIL = "mail"
+
+
+def mailbox(person_id: int) -> str:
+    """Return the outbox recipient for emailing a person.
+
+    The address is looked up at send time, so it is current and stored in only one
+    place.
+    """
+    return f"{MAIL}:{person_id}"
+
+
+def person_of(recipient: str) -> int:
+    """Return the person id of an email recipient."""
+    return int(recipient.removeprefix(f"{MAIL}:"))
+
+
+# A meeting in a series is announced and emailed this long in advance.
+_ANNOUNCED_BEFORE = timedelta(days=28)
+_NOTE, _MAIL = MessageKind.MEETING_FILE_NOTE, MessageKind.MEETING_MAIL
+_GIVEN = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
+
+
+def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
+    """Return when a meeting is announced: now, or four weeks ahead in a series."""
+    if meeting.series_id is None:
+        return now
+    return max(now, meeting.starts_at - _ANNOUNCED_BEFORE)
+
+
+def attach_file(work: UnitOfWork, meeting: Meeting, *, notice: OutboxMessage) -> None:
+    """Attach a meeting's calendar file to the thread of an announcement.
+
+    Also sends it to everyone who requested an earlier file, and to email guests. Call
+    this in the transaction of the change; it is idempotent.
+    """
+    calendar_rows.ensure_uid(work.session, meeting.id, uid_of(work.sig, meeting))
+    if notice.recipient:  # a group may have no channel yet
+        _send_file(work, meeting, notice, key=_key(meeting, "ics", "channel"))
+    subscribers = calendar_rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
+    for user_id in sorted(subscribers):
+        send_to_user(work, meeting, user_id=user_id, due=notice.due_at, asked="")
+    for guest in calendar_rows.email_recipients(work.session, work.sig.id):
+        _mail(work, meeting, guest, due=notice.due_at)
+
+
+def send_to_user(
+    work: UnitOfWork, meeting: Meeting, *, user_id: str, due: datetime, asked: str
+) -> bool:
+    """Send someone a short note and the calendar file by direct message.
+
+    ``asked`` distinguishes one request from another, and is empty for an update.
+
+    Returns:
+        False if this request was made before.
+    """
+    key = _key(meeting, "ics", f"{user_id}:{asked}")
+    is_new = outbox.by_key(work.session, key) is None
+    until = _expires_at(meeting, due)
+    note = work.enqueue(_NOTE, meeting.id, to=user_id, key=key, due=due, until=until)
+    _send_file(work, meeting, note, key=f"{key}:file")
+    return is_new
+
+
+def _mail(
+    work: UnitOfWork, meeting: Meeting, guest: EmailRecipient, *, due: datetime
+) -> None:
+    """Email a guest a meeting that they are invited to, once per change."""
+    person_id, invited_to = guest.member.person.id, guest.member.place.meetings
+    if invited_to is not None and meeting.number not in invited_to:
+        return
+    key, until = _key(meeting, "mail", person_id), _expires_at(meeting, due)
+    mailboxes.ensure(work.session, work.sig.id, person_id)
+    # Revive an email that was cancelled while the guest was not invited.
+    calendar_rows.revive(work.session, key, due=due)
+    work.enqueue(
+        _MAIL, meeting.id, to=mailbox(person_id), key=key, due=due, until=until
+    )
+
+
+def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
+    """Email a new guest the meetings already announced, and schedule the rest."""
+    for meeting in meetings.all_meetings(work.session, work.sig.id):
+        if needs_calendar_update(meeting, now=work.now):
+            _mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
+
+
+@meeting_loader
+def file_for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> Invitation | None:
+    """Load a calendar file, or return None if it should no longer be sent.
+
+    That is the case if the meeting has changed or started, or the recipient may no
+    longer see it.
+    """
+    return (
+        invitation_of(work, meeting)
+        if _is_deliverable(work, meeting, message)
+        else None
+    )
+
+
+@meeting_loader
+def note_for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> Meeting | None:
+    """Load the meeting for the note above a calendar file, if that is sent."""
+    return meeting if _is_deliverable(work, meeting, message) else None
+
+
+@meeting_loader
+def mail_for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> tuple[Invitation, str] | None:
+    """Load an invitation and its email address, or return None if it is obsolete.
+
+    A cancellation is only sent to people who received the invitation.
+    """
+    if not _is_current(work, meeting, message):
+        return None
+    session, person_id = work.session, person_of(message.recipient)
+    emails = {
+        e.member.person.id: e.email
+        for e in calendar_rows.email_recipients(session, work.sig.id)
+    }
+    invited = calendar_rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
+    if meeting.is_cancelled and message.recipient not in invited:
+        return None
+    if person_id not in emails or not _may_see(work, meeting, person_id):
+        return None
+    email = emails[person_id]
+    return replace(invitation_of(work, meeting), attendee=email), email
+
+
+def invitation_of(work: UnitOfWork, meeting: Meeting) -> Invitation:
+    """Return the current calendar event for a meeting."""
+    return Invitation(
+        meeting=meeting,
+        sig=work.sig,
+        uid=uid_of(work.sig, meeting),
+        made_at=work.now,
+        changed_at=calendar_rows.changed_at(work.session, work.sig.id)[meeting.id],
+    )
+
+
+def _send_file(
+    work: UnitOfWork, meeting: Meeting, notice: OutboxMessage, *, key: str
+) -> None:
+    work.enqueue(
+        MessageKind.MEETING_FILE,
+        meeting.id,
+        to=f"{FILE}:{notice.recipient}",
+        key=key,
+        due=notice.due_at,
+        until=_expires_at(meeting, notice.due_at),
+        thread_key=notice.key,
+    )
+
+
+def _expires_at(meeting: Meeting, due: datetime) -> datetime:
+    return max(meeting.starts_at, due + timedelta(hours=1))
+
+
+def _key(meeting: Meeting, what: str, whom: str | int) -> str:
+    return f"meeting:{meeting.id}:{what}:{meeting.sequence}:{whom}"
+
+
+def _is_current(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) -> bool:
+    """Whether the meeting has neither started nor changed since the key was created."""
+    is_same = message.key.split(":")[1:4:2] == [str(meeting.id), str(meeting.sequence)]
+    return is_same and needs_calendar_update(meeting, now=work.now)
+
+
+def _is_deliverable(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) -> bool:
+    """Whether the file is current and goes to the channel or someone who may see it."""
+    if not _is_current(work, meeting, message):
+        return False
+    place = message.recipient.removeprefix(f"{FILE}:")
+    if place[0] not in "UW":
+        return True
+    people = members.in_group(work.session, work.sig.id, user_id=place)
+    return any(_may_see(work, meeting, person.id) for person in people)
+
+
+def _may_see(work: UnitOfWork, meeting: Meeting, person_id: int) -> bool:
+    actor = members.actor(work.session, work.sig.id, person_id)
+    return (
+        actor is not None
+        and may(actor, Permission.READ_MEETINGS, today=work.today)
+        and actor.may_attend(meeting.number)
+    )
+
+
+def group_of(db: Database, meeting_id: int) -> int | None:
+    """Return a meeting's group id, which buttons in direct messages do not carry."""
+    with db.read() as session:
+        row = meeting_rows.find_by_id(session, meeting_id)
+    return row[0] if row else None
+
+
+@command(Permission.READ_MEETINGS)
+def request_file(work: UserUnitOfWork, *, meeting_id: int) -> CalendarFileRequest:
+    """Send the caller a meeting's calendar file by direct message.
+
+    It is sent at most once a day unless the agenda has changed. Other changes are sent
+    automatically.
+    """
+    missing = "That meeting no longer exists in this group."
+    return _send_to_caller(work, get_by_id(work, meeting_id, missing=missing))
+
+
+@command(Permission.READ_MEETINGS)
+def request_named_file(work: UserUnitOfWork, *, text: str) -> CalendarFileRequest:
+    """Send the caller the file of the meeting called ``M-4``, or ``next``."""
+    return _send_to_caller(work, resolve_meeting(work, text))
+
+
+def _send_to_caller(work: UserUnitOfWork, meeting: Meeting) -> CalendarFileRequest:
+    if meeting.is_cancelled or not needs_calendar_update(meeting, now=work.now):
+        what = (
+            "has been cancelled"
+            if meeting.is_cancelled
+            else "has already started or ended"
+        )
+        message = f"{meeting.ref} {what}, so there's nothing to add to your calendar."
+        raise InvalidInputError({"meeting": message})
+    calendar_rows.ensure_uid(work.session, meeting.id, uid_of(work.sig, meeting))
+    user_id = str(work.caller.person.user_id)
+    which = f"{work.today}:{invitation_of(work, meeting).sequence}"
+    is_new = send_to_user(work, meeting, user_id=user_id, due=work.now, asked=which)
+    return CalendarFileRequest(meeting=meeting, is_new=is_new)

@@ -1,0 +1,175 @@
+"""Guests without Slack, invited to meetings by email on behalf of a cluster."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.group import guests as rules
+from bot.domain.group.guests import InvitationForm, InvitationTerms
+from bot.domain.group.models import Membership, Person
+from bot.domain.meetings.calendars import (
+    EMAIL_LIMIT,
+    NAME_LIMIT,
+    EmailGuest,
+    EmailGuestList,
+    parse_email_address,
+)
+from bot.services.group.members import Caller, invitation_form, today
+from bot.services.group.members import queries as member_queries
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings.calendars import catch_up
+from storage.common.database import Database
+from storage.group import guests as external_rows
+from storage.group import members as member_rows
+from storage.meetings import calendars as calendar_rows
+from storage.meetings.calendars import EmailRecipient
+
+_NAME_MISSING = "Please enter a name or role, such as hospital pharmacist."
+_NOT_THERE = "This guest is no longer invited."
+
+
+def form(db: Database, clock: Clock, caller: Caller) -> InvitationForm:
+    """Return the options for the email invitation modal."""
+    return invitation_form(db, clock, caller=caller)
+
+
+@query(Permission.INVITE_EXTERNAL)
+def listed(work: UserUnitOfWork) -> EmailGuestList:
+    """Return the guests that the caller may manage, sorted by name.
+
+    No one else sees their addresses.
+    """
+    group = member_queries.load(work.session, work.sig)
+    organisations = external_rows.organisations(work.session, work.sig.id)
+    reader = group.member(work.caller.person.id)
+    mine = [
+        _view(each, organisations.get(each.member.person.id, ""))
+        for each in calendar_rows.guests(work.session, work.sig.id)
+        if rules.is_sponsor(reader, each.member.place)
+        and not rules.has_expired(each.member.place, work.today)
+    ]
+    mine.sort(key=lambda each: each.name.lower())
+    return EmailGuestList(sig=work.sig, guests=tuple(mine))
+
+
+def invite(
+    db: Database, clock: Clock, caller: Caller, *, typed: FormValues
+) -> EmailGuest:
+    """Invite someone to current and future meetings by email.
+
+    The address identifies the guest: inviting it again updates the invitation and sends
+    nothing twice.
+
+    Raises:
+        InvalidInputError: With one message per invalid field.
+        NotAllowedError: The caller may not invite, or another cluster invited them.
+    """
+    offered, reading = form(db, clock, caller), FormReader(typed)
+    email = _email(reading)
+    name = reading.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
+    sponsors = {each.id for each in offered.sponsors}
+    terms = rules.read_terms(reading, sponsors=sponsors, today=today(clock, caller.sig))
+    reading.raise_errors()
+    return _invite(db, clock, caller, terms=terms, name=name, email=email)
+
+
+@command(Permission.INVITE_EXTERNAL)
+def _invite(
+    work: UserUnitOfWork, *, terms: InvitationTerms, name: str, email: str
+) -> EmailGuest:
+    group = member_queries.lock(work.session, work.sig.id)
+    guests = calendar_rows.guests(work.session, work.sig.id)
+    existing = next((e for e in guests if e.email.casefold() == email.casefold()), None)
+    if existing is not None:
+        reader = group.member(work.caller.person.id)
+        rules.require_sponsor(reader, existing.member.place)
+    person_id = _store(work, terms, known=existing, name=name, email=email)
+    guest = _find_guest(work, person_id)
+    catch_up(work, guest)
+    verb = "invited" if existing is None else "changed_invitation"
+    work.audit(verb, "person", person_id)
+    return _view(guest, terms.organisation)
+
+
+@command(Permission.INVITE_EXTERNAL)
+def end(work: UserUnitOfWork, *, person_id: int) -> EmailGuest:
+    """End a guest's invitation and delete their address. Idempotent.
+
+    Raises:
+        NotAllowedError: Another cluster invited them.
+        NotFoundError: There is no such guest.
+    """
+    group = member_queries.lock(work.session, work.sig.id)
+    guest = _find_guest(work, person_id)
+    place = guest.member.place
+    rules.require_sponsor(group.member(work.caller.person.id), place)
+    over = replace(place, expires_on=work.today - timedelta(days=1))
+    member_rows.set_membership(work.session, over)
+    calendar_rows.set_email(work.session, work.sig.id, person_id, "")
+    work.audit("ended_invitation", "person", person_id)
+    return _view(guest, "")
+
+
+def _email(reading: FormReader) -> str:
+    address = reading.line(
+        "email", EMAIL_LIMIT, missing="Please enter an email address."
+    )
+    try:
+        return parse_email_address(address or "")
+    except InvalidInputError as error:
+        reading.add_error("email", error.fields["email"])
+    return ""
+
+
+def _find_guest(work: UnitOfWork, person_id: int) -> EmailRecipient:
+    for each in calendar_rows.guests(work.session, work.sig.id):
+        if each.member.person.id == person_id:
+            return each
+    raise NotFoundError(_NOT_THERE)
+
+
+def _store(
+    work: UserUnitOfWork,
+    terms: InvitationTerms,
+    *,
+    known: EmailRecipient | None,
+    name: str,
+    email: str,
+) -> int:
+    session, sig_id = work.session, work.sig.id
+    if known is None:
+        person = member_rows.add_person(session, Person(display_name=name))
+    else:
+        person = member_rows.rename_person(session, known.member.person.id, name)
+    invited_by = known.member.place.invited_by if known else None
+    place = Membership(
+        sig_id=sig_id,
+        person_id=person.id,
+        role=Role.EXTERNAL,
+        sponsor_cluster_id=terms.sponsor_cluster_id,
+        purpose=terms.purpose,
+        expires_on=terms.expires_on,
+        may_submit=False,
+        meetings=terms.meetings,
+        invited_by=invited_by or work.caller.person.id,
+    )
+    member_rows.set_membership(session, place)
+    calendar_rows.set_email(session, sig_id, person.id, email)
+    external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
+    return person.id
+
+
+def _view(guest: EmailRecipient, organisation: str) -> EmailGuest:
+    person, place = guest.member.person, guest.member.place
+    return EmailGuest(
+        person_id=person.id,
+        name=person.display_name,
+        email=guest.email,
+        organisation=organisation,
+        purpose=place.purpose,
+        expires_on=place.expires_on,
+        meetings=place.meetings,
+    )

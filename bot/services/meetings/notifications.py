@@ -1,0 +1,185 @@
+"""Announce new, rescheduled, cancelled and restored meetings in the channel.
+
+Each change is announced once. Its outbox key contains the meeting's sequence number, so
+an announcement superseded by a later change is not sent.
+"""
+
+from datetime import date, datetime, timedelta
+from itertools import product
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Role
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.holidays import on
+from bot.domain.meetings.recurrence import Series
+from bot.domain.meetings.views import HolidayQuestion, SeriesAnnouncement
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    earlier_message_loader,
+    message_loader,
+)
+from bot.services.meetings import calendars, meeting_loader, series_of
+from storage import meetings as meeting_rows
+from storage.common import outbox
+from storage.common.conditions import Not
+from storage.group import sigs
+from storage.meetings import rsvps
+from storage.meetings import series as series_rows
+
+_OVERTAKEN = ":overtaken:"
+_EXPIRES_AFTER = timedelta(days=7)
+_LEADERS = (Role.CHAIR, Role.SECRETARIAT)
+_NOTICES = (
+    MessageKind.MEETING_ANNOUNCED,
+    MessageKind.MEETING_MOVED,
+    MessageKind.MEETING_CHANGED,
+    MessageKind.MEETING_CANCELLED,
+    MessageKind.MEETING_REOPENED,
+)
+
+
+def announce(work: UnitOfWork, meeting: Meeting) -> None:
+    """Announce a new meeting, four weeks in advance if it is part of a series."""
+    due = calendars.announced_at(meeting, now=work.now)
+    _post(work, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
+
+
+def announce_change(work: UnitOfWork, meeting: Meeting, *, kind: MessageKind) -> None:
+    """Announce a change, replacing any unsent announcement."""
+    _supersede(work, meeting)
+    _post(work, meeting, kind=kind, due=work.now)
+
+
+def with_series(work: UnitOfWork, meeting: Meeting, *, news: OutboxMessage) -> None:
+    """Update a meeting that was rescheduled or cancelled by ``news`` of its series.
+
+    A calendar file is sent if the meeting was already announced. Otherwise its
+    announcement is replanned, if it still takes place.
+    """
+    if not _supersede(work, meeting):
+        calendars.attach_file(work, meeting, notice=news)
+    elif meeting.is_upcoming:
+        announce(work, meeting)
+
+
+def announce_series(
+    work: UnitOfWork, series: Series, kind: MessageKind
+) -> OutboxMessage:
+    """Announce a new rule or the end of a series."""
+    channel = sigs.get(work.session, work.sig.id).channel_id
+    key = f"series:{series.id}:{kind.value}:channel"
+    return work.enqueue(kind, series.id, to=channel, key=key, until=_EXPIRES_AFTER)
+
+
+def ask_about_holiday(work: UnitOfWork, meeting: Meeting) -> None:
+    """Ask the chair and secretariat about a meeting on a public holiday.
+
+    The question is held back during their quiet hours.
+    """
+    for leader in work.people_with(_LEADERS):
+        kind = MessageKind.MEETING_HOLIDAY
+        key = f"meeting:{meeting.id}:holiday:{leader.id}"
+        work.notify_user(leader, kind, meeting.id, key=key, until=meeting.starts_at)
+
+
+@meeting_loader
+def for_message(
+    _: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> Meeting | None:
+    """Load an announcement's meeting, or return None if it has been superseded."""
+    is_told = message.key == _key(meeting, message.kind, meeting.sequence)
+    is_cancelled = message.kind is MessageKind.MEETING_CANCELLED
+    is_true = meeting.is_cancelled if is_cancelled else meeting.is_upcoming
+    return meeting if is_told and is_true else None
+
+
+@meeting_loader
+def superseded_for_message(
+    _: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> Meeting | None:
+    """Load the meeting for replacing an outdated announcement."""
+    sequence = message.key.rpartition(_OVERTAKEN)[2]
+    return meeting if int(sequence) == meeting.sequence else None
+
+
+# Finds the outdated announcement.
+superseded_message = earlier_message_loader(
+    lambda message: message.key.rpartition(_OVERTAKEN)[0]
+)
+
+
+@message_loader
+def series_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> SeriesAnnouncement | None:
+    """Load a series announcement, or return None if the series has no meetings."""
+    series = series_rows.find(work.session, work.sig.id, id=message.object_id)
+    if series is None:
+        return None
+    meetings = sorted(meetings_of(work, series), key=lambda e: (e.starts_at, e.number))
+    last = series.ends_on or date.max
+    news = SeriesAnnouncement(
+        series=series,
+        meetings=tuple(each for each in meetings if each.is_upcoming),
+        called_off=tuple(
+            e for e in meetings if e.is_cancelled and e.occurs_on and e.occurs_on > last
+        ),
+    )
+    is_end = message.kind is MessageKind.SERIES_ENDED
+    return news if (series.ends_on if is_end else news.meetings) else None
+
+
+@meeting_loader
+def question_for_message(
+    work: UnitOfWork, meeting: Meeting, _: OutboxMessage
+) -> HolidayQuestion | None:
+    """Load the holiday question, unless the meeting was changed or cancelled."""
+    if not meeting.is_upcoming or meeting.sequence:
+        return None
+    series = series_of(work, meeting)
+    holidays = on(meeting.starts_local.date(), series.holiday_places if series else ())
+    return HolidayQuestion(sig_id=work.sig.id, meeting=meeting, holidays=holidays)
+
+
+def meetings_of(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
+    """Return a series' meetings, by number."""
+    session, sig_id = work.session, work.sig.id
+    return meeting_rows.all_meetings(
+        session, sig_id, series_id=series.id, occurs_on=Not(None)
+    )
+
+
+def _key(meeting: Meeting, kind: MessageKind, sequence: int) -> str:
+    return f"meeting:{meeting.id}:{kind.value}:{sequence}:channel"
+
+
+def _supersede(work: UnitOfWork, meeting: Meeting) -> bool:
+    """Cancel a meeting's unsent announcements and return whether there were any.
+
+    Those already posted are replaced, so that they do not show an outdated time.
+    """
+    posted = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
+    for key, place in posted.items():
+        kind, new = (
+            MessageKind.MEETING_OVERTAKEN,
+            f"{key}{_OVERTAKEN}{meeting.sequence}",
+        )
+        work.enqueue(kind, meeting.id, to=place, key=new, until=_EXPIRES_AFTER)
+    before = product(_NOTICES, range(meeting.sequence))
+    keys = [_key(meeting, kind, sequence) for kind, sequence in before]
+    return bool(keys) and outbox.cancel(work.session, *keys, reason="changed again")
+
+
+def _post(
+    work: UnitOfWork, meeting: Meeting, *, kind: MessageKind, due: datetime
+) -> None:
+    notice = work.enqueue(
+        kind,
+        meeting.id,
+        to=sigs.get(work.session, work.sig.id).channel_id,
+        key=_key(meeting, kind, meeting.sequence),
+        due=due,
+        until=max(meeting.ends_at, due + timedelta(days=1)),
+    )
+    if notice.recipient:  # a group may have no channel yet
+        calendars.attach_file(work, meeting, notice=notice)

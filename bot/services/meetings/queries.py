@@ -1,0 +1,58 @@
+"""Queries that list a group's meetings or return one."""
+
+from datetime import datetime
+
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
+from bot.services.meetings import resolve_meeting, rsvps, series_of, visible_meetings
+from storage.common.database import Database
+from storage.group import sigs as sig_rows
+
+
+@query(Permission.READ_MEETINGS)
+def listed(work: UserUnitOfWork, *, which: MeetingFilter) -> MeetingList:
+    """Return the meetings that the caller may attend."""
+    meetings = [
+        each for each in visible_meetings(work) if _kind(each, work.now) is which
+    ]
+    meetings.sort(
+        key=lambda each: (each.starts_at, each.number),
+        reverse=which is not MeetingFilter.COMING,
+    )
+    may_schedule = work.may(Permission.SCHEDULE_MEETINGS)
+    return MeetingList(which=which, meetings=tuple(meetings), may_schedule=may_schedule)
+
+
+@query(Permission.READ_MEETINGS)
+def show(work: UserUnitOfWork, *, text: str) -> MeetingView:
+    """Return the named meeting, or else the current or next one."""
+    meeting = resolve_meeting(work, text)
+    return MeetingView(
+        meeting=meeting,
+        series=series_of(work, meeting),
+        forecast=rsvps.forecast_of(work, meeting),
+        may_change=work.may(Permission.SCHEDULE_MEETINGS),
+        is_over=meeting.ends_at <= work.now,
+        sig_id=work.sig.id,
+    )
+
+
+def for_card(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
+    """Return the data for a meeting's public card."""
+    with db.read() as session:
+        sig = sig_rows.get(session, sig_id)
+        work = UnitOfWork(
+            session=session, sig=sig, now=meeting.starts_at
+        )  # the time is not used
+        return MeetingView(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
+
+
+def _kind(meeting: Meeting, now: datetime) -> MeetingFilter:
+    if meeting.is_cancelled:
+        return MeetingFilter.CANCELLED
+    is_past = meeting.status is MeetingStatus.HELD or (
+        meeting.status is not MeetingStatus.IN_PROGRESS and meeting.ends_at <= now
+    )
+    return MeetingFilter.PAST if is_past else MeetingFilter.COMING

@@ -1,0 +1,160 @@
+"""Plan the messages sent before and after a meeting, as outbox rows.
+
+Each row's key identifies the meeting, the message and the meeting's time. Replanning is
+therefore idempotent, a restart loses nothing and a rescheduled meeting gets new
+reminders.
+"""
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Role
+from bot.domain.common.zones import clock_change_note
+from bot.domain.group.members import Member, first_by_role
+from bot.domain.group.models import Person, Sig
+from bot.domain.meetings import UPCOMING, Meeting
+from bot.domain.meetings import reminders as rules
+from bot.domain.meetings.planning import lacks_link
+from bot.domain.meetings.reminders import (
+    MeetingReminder,
+    MissingMinutes,
+    ReminderMeeting,
+)
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import meeting_loader, rsvps
+from storage.common.database import Database
+from storage.common.outbox_plans import (
+    OutboxPlan,
+    apply_plan,
+    changes,
+    diff,
+    pending_rows,
+)
+from storage.group.sigs import all_sigs
+from storage.meetings import series as series_rows
+
+# The minute-takers: the secretariat or, if there is none, the chair.
+_MINUTE_TAKERS = ((Role.SECRETARIAT,), (Role.CHAIR,), (Role.VICE_CHAIR,))
+_HOSTS = ((Role.CHAIR,), (Role.VICE_CHAIR, Role.SECRETARIAT))
+
+
+def replan(work: UnitOfWork, numbers: Collection[int] | None = None) -> None:
+    """Replan the reminders of the meetings with these ``numbers``, or of all.
+
+    Call this in the transaction of the change; it is idempotent.
+    """
+    apply_plan(work.session, _plan(work, numbers, is_change=True))
+
+
+def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
+    """Plan upcoming and missing reminders for the given groups, or for all.
+
+    Only opens a write transaction for groups where something changes.
+    """
+    now = clock()
+    with db.read() as session:
+        groups = [
+            UnitOfWork(session=session, sig=sig, now=now)
+            for sig in only or all_sigs(session)
+        ]
+        changed = [each for each in groups if not _plan(each, is_change=False).is_empty]
+    for each in changed:
+        with db.begin() as session:
+            replan(replace(each, session=session))
+
+
+@meeting_loader
+def for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> MeetingReminder | None:
+    """Load a reminder, or return None if it is obsolete.
+
+    It is obsolete once the meeting is cancelled, started or rescheduled.
+    """
+    minutes = rules.lead_time_of(message.key, meeting)
+    if minutes is None:
+        return None
+    zones = {
+        each.person.zone
+        for each in work.roster()
+        if each.is_active and each.person.zone
+    }
+    return MeetingReminder(
+        meeting=meeting,
+        minutes=minutes,
+        note=clock_change_note(meeting.zone, meeting.starts_local, others=zones),
+        forecast=rsvps.forecast_of(work, meeting),
+    )
+
+
+@meeting_loader
+def missing_minutes_for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> MissingMinutes | None:
+    """Load a request for notes, or return None if they are no longer needed."""
+    for reader in minute_takers(work):
+        requests = rules.notes_requests(
+            meeting, work.sig, reader_id=reader.id, zone=reader.zone
+        )
+        for step, due in enumerate(requests):
+            if due.key == message.key:
+                return MissingMinutes(sig=work.sig, meeting=meeting, step=step)
+    return None
+
+
+@meeting_loader
+def missing_link_for_message(
+    _: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> tuple[int, Meeting] | None:
+    """Return a group's id and its upcoming meeting, while that has no link."""
+    is_missing = meeting.is_upcoming and lacks_link(meeting)
+    return (message.sig_id, meeting) if is_missing else None
+
+
+def minute_takers(work: UnitOfWork) -> list[Person]:
+    """Return the minute-takers who can be reached in Slack."""
+    return first_by_role(work.roster(), *_MINUTE_TAKERS)
+
+
+def _plan(
+    work: UnitOfWork, numbers: Collection[int] | None = None, *, is_change: bool
+) -> OutboxPlan:
+    """Diff the wanted messages against the outbox, leaving those being sent alone."""
+    session, sig, now = work.session, work.sig, work.now
+    meetings = series_rows.occasions(
+        session, sig.id, numbers=numbers, now=now, lock=is_change
+    )
+    roster = work.roster()
+    wanted = [message for each in meetings for message in _wanted(work, each, roster)]
+    planned = pending_rows(
+        session, sig.id, series_rows.KINDS, [each.id for each in meetings]
+    )
+    return diff(session, wanted, planned, change=changes, now=now)
+
+
+def _wanted(
+    work: UnitOfWork, meeting: ReminderMeeting, roster: Collection[Member]
+) -> Iterator[OutboxMessage]:
+    """Yield the channel's reminders, the link warning and the requests for notes."""
+    sig, now = work.sig, work.now
+    for due in rules.reminders(meeting) if sig.channel_id else ():
+        yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
+    if meeting.status in UPCOMING and lacks_link(meeting):
+        for each in first_by_role(roster, *_HOSTS):
+            due = rules.link_warning(meeting, sig, reader_id=each.id, zone=each.zone)
+            yield due.message(
+                MessageKind.MEETING_LINK_MISSING, sig, meeting.id, each.user_id
+            )
+    for each in (
+        first_by_role(roster, *_MINUTE_TAKERS) if meeting.starts_at <= now else ()
+    ):
+        for due in rules.notes_requests(
+            meeting, sig, reader_id=each.id, zone=each.zone
+        ):
+            if due.not_after > now:
+                request = due.message(
+                    MessageKind.MINUTES_MISSING, sig, meeting.id, each.user_id
+                )
+                yield replace(request, due_at=max(due.due_at, now))

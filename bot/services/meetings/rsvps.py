@@ -1,0 +1,212 @@
+"""Use cases for RSVPs, and the attendance forecast derived from them."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
+from bot.domain.group.members import Member, reachable_representatives
+from bot.domain.group.models import Person, Sig
+from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.meetings import rsvps as rules
+from bot.domain.meetings.agendas import has_vote
+from bot.domain.meetings.quorum import (
+    AttendanceForecast,
+    ClusterReply,
+    forecast,
+    quorum_size,
+)
+from bot.domain.meetings.rsvps import PersonReply, RsvpView
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    query,
+)
+from bot.services.meetings import (
+    VotingClusters,
+    get_by_id,
+    meeting_loader,
+    resolve_meeting,
+    seats_of,
+)
+from storage.meetings import rsvps as rsvp_rows
+from storage.meetings.rsvps import StoredRsvp
+
+# The messages that show attendance counts and are kept up to date.
+SHOWN_IN = (
+    MessageKind.MEETING_ANNOUNCED,
+    MessageKind.MEETING_MOVED,
+    MessageKind.MEETING_CHANGED,
+    MessageKind.MEETING_REOPENED,
+    MessageKind.MEETING_REMINDER,
+)
+# Replies within this interval are batched into one message update.
+_AT_MOST_EVERY = timedelta(seconds=20)
+_EXPIRES_AFTER = timedelta(hours=1)
+_REFRESH = ":answers:"
+_GONE = (
+    "That meeting doesn't exist in this group. Use /meeting list to see your meetings."
+)
+
+
+@command(Permission.ANSWER_MEETING)
+def answer(
+    work: UserUnitOfWork, *, meeting_id: int, said: Rsvp, represented_by: str = ""
+) -> RsvpView:
+    """Save the caller's reply, replacing any earlier one."""
+    meeting, caller = get_by_id(work, meeting_id, missing=_GONE), work.caller
+    rules.require_open(meeting, now=work.now)
+    is_representative = caller.actor.role in REPRESENTATIVE_ROLES
+    reply = StoredRsvp(
+        person_id=caller.person.id,
+        cluster_id=caller.actor.cluster_id if is_representative else None,
+        answer=said,
+        represented_by=represented_by if said is Rsvp.REPRESENTED else "",
+    )
+    if rsvp_rows.answer(work.session, meeting.id, reply):
+        work.audit("answered", "meeting", meeting.id)
+        _refresh(work, meeting)
+    return _replies(work, meeting)
+
+
+@query(Permission.ANSWER_MEETING)
+def answerable(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
+    """Return a meeting that still accepts replies, for the substitute modal."""
+    meeting = get_by_id(work, meeting_id, missing=_GONE)
+    rules.require_open(meeting, now=work.now)
+    return _replies(work, meeting)
+
+
+@query(Permission.ANSWER_MEETING)
+def get_replies(work: UserUnitOfWork, *, text: str) -> RsvpView:
+    """Return the caller's reply and what they may see of the others."""
+    return _replies(work, resolve_meeting(work, text))
+
+
+@query(Permission.READ_RSVP)
+def list_replies(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
+    """Return each person's reply."""
+    return _replies(work, get_by_id(work, meeting_id, missing=_GONE))
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def remind(work: UserUnitOfWork, *, text: str) -> int:
+    """Remind clusters that have not replied, at most daily, and return how many."""
+    meeting = resolve_meeting(work, text)
+    rules.require_open(meeting, now=work.now)
+    silent = [each for each in _not_replied(work, meeting) if each.id != work.actor_id]
+    for each in silent:
+        kind = MessageKind.MEETING_NUDGE
+        key = f"meeting:{meeting.id}:nudge:{work.today}:{each.id}"
+        work.notify_user(each, kind, meeting.id, key=key, until=meeting.starts_at)
+    return len(silent)
+
+
+@meeting_loader
+def unanswered(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> Meeting | None:
+    """Load a reminder's meeting, unless the cluster has replied since."""
+    is_silent = message.recipient in {
+        each.user_id for each in _not_replied(work, meeting)
+    }
+    return meeting if is_silent and rules.is_open(meeting, now=work.now) else None
+
+
+def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
+    keys = forecast_of(work, meeting).silent
+    representatives, active = (
+        reachable_representatives(work.roster()),
+        work.active_clusters(),
+    )
+    return [
+        representatives[e.id].person
+        for e in active
+        if e.key in keys and e.id in representatives
+    ]
+
+
+def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:
+    """Return the attendance forecast, counting each cluster once."""
+    return _forecast(work.sig, seats_of(work), _member_replies(work, meeting))
+
+
+def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
+    """Enqueue a batched refresh of the messages that show attendance counts."""
+    step, now = int(_AT_MOST_EVERY.total_seconds()), work.now
+    turn = int(now.timestamp()) // step + 1
+    due_at = now + timedelta(seconds=turn * step - now.timestamp())
+    shown_in = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
+    for key, place in shown_in.items():
+        kind, new = MessageKind.MEETING_ANSWERS, f"{key}{_REFRESH}{turn}"
+        work.enqueue(
+            kind, meeting.id, to=place, key=new, due=due_at, until=_EXPIRES_AFTER
+        )
+
+
+# Finds the message that a refresh updates.
+earlier_of = earlier_message_loader(lambda message: message.key.partition(_REFRESH)[0])
+
+
+def _member_replies(
+    work: UnitOfWork, meeting: Meeting
+) -> list[tuple[Member, StoredRsvp]]:
+    """Return the replies of current members, oldest first."""
+    roster = {each.person.id: each for each in work.roster()}
+    replies = rsvp_rows.of_meeting(work.session, meeting.id)
+    return [(roster[e.person_id], e) for e in replies if e.person_id in roster]
+
+
+def _forecast(
+    sig: Sig, seats: VotingClusters, given: list[tuple[Member, StoredRsvp]]
+) -> AttendanceForecast:
+    """Forecast attendance from the replies of current cluster representatives."""
+    answers = (
+        ClusterReply(cluster=seats.key_of(member.place.cluster_id), answer=reply.answer)
+        for member, reply in given
+        if member.is_active and member.place.role in REPRESENTATIVE_ROLES
+    )
+    percent = sig.quorum_percent
+    expected = forecast(
+        answers, clusters=seats.active, lineage=seats.lineage, percent=percent
+    )
+    return replace(
+        expected, needed=quorum_size(len(seats.lineage.voices(seats.voting)), percent)
+    )
+
+
+def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
+    may_see = work.may(Permission.READ_RSVP)
+    seats, replies = seats_of(work), _member_replies(work, meeting)
+    own = next((each for _, each in replies if each.person_id == work.actor_id), None)
+    clusters = seats.clusters if may_see else ()
+    names: dict[int | None, str] = {each.id: each.name for each in clusters}
+    guests = (
+        PersonReply(
+            user_id=member.person.user_id,
+            role=member.place.role.replace("_", " "),
+            cluster=names.get(member.place.cluster_id)
+            if member.place.role in REPRESENTATIVE_ROLES
+            else None,
+            answer=reply.answer,
+            represented_by=reply.represented_by,
+        )
+        for member, reply in replies
+    )
+    others = (
+        e for member, e in replies if member.place.role not in REPRESENTATIVE_ROLES
+    )
+    return RsvpView(
+        meeting=meeting,
+        forecast=_forecast(work.sig, seats, replies),
+        names=seats.names if may_see else {},
+        own=own.answer if own else None,
+        own_represented_by=own.represented_by if own else "",
+        guests=tuple(guests) if may_see else (),
+        others=sum(each.answer in {Rsvp.YES, Rsvp.REPRESENTED} for each in others),
+        is_open=rules.is_open(meeting, now=work.now),
+        may_see_people=may_see,
+        shows_quorum=has_vote(meeting) and work.may(Permission.SCHEDULE_MEETINGS),
+    )

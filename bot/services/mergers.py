@@ -1,0 +1,246 @@
+"""Merging, splitting, renaming and replacing clusters, and undoing these changes."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.names import slug, unique_slug
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.successions import (
+    IMPORTED,
+    Lineage,
+    Succession,
+    SuccessionEntry,
+    SuccessionPage,
+    SuccessionPair,
+    SuccessionPlan,
+    name_problem,
+    undo_obstacle,
+)
+from bot.domain.mergers import (
+    Parties,
+    SuccessionPreview,
+    check,
+    joined_hubs,
+    joined_networks,
+    new_cluster,
+    normalised,
+)
+from bot.services.group.members import replan
+from bot.services.group.members.commands import asking_for_owners
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from storage import mergers as merger_rows
+from storage.common import outbox
+from storage.common.database import lock_globally
+from storage.group import clusters as cluster_rows
+from storage.group import networks as network_rows
+from storage.group import sigs
+
+# An announcement that could not be sent within a week is dropped.
+_MESSAGE_LIFETIME = timedelta(days=7)
+_MAX_KEY = 40
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergerFormData:
+    """The data behind the merge form: the active clusters and today's date."""
+
+    clusters: tuple[Cluster, ...]
+    today: date
+
+
+@query(Permission.MERGE_CLUSTERS)
+def choices(work: UserUnitOfWork) -> MergerFormData:
+    return MergerFormData(clusters=work.active_clusters(), today=work.today)
+
+
+@query(Permission.MERGE_CLUSTERS)
+def preview(work: UserUnitOfWork, *, plan: SuccessionPlan) -> SuccessionPreview:
+    """Return a plan's effects without changing anything."""
+    return _check_plan(work, normalised(plan))[1]
+
+
+@command(Permission.MERGE_CLUSTERS)
+def commit(
+    work: UserUnitOfWork, *, plan: SuccessionPlan, nonce: str, digest: str
+) -> Succession | SuccessionPreview:
+    """Apply a plan atomically and announce it; idempotent per ``nonce``.
+
+    ``digest`` identifies the preview that was confirmed. If anything has changed since,
+    nothing is applied and a new preview is returned.
+    """
+    lock_globally(work.session)  # concurrent changes must not create duplicate names
+    sigs.lock_weakly(work.session, work.sig.id)
+    if existing := merger_rows.first(work.session, work.sig.id, nonce=nonce):
+        return existing
+    plan = normalised(plan)
+    parties, current = _check_plan(work, plan)
+    if current.digest != digest:
+        return current
+    with asking_for_owners(work, f"succession:{nonce}"):
+        succession = _carry_out(work, plan, parties, nonce)
+    _after_change(work, succession, MessageKind.CLUSTERS_CHANGED, succession.kind.value)
+    return succession
+
+
+@command(Permission.MERGE_CLUSTERS)
+def undo(work: UserUnitOfWork, *, succession_id: int) -> Succession:
+    """Undo a succession completely; idempotent."""
+    lock_globally(work.session)  # a restored name must still be unique
+    sigs.lock_weakly(work.session, work.sig.id)
+    succession = merger_rows.get(work.session, work.sig.id, succession_id)
+    if succession.undone_at is not None:
+        return succession
+    lineage = merger_rows.lineage(work.session, work.sig.id)
+    if reason := _obstacle(work, succession, lineage):
+        raise InvalidTransitionError(reason)
+    undone = merger_rows.restore(work.session, work.sig.id, succession, now=work.now)
+    _after_change(work, undone, MessageKind.CLUSTERS_RESTORED, "undone")
+    return undone
+
+
+@query(Permission.READ_GROUP)
+def list_successions(
+    work: UserUnitOfWork, *, limit: int, offset: int = 0
+) -> SuccessionPage:
+    """Return past successions, newest first, with any obstacle to undoing each."""
+    may_undo = work.may(Permission.MERGE_CLUSTERS)
+    history = merger_rows.all_successions(work.session, work.sig.id, undone=True)[::-1]
+    offset = offset if 0 <= offset < len(history) else 0
+    lineage = merger_rows.lineage(work.session, work.sig.id)
+    items = []
+    for each in history[offset : offset + limit]:
+        is_asked = may_undo and each.undone_at is None
+        reason = _obstacle(work, each, lineage) if is_asked else ""
+        can_undo = is_asked and not reason
+        items.append(
+            SuccessionEntry(succession=each, obstacle=reason, can_undo=can_undo)
+        )
+    return SuccessionPage(items=tuple(items), offset=offset, total=len(history))
+
+
+@message_loader
+def for_message(work: UnitOfWork, message: OutboxMessage) -> Succession | None:
+    """Return the succession for a message, or None if the message is obsolete.
+
+    If a change is undone before it was announced, neither message is sent.
+    """
+    is_undoing = message.kind is MessageKind.CLUSTERS_RESTORED
+    succession = merger_rows.get(work.session, work.sig.id, message.object_id)
+    first = outbox.by_key(work.session, _key(succession, MessageKind.CLUSTERS_CHANGED))
+    # An announcement that is being sent right now counts as sent.
+    sent_states = {MessageState.SENT, MessageState.CLAIMED}
+    was_announced = first is not None and first.state in sent_states
+    is_news = was_announced if is_undoing else succession.undone_at is None
+    return succession if is_news else None
+
+
+def _check_plan(
+    work: UserUnitOfWork, plan: SuccessionPlan
+) -> tuple[Parties, SuccessionPreview]:
+    """Validate a plan and compute its preview."""
+    session, sig_id = work.session, work.sig.id
+    lineage, clusters = merger_rows.lineage(session, sig_id), work.clusters()
+    parties = check(plan, clusters, lineage, today=work.today)
+    old = parties.predecessors
+    names = {each.slug: each.name for each in network_rows.networks(session, sig_id)}
+    stock = replace(
+        merger_rows.stock(session, sig_id, [each.id for each in old]),
+        networks=tuple(names[slug] for slug in joined_networks(old)),
+        hubs=joined_hubs(old),
+    )
+    new_names = (*(each.name for each in parties.existing), *plan.new)
+    # A trial succession shows how the paper will name an ending cluster.
+    trial = _build_succession(
+        work, plan, old, {f"\0{at}": e for at, e in enumerate(new_names)}
+    )
+    after = Lineage((*lineage.successions, trial), lineage.names)
+    return parties, SuccessionPreview(
+        kind=plan.kind,
+        effective_on=trial.effective_on,
+        old_names=tuple(each.name for each in old),
+        new_names=new_names,
+        voices_before=len(old) + len(parties.existing),
+        voices_after=len(new_names),
+        sample=after.historic_name(old[0].key),
+        stock=stock,
+    )
+
+
+def _build_succession(
+    work: UserUnitOfWork,
+    plan: SuccessionPlan,
+    old: Sequence[Cluster],
+    new: Mapping[str, str],
+) -> Succession:
+    """Build a plan's succession; ``new`` maps successor keys to names."""
+    parts = (
+        SuccessionPair(
+            predecessor=e.key,
+            successor=key,
+            predecessor_name=e.name,
+            successor_name=name,
+        )
+        for e in old
+        for key, name in new.items()
+    )
+    return Succession(
+        kind=plan.kind,
+        effective_on=plan.effective_on or work.today,  # validated as present
+        note=plan.note,
+        parts=tuple(parts),
+        made_by=work.actor_id,
+        made_at=work.now,
+    )
+
+
+def _carry_out(
+    work: UserUnitOfWork, plan: SuccessionPlan, parties: Parties, nonce: str
+) -> Succession:
+    session, sig_id, old = work.session, work.sig.id, parties.predecessors
+    taken, created = cluster_rows.taken_keys(session, sig_id), []
+    for name in plan.new:
+        taken.add(key := unique_slug(slug(name, _MAX_KEY) or "cluster", taken))
+        cluster = new_cluster(plan, name, key=key, parents=old)
+        created.append(cluster_rows.add_cluster(session, sig_id, cluster))
+    new, ids = (*parties.existing, *created), [each.id for each in created]
+    moved = merger_rows.move(session, sig_id, plan, old=old, new=new, created=ids)
+    succession = _build_succession(
+        work, plan, old, {each.key: each.name for each in new}
+    )
+    return merger_rows.add(
+        session, sig_id, replace(succession, nonce=nonce), moved=moved
+    )
+
+
+def _obstacle(work: UserUnitOfWork, succession: Succession, lineage: Lineage) -> str:
+    """Return why a succession cannot be undone, or an empty string."""
+    if not merger_rows.is_made_here(work.session, succession.id):
+        return IMPORTED
+    dependents = merger_rows.dependents(work.session, succession, lineage=lineage)
+    return undo_obstacle(dependents) or name_problem(succession, work.clusters())
+
+
+def _key(succession: Succession, kind: MessageKind) -> str:
+    is_undoing = kind is MessageKind.CLUSTERS_RESTORED
+    return f"succession:{succession.id}:{'undone:' if is_undoing else ''}channel"
+
+
+def _after_change(
+    work: UserUnitOfWork, succession: Succession, kind: MessageKind, verb: str
+) -> None:
+    """Update what depends on the clusters, and announce the change once."""
+    replan(work)
+    work.audit(verb, "succession", succession.id)
+    work.notify_channel(
+        kind, succession.id, key=_key(succession, kind), until=_MESSAGE_LIFETIME
+    )

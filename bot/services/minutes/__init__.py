@@ -1,0 +1,375 @@
+"""Use cases for minutes: edit, circulate, correct and approve.
+
+Every edit creates a version, and earlier versions can be restored. Members confirm or
+correct circulated minutes. Approved minutes are immutable.
+"""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain import minutes as rules
+from bot.domain.common import form_input
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotFoundError,
+    StaleVersionError,
+)
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import digest, normalise_line
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.minutes import (
+    MinutesApproval,
+    MinutesCoverage,
+    MinutesFeedback,
+    MinutesSource,
+    MinutesVersion,
+    SavedFeedback,
+)
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+    query,
+)
+from bot.services.meetings import get_by_number, meeting_loader
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.minutes.live import current, record_of
+from storage import meetings as meeting_rows
+from storage import minutes as minutes_rows
+from storage.common import outbox
+
+_REVISION = re.compile(r":r(\d+):circulated")
+_CORRECTION_USEFUL = timedelta(days=14)
+
+
+@query(Permission.WRITE_MINUTES)
+def to_edit(work: UserUnitOfWork, *, number: int) -> MinutesSource:
+    """Return the record of a meeting whose minutes can be edited."""
+    meeting = current(work, number)
+    rules.require_open(meeting)
+    return record_of(work, meeting)
+
+
+@command(Permission.WRITE_MINUTES)
+def edit(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    body: str,
+    takes_in: MinutesCoverage,
+    reason: str = "",
+) -> EditResult[MinutesVersion]:
+    """Save a new version, unless someone else has saved one meanwhile.
+
+    ``revision`` is the one that the modal was opened with, or 0 for none, and
+    ``takes_in`` the records that it covers. On a conflict, both texts are returned.
+    """
+    tidied, meeting = rules.tidy_body(body), _locked(work, number)
+    rules.require_open(meeting)
+    newest = _newest(work, meeting)
+    if newest is not None and newest.body == tidied:
+        return EditResult(stored=newest)  # unchanged, or a repeated submission
+    if newest is not None and newest.revision != revision:
+        typed = MinutesVersion(revision=revision, body=tidied, sha256=digest(tidied))
+        return EditResult(stored=newest, typed=typed)
+    reason = normalise_line(reason)[: rules.MAX_REASON]
+    stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
+    _changed(work, meeting, "wrote minutes")
+    return EditResult(stored=stored)
+
+
+@command(Permission.WRITE_MINUTES)
+def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersion:
+    """Restore an earlier text as a new version. Idempotent.
+
+    Records added since then are appended again, so nothing is lost.
+    """
+    meeting = _locked(work, number)
+    rules.require_open(meeting)
+    versions = {
+        each.revision: each for each in minutes_rows.versions(work.session, meeting.id)
+    }
+    old = versions.get(revision)
+    if old is None:
+        raise NotFoundError(f"These minutes have no version {revision}.")
+    newest = versions[max(versions)]
+    if newest.body == old.body:
+        return newest
+    reason = f"Restored from version {revision}"
+    stored = _write(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
+    _changed(work, meeting, "restored minutes")
+    return stored
+
+
+@command(Permission.WRITE_MINUTES)
+def circulate(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    body: str,
+    takes_in: MinutesCoverage,
+) -> MinutesSource:
+    """Post the minutes in the channel. Idempotent for the same text.
+
+    ``body`` is the text as shown, based on version ``revision``.
+    """
+    tidied, meeting = rules.tidy_body(body), _locked(work, number)
+    status, newest = rules.circulated(meeting), _newest(work, meeting)
+    if newest is not None and newest.revision != revision:
+        if newest.body == tidied:  # a double click
+            return record_of(work, meeting)
+        raise StaleVersionError(
+            f"Someone else has just edited the minutes of {meeting.ref}. Check them "
+            f"with /meeting minutes {meeting.ref} before circulating them."
+        )
+    if newest is None or newest.body != tidied:
+        reason = "As circulated"
+        newest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
+    minutes_rows.set_status(work.session, meeting.id, status)
+    key = _circulated_key(meeting.id, newest.revision)
+    work.post_news(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    _changed(work, meeting, "circulated")
+    return _after_status_change(work, number)
+
+
+def publish(
+    work: UserUnitOfWork,
+    record: MinutesSource,
+    body: str,
+    *,
+    reason: str,
+    is_posted: bool,
+) -> bool:
+    """Save a text as the latest version and return whether it is being posted."""
+    meeting, newest, tidied = record.meeting, record.newest, rules.tidy_body(body)
+    if newest is None or newest.body != tidied:
+        reason = normalise_line(reason)[: rules.MAX_REASON]
+        newest = _write(work, meeting, tidied, takes_in=record.takes_in, reason=reason)
+    key = _circulated_key(meeting.id, newest.revision)
+    is_new = is_posted and outbox.by_key(work.session, key) is None
+    if is_new:
+        minutes_rows.set_status(work.session, meeting.id, rules.circulated(meeting))
+        work.post_news(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+        meeting_reminders.replan(work, {meeting.number})
+    _changed(work, meeting, "circulated" if is_new else "wrote minutes")
+    return is_new
+
+
+@command(Permission.WRITE_MINUTES)
+def waive(work: UserUnitOfWork, *, number: int) -> Meeting:
+    """Stop asking for the minutes of a meeting; notes can still be added."""
+    rules.require_started(_locked(work, number))
+    meeting = get_by_number(work, number)
+    if not meeting.minutes_waived:
+        waived = replace(meeting, minutes_waived=True)
+        meeting = meeting_rows.change(work.session, work.sig.id, waived)
+        work.audit("waived minutes", "meeting", meeting.id)
+        meeting_reminders.replan(work, {number})
+    return meeting
+
+
+@command(Permission.APPROVE_MINUTES)
+def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSource:
+    """Approve the version that the caller saw. Idempotent.
+
+    If another meeting is in progress, the approval is attributed to it.
+    """
+    meeting = _locked(work, number)
+    status, record = rules.approved(meeting), record_of(work, meeting)
+    if meeting.minutes_status is MinutesStatus.APPROVED:
+        return record
+    _require_finished(record, revision)
+    running = [
+        each.id
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if each.at(work.now).status is MeetingStatus.IN_PROGRESS
+        and each.id != meeting.id
+    ]
+    minutes_rows.set_status(work.session, meeting.id, status)
+    minutes_rows.approve(
+        work.session,
+        meeting.id,
+        MinutesApproval(revision=revision, approved_on=work.today),
+        in_meeting_id=next(iter(running), None),
+        person_id=work.caller.person.id,
+    )
+    _changed(work, meeting, "approved")
+    return _after_status_change(work, number)
+
+
+@command(Permission.READ_MINUTES)
+def confirm(work: UserUnitOfWork, *, number: int) -> SavedFeedback:
+    """Record that the minutes look right to the caller. Idempotent."""
+    return _save_feedback(work, number)
+
+
+@query(Permission.READ_MINUTES)
+def to_correct(work: UserUnitOfWork, *, number: int) -> Meeting:
+    """Return a meeting whose minutes are open to corrections."""
+    return _circulated(work, number)[0]
+
+
+@command(Permission.READ_MINUTES)
+def suggest_correction(
+    work: UserUnitOfWork, *, number: int, nonce: str, text: str
+) -> SavedFeedback:
+    """Save a suggested correction. Idempotent on ``nonce``."""
+    empty = "Please describe the correction."
+    tidied = form_input.tidy("text", text, rules.MAX_CORRECTION, empty=empty)
+    return _save_feedback(work, number, text=tidied, nonce=nonce)
+
+
+@command(Permission.WRITE_MINUTES)
+def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback:
+    """Mark a correction as resolved. Idempotent."""
+    answer = minutes_rows.answer(work.session, work.sig.id, answer_id)
+    meeting = current(work, answer.meeting)
+    is_new = minutes_rows.settle(work.session, answer_id)
+    if is_new:
+        _changed(work, meeting, "settled")
+    return SavedFeedback(answer=answer, is_new=is_new)
+
+
+@meeting_loader
+def for_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> tuple[MinutesSource, int] | None:
+    """Load circulated minutes and the revision that the message refers to."""
+    revision = _REVISION.search(message.key)
+    return (record_of(work, meeting), int(revision[1])) if revision else None
+
+
+# Finds the post of circulated minutes that a refresh message updates.
+circulated_message = earlier_message_loader(
+    lambda e: "".join(e.key.partition(":circulated")[:2])
+)
+
+
+@message_loader
+def correction_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> MinutesFeedback | None:
+    """Load a correction for its notification, unless it has been resolved."""
+    answer = minutes_rows.answer(work.session, work.sig.id, message.object_id)
+    return None if answer.is_settled else answer
+
+
+def _locked(work: UserUnitOfWork, number: int) -> Meeting:
+    """Return a meeting, locking its minutes until the commit."""
+    minutes_rows.lock(work.session, work.sig.id, number)
+    return current(work, number)
+
+
+def _newest(work: UnitOfWork, meeting: Meeting) -> MinutesVersion | None:
+    return next(reversed(minutes_rows.versions(work.session, meeting.id)), None)
+
+
+def _write(
+    work: UnitOfWork,
+    meeting: Meeting,
+    body: str,
+    *,
+    takes_in: MinutesCoverage,
+    reason: str,
+) -> MinutesVersion:
+    """Store a version; the first one makes the minutes a draft."""
+    status = rules.drafted(meeting)
+    if status is not meeting.minutes_status:
+        minutes_rows.set_status(work.session, meeting.id, status)
+    new = MinutesVersion(
+        revision=0,
+        body=body,
+        sha256=digest(body),
+        takes_in=takes_in,
+        author_id=work.actor_id,
+        reason=reason,
+        made_at=work.now,
+    )
+    return minutes_rows.add_version(work.session, meeting.id, new)
+
+
+def _after_status_change(work: UserUnitOfWork, number: int) -> MinutesSource:
+    """Replan the reminders after a change of status and return the new record."""
+    meeting_reminders.replan(work, {number})
+    return record_of(work, current(work, number))
+
+
+def _circulated(work: UserUnitOfWork, number: int) -> tuple[Meeting, int]:
+    """Return a meeting with circulated minutes, and their latest revision."""
+    meeting = current(work, number)
+    rules.require_open(meeting)
+    newest = _newest(work, meeting)
+    if newest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
+        raise InvalidTransitionError(
+            f"The minutes of {meeting.ref} are still being written. They'll be posted "
+            "in the channel when they're ready."
+        )
+    return meeting, newest.revision
+
+
+def _save_feedback(
+    work: UserUnitOfWork, number: int, *, text: str = "", nonce: str = ""
+) -> SavedFeedback:
+    """Save the caller's confirmation or correction of the latest version."""
+    (meeting, revision), person_id = _circulated(work, number), work.caller.person.id
+    answer = MinutesFeedback(
+        meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
+    )
+    rest = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
+    source = f"minutes:{meeting.id}:{rest}"
+    new_id = minutes_rows.add_answer(work.session, answer, source=source)
+    if new_id:
+        _changed(work, meeting, "proposed a correction" if text else "agreed")
+    if new_id and text:  # notify the chair and secretariat individually
+        for person in work.people_with(Permission.APPROVE_MINUTES.roles):
+            kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
+            key = f"minutes:correction:{new_id}:{person.id}"
+            work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)
+    return SavedFeedback(answer=replace(answer, id=new_id or 0), is_new=bool(new_id))
+
+
+def _require_finished(record: MinutesSource, revision: int) -> None:
+    ref, newest = record.meeting.ref, record.newest
+    if newest is None or newest.revision != revision:
+        raise StaleVersionError(
+            f"Someone else has just edited the minutes of {ref}. Check them with "
+            f"/meeting minutes {ref} before approving them."
+        )
+    if record.corrections:
+        raise InvalidTransitionError(
+            f"The minutes of {ref} have unresolved corrections "
+            f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
+            "mark each correction as resolved first."
+        )
+    if record.takes_in.goes_beyond(newest.takes_in):
+        raise InvalidTransitionError(
+            f"Something has been added to {ref} since these minutes were written. "
+            "Please circulate them again so that everyone can see it."
+        )
+
+
+def _circulated_key(meeting_id: int, revision: int) -> str:
+    return f"minutes:{meeting_id}:r{revision}:circulated"
+
+
+def _changed(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
+    """Log a change and refresh every post that circulated these minutes."""
+    work.audit(verb, "meeting", meeting.id)
+    versions = minutes_rows.versions(work.session, meeting.id)
+    answers = minutes_rows.answers(work.session, meeting.id)
+    settled = sum(each.is_settled for each in answers)
+    is_approved = minutes_rows.approval(work.session, meeting.id) is not None
+    state = f"{len(versions)}.{len(answers)}.{settled}.{is_approved:d}"
+    for version in versions:
+        key = _circulated_key(meeting.id, version.revision)
+        if outbox.by_key(work.session, key) is not None:
+            work.post_news(
+                MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}"
+            )

@@ -1,0 +1,366 @@
+"""Run a live meeting: start it, take notes, end it and load its record."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.domain import meetings as domain_meetings
+from bot.domain import minutes as rules
+from bot.domain.actions import ActionItem
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotAllowedError,
+    NotFoundError,
+)
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.group.models import Sig
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.minutes import (
+    MinutedAction,
+    MinutedAttendance,
+    MinutesSource,
+    Note,
+    SavedNote,
+)
+from bot.services.group import owners
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+    query,
+)
+from bot.services.meetings import (
+    get_by_number,
+    meeting_loader,
+    quorum_count,
+    resolve_meeting,
+)
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.threads import (
+    latest_started,
+    open_meeting,
+    thread_key,
+    thread_of,
+)
+from bot.services.scheduling import carryover
+from storage import actions as action_rows
+from storage import meetings
+from storage import minutes as minutes_rows
+from storage.common import outbox
+from storage.common.database import Database, lock_globally
+from storage.group.successions import lineage
+from storage.meetings import decisions as decision_rows
+from storage.meetings import series as series_rows
+
+# After this long, a meeting that no one ended stops blocking the next one. It also
+# stops a meeting on another day from being started by mistake.
+_HALF_A_DAY = timedelta(hours=12)
+
+
+@command(Permission.RUN_MEETING)
+def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
+    """Start a meeting and open its thread in the channel."""
+    meeting = resolve_meeting(work, text)
+    if meeting.is_assumed_held and work.now < meeting.ends_at + _HALF_A_DAY:
+        meeting = carryover.reopened(work, meeting)  # it is starting late
+    _require_startable(work, meeting)
+    begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
+    begun = meetings.change(work.session, work.sig.id, begun)
+    work.audit("started", "meeting", begun.id)
+    work.post_news(MessageKind.MEETING_STARTED, begun.id, key=thread_key(begun.id))
+    meeting_reminders.replan(work, {begun.number})
+    return begun
+
+
+@command(Permission.RUN_MEETING)
+def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
+    """End a meeting, carry over its unfinished agenda items and post a summary."""
+    meeting = get_by_number(work, _running_or_latest(work, text).number)
+    rules.require_started(meeting.at(work.now))
+    if meeting.status is MeetingStatus.HELD and not meeting.is_assumed_held:
+        raise InvalidTransitionError(
+            f"{meeting.ref} has already ended. To see its minutes, use /meeting "
+            f"minutes {meeting.ref}."
+        )
+    over = close(work, meeting, ended_at=work.now)
+    key, thread = f"meeting:{over.id}:ended", thread_of(work, over.id)
+    work.post_news(MessageKind.MEETING_ENDED, over.id, key=key, thread_key=thread)
+    carryover.carry_over(work, over)
+    return over
+
+
+def close(work: UnitOfWork, meeting: Meeting, *, ended_at: datetime) -> Meeting:
+    """Mark a meeting as held and record which actions it left open."""
+    over = replace(meeting, status=MeetingStatus.HELD, ended_at=ended_at)
+    head = outbox.by_key(work.session, thread_key(meeting.id))
+    if head and head.ts and not meeting.thread_ts:
+        over = replace(over, thread_channel_id=head.channel_id, thread_ts=head.ts)
+    over = meetings.change(work.session, work.sig.id, over)
+    work.audit("ended", "meeting", over.id)
+    if head:
+        work.post_news(
+            MessageKind.MEETING_CLOSED, over.id, key=f"meeting:{over.id}:closed"
+        )
+    carryover.close(work, meeting)
+    carryover.carry_over_deferred(work)
+    meeting_reminders.replan(work)
+    return over
+
+
+def close_past(db: Database, clock: Clock, sig: Sig) -> None:
+    """Mark the group's meetings as held once their time has passed."""
+    with db.read() as session:
+        if not _past(UnitOfWork(session=session, sig=sig, now=clock())):
+            return
+    with db.begin() as session:
+        lock_globally(session)
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        for meeting in _past(work):
+            close(work, meeting, ended_at=meeting.ends_at)
+
+
+def _past(work: UnitOfWork) -> list[Meeting]:
+    """Return the meetings to close, allowing a started one to overrun."""
+    numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
+    candidates = (meetings.find(work.session, work.sig.id, each) for each in numbers)
+    return [
+        each
+        for each in filter(None, candidates)
+        if each.took_place(work.now)
+        or max(each.ends_at, each.began_at or each.ends_at) + _HALF_A_DAY <= work.now
+    ]
+
+
+# Finds the message that opens the thread of another message's meeting.
+thread_message = earlier_message_loader(lambda message: thread_key(message.object_id))
+
+
+@meeting_loader
+def started_for_message(
+    work: UnitOfWork, meeting: Meeting, _: OutboxMessage
+) -> MinutesSource:
+    """Load the meeting for the message that opens its thread."""
+    return record_of(work, meeting)
+
+
+@meeting_loader
+def ended_for_message(
+    work: UnitOfWork, meeting: Meeting, _: OutboxMessage
+) -> MinutesSource | None:
+    """Load the meeting for its closing summary."""
+    is_over = meeting.status is MeetingStatus.HELD
+    return record_of(work, meeting) if is_over else None
+
+
+@query(Permission.TAKE_NOTES)
+def note_form(work: UserUnitOfWork) -> Meeting:
+    """Return the meeting that a new note goes to."""
+    return _require_open_meeting(work)
+
+
+@command(Permission.TAKE_NOTES)
+def note(
+    work: UserUnitOfWork,
+    *,
+    text: str,
+    source: str,
+    agenda_item_id: int | None = None,
+    number: int | None = None,
+) -> SavedNote:
+    """Save a note. Idempotent on ``source``.
+
+    ``number`` is the modal's meeting and defaults to the current one. Notes can be
+    added after a meeting until its minutes are approved.
+    """
+    meeting = _require_open_meeting(work) if number is None else current(work, number)
+    rules.require_open(meeting)
+    new = Note(
+        meeting_id=meeting.id,
+        text=rules.tidy_note(text),
+        agenda_item_id=agenda_item_id,
+        author_id=work.caller.person.id,
+    )
+    domain_meetings.require_agenda_item(meeting, agenda_item_id)
+    existing = minutes_rows.by_source(work.session, source)
+    if existing is not None and existing.meeting_id == meeting.id:
+        return SavedNote(note=existing, meeting=meeting)
+    source = source if existing is None else f"{source}:{meeting.id}"
+    stored = minutes_rows.add(work.session, new, source=source)
+    work.audit("noted", "note", stored.id)
+    key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
+    work.post_news(MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread)
+    return SavedNote(note=stored, meeting=meeting)
+
+
+@query(Permission.TAKE_NOTES)
+def note_to_change(work: UserUnitOfWork, *, note_id: int) -> SavedNote:
+    """Return a note that the caller may change, and its meeting."""
+    return _editable_note(work, note_id)
+
+
+@command(Permission.TAKE_NOTES)
+def change_note(
+    work: UserUnitOfWork,
+    *,
+    note_id: int,
+    version: int,
+    text: str,
+    agenda_item_id: int | None = None,
+) -> EditResult[Note]:
+    """Save an edited note, unless someone else has edited it meanwhile."""
+    form = _editable_note(work, note_id)
+    domain_meetings.require_agenda_item(form.meeting, agenda_item_id)
+    text = rules.tidy_note(text)
+    after = replace(form.note, text=text, agenda_item_id=agenda_item_id)
+    if after == form.note:
+        return EditResult(stored=form.note)
+    if form.note.version != version:
+        return EditResult(stored=form.note, typed=after)
+    stored = minutes_rows.save(work.session, after)
+    work.audit("changed note", "note", stored.id)
+    key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, form.meeting.id)
+    work.post_news(
+        MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread_key=thread
+    )
+    return EditResult(stored=stored)
+
+
+@message_loader
+def note_for_message(work: UnitOfWork, message: OutboxMessage) -> SavedNote | None:
+    """Return the note that a message shows."""
+    stored = minutes_rows.get(work.session, work.sig.id, message.object_id)
+    meeting = meetings.find(work.session, work.sig.id, stored.meeting)
+    return SavedNote(note=stored, meeting=meeting) if meeting else None
+
+
+# Finds the post of the note that a refresh message updates.
+note_message = earlier_message_loader(lambda message: f"note:{message.object_id}")
+
+
+@query(Permission.READ_MINUTES)
+def get_record(work: UserUnitOfWork, *, text: str = "") -> MinutesSource:
+    """Return the record of the named meeting, or of the current or latest one."""
+    meeting = _running_or_latest(work, text)
+    rules.require_started(meeting)
+    return record_of(work, meeting)
+
+
+def current(work: UserUnitOfWork, number: int) -> Meeting:
+    """Return a meeting with the status implied by the clock. For reading only."""
+    return get_by_number(work, number).at(work.now)
+
+
+def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
+    """Load everything recorded about a meeting."""
+    session, sig = work.session, work.sig
+    who = work.directory()
+    all_actions = action_rows.all_actions(session, sig.id, who=who)
+
+    def named(actions: Iterable[ActionItem]) -> tuple[MinutedAction, ...]:
+        found = list(actions)
+        if not found:
+            return ()
+        keys = {key for each in found for key in (each.owner, *each.co_owners)}
+        clusters = [each.key for each in work.active_clusters()]
+        names = owners.printed_names(work, keys)
+        return rules.minuted_actions(found, names=names, clusters=clusters)
+
+    return MinutesSource(
+        group=sig.name,
+        meeting=meeting,
+        present=_present(work, meeting),
+        notes=minutes_rows.of_meeting(session, meeting.id),
+        decisions=decision_rows.of_meeting(session, meeting.id),
+        actions=named(each for each in all_actions if each.meeting == meeting.number),
+        read_out=named(carryover.reported_actions(work, all_actions, meeting)),
+        versions=minutes_rows.versions(session, meeting.id),
+        answers=minutes_rows.answers(session, meeting.id),
+        approval=minutes_rows.approval(session, meeting.id),
+    )
+
+
+def _running_or_latest(work: UserUnitOfWork, text: str) -> Meeting:
+    """Return the named meeting, or else the current or latest one."""
+    if text.strip():
+        return current(work, parse(text, RecordKind.MEETING))
+    meeting = latest_started(work)
+    if meeting is None:
+        raise NotFoundError(
+            "No meeting has taken place yet. Use /meeting list to see upcoming "
+            "meetings."
+        )
+    return meeting
+
+
+def _require_open_meeting(work: UserUnitOfWork) -> Meeting:
+    meeting = open_meeting(work)
+    if meeting is None:
+        raise InvalidTransitionError(
+            "There's no meeting to add this to: none is in progress or has minutes "
+            "awaiting approval. To propose it for the next meeting, use /meeting "
+            "agenda."
+        )
+    return meeting
+
+
+def _require_startable(work: UnitOfWork, meeting: Meeting) -> None:
+    ref = meeting.ref
+    problem = {
+        MeetingStatus.IN_PROGRESS: "is in progress. To end it, use /meeting end.",
+        MeetingStatus.HELD: f"has ended. For its minutes, use /meeting minutes {ref}.",
+        MeetingStatus.CANCELLED: (
+            "was cancelled. If it's going ahead after all, restore it first with "
+            f"/meeting reopen {ref}."
+        ),
+    }.get(meeting.status)
+    if problem is None and meeting.starts_at > work.now + _HALF_A_DAY:
+        problem = (
+            f"is scheduled for {meeting.starts_local:%-d %B %Y}. If it's taking place "
+            f"today, reschedule it first with /meeting move {ref}."
+        )
+    if problem is not None:
+        raise InvalidTransitionError(f"{ref} {problem}")
+    for other in meetings.all_meetings(work.session, work.sig.id):
+        is_running = other.status is MeetingStatus.IN_PROGRESS
+        if is_running and work.now < (other.began_at or work.now) + _HALF_A_DAY:
+            raise InvalidTransitionError(
+                f"{other.ref} is still in progress. End it first with /meeting end "
+                f"{other.ref}."
+            )
+
+
+def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
+    stored = minutes_rows.get(work.session, work.sig.id, note_id)
+    meeting = current(work, stored.meeting)
+    rules.require_open(meeting)
+    is_own = stored.author_id == work.caller.person.id
+    if not is_own and not work.may(Permission.RUN_MEETING):
+        raise NotAllowedError(
+            "Only a note's author, the chair and the secretariat can edit it."
+        )
+    return SavedNote(meeting=meeting, note=stored)
+
+
+def _present(work: UnitOfWork, meeting: Meeting) -> MinutedAttendance:
+    line, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
+    attendance = meeting.attendance
+    count = quorum_count(work, attendance.present)
+    clusters, apologies = (
+        tuple(sorted({line.name_on(key, day) for key in keys}))
+        for keys in (attendance.present, attendance.apologies)
+    )
+    return MinutedAttendance(
+        clusters=clusters,
+        apologies=apologies,
+        guests=meeting.guests,
+        externals=len(attendance.external_present),
+        seats=count.seats,
+        needed=count.needed,
+        is_met=count.is_met if attendance.present else None,
+    )

@@ -1,0 +1,238 @@
+"""Store a draft of notes while its preview is being checked and edited."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.group.cluster_profiles import ordered
+from bot.domain.meetings import Meeting
+from bot.domain.minutes.drafts import (
+    MAX_DECISION,
+    NotesDraft,
+    NotesItem,
+    NotesItemKind,
+    NotesPreview,
+)
+from bot.services.actions import common
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.minutes.notes import parser
+from storage import meetings as meeting_rows
+from storage import minutes as minutes_rows
+from storage.common.database import lock_globally
+from storage.minutes import drafts as draft_rows
+
+_GONE = (
+    "This preview is no longer available. It was saved, discarded or replaced, or is "
+    "more than 30 days old. Use /meeting minutes to see the minutes."
+)
+_FORWARD_USEFUL = timedelta(days=14)
+
+
+@query(Permission.READ_MINUTES)
+def read(
+    work: UserUnitOfWork,
+    *,
+    text: str,
+    names: SlackNames,
+    file_name: str = "",
+    held: int | date | None = None,
+) -> NotesDraft:
+    """Parse a text into a draft. ``held`` is its meeting's number or date, if known."""
+    return replace(parser.read(work, text, names=names, held=held), file_name=file_name)
+
+
+@command(Permission.READ_MINUTES)
+def keep(work: UserUnitOfWork, *, draft: NotesDraft) -> NotesPreview:
+    """Store the caller's draft. Members who cannot write minutes may forward it."""
+    return _stored(work, draft)
+
+
+@command(Permission.WRITE_MINUTES)
+def tick(
+    work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
+) -> NotesPreview:
+    """Tick or untick items, by their index, and return the preview."""
+    return _stored(work, load(work, token).ticked(ticks))
+
+
+@command(Permission.WRITE_MINUTES)
+def choose_owner(
+    work: UserUnitOfWork, *, token: str, index: int, key: str
+) -> NotesPreview:
+    """Resolve an ambiguous owner name."""
+    draft = load(work, token)
+    item = draft.items[index]
+    if key in item.candidates:
+        item = replace(item, owners=(key, *item.owners), written="", candidates={})
+    return _stored(work, draft.with_item(index, item))
+
+
+@command(Permission.WRITE_MINUTES)
+def correct(
+    work: UserUnitOfWork, *, token: str, index: int, typed: FormValues
+) -> NotesPreview:
+    """Correct and tick an item; an index past the end adds one."""
+    draft, form = load(work, token), FormReader(typed)
+    kinds = [NotesItemKind.DECISION.value, NotesItemKind.ACTION.value]
+    kind = NotesItemKind(form.choice("kind", kinds) or NotesItemKind.ACTION)
+    text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
+    keys = form.choices("owners", [ALL_CLUSTERS, *work.directory().names])
+    item = NotesItem(kind=kind, text=text, due=form.day("due"))
+    form.raise_errors()
+    if kind is NotesItemKind.ACTION:
+        item = replace(item, owners=(ALL_CLUSTERS,) if ALL_CLUSTERS in keys else keys)
+    if index < len(draft.items) and (old := draft.items[index]).kind is kind:
+        item = replace(item, numbers=old.numbers, written="" if keys else old.written)
+    return _stored(work, draft.with_item(index, item))
+
+
+@command(Permission.WRITE_MINUTES)
+def change_meeting(
+    work: UserUnitOfWork, *, token: str, typed: FormValues
+) -> tuple[NotesPreview, int | date | None]:
+    """Change the draft's attendance or meeting.
+
+    If the meeting changes, also return its number or date. The text must then be parsed
+    again, because due dates and matching actions depend on the meeting.
+    """
+    draft, form = load(work, token), FormReader(typed)
+    clusters = list(work.directory().clusters.values())
+    present, apologies = (form.choices(e, clusters) for e in ("present", "apologies"))
+    held = _held(work, form)
+    is_other = held != (draft.meeting or draft.held_on)
+    if is_other and not (draft.text or draft.is_attendance_only):
+        form.add_error(
+            "meeting",
+            "These notes come from this meeting's thread, so they can't be moved to "
+            "another.",
+        )
+    form.raise_errors()
+    excused = tuple(each for each in apologies if each not in present)
+    attendance = replace(draft.attendance, present=present, apologies=excused)
+    draft = replace(draft, attendance=attendance)
+    if is_other and draft.is_attendance_only:
+        meeting = parser.find_meeting(parser.past_meetings(work), held)
+        day = meeting.starts_local.date() if meeting else form.day("day")
+        number = meeting.number if meeting else None
+        draft = replace(draft, meeting=number, held_on=day or work.today)
+    return _stored(work, draft), held if is_other and draft.text else None
+
+
+@command(Permission.READ_MINUTES)
+def discard(work: UserUnitOfWork, *, token: str) -> None:
+    """Delete the caller's draft."""
+    draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+
+
+@command(Permission.READ_MINUTES)
+def forward(work: UserUnitOfWork, *, token: str) -> tuple[str, ...]:
+    """Forward a draft to the minute-takers and return their Slack user ids."""
+    draft, writers = load(work, token), meeting_reminders.minute_takers(work)
+    if not writers:
+        raise NotFoundError("The group currently has no chair or secretariat in Slack.")
+    draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+    for each in writers:
+        draft_rows.save(work.session, work.sig.id, each.id, draft)
+        kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{each.id}"
+        work.notify_user(
+            each, kind, work.caller.person.id, key=key, until=_FORWARD_USEFUL
+        )
+    return tuple(str(each.user_id) for each in writers)
+
+
+@message_loader
+def forwarded_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> tuple[str, NotesPreview] | None:
+    """Return the sender's Slack id and the draft that they forwarded."""
+    _, token, reader = message.key.split(":")
+    draft = draft_rows.find(work.session, work.sig.id, int(reader), token)
+    sender = common.slack_user_ids(work.session, work.sig.id).get(message.object_id, "")
+    return (sender, preview_of(work, draft)) if draft else None
+
+
+@query(Permission.WRITE_MINUTES)
+def owner_choices(work: UserUnitOfWork, *, names: SlackNames) -> dict[str, str]:
+    """Return all possible action owners, as labels by key."""
+    who = work.directory()
+    choices = {ALL_CLUSTERS: "All clusters"}
+    for each in work.roster():
+        if each.is_active and (key := who.people.get(each.person.id)):
+            name = names.get(each.person.user_id or "") or each.person.display_name
+            cluster = who.names.get(who.clusters.get(each.place.cluster_id or 0, ""))
+            choices[key] = (name or who.names[key]) + (
+                f" ({cluster})" if cluster else ""
+            )
+    return choices | {each.key: each.name for each in ordered(work.active_clusters())}
+
+
+def load(work: UserUnitOfWork, token: str) -> NotesDraft:
+    """Return the caller's draft, locked until the commit."""
+    lock_globally(work.session)
+    draft = draft_rows.find(work.session, work.sig.id, work.caller.person.id, token)
+    if draft is None:
+        raise NotFoundError(_GONE)
+    return draft
+
+
+def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
+    """Return a draft with the group data that its preview needs."""
+    who, past = work.directory(), parser.past_meetings(work)
+    meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
+    people = [each.person for each in work.roster() if each.person.id in who.people]
+    named = {who.people[e.id]: e.display_name for e in people if e.display_name}
+    notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    return NotesPreview(
+        sig_id=work.sig.id,
+        draft=draft,
+        today=work.today,
+        meeting=meeting,
+        meetings=past,
+        next_meeting=next_meeting(work, meeting),
+        names=who.names | named,
+        accounts={who.people[each.id]: each.user_id for each in people if each.user_id},
+        clusters=tuple(each.key for each in ordered(work.active_clusters())),
+        replies=len(notes),
+        may_save=not isinstance(work, UserUnitOfWork)
+        or work.may(Permission.WRITE_MINUTES),
+    )
+
+
+def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
+    """Return the day of the next meeting, on which undated actions are due."""
+    after = max(work.now, meeting.starts_at) if meeting else work.now
+    days = (
+        each.starts_local.date()
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if each.is_upcoming and each.starts_at > after
+    )
+    return min(days, default=None)
+
+
+def _held(work: UnitOfWork, form: FormReader) -> int | date:
+    """Read the meeting's number from the form, or else its day."""
+    number = form.raw("meeting")
+    if number in {str(each.number) for each in parser.past_meetings(work)}:
+        return int(number)
+    day = form.day("day", missing="Please select the date of the meeting.")
+    if day and day > work.today:
+        form.add_error("day", "That date is in the future. When did you meet?")
+    return day or work.today
+
+
+def _stored(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+    draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
+    return preview_of(work, draft)

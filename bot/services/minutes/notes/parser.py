@@ -1,0 +1,248 @@
+"""Parse a text into a draft: its meeting, attendance, decisions and actions."""
+
+import uuid
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from itertools import compress
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Role
+from bot.domain.common.text import clean_with_tabs
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.meetings import Attendance, Meeting, MinutesStatus
+from bot.domain.minutes import drafts as rules
+from bot.domain.minutes.drafts import MAX_NOTES, NotesDraft, NotesItem, NotesItemKind
+from bot.domain.minutes.notes import (
+    Attendee,
+    ParsedNotes,
+    ProposedAction,
+    TextKind,
+    match_existing,
+    parse_notes,
+)
+from bot.sandbox import run
+from bot.services.group import owners
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UnitOfWork
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage import minutes as minutes_rows
+from storage.group.directory import Directory
+
+_EMPTY = "There's no text to read. Paste the notes or attach a file."
+_TOO_LONG = (
+    "These notes are longer than my limit of about 150 pages, so nothing has been "
+    "saved. Please send them without their annexes."
+)
+_MAX_UNRECOGNISED = 30
+
+
+def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
+    """Return the meetings that can have notes, including today's, latest first."""
+    meetings = [
+        each
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if not each.is_cancelled
+        and (
+            not each.at(work.now).is_upcoming or each.starts_local.date() <= work.today
+        )
+    ]
+    # A meeting that has started ranks before one later today.
+    meetings.sort(
+        key=lambda e: (not e.at(work.now).is_upcoming, e.starts_at), reverse=True
+    )
+    return tuple(meetings)
+
+
+def read(
+    work: UnitOfWork, text: str, *, names: SlackNames, held: int | date | None = None
+) -> NotesDraft:
+    """Parse a text into a draft, together with its meeting's existing notes.
+
+    ``held`` is the meeting's number or date. Without it, the meeting is inferred from
+    the text.
+
+    Raises:
+        InvalidInputError: The text is empty or too long.
+    """
+    text, index = clean_with_tabs(text).strip(), owners.index_of(work, names)
+    past = past_meetings(work)
+    likely = find_meeting(past, held) or next(iter(past), None)
+    guess = likely.starts_local.date() if likely else work.today
+    parsed = _parse(text, guess, index)
+    if parsed.kind is TextKind.NOTES and len(text) > MAX_NOTES:
+        raise InvalidInputError({"text": _TOO_LONG})
+    meeting = find_meeting(past, held)
+    day = (
+        held
+        if isinstance(held, date)
+        else min(parsed.held_on or work.today, work.today)
+    )
+    if meeting is None and not isinstance(held, date):
+        meeting = rules.meeting_for(parsed, past, today=work.today)
+    day = meeting.starts_local.date() if meeting else day
+    if day != guess and parsed.actions:  # "by Friday" counts from the meeting
+        parsed = _parse(text, day, index)
+    is_notes = parsed.kind is TextKind.NOTES
+    noted = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    if not (text or noted):
+        raise InvalidInputError({"text": _EMPTY})
+    if noted and is_notes:
+        replies = "\n\n".join(each.text for each in noted)
+        parsed = _merged(parsed, _parse(replies, day, index))
+    attendance, strangers = _attendance(work, parsed, index, meeting)
+    return NotesDraft(
+        token=uuid.uuid4().hex[:16],
+        kind=parsed.kind,
+        text=text if is_notes else "",
+        meeting=meeting.number if meeting else None,
+        held_on=day,
+        stated_on=parsed.held_on,
+        stated_meeting=held
+        if isinstance(held, int) and not find_meeting(past, held)
+        else parsed.meeting,
+        attendance=attendance,
+        strangers=strangers,
+        items=_items(work, parsed, index, meeting, has_text=bool(text))
+        if is_notes
+        else (),
+        is_truncated=parsed.is_truncated,
+    )
+
+
+def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | None:
+    """Return the meeting with this number, or on this day."""
+    return next((e for e in past if held in {e.number, e.starts_local.date()}), None)
+
+
+def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
+    return run(partial(parse_notes, held_on=day, group=index), text)
+
+
+def _merged(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
+    """Add the items from the thread that are missing from the notes."""
+
+    def is_new(new: Sequence[str], known: Iterable[str]) -> list[bool]:
+        return [each is None for each in match_existing(new, dict(enumerate(known)))]
+
+    decisions = is_new(
+        [e.text for e in replies.decisions], (e.text for e in notes.decisions)
+    )
+    actions = is_new([e.text for e in replies.actions], (e.text for e in notes.actions))
+    return replace(
+        notes,
+        present=notes.present or replies.present,
+        absent=notes.absent or replies.absent,
+        decisions=(*notes.decisions, *compress(replies.decisions, decisions)),
+        actions=(*notes.actions, *compress(replies.actions, actions)),
+    )
+
+
+def _attendance(
+    work: UnitOfWork, parsed: ParsedNotes, index: OwnerIndex, meeting: Meeting | None
+) -> tuple[Attendance, tuple[str, ...]]:
+    """Return the attendance and any unrecognised attendees.
+
+    A list in the notes replaces the stored attendance; a report or transcript adds to
+    it.
+    """
+    stored = meeting.attendance if meeting else Attendance()
+    people = work.directory().people
+    external = {e.person.id for e in work.roster() if e.place.role is Role.EXTERNAL}
+
+    def resolved(
+        attendees: Iterable[Attendee],
+    ) -> tuple[list[str], list[str], list[str]]:
+        clusters, externals, strangers = list[str](), list[str](), list[str]()
+        for each in attendees:
+            match = index.attendee(each.name, each.organisation)
+            keys = {e.cluster.key if e.cluster else "" for e in match.candidates}
+            person = match.owner.person if match.owner else None
+            if person and person.id in external:
+                externals.append(people[person.id])
+            elif len(keys) == 1:
+                clusters += filter(None, keys)
+            elif not match.is_all:
+                strangers.append(each.name or each.organisation)
+        return clusters, externals, strangers
+
+    present, externals, strangers = resolved(parsed.present)
+    if parsed.kind is not TextKind.NOTES or not present:
+        present, externals = (
+            [*stored.present, *present],
+            [*stored.external_present, *externals],
+        )
+    excused = resolved(parsed.absent)[0] or stored.apologies
+    attendance = Attendance(
+        present=tuple(dict.fromkeys(present)),
+        apologies=tuple(key for key in dict.fromkeys(excused) if key not in present),
+        external_present=tuple(dict.fromkeys(externals)),
+    )
+    return attendance, tuple(dict.fromkeys(strangers))[:_MAX_UNRECOGNISED]
+
+
+def _items(
+    work: UnitOfWork,
+    parsed: ParsedNotes,
+    index: OwnerIndex,
+    meeting: Meeting | None,
+    *,
+    has_text: bool,
+) -> tuple[NotesItem, ...]:
+    """Return the proposed items, each linked to any stored record it duplicates."""
+    who, number = work.directory(), meeting.number if meeting else 0
+    stored = action_rows.all_actions(work.session, work.sig.id, who=who)
+    titles = {each.number: each.title for each in stored}
+    decisions = [
+        NotesItem(kind=NotesItemKind.DECISION, text=each.text, selected=each.selected)
+        for each in parsed.decisions
+    ]
+    actions = rules.link_actions(
+        [_action(each, index, who, titles) for each in parsed.actions],
+        stored,
+        meeting=number,
+        cluster_of=owners.clusters_by_key(work),
+    )
+    dropped: Iterator[NotesItem] = iter(())
+    if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
+        dropped = rules.dropped(actions, (e for e in stored if e.meeting == number))
+    offered = sorted(
+        rules.reviewed(actions, stored), key=lambda e: (e.kind, not e.selected)
+    )
+    decided = rules.link_decisions(decisions, meeting.decisions if meeting else ())
+    return (*sorted(decided, key=lambda e: not e.selected), *offered, *dropped)
+
+
+def _action(
+    action: ProposedAction, index: OwnerIndex, who: Directory, titles: dict[int, str]
+) -> NotesItem:
+    matches = [index.resolve(each) for each in action.owners]
+    keys = [owners.key_of(each.owner, who) for each in matches if each.owner]
+    if any(each.is_all for each in matches):
+        keys, matches = [ALL_CLUSTERS], []
+    unsure = next((each for each in matches if each.is_ambiguous), None)
+    # Other groups number their actions too: A-3 is ours only if the words fit.
+    number = action.number or 0
+    is_ours = number in titles and (
+        action.is_done
+        or action.is_review
+        or match_existing([action.text], {1: titles[number]})[0]
+    )
+    return NotesItem(
+        kind=NotesItemKind.ACTION,
+        text=action.text or titles.get(number, ""),
+        selected=action.selected,
+        owners=tuple(dict.fromkeys(keys)),
+        written=", ".join(each.written for each in matches if not each.owner),
+        candidates={
+            owners.key_of(each, who): owners.label_of(each)
+            for each in (unsure.candidates if unsure else ())
+        },
+        due=action.due,
+        numbers=(number,) if is_ours else (),
+        is_done=action.is_done,
+        is_review=action.is_review,
+    )

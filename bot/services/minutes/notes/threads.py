@@ -1,0 +1,92 @@
+"""Save the replies in a meeting's Slack threads as its notes."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import normalise
+from bot.domain.meetings import MinutesStatus
+from bot.domain.minutes import Note
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.meetings import rsvps
+from bot.services.minutes import live
+from storage import minutes as minutes_rows
+from storage.common import outbox
+
+_OWN_THREADS = (MessageKind.MEETING_STARTED, MessageKind.MEETING_ENDED)
+_GATHERING = timedelta(minutes=15)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingThread:
+    """A message about a meeting; its replies from ``since`` on are notes."""
+
+    channel: str
+    ts: str
+    since: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ThreadReply:
+    """A thread reply. ``source`` identifies the Slack message."""
+
+    source: str
+    user_id: str
+    text: str
+
+
+@query(Permission.READ_MINUTES)
+def of_meeting(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...]:
+    """Return the threads to read, or none once the minutes are approved.
+
+    Only minute-takers collect replies. Under an invitation or reminder, replies from
+    before the meeting are about attendance and are ignored.
+    """
+    if not work.may(Permission.WRITE_MINUTES):
+        return ()
+    meeting = live.current(work, number)
+    if meeting.minutes_status is MinutesStatus.APPROVED:
+        return ()
+    posted = outbox.MESSAGES.all(
+        work.session,
+        sig_id=work.sig.id,
+        object_id=meeting.id,
+        kind=(*_OWN_THREADS, *rsvps.SHOWN_IN),
+        state=MessageState.SENT,
+    )
+    start = (meeting.began_at or meeting.starts_at) - _GATHERING
+    return tuple(
+        MeetingThread(
+            channel=each.channel_id,
+            ts=each.ts,
+            since=None if each.kind in _OWN_THREADS else start,
+        )
+        for each in posted
+        if each.channel_id and each.ts and each.thread_key is None
+    )
+
+
+@command(Permission.WRITE_MINUTES)
+def save_replies(
+    work: UserUnitOfWork, *, number: int, replies: Iterable[ThreadReply]
+) -> int:
+    """Store replies as notes, each once; return how many are new or edited."""
+    minutes_rows.lock(work.session, work.sig.id, number)
+    meeting, changed = live.current(work, number), 0
+    people = {each.person.user_id: each.person.id for each in work.roster()}
+    for each in replies:
+        text, source = normalise(each.text), f"reply:{meeting.id}:{each.source}"
+        existing = minutes_rows.by_source(work.session, source)
+        if not text or (existing and existing.text == text):
+            continue
+        if existing:
+            minutes_rows.save(work.session, replace(existing, text=text))
+        else:
+            new = Note(
+                meeting_id=meeting.id, text=text, author_id=people.get(each.user_id)
+            )
+            minutes_rows.add(work.session, new, source=source)
+        changed += 1
+    return changed

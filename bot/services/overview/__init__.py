@@ -1,0 +1,1 @@
+"""Use cases for features that span all the others."""

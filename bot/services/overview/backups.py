@@ -1,0 +1,164 @@
+"""Creates backups (nightly, before an upgrade and on request) and restores them."""
+
+import fcntl
+import logging
+import os
+import re
+import shutil
+import tempfile
+from contextlib import closing, suppress
+from datetime import UTC, date, datetime, timedelta
+from pathlib import Path
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import LEADERS, Role
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from storage import migrate
+from storage.common import archives, heartbeat
+from storage.common.database import Database, open_database
+from storage.common.engines import read_url
+from storage.common.heartbeat import BackupStatus
+from storage.group import members, sigs
+
+logger = logging.getLogger(__name__)
+
+_OWN = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
+_PARTIAL_PREFIX, _PARTIAL_SUFFIX = ".convenor-", ".partial"
+
+
+def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) -> None:
+    """Write a snapshot of the database or one group, atomically and owner-only.
+
+    Raises:
+        ConvenorError: the file cannot be written.
+    """
+    made_at = "" if sig_id else clock().isoformat(timespec="seconds")
+    try:
+        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        _remove_leftovers(file.parent)
+        handle, name = tempfile.mkstemp(_PARTIAL_SUFFIX, _PARTIAL_PREFIX, file.parent)
+        try:
+            with os.fdopen(handle, "wb") as opened, db.read() as session:
+                with suppress(OSError):  # some network file systems have no locks
+                    fcntl.flock(opened, fcntl.LOCK_EX)
+                archives.write(session, opened, sig_id=sig_id, made_at=made_at)
+                opened.flush()
+                os.fsync(opened)
+                Path(name).replace(file)
+        finally:
+            Path(name).unlink(missing_ok=True)
+    except OSError as error:
+        raise ConvenorError(f"Can't write {file}: {error.strerror}.") from None
+
+
+def _remove_leftovers(folder: Path) -> None:
+    """Delete what killed backups left. One that is still running holds its lock."""
+    for partial in folder.glob(f"{_PARTIAL_PREFIX}*{_PARTIAL_SUFFIX}"):
+        with suppress(OSError), partial.open("r+b") as opened:
+            fcntl.flock(opened, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            partial.unlink()
+    # Earlier releases wrote into a hidden temporary folder.
+    for partial in [*folder.glob(".????????/convenor-*.zip")]:
+        with suppress(OSError):
+            if _OWN.fullmatch(partial.name) and [*partial.parent.iterdir()] == [
+                partial
+            ]:
+                shutil.rmtree(partial.parent)
+
+
+def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> bool:
+    """Make today's backup, then delete the old ones; False if it failed.
+
+    Without a folder, nightly backups are off and only the old ones are deleted.
+    """
+    now = clock()
+    today = now.astimezone(UTC).date()
+    if folder is not None:
+        file = folder / f"convenor-{today}.zip"
+        try:
+            if is_new := not os.path.isfile(file):  # noqa: PTH113 - never raises
+                write(db, clock, file)
+        except ConvenorError as error:
+            logger.error("The nightly backup failed: %s", error)  # noqa: TRY400
+            _report_failure(db, now, str(error))
+            return False
+        with db.begin() as session:
+            last_good = heartbeat.backup_status(session).last_good
+            heartbeat.note_backup(
+                session, now, backup_at=now if is_new else last_good or now
+            )
+    for place in {folder or _data_folder(db) / "backups", _data_folder(db)}:
+        _delete_old(place, until=today - timedelta(days))
+    return True
+
+
+def _delete_old(folder: Path, *, until: date) -> None:
+    _remove_leftovers(folder)
+    for each in folder.glob("convenor-*.zip"):
+        if (own := _OWN.fullmatch(each.name)) and own[1] <= str(until):
+            each.unlink(missing_ok=True)
+
+
+def _report_failure(db: Database, now: datetime, reason: str) -> None:
+    """Record the failure; notify each group's chair once until a backup succeeds."""
+    with db.begin() as session:
+        heartbeat.note_backup(session, now, error=reason)
+        last_good = heartbeat.backup_status(session).last_good
+        since = int(last_good.timestamp()) if last_good else 0
+        for sig in sigs.all_sigs(session):
+            if chair := members.first_with(session, sig.id, [Role.CHAIR], LEADERS):
+                work, key = (
+                    UnitOfWork(session=session, sig=sig, now=now),
+                    f"{sig.id}:{since}",
+                )
+                work.notify_user(
+                    chair, MessageKind.BACKUP_FAILED, sig.id, key=f"backup:{key}"
+                )
+
+
+def status(db: Database) -> BackupStatus:
+    """Return the status of the nightly backups."""
+    with db.read() as session:
+        return heartbeat.backup_status(session)
+
+
+@message_loader
+def for_message(work: UnitOfWork, _: OutboxMessage) -> BackupStatus | None:
+    """Load the status for the chair's notification; None if it has recovered."""
+    current = heartbeat.backup_status(work.session)
+    return current if current.error else None
+
+
+def back_up_before(
+    step: str, url: str, clock: Clock, folder: Path | None
+) -> Path | None:
+    """Back up the database before an upgrade or restore; return the file."""
+    if (schema := migrate.present(url)) is None:
+        return None
+    name = f"convenor-{clock():%Y-%m-%d}-before-{step}-of-{schema}.zip"
+    with closing(open_database(url)) as db:
+        file = (folder or _data_folder(db)) / name
+        try:
+            write(db, clock, file)
+        except ConvenorError as error:
+            advice = (
+                "A backup is required first. Set CONVENOR_BACKUPS to use another "
+                "folder."
+            )
+            raise ConvenorError(f"{error} {advice}") from None
+    return file
+
+
+def _data_folder(db: Database) -> Path:
+    return Path(str(read_url(db.url).database)).parent if db.is_sqlite else Path()
+
+
+def upgrade(url: str, clock: Clock, folder: Path | None) -> bool:
+    """Back up and migrate the database; False if it was already current."""
+    if migrate.is_current(url):
+        return False
+    back_up_before("update", url, clock, folder)
+    migrate.upgrade(url)
+    return True

@@ -1,0 +1,284 @@
+"""App Home: each user's view, its stored state, and when it needs republishing."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from sqlmodel import Session
+
+from bot.domain.common import privacy
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.group.members import is_asked_for_cluster
+from bot.domain.group.settings import FirstSteps
+from bot.domain.overview.home import (
+    SIZES,
+    ChairAlerts,
+    Home,
+    HomeList,
+    HomePage,
+    HomeScreen,
+    HomeTabState,
+    NextMeeting,
+    PageOffsets,
+    page_start,
+)
+from bot.domain.recommendations.rounds import RecommendationRecord
+from bot.services import inbox, surveys
+from bot.services.group import checklist
+from bot.services.group.callers import groups_of
+from bot.services.group.members import Caller, Origin, require_access
+from bot.services.group.unit_of_work import UserUnitOfWork, query
+from bot.services.meetings import rsvps
+from bot.services.recommendations import rounds
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage.common import audit
+from storage.common.database import Database
+from storage.common.mapping import record_of
+from storage.group import members as member_rows
+from storage.meetings import rsvps as rsvp_rows
+from storage.overview import home as home_rows
+from storage.overview import status as status_rows
+from storage.overview.home import OwnerFilter
+
+# Changes within this interval cause only one republish.
+AT_MOST_EVERY = timedelta(seconds=3)
+# Catches what leaves no event: days passing, meetings starting, late commits.
+AT_LEAST_EVERY = timedelta(hours=1)
+# Older tabs are not kept up to date; they are republished when next opened.
+OPENED_WITHIN = timedelta(days=30)
+
+
+def record_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
+    """Record that a user opened Home, so that it is kept up to date from now on.
+
+    The tab starts collapsed and stays due until it is published. Nothing is stored for
+    someone who is in no group.
+    """
+    now = clock()
+    with db.begin() as session:
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
+        if person is not None:
+            places = _page_offsets(session, person.id, HomeList.REST, 0)
+            home_rows.save_tab(
+                session, person.id, now, places=places, opened_at=now, read_at=None
+            )
+
+
+def select_group(db: Database, clock: Clock, *, origin: Origin, sig_id: int) -> bool:
+    """Switch Home to another group; return False if the user is not in it."""
+    now = clock()
+    with db.begin() as session:
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
+        if person is None or sig_id not in member_rows.groups_of(session, person.id):
+            return False
+        home_rows.save_tab(session, person.id, now, sig_id=sig_id, places={})
+    return True
+
+
+def turn_page(
+    db: Database, clock: Clock, *, origin: Origin, part: HomeList, offset: int
+) -> bool:
+    """Turn to another page of a list on Home; return False for an unknown user."""
+    now = clock()
+    with db.begin() as session:
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
+        if person is None:
+            return False
+        places = _page_offsets(session, person.id, part, offset)
+        home_rows.save_tab(session, person.id, now, places=places)
+    return True
+
+
+def _page_offsets(
+    session: Session, person_id: int, part: HomeList, offset: int
+) -> dict[str, int]:
+    """Return the user's page offsets, with that of ``part`` replaced."""
+    tab = home_rows.find(session, person_id)
+    places = {**(tab.places if tab else {}), part: offset}
+    return {each.value: at for each, at in places.items()}
+
+
+def record_published(
+    db: Database, clock: Clock, *, screen: HomeScreen, shown_hash: str | None, mark: str
+) -> None:
+    """Record the view that was published; ``mark`` is its fingerprint.
+
+    If the user has switched groups meanwhile, their choice is kept and the tab stays
+    due. Nothing is stored for someone who is in no group yet.
+    """
+    if screen.tab is None:
+        return
+    now, person_id = clock(), screen.tab.person_id
+    values: dict[str, Any] = {
+        "seen_event": screen.event,
+        "shown_hash": shown_hash,
+        "fingerprint": mark,
+    }
+    with db.begin() as session:
+        stored = home_rows.lock(session, person_id)
+        if stored is not None and stored.sig_id != screen.tab.sig_id:
+            values["read_at"] = None
+        else:
+            values["read_at"] = now
+            values["sig_id"] = screen.sig.id if screen.sig else None
+        home_rows.save_tab(session, person_id, now, **values)
+
+
+def record_unchanged(
+    db: Database, clock: Clock, *, screens: Collection[HomeScreen]
+) -> None:
+    """Record that these tabs are current: the new events did not affect them."""
+    tabs = [(each.tab, each.event) for each in screens if each.tab is not None]
+    if not tabs:
+        return
+    now = clock()
+    with db.begin() as session:
+        for tab, event in tabs:
+            home_rows.save_tab(
+                session, tab.person_id, now, read_at=now, seen_event=event
+            )
+
+
+def stale_tabs(db: Database, clock: Clock) -> tuple[Origin, ...]:
+    """Return the users whose Home is stale, least recently refreshed first.
+
+    Every change writes an audit log event in its own transaction, and each tab stores
+    the last event that it reflects. A later event in its group makes it stale,
+    whichever process made the change and even after a crash. A tab that was just
+    refreshed waits, so that a burst of changes causes one update.
+    """
+    now = clock()
+    with db.read() as session:
+        if not (tabs := home_rows.tabs(session, now - OPENED_WITHIN)):
+            return ()
+        events = home_rows.last_events(
+            session, min(tab.seen_event for tab, _, _ in tabs)
+        )
+    return tuple(
+        Origin(team_id=team_id, user_id=user_id)
+        for tab, team_id, user_id in tabs
+        if _is_due(tab, events, now)
+    )
+
+
+def claim_message(db: Database, clock: Clock, *, key: str) -> bool:
+    """Claim a message for answering; return False if Slack delivered it before."""
+    with db.begin() as session:
+        return audit.claim_idempotency_key(session, f"said:{key}", clock())
+
+
+def _is_due(tab: HomeTabState, events: Mapping[int, int], now: datetime) -> bool:
+    if tab.read_at is None:
+        return True
+    # For a user who is in no group, an event in any group can matter.
+    last_events = events.values() if tab.sig_id is None else [events.get(tab.sig_id, 0)]
+    is_stale = any(last > tab.seen_event for last in last_events)
+    return now - tab.read_at >= (AT_MOST_EVERY if is_stale else AT_LEAST_EVERY)
+
+
+def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
+    """Return the user's Home for the group that they chose, or else their first.
+
+    Everything is read from one snapshot; any later change has a later event.
+    """
+    with db.read() as session:
+        event, groups = home_rows.last_event(session), groups_of(session, origin)
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
+        tab = home_rows.find(session, person.id) if person else None
+        if person is None or not groups:
+            return HomeScreen(groups=groups, tab=tab, event=event)
+        sig = next((e for e in groups if tab and e.id == tab.sig_id), groups[0])
+        empty = HomeScreen(groups=groups, sig=sig, tab=tab, event=event)
+        actor = member_rows.actor(session, sig.id, person.id)
+        if not privacy.has_seen(person.notice_version):
+            place = member_rows.any_membership(session, sig.id, person.id)
+            return replace(empty, asks_cluster=is_asked_for_cluster(place))
+        if actor is None:
+            return empty
+        caller = Caller(sig=sig, person=person, actor=actor)
+        try:
+            require_access(clock, caller)
+        except NotAllowedError as error:
+            return replace(empty, refused=str(error))
+        work = UserUnitOfWork.for_caller(caller, session, clock())
+        return replace(empty, home=_read(work, tab.places if tab else {}))
+
+
+@query(None)
+def read(work: UserUnitOfWork, *, places: PageOffsets) -> Home:
+    """Return the caller's Home, with one page of each list."""
+    return _read(work, places)
+
+
+def _read(work: UserUnitOfWork, places: PageOffsets) -> Home:
+    session, sig_id, actor = work.session, work.sig.id, work.caller.actor
+    owner = record_of(OwnerFilter, actor, places=places)
+    may_vote = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
+    is_leader = work.may(Permission.MANAGE_MEMBERS)
+    return Home(
+        sig=work.sig,
+        as_of=work.now,
+        today=work.today,
+        next=_next(work),
+        actions=home_rows.actions(session, owner, work.today),
+        practices=home_rows.practices(session, owner),
+        reviews=home_rows.reviews(session, owner),
+        polls=home_rows.polls(session, owner, work.now)
+        if may_vote
+        else HomePage(part=HomeList.POLLS),
+        rounds=_rounds(work, places),
+        sections=home_rows.sections(session, owner),
+        edition=status_rows.last_edition(session, sig_id),
+        calls=surveys.open_survey_views(work, actor),
+        holes=_chair_alerts(work) if is_leader else None,
+        inbox=inbox.for_caller(work),
+        first_steps=checklist.of_group(work) if is_leader else FirstSteps(),
+        has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
+        may_submit=work.may(Permission.SUBMIT_PRACTICE),
+        may_record=work.may(Permission.RECORD_ACTION),
+        is_unfolded=bool(places.get(HomeList.REST)),
+    )
+
+
+def _rounds(
+    work: UserUnitOfWork, places: PageOffsets
+) -> HomePage[RecommendationRecord]:
+    """Return the recommendations that the caller's cluster has not responded to."""
+    part, cluster_id = HomeList.ROUNDS, work.caller.actor.cluster_id
+    if not work.may(Permission.VOTE) or cluster_id is None:
+        return HomePage(part=part)
+    pending = rounds.awaiting_reply(work, cluster_id)
+    start = page_start(part, places.get(part, 0), len(pending))
+    items = pending[start : start + SIZES[part]]
+    return HomePage(part=part, total=len(pending), offset=start, items=items)
+
+
+def _next(work: UserUnitOfWork) -> NextMeeting | None:
+    session, sig_id = work.session, work.sig.id
+    numbers = home_rows.upcoming_meetings(session, sig_id, work.now)
+    invited = [each for each in numbers if work.caller.actor.may_attend(each)]
+    meeting = meeting_rows.find(session, sig_id, invited[0]) if invited else None
+    if meeting is None:
+        return None
+    own = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
+    return NextMeeting(
+        meeting=meeting,
+        forecast=rsvps.forecast_of(work, meeting),
+        own=own.answer if own else None,
+        own_represented_by=own.represented_by if own else "",
+    )
+
+
+def _chair_alerts(work: UserUnitOfWork) -> ChairAlerts:
+    group = work.session, work.sig.id
+    delivery = status_rows.delivery(*group, work.now)
+    return ChairAlerts(
+        without_owner=tuple(sorted(member_rows.unowned(*group))),
+        without_minutes=home_rows.without_minutes(*group, work.now),
+        failed=delivery.failed,
+        missed=delivery.missed,
+    )

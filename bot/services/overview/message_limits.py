@@ -1,0 +1,95 @@
+"""Applies the weekly limit to a direct message just before it is sent."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.domain.actions.reminders import digest_key
+from bot.domain.common import message_limits as rules
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.services.actions.jobs import REFRESH_SEPARATOR
+from bot.services.actions.notifications import reader_of
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from storage.common import outbox
+from storage.common.conditions import After
+from storage.common.database import Database
+from storage.group import sigs
+
+_MOMENT = timedelta(seconds=1)
+_MORNING = timedelta(hours=9)
+
+
+def hold_back(
+    db: Database, message: OutboxMessage, *, worker: str, now: datetime
+) -> bool:
+    """Defer or cancel a claimed message that exceeds the limit; return True if so."""
+    if message.kind not in rules.UNSOLICITED or message.is_uncertain:
+        return False
+    with db.begin() as session:
+        work = UnitOfWork(
+            session=session, sig=sigs.get(session, message.sig_id), now=now
+        )
+        reader = reader_of(work, message)
+        if reader is None:
+            return False
+        zone = work.sig.zone_for(reader.person.zone)
+        start = rules.week_start(now, zone)
+        key = digest_key(work.sig.id, reader.person.id, now.astimezone(zone).date())
+        summary = outbox.by_key(session, key)
+        if summary and _comes_first(summary, message):
+            outbox.defer(
+                session, message, worker=worker, until=summary.due_at + _MOMENT
+            )
+            return True
+        if not outbox.has_sent(session, message, kinds=rules.UNSOLICITED, since=start):
+            return False
+        sent = summary if summary and summary.state is MessageState.SENT else None
+        if message.kind in rules.DEFERRED and not (
+            sent and message.due_at <= sent.due_at + _MOMENT
+        ):
+            # Midweek lands in the next week even if the clocks change.
+            monday = rules.week_start(start + rules.WEEK * 1.5, zone) + _MORNING
+            until = work.sig.when_awake(monday, reader.person.zone)
+            later = replace(message, not_after=message.not_after and until + rules.WEEK)
+            outbox.defer(session, later, worker=worker, until=until)
+            return True
+        cancelled = MessageState.CANCELLED
+        outbox.finish(
+            session, message, state=cancelled, worker=worker, reason=rules.HELD_BACK
+        )
+        if sent and message.kind in rules.SUMMARISED:
+            # Editing the digest adds the question without triggering a notification.
+            kind, again = (
+                MessageKind.ACTION_DIGEST_REFRESH,
+                f"{key}{REFRESH_SEPARATOR}m{message.id}",
+            )
+            work.enqueue(kind, sent.object_id, to=sent.recipient, key=again)
+        return True
+
+
+def _comes_first(summary: OutboxMessage, message: OutboxMessage) -> bool:
+    """Return whether this week's digest is pending and early enough for the message."""
+    is_waiting = summary.state is MessageState.PENDING and summary.id != message.id
+    is_in_time = message.not_after is None or summary.due_at < message.not_after
+    return is_waiting and is_in_time and message.due_at <= summary.due_at
+
+
+@message_loader
+def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxMessage]:
+    """Return the deferred messages included in a weekly digest."""
+    summary = (
+        outbox.by_key(work.session, message.key.partition(REFRESH_SEPARATOR)[0])
+        or message
+    )
+    filters = {
+        "sig_id": work.sig.id,
+        "recipient": summary.recipient,
+        "kind": sorted(rules.DEFERRED),
+    }
+    waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
+    since = After(summary.due_at - rules.WEEK / 2)
+    held = outbox.MESSAGES.all(
+        work.session, reason=rules.HELD_BACK, due_at=since, **filters
+    )
+    return [
+        each for each in (*held, *waiting) if each.due_at <= summary.due_at + _MOMENT
+    ]

@@ -1,0 +1,336 @@
+"""Data rights (access, export, correction, erasure) and retention."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.outbox import REMINDERS, MessageKind, OutboxMessage
+from bot.domain.common.permissions import LEADERS, Actor, Permission, Role
+from bot.domain.common.privacy import (
+    NAME_LIMIT,
+    Consent,
+    DataPurpose,
+    ErasurePreview,
+    PersonalData,
+    PersonIdentifiers,
+    PrivacyChoices,
+    RetentionCategory,
+    RetentionPeriods,
+    full_names,
+)
+from bot.domain.group.mailboxes import LinkPurpose
+from bot.domain.group.members import require_chair_left
+from bot.domain.group.models import Person, Sig
+from bot.services.email import notifications as email_notifications
+from bot.services.group.callers import Caller, Origin, sig_of
+from bot.services.group.members.commands import end_membership
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from storage.common import audit, personal_data
+from storage.common.database import Database
+from storage.group import clusters, members, networks, sigs, themes
+from storage.overview.privacy import erasure, redaction
+from storage.overview.privacy import queries as privacy_queries
+from storage.overview.privacy.redaction import RowVersion
+from storage.whitepaper import editions
+
+_NOTHING = "This group hasn't stored any data about {}."
+
+# What a pause suppresses; Home still shows all of it.
+_PAUSABLE = REMINDERS | {MessageKind.CALL_ASKED, MessageKind.ACTIONS_ASSIGNED}
+_LONGEST_PAUSE = timedelta(days=366)
+
+
+def uses() -> Mapping[DataPurpose, Sequence[str]]:
+    """Return the kinds of personal data that may be stored, by purpose."""
+    return personal_data.uses()
+
+
+def subject(db: Database, origin: Origin) -> Caller:
+    """Return the data subject; a non-member gets no other permissions.
+
+    Raises:
+        NotFoundError: Nothing is stored about them.
+    """
+    with db.read() as session:
+        sig = sig_of(session, origin)
+        person = members.find_person(session, origin.home_team_id, origin.user_id)
+        if person is None or person not in privacy_queries.people(session, sig.id):
+            raise NotFoundError(_NOTHING.format("you"))
+        actor = members.actor(session, sig.id, person.id) or Actor(
+            person_id=person.id, sig_id=sig.id, role=Role.EXTERNAL, expires_on=date.min
+        )
+    return Caller(sig=sig, person=person, actor=actor)
+
+
+def is_unwanted(db: Database, message: OutboxMessage) -> bool:
+    """Return whether the recipient has turned off or paused this kind of message."""
+    if message.kind not in _PAUSABLE:
+        return False
+    with db.read() as session:
+        readers = members.in_group(session, message.sig_id, user_id=message.recipient)
+        sig = sigs.get(session, message.sig_id)
+    return any(
+        (message.kind in REMINDERS and not each.is_reminded)
+        or each.is_paused(message.due_at.astimezone(sig.zone_for(each.zone)).date())
+        for each in readers
+    )
+
+
+@command(None, after_access=True)
+def set_reminders(
+    work: UserUnitOfWork, *, enabled: bool, paused_until: date | None = None
+) -> Person:
+    """Turn the caller's reminders on or off, or pause them, in all of their groups."""
+    if paused_until and not work.today <= paused_until <= work.today + _LONGEST_PAUSE:
+        raise InvalidInputError({"day": "Please choose a day within the next year."})
+    person = members.person(work.session, work.caller.person.id)
+    # Pausing never turns on reminders that were off.
+    is_reminded = person.is_reminded if paused_until else enabled
+    changed = replace(person, is_reminded=is_reminded, paused_until=paused_until)
+    return members.save_person(work.session, changed)
+
+
+@query(None, after_access=True)
+def copy(work: UserUnitOfWork) -> PersonalData:
+    """Return everything the group has stored about the caller."""
+    return privacy_queries.personal_data(work.session, work.sig.id, work.caller.person)
+
+
+@command(None, after_access=True)
+def send_link(work: UserUnitOfWork) -> None:
+    """Email the caller a separate link to their data, as other emails get forwarded."""
+    email_notifications.send_requested(work, work.caller.person.id, LinkPurpose.DATA)
+
+
+@query(None, after_access=True)
+def choices(work: UserUnitOfWork) -> PrivacyChoices:
+    """Return the caller's name and consents."""
+    person = members.person(work.session, work.caller.person.id)
+    consents = privacy_queries.consents_of(work.session, work.sig.id, person.id)
+    return PrivacyChoices(
+        name=person.display_name,
+        said={**consents, Consent.REMINDERS: person.is_reminded},
+    )
+
+
+@command(None, after_access=True)
+def choose(work: UserUnitOfWork, *, name: str, said: Mapping[Consent, bool]) -> None:
+    """Update the caller's name, and any consents that have changed."""
+    person = members.person(work.session, work.caller.person.id)
+    form = FormReader({"name": name})
+    is_needed = said.get(Consent.NAME) or not person.user_id
+    missing = "Please enter your name or role." if is_needed else ""
+    name = form.line("name", NAME_LIMIT, missing=missing) or ""
+    form.raise_errors()
+    is_reminded = said.get(Consent.REMINDERS, person.is_reminded)
+    members.save_person(
+        work.session, replace(person, display_name=name, is_reminded=is_reminded)
+    )
+    subject_key = work.session, work.sig.id, person.id
+    for consent, was in privacy_queries.consents_of(*subject_key).items():
+        if said.get(consent, was) == was:
+            continue
+        if consent is Consent.PRINT:
+            privacy_queries.withdraw(*subject_key, work.today if was else None)
+        elif consent is Consent.NAME:
+            privacy_queries.set_named_in_print(*subject_key, is_printed=not was)
+        else:
+            privacy_queries.set_named_in_answers(*subject_key, is_shown=not was)
+        work.audit(
+            f"{'withdrew' if was else 'gave'}_consent_{consent}", "person", person.id
+        )
+
+
+@query(Permission.MANAGE_MEMBERS)
+def people(work: UserUnitOfWork) -> Sequence[Person]:
+    """Return everyone the group has stored data about."""
+    return privacy_queries.people(work.session, work.sig.id)
+
+
+@query(None, after_access=True)
+def preview(
+    work: UserUnitOfWork, *, person_id: int, names: Collection[str] = ()
+) -> ErasurePreview:
+    """Return the effect of erasing someone; ``names`` are their other spellings."""
+    session, sig_id, person = work.session, work.sig.id, _erasable(work, person_id)
+    signs = _identifiers(work, person, names)
+    goes, stays = privacy_queries.erasure_counts(session, sig_id, person)
+    return ErasurePreview(
+        goes=goes,
+        stays=stays,
+        names=signs.names,
+        published=[
+            each.version
+            for each in editions.all_editions(session, sig_id)
+            if each.is_published and signs.taken_out(each.markdown) != each.markdown
+        ],
+        is_elsewhere=privacy_queries.is_elsewhere(session, sig_id, person_id),
+    )
+
+
+def erase(
+    db: Database,
+    clock: Clock,
+    caller: Caller,
+    *,
+    person_id: int,
+    names: Collection[str] = (),
+) -> None:
+    """Erase the caller's data or, for a leader, someone else's on request."""
+    with db.read() as session:
+        work = UserUnitOfWork.for_caller(caller, session, clock())
+        signs = _identifiers(work, _erasable(work, person_id), names)
+    redacted = _redact_texts(db, caller.sig.id, signs)
+    with db.begin() as session:
+        sigs.lock(session, caller.sig.id)
+        work = UserUnitOfWork.for_caller(caller, session, clock())
+        _erase_person(work, _erasable(work, person_id), signs, redacted)
+
+
+def _redact_texts(
+    db: Database, sig_id: int, signs: PersonIdentifiers
+) -> set[RowVersion]:
+    """Redact a person from all texts in short transactions; return the rows checked.
+
+    Searching is the slow part of an erasure, so it holds no lock. Memberships are left
+    to the final step, so that the address to search for survives a crash.
+    """
+    with db.read() as session:
+        all_batches = redaction.batches(session, sig_id)
+        batches = [each for each in all_batches if each.table.name != "membership"]
+    for batch in batches:
+        with db.read() as session:
+            has_traces = redaction.has_traces(session, batch, signs)
+        if has_traces:
+            with db.begin() as session:
+                redaction.redact(session, sig_id, batch, signs)
+    return {row for batch in batches for row in batch.rows}
+
+
+def _erase_person(
+    work: UnitOfWork,
+    person: Person,
+    signs: PersonIdentifiers,
+    redacted: set[RowVersion],
+) -> None:
+    """Remove a person from the group and redact anything written since the search."""
+    if members.any_membership(work.session, work.sig.id, person.id):
+        end_membership(work, person.id)
+    work.audit("erased", "person", person.id)
+    erasure.erase(work.session, work.sig.id, person, signs, redacted)
+
+
+def _erasable(work: UserUnitOfWork, person_id: int) -> Person:
+    if person_id != work.caller.person.id:
+        work.require(Permission.MANAGE_MEMBERS)
+    by_id = {
+        each.id: each for each in privacy_queries.people(work.session, work.sig.id)
+    }
+    if person_id not in by_id:
+        raise NotFoundError(_NOTHING.format("this person"))
+    require_chair_left(work.roster(), person_id)
+    return by_id[person_id]
+
+
+def _identifiers(
+    work: UnitOfWork, person: Person, names: Collection[str]
+) -> PersonIdentifiers:
+    group = work.session, work.sig.id
+    common = [work.sig.name, *(each.label for each in themes.themes(*group))]
+    common += [each.name for each in clusters.clusters(*group)]
+    common += [each.name for each in networks.networks(*group)]
+    identifiers = full_names((person.display_name, *names), common=common)
+    identifiers += filter(None, [privacy_queries.address(*group, person.id)])
+    return PersonIdentifiers(account=person.user_id or "", names=identifiers)
+
+
+ExpiredCounts = Mapping[Sig, Mapping[RetentionCategory, int]]
+
+
+def count_expired(
+    db: Database, clock: Clock, keeping: RetentionPeriods
+) -> ExpiredCounts:
+    """Count each group's expired data by retention category."""
+    with db.read() as session:
+        return {
+            sig: {
+                period: erasure.count_expired(session, sig.id, period, before)
+                for period, before in _limits(keeping, clock()).items()
+            }
+            for sig in sigs.all_sigs(session)
+        }
+
+
+def delete_expired(
+    db: Database, clock: Clock, keeping: RetentionPeriods
+) -> ExpiredCounts:
+    """Delete expired data and return the counts."""
+    expired, limits = count_expired(db, clock, keeping), _limits(keeping, clock())
+    for sig, counts in expired.items():
+        if total := sum(counts.values()):
+            with db.begin() as session:
+                work = UnitOfWork(
+                    session=session, sig=sigs.lock(session, sig.id), now=clock()
+                )
+                _delete(work, limits)
+                _notify_retention(work, total)
+            if counts.get(RetentionCategory.FORMER):
+                _forget_former(db, clock, sig, before=limits[RetentionCategory.FORMER])
+    return expired
+
+
+def row_counts(db: Database, sig: Sig) -> Mapping[str, int]:
+    """Return a group's row count in each table."""
+    with db.read() as session:
+        return erasure.row_counts(session, sig.id)
+
+
+def erase_group(db: Database, sig: Sig) -> None:
+    """Delete a group and all its data."""
+    with db.begin() as session:
+        sigs.lock(session, sig.id)
+        erasure.erase_group(session, sig.id)
+    db.compact()
+
+
+def _limits(
+    keeping: RetentionPeriods, now: datetime
+) -> Mapping[RetentionCategory, datetime]:
+    return {each: now - timedelta(days) for each, days in keeping.days.items() if days}
+
+
+def _delete(work: UnitOfWork, limits: Mapping[RetentionCategory, datetime]) -> None:
+    for period, before in limits.items():
+        erasure.delete_expired(work.session, work.sig.id, period, before)
+    if RetentionCategory.LOG in limits:
+        audit.delete_keys_before(work.session, limits[RetentionCategory.LOG])
+
+
+def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) -> None:
+    """Erase the people who left before ``before``, one at a time."""
+    with db.read() as session:
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        former = [
+            members.person(session, e)
+            for e in erasure.former_people(session, sig.id, before)
+        ]
+        people = [(each, _identifiers(work, each, ())) for each in former]
+    for person, signs in people:
+        redacted = _redact_texts(db, sig.id, signs)
+        with db.begin() as session:
+            work = UnitOfWork(
+                session=session, sig=sigs.lock(session, sig.id), now=clock()
+            )
+            if person.id in erasure.former_people(session, sig.id, before):
+                _erase_person(work, person, signs, redacted)
+
+
+def _notify_retention(work: UnitOfWork, total: int) -> None:
+    """Notify the secretariat, or else the chair, at most once a month."""
+    sig = work.sig
+    if reader := members.first_with(work.session, sig.id, [Role.SECRETARIAT], LEADERS):
+        key = f"retention:{sig.id}:{work.today:%Y-%m}"
+        work.notify_user(reader, MessageKind.RETENTION, total, key=key)

@@ -1,0 +1,142 @@
+"""Searches everything that the user may read: exact matches, then the nearest ones."""
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.common.text import normalise_line
+from bot.domain.common.words import SearchQuery, parse_query
+from bot.domain.overview.search import (
+    MAX_COUNT,
+    PAGE,
+    Hit,
+    RecordKind,
+    Results,
+    Scope,
+    hit_for,
+    similarity,
+    split_kinds,
+)
+from bot.services.group.callers import Caller, require_access
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.practices import chosen
+from bot.services.practices.queries import reach_of
+from storage.common.database import Database
+from storage.overview.search import indexing, records
+from storage.overview.search.queries import Match, Searcher
+
+_MIN_NEAREST = 3
+_PRACTICE_FILTERS = re.compile(
+    r"(?<!\S)(?:theme|country|cluster|status):", re.IGNORECASE
+)
+# Practices are not listed: everyone reads their own and the public ones.
+_PERMISSIONS = {
+    RecordKind.MINUTES: Permission.READ_MINUTES,
+    RecordKind.DECISION: Permission.READ_DECISIONS,
+    RecordKind.ACTION: Permission.READ_ACTIONS,
+    RecordKind.RECOMMENDATION: Permission.READ_WHITEPAPER,
+    RecordKind.SURVEY: Permission.READ_STATUS,
+    RecordKind.SECTION: Permission.READ_WHITEPAPER,
+}
+
+
+def refresh_index(db: Database) -> None:
+    """Index all queued changes, in short transactions."""
+    with db.read() as session:
+        is_pending = indexing.is_pending(session)
+    while is_pending:
+        with db.begin() as session:
+            is_pending = indexing.index_batch(session) and indexing.is_pending(session)
+
+
+def search(
+    db: Database, clock: Clock, caller: Caller, *, words: str, offset: int = 0
+) -> Results:
+    """Return a page of results; an offset beyond the end gives the last page.
+
+    ``words`` may include ``in:decisions`` and, at the end, the filters of
+    ``/practice list``, which limit the search to practices.
+    """
+    require_access(clock, caller)
+    kinds, text = split_kinds(words)
+    only: dict[RecordKind, list[int]] = {}
+    if start := _PRACTICE_FILTERS.search(text):
+        text, filters = text[: start.start()], text[start.start() :]
+        practices = chosen(db, clock, caller, filters=filters).practices
+        only[RecordKind.PRACTICE] = [each.id for each in practices]
+        kinds = frozenset(only)
+    query = parse_query(text)
+    refresh_index(db)
+    with db.read() as session:
+        work = UserUnitOfWork.for_caller(caller, session, clock())
+        searcher = Searcher(session, _scope(work, kinds, only))
+        offset = max(0, offset)
+        exact = searcher.exact(query, max(MAX_COUNT, offset + PAGE) + 1)
+        offset = min(offset, max(0, len(exact) - 1) // PAGE * PAGE)
+        return Results(
+            sig_id=work.sig.id,
+            zone=work.sig.zone,
+            text=normalise_line(words),
+            words=query.text,
+            kinds=kinds,
+            total=len(exact),
+            offset=offset,
+            hits=tuple(_page(work, searcher, query, exact, offset)),
+        )
+
+
+def _scope(
+    work: UserUnitOfWork,
+    kinds: Collection[RecordKind],
+    only: dict[RecordKind, list[int]],
+) -> Scope:
+    actor = work.caller.actor
+    if actor.role is Role.EXTERNAL:
+        only[RecordKind.ACTION] = records.action_ids(work.session, actor.person_id)
+        if actor.meetings is not None:
+            invited = records.meeting_ids(work.session, work.sig.id, actor.meetings)
+            only[RecordKind.MINUTES] = invited
+    return Scope(
+        sig_id=work.sig.id,
+        kinds=frozenset(
+            kind
+            for kind in kinds or RecordKind
+            if kind is RecordKind.PRACTICE or work.may(_PERMISSIONS[kind])
+        ),
+        reach=reach_of(work.clock, work.caller),
+        only=only,
+    )
+
+
+def _page(
+    work: UserUnitOfWork,
+    searcher: Searcher,
+    query: SearchQuery,
+    exact: Collection[Match],
+    offset: int,
+) -> Iterator[Hit]:
+    matches = searcher.ranked(query, min(len(exact), offset + PAGE))[offset:]
+    exact_count, similar = len(matches), []
+    if len(exact) <= offset + PAGE:
+        vocabulary, documents = searcher.vocabulary(*similarity.lookups(query))
+        if variants := similarity.variants(query, vocabulary, documents):
+            room = max(_MIN_NEAREST, PAGE - exact_count)
+            nearest = searcher.nearest(variants, len(exact) + room)
+            matches += [each for each in nearest if each not in exact][:room]
+            similar = similarity.by_term(variants)
+    loaded = {
+        Match(kind, record.id, record.revision): record
+        for kind in RecordKind
+        for record in records.load(work.session, kind, _ids(matches, kind))
+    }
+    # A change that was saved since the index was refreshed may have hidden a record.
+    reach = reach_of(work.clock, work.caller)
+    for position, match in enumerate(matches):
+        record = loaded.get(match)
+        if record and (record.practice is None or record.practice in reach):
+            yield hit_for(record, query, similar if position >= exact_count else None)
+
+
+def _ids(matches: Sequence[Match], kind: RecordKind) -> list[int]:
+    return [each.record_id for each in matches if each.kind == kind]

@@ -1,0 +1,77 @@
+"""A group's status, filtered by the caller's permissions."""
+
+from bot.domain.common.outbox import LOG_LIMIT, DeliveryLogEntry
+from bot.domain.common.permissions import Permission
+from bot.domain.overview.status import (
+    DeliveryStats,
+    GroupStatus,
+    LeaderStatus,
+    PracticeState,
+    active,
+    active_networks,
+    due_for_contact,
+    next_meeting,
+    without_contributions,
+)
+from bot.domain.whitepaper import assemble
+from bot.services.group.unit_of_work import UserUnitOfWork, query
+from storage.group import sigs as sig_rows
+from storage.overview import status as status_rows
+from storage.practices.summaries import outlines
+
+
+@query(Permission.READ_STATUS)
+def read(work: UserUnitOfWork) -> GroupStatus:
+    """Return the group's current status.
+
+    Details about individuals and message delivery are only included for those who
+    manage members.
+    """
+    sig, day = sig_rows.get(work.session, work.sig.id), work.today
+    group = work.session, sig.id
+    summaries = outlines(*group)
+    material = status_rows.paper_material(work.session, sig, summaries)
+    practices = tuple(
+        PracticeState(
+            number=each.practice.number or 0,
+            status=each.status,
+            cluster_id=each.practice.cluster_id,
+        )
+        for each in summaries
+    )
+    return GroupStatus(
+        sig=sig,
+        today=day,
+        meeting=next_meeting(material.meetings, work.now),
+        practices=practices,
+        actions=status_rows.actions(*group, day),
+        edition=status_rows.last_edition(*group),
+        missing=assemble(material, as_of=day).missing,
+        clusters=active(material.clusters),
+        silent=without_contributions(
+            material.clusters, practices, heirs=status_rows.heirs(*group)
+        ),
+        networks=len(active_networks(material.networks, day)),
+        quiet=due_for_contact(material.networks, day),
+        leaders=_for_leaders(work) if work.may(Permission.MANAGE_MEMBERS) else None,
+    )
+
+
+@query(Permission.READ_DELIVERY)
+def delivery_log(
+    work: UserUnitOfWork,
+) -> tuple[DeliveryStats, tuple[DeliveryLogEntry, ...]]:
+    """Return the delivery statistics for 30 days and the latest messages."""
+    scope = work.session, work.sig.id, work.now
+    return status_rows.delivery(*scope), status_rows.latest(*scope, limit=LOG_LIMIT)
+
+
+def _for_leaders(work: UserUnitOfWork) -> LeaderStatus:
+    group = work.session, work.sig.id
+    without_cluster, leaving = status_rows.people(*group, work.today)
+    return LeaderStatus(
+        delivery=status_rows.delivery(*group, work.now),
+        without_cluster=without_cluster,
+        leaving=leaving,
+        proposals=status_rows.open_proposals(*group),
+    )

@@ -1,0 +1,213 @@
+"""Decisions on practices: accept, reject, withdraw, supersede and publish."""
+
+from collections.abc import Mapping
+
+from bot.domain.common.errors import (
+    InvalidInputError,
+    InvalidTransitionError,
+    NotAllowedError,
+    StaleVersionError,
+)
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import normalise
+from bot.domain.practices import Practice, PracticeLabel, PracticeStatus
+from bot.domain.practices.models import DECIDED, EDITABLE, PracticeEvent, is_possible
+from bot.domain.practices.reviews import require_independent
+from bot.domain.practices.validation import check_length, require_valid
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.practices.notifications import (
+    apply_transition,
+    cancel_reminders,
+    close_reviews,
+)
+from bot.services.practices.queries import locked, require_event_permission, require_own
+from storage import practices as practice_rows
+from storage.practices import queries as practice_queries
+
+MAX_REASON = 500
+_DONE = {
+    PracticeEvent.RULE: DECIDED,
+    PracticeEvent.REJECT: frozenset({PracticeStatus.REJECTED}),
+    PracticeEvent.WITHDRAW: frozenset({PracticeStatus.WITHDRAWN}),
+    PracticeEvent.SUPERSEDE: frozenset({PracticeStatus.SUPERSEDED}),
+    PracticeEvent.TAKE_UP: frozenset({PracticeStatus.UNDER_REVIEW}),
+}
+
+
+@query(None)
+def if_stale(
+    work: UserUnitOfWork,
+    *,
+    practice_id: int,
+    event: PracticeEvent,
+    revision: int | None = None,
+) -> Practice | None:
+    """Return the practice if the button for this event is out of date, else None.
+
+    A button whose event has already happened is not out of date, so a double click is
+    harmless. A caller without permission learns nothing about the practice.
+    """
+    practice = practice_rows.by_id(work.session, practice_id)
+    require_event_permission(work.clock, work.caller, practice, event)
+    is_done = practice.status in _DONE.get(event, ())
+    is_other_text = revision is not None and revision != practice.revision
+    if is_done or (is_possible(event, practice.status) and not is_other_text):
+        return None
+    return practice
+
+
+@command(Permission.ACCEPT_PRACTICE)
+def accept(
+    work: UserUnitOfWork,
+    *,
+    practice_id: int,
+    revision: int | None = None,
+    label: PracticeLabel | None = None,
+) -> Practice:
+    """Accept a practice directly, without reviews, and notify its author.
+
+    ``revision`` is the one the caller read, if known. Editors cannot accept their own
+    or their cluster's practices. Idempotent.
+    """
+    return _accept(work, practice_id, revision, label)
+
+
+@command(Permission.ACCEPT_PRACTICE)
+def accept_all(work: UserUnitOfWork, *, revisions: Mapping[int, int]) -> list[str]:
+    """Accept several practices; ``revisions`` maps ids to the revisions listed.
+
+    Returns:
+        An error message for each one that could not be accepted.
+    """
+    refused = []
+    for practice_id, revision in sorted(revisions.items()):
+        try:
+            _accept(work, practice_id, revision, None)
+        except (NotAllowedError, InvalidTransitionError, StaleVersionError) as error:
+            refused.append(str(error))
+    return refused
+
+
+def _accept(
+    work: UserUnitOfWork,
+    practice_id: int,
+    revision: int | None,
+    label: PracticeLabel | None,
+) -> Practice:
+    practice = locked(work, practice_id)
+    if practice.status is PracticeStatus.ACCEPTED:
+        return practice
+    _require_unbiased(work, practice)
+    if revision is not None and practice.revision != revision:
+        raise StaleVersionError(
+            f"{practice.ref} has changed since you opened it. Please read it again."
+        )
+    accepted = practice.accept(work.now, label=label)
+    return _apply_decision(work, PracticeEvent.RULE, practice, accepted)
+
+
+@command(Permission.REJECT_PRACTICE)
+def reject(work: UserUnitOfWork, *, practice_id: int, reason: str) -> Practice:
+    """Reject a practice and send its author the reason; idempotent.
+
+    It is kept but never published. If an earlier revision was accepted, that one stays
+    in effect.
+    """
+    reason = normalise(reason)
+    if not reason:
+        raise InvalidInputError(
+            {"reason": "Please give a reason. The author will see it."}
+        )
+    require_valid(check_length("reason", reason, MAX_REASON))
+    practice = locked(work, practice_id)
+    if practice.reason == reason and practice.status not in EDITABLE - DECIDED:
+        return practice
+    earlier = practice.accepted_revision if practice.has_pending_revision else None
+    accepted = (
+        practice_queries.text(work.session, practice, earlier) if earlier else None
+    )
+    rejected = practice.reject(reason, accepted)
+    return _apply_decision(work, PracticeEvent.REJECT, practice, rejected)
+
+
+@command(None)
+def withdraw(work: UserUnitOfWork, *, practice_id: int) -> Practice:
+    """Withdraw a practice from the group's collection; idempotent."""
+    practice = practice_rows.lock(work.session, practice_id)
+    require_event_permission(work.clock, work.caller, practice, PracticeEvent.WITHDRAW)
+    if practice.status is PracticeStatus.WITHDRAWN:
+        return practice
+    return _apply_decision(work, PracticeEvent.WITHDRAW, practice, practice.withdraw())
+
+
+@command(None)
+def discard(work: UserUnitOfWork, *, nonce: str) -> None:
+    """Delete the caller's draft, if the form has saved one."""
+    draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
+    if draft is None:
+        return
+    require_own(work.caller, draft)
+    if draft.status is not PracticeStatus.DRAFT:
+        message = (
+            f"{draft.ref} has already been submitted. You can withdraw it with "
+            "`/practice withdraw`."
+        )
+        raise InvalidTransitionError(message)
+    if practice_rows.delete_draft(work.session, draft):
+        work.audit("discarded", "practice", draft.id)
+
+
+@command(Permission.SUPERSEDE_PRACTICE)
+def supersede(work: UserUnitOfWork, *, practice_id: int, newer: int) -> Practice:
+    """Supersede a practice with a newer one, to which its card then points."""
+    practice = locked(work, practice_id)
+    if practice.superseded_by == newer:
+        return practice
+    other = practice_rows.get(work.session, work.sig.id, newer)
+    if other.id == practice.id:
+        raise InvalidInputError({"newer": "A practice can't replace itself."})
+    if other.status not in DECIDED:
+        message = (
+            f"{other.ref} hasn't been accepted, so it can't replace another practice "
+            "yet."
+        )
+        raise InvalidInputError({"newer": message})
+    return _apply_decision(
+        work, PracticeEvent.SUPERSEDE, practice, practice.supersede(newer)
+    )
+
+
+def publish(work: UnitOfWork, practice_id: int) -> Practice:
+    """Mark a practice as published in an edition of the paper (1.0 or later).
+
+    A practice in any status other than accepted is left unchanged.
+    """
+    practice = practice_rows.lock(work.session, practice_id)
+    if practice.status is not PracticeStatus.ACCEPTED:
+        return practice
+    return apply_transition(work, PracticeEvent.PUBLISH, practice, practice.publish())
+
+
+def _apply_decision(
+    work: UnitOfWork, event: PracticeEvent, before: Practice, after: Practice
+) -> Practice:
+    """Store a transition, close the revision's reviews, and send notifications."""
+    practice = apply_transition(work, event, before, after)
+    cancel_reminders(work, before)
+    close_reviews(work, practice, before.revision)
+    return practice
+
+
+def _require_unbiased(work: UserUnitOfWork, practice: Practice) -> None:
+    """Check that the caller is a leader, or an editor with no conflict of interest.
+
+    Raises:
+        NotAllowedError: It is the editor's own practice, or their cluster's.
+    """
+    if work.may(Permission.REJECT_PRACTICE):
+        return
+    person_id, cluster_id = work.caller.person.id, work.caller.actor.cluster_id
+    try:
+        require_independent(practice, person_id=person_id, cluster_id=cluster_id)
+    except NotAllowedError as error:
+        raise NotAllowedError(f"{error} The chair can also accept it.") from None

@@ -1,0 +1,264 @@
+"""Follow-up questions about short practices, and requests to publish ideas."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+
+from sqlmodel import Session
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVersionError
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission, may
+from bot.domain.practices import validation as practice_validation
+from bot.domain.practices.content import FOLLOW_UP_FIELDS
+from bot.domain.practices.follow_ups import (
+    EARLIEST,
+    LATEST,
+    MOST_UNANSWERED,
+    FollowUpQuestion,
+    is_short,
+    is_time,
+    key_of,
+    next_morning,
+    open_questions,
+)
+from bot.domain.practices.models import Practice, PracticeStatus
+from bot.domain.practices.reviews import DEFAULT_REVIEWS
+from bot.domain.practices.short_form import full_consent, needs_title
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from bot.services.practices import drafts
+from bot.services.practices.drafts import ContentChange
+from bot.services.practices.notifications import load_practice, save_version
+from bot.services.practices.queries import editable, locked, require_own
+from storage import practices as practice_rows
+from storage.common import outbox
+from storage.common.database import Database
+from storage.common.outbox_plans import OutboxPlan, apply_plan, diff
+from storage.group import members as member_rows
+from storage.group import sigs
+from storage.group import themes as theme_rows
+from storage.practices import follow_ups
+
+# A question that is still unsent by the end of the week is dropped.
+_QUESTION_TTL = timedelta(days=3)
+# The request for permission comes first, and no question is sent in the same week.
+_AFTER_PERMISSION = timedelta(days=6)
+
+
+def ask_all(db: Database, clock: Clock) -> None:
+    """Schedule the next message to each author of a short practice or an idea."""
+    now = clock()
+    with db.read() as session:
+        wanted = list(_due_messages(session, now))
+        plan = diff(session, wanted, (), change=lambda *_: {}, now=now)
+    if not plan.is_empty:
+        with db.begin() as session:
+            apply_plan(session, OutboxPlan(new=plan.new))
+
+
+@message_loader
+def question_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+    """Load this week's question for an author, or None if there is none."""
+    actor = member_rows.actor(work.session, work.sig.id, message.object_id)
+    if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
+        return None
+    ignored = follow_ups.unanswered(work.session, work.sig.id, message.object_id)
+    if ignored >= MOST_UNANSWERED:
+        return None
+    for practice in follow_ups.of_author(work.session, work.sig.id, message.object_id):
+        question = next_question(work, practice) if _is_due(work, practice) else None
+        if question and question.name:
+            return question
+    return None
+
+
+@message_loader
+def permission_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+    """Load the request for permission, or None once it is no longer an idea."""
+    practice = load_practice(work, message)
+    return (
+        FollowUpQuestion(practice=practice, licence=work.sig.licence)
+        if practice
+        else None
+    )
+
+
+@command(Permission.ACCEPT_PRACTICE)
+def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
+    """Ask the author of an idea for permission to publish, at most once a week."""
+    practice = locked(work, practice_id)
+    if practice.status is not PracticeStatus.IDEA:
+        raise StaleVersionError(f"{practice.ref} is now {practice.status.word}.")
+    if practice.author_id is None or practice.author_user_id is None:
+        raise NotFoundError(f"The author of {practice.ref} can't be reached in Slack.")
+    author = member_rows.person(work.session, practice.author_id)
+    key = f"{_permission_key(practice.id)}:{work.now:%G-W%V}"
+    work.notify_user(author, MessageKind.PRACTICE_PERMISSION, practice.id, key=key)
+    return practice
+
+
+@message_loader
+def completed(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+    """Load the request for permission for an idea that an editor has completed."""
+    practice = practice_rows.by_id(work.session, message.object_id)
+    is_idea = practice.status is PracticeStatus.IDEA
+    return (
+        FollowUpQuestion(practice=practice, licence=work.sig.licence)
+        if is_idea
+        else None
+    )
+
+
+@query(Permission.SUBMIT_PRACTICE)
+def next_of(work: UserUnitOfWork, *, practice_id: int) -> FollowUpQuestion | None:
+    """Return the next question that the caller's idea needs for publication."""
+    practice = practice_rows.by_id(work.session, practice_id)
+    require_own(work.caller, practice)
+    return next_required_question(work, practice)
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def answer(
+    work: UserUnitOfWork,
+    *,
+    practice_id: int,
+    change: ContentChange,
+    needed: int = DEFAULT_REVIEWS,
+) -> FollowUpQuestion | None:
+    """Save an answer in the caller's practice, and return the next question.
+
+    The answer is also applied to their working copy, if they have one.
+    """
+    practice = _own(work, practice_id)
+    content = practice_validation.tidy(change(practice.content))
+    practice_validation.require_valid(
+        practice_validation.check_limits(content)
+        | practice_validation.check_details(content)
+    )
+    if working_copy := practice_rows.working_copy(
+        work.session, practice.id, work.caller.person.id
+    ):
+        text = practice_validation.tidy(change(working_copy.content))
+        revision = practice.revision + (content != practice.content)
+        edit = replace(working_copy, content=text, revision=revision)
+        practice_rows.save_working_copy(work.session, edit)
+    practice = save_version(work, practice, content, needed=needed)
+    return next_question(work, practice)
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def leave_open(
+    work: UserUnitOfWork, *, practice_id: int, field: str
+) -> FollowUpQuestion | None:
+    """Stop asking the caller about a field; editors see it marked as unknown."""
+    practice = _own(work, practice_id)
+    if field not in FOLLOW_UP_FIELDS:
+        raise InvalidInputError({"field": "There is no such question."})
+    if field not in practice.unknown:
+        after = replace(practice, unknown=(*practice.unknown, field))
+        practice = practice_rows.change_status(work.session, practice, after)
+        work.audit("skipped", "practice", practice.id)
+    return next_question(work, practice)
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def confirm(
+    work: UserUnitOfWork,
+    *,
+    practice_id: int,
+    revision: int,
+    needed: int = DEFAULT_REVIEWS,
+) -> Practice:
+    """Submit the revision of the caller's idea that they saw, with full consent.
+
+    Idempotent.
+    """
+    practice = practice_rows.lock(work.session, practice_id)
+    require_own(work.caller, practice)
+    if practice.status is not PracticeStatus.IDEA:
+        return practice
+    if practice.revision != revision:
+        message = (
+            f"{practice.ref} has changed since you opened it. Please read it again."
+        )
+        raise StaleVersionError(message)
+    declaration = full_consent(work.caller.person.display_name)
+    drafts.require_entry(work, practice.content, declaration)
+    return drafts.submit_idea(
+        work, drafts.record_consent(work, practice, declaration), needed=needed
+    )
+
+
+def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
+    groups = {sig.id: sig for sig in sigs.all_sigs(session)}
+    for each in follow_ups.incomplete(session, since=now - LATEST):
+        sig = groups[each.sig_id]
+        zone = sig.zone_for(each.zone)
+        moment = next_morning(now, zone)
+        due = sig.when_awake(moment, each.zone)
+        message = partial(
+            OutboxMessage, sig_id=sig.id, recipient=each.user_id, due_at=due
+        )
+        if each.status is PracticeStatus.IDEA and moment - each.shared_at >= EARLIEST:
+            kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(each.id)
+            yield message(key=key, kind=kind, object_id=each.id)
+        if is_time(each.shared_at, moment):
+            yield message(
+                key=key_of(each.person_id, moment, zone),
+                kind=MessageKind.PRACTICE_QUESTION,
+                object_id=each.person_id,
+                not_after=moment + _QUESTION_TTL,
+            )
+
+
+def _permission_key(practice_id: int) -> str:
+    return f"practice:{practice_id}:permission"
+
+
+def _is_due(work: UnitOfWork, practice: Practice) -> bool:
+    """Return whether a question about this practice may be sent now."""
+    shared_at = practice.submitted_at
+    if not (shared_at and is_time(shared_at, work.now) and is_short(practice.content)):
+        return False
+    if practice.status is not PracticeStatus.IDEA:
+        return True
+    asked = outbox.by_key(work.session, _permission_key(practice.id))
+    return asked is not None and work.now - asked.due_at >= _AFTER_PERMISSION
+
+
+def _own(work: UserUnitOfWork, practice_id: int) -> Practice:
+    practice = editable(work, practice_id)
+    require_own(work.caller, practice)
+    if practice.number is None:
+        raise NotFoundError("This practice hasn't been shared yet.")
+    return practice
+
+
+def next_required_question(
+    work: UnitOfWork, practice: Practice
+) -> FollowUpQuestion | None:
+    """Return the next question needed to publish an idea; permission comes last."""
+    missing = practice_validation.missing_fields(practice.content)
+    if practice.status is not PracticeStatus.IDEA or {*missing} & {*practice.unknown}:
+        return None
+    if needs_title(practice.content) and "title" not in practice.unknown:
+        missing = ("title", *missing)
+    name = next(iter(missing), None)
+    return FollowUpQuestion(practice=practice, licence=work.sig.licence, name=name)
+
+
+def next_question(work: UnitOfWork, practice: Practice) -> FollowUpQuestion | None:
+    """Return the next question; for an idea, the last is whether to publish it."""
+    has_themes = bool(theme_rows.themes(work.session, work.sig.id))
+    name = next(iter(open_questions(practice, has_themes=has_themes)), None)
+    if name is None and practice.status is not PracticeStatus.IDEA:
+        return None
+    return FollowUpQuestion(practice=practice, licence=work.sig.licence, name=name)

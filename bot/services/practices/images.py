@@ -1,0 +1,57 @@
+"""Practice images and the group's logo; number 0 means the logo."""
+
+from collections.abc import Iterable
+
+from bot.domain.common.permissions import Permission
+from bot.domain.practices.images import Picture, name_of
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.practices.queries import require_editable
+from storage import practices
+from storage.common.database import Database
+from storage.practices import images as image_rows
+
+
+@query(None)
+def current(work: UserUnitOfWork, *, number: int) -> Picture | None:
+    """Return the current image, if the caller may change it."""
+    images = image_rows.named(work.session, work.sig.id, [_name(work, number)])
+    return images[0] if images else None
+
+
+@command(None)
+def save(work: UserUnitOfWork, *, number: int, alt: str, content: bytes) -> None:
+    """Store an image, replacing the current one."""
+    picture = Picture(name=_name(work, number), alt=alt, content=content)
+    image_rows.save(work.session, work.sig.id, picture)
+
+
+@command(None)
+def remove(work: UserUnitOfWork, *, number: int) -> None:
+    """Remove an image, so that future documents leave it out."""
+    image_rows.remove(work.session, work.sig.id, _name(work, number))
+
+
+def save_all(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
+    """Store images from the command line or from a Word file being previewed."""
+    for each in pictures:
+        with db.begin() as session:
+            image_rows.save(session, sig_id, each)
+
+
+def for_publication(
+    db: Database, sig_id: int, numbers: Iterable[int]
+) -> tuple[Picture, ...]:
+    """Return the logo and the images of the given practices."""
+    with db.read() as session:
+        return image_rows.named(
+            session, sig_id, [name_of(each) for each in (0, *numbers)]
+        )
+
+
+def _name(work: UserUnitOfWork, number: int) -> str:
+    if number:
+        practice = practices.get(work.session, work.sig.id, number)
+        require_editable(work.clock, work.caller, practice)
+    else:
+        work.require(Permission.DRAFT_WHITEPAPER)
+    return name_of(number)

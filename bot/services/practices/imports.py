@@ -1,0 +1,243 @@
+"""Imports practices from messages and offline forms.
+
+Both become drafts. The importer confirms rights and consent in the form before anyone
+else sees them.
+"""
+
+from dataclasses import dataclass
+
+from sqlmodel import Session
+
+from bot.domain.common import names
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+    SetupNeededError,
+)
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.group.clusters import Cluster, Theme
+from bot.domain.group.members import reachable_representatives
+from bot.domain.group.models import Person, Sig
+from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.practices import Practice, PracticeContent, PracticeStatus, tidy
+from bot.domain.practices.drafts import nonce_of_file
+from bot.domain.practices.offline_form import ParsedForm
+from bot.domain.practices.validation import check_lengths, require_valid
+from bot.services.group.callers import Origin, groups_at
+from bot.services.group.members import queries as member_queries
+from bot.services.group.unit_of_work import (
+    ANNOUNCEMENT_TTL,
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+)
+from storage import practices as practice_rows
+from storage.common import audit
+from storage.common.database import Database
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
+from storage.group import themes as theme_rows
+
+_NOWHERE = (
+    "You haven't joined a group yet. Type /practice in your group's channel to get "
+    "started."
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredDraft:
+    """A stored draft, and whether it has just been created."""
+
+    practice: Practice
+    is_new: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Sponsor:
+    """The cluster representative who is responsible for an imported form."""
+
+    person: Person
+    cluster: Cluster
+
+
+def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
+    """Return the groups in which a user might want to share a practice.
+
+    That is the channel's group, or else those they belong to. No one can join a group
+    without being in its channel.
+
+    Raises:
+        SetupNeededError: There is none.
+    """
+    with db.read() as session:
+        if here := groups_at(session, origin):
+            return here
+    raise SetupNeededError(_NOWHERE)
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def import_form(
+    work: UserUnitOfWork, *, reading: ParsedForm
+) -> tuple[StoredDraft, ...]:
+    """Import all practices in a form as the caller's drafts, atomically."""
+    return _import_form(work, work.caller.person.id, reading)
+
+
+def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig | None]:
+    """Return the themes for the offline form: the group's, or else the defaults.
+
+    Raises:
+        NotFoundError: There is no such group, or there are several and none was named.
+    """
+    with db.read() as session:
+        sig = sig_rows.chosen(session, sig_id)
+        return theme_rows.themes(session, sig.id) if sig else DEFAULT_THEMES, sig
+
+
+def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
+    """Return the sponsor for a form imported on the command line.
+
+    Raises:
+        NotFoundError: There is no such cluster, or it has no representative in Slack.
+    """
+    with db.read() as session:
+        return _sponsor(session, sig, cluster)
+
+
+def import_form_for(
+    db: Database, clock: Clock, *, sig: Sig, cluster: str, reading: ParsedForm
+) -> tuple[StoredDraft, ...]:
+    """Import a form as drafts of a cluster's representative, and notify them.
+
+    Raises:
+        NotFoundError: There is no such cluster, or it has no representative in Slack.
+        InvalidInputError: The form has errors; nothing is saved.
+    """
+    with db.begin() as session:
+        person = _sponsor(session, sig, cluster).person
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        kept = _import_form(work, person.id, reading)
+        for each in kept:
+            _notify_sponsor(work, each, person)
+    return kept
+
+
+@command(Permission.ACCEPT_PRACTICE)
+def collect_for(
+    work: UserUnitOfWork, *, cluster_id: int, nonce: str, content: PracticeContent
+) -> Practice:
+    """Save a draft for a cluster, owned by its representative or else the caller."""
+    group = member_queries.load(work.session, work.sig)
+    if group.cluster(cluster_id) is None:
+        raise NotFoundError("There is no such cluster in this group.")
+    representative = reachable_representatives(group.members).get(cluster_id)
+    person = representative.person if representative else work.caller.person
+    kept = store_draft(work, person.id, nonce, content, cluster_id=cluster_id)
+    if person.id != work.caller.person.id:
+        _notify_sponsor(work, kept, person)
+    return kept.practice
+
+
+def _notify_sponsor(work: UnitOfWork, kept: StoredDraft, person: Person) -> None:
+    if kept.is_new:
+        kind, about = MessageKind.PRACTICE_IMPORTED, kept.practice.id
+        work.notify_user(
+            person,
+            kind,
+            about,
+            key=f"practice:{about}:imported",
+            until=ANNOUNCEMENT_TTL,
+        )
+
+
+@message_loader
+def imported_for_message(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
+    """Load the imported draft, or None if the sponsor has already submitted it."""
+    practice = practice_rows.by_id(work.session, message.object_id)
+    return practice if practice.status is PracticeStatus.DRAFT else None
+
+
+def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
+    """Record a shared file, and return whether it is the first event about it."""
+    with db.begin() as session:
+        return audit.claim_idempotency_key(session, f"practice:file:{file_id}", clock())
+
+
+def _import_form(
+    work: UnitOfWork, person_id: int, reading: ParsedForm
+) -> tuple[StoredDraft, ...]:
+    if not reading.is_valid:
+        raise InvalidInputError({"file": "This form has errors that need correcting."})
+    kept = []
+    for place, outside in enumerate(reading.practices):
+        nonce = nonce_of_file(reading.digest, person_id=person_id, place=place)
+        kept.append(store_draft(work, person_id, nonce, outside.content))
+    return tuple(kept)
+
+
+def store_draft(
+    work: UnitOfWork,
+    person_id: int,
+    nonce: str,
+    content: PracticeContent,
+    *,
+    cluster_id: int | None = None,
+) -> StoredDraft:
+    """Save content as a person's draft; ``nonce`` makes this idempotent."""
+    session, sig_id = work.session, work.sig.id
+    sig_rows.lock(session, sig_id)  # serialise duplicate deliveries of one click
+    existing = practice_rows.by_nonce(session, sig_id, nonce)
+    if existing is not None:
+        if existing.author_id != person_id:
+            raise NotAllowedError("This draft belongs to someone else.")
+        return StoredDraft(practice=existing, is_new=False)
+    membership = member_rows.membership(session, sig_id, person_id)
+    content = tidy(content)
+    require_valid(check_lengths(content))
+    draft = Practice(
+        sig_id=sig_id,
+        author_id=person_id,
+        cluster_id=cluster_id or (membership.home_cluster_id if membership else None),
+        content=content,
+    )
+    practice = practice_rows.add_draft(session, draft, nonce)
+    work.audit("collected", "practice", practice.id)
+    return StoredDraft(practice=practice, is_new=True)
+
+
+def _sponsor(session: Session, sig: Sig, typed: str) -> Sponsor:
+    clusters = cluster_rows.active(session, sig.id)
+    if not typed.strip():
+        listed = ", ".join(each.name for each in clusters)
+        raise NotFoundError(
+            "Which cluster is responsible for this form? Use --sponsor with one of: "
+            f"{listed or 'none yet'}."
+        )
+    named = [(each.key, each) for each in clusters]
+    for each in clusters:
+        also = (each.name, each.acronym, each.name_original)
+        named += [(name, each) for name in also if name]
+    matches = names.matches(typed, named) if names.keys(typed) else ()
+    if len(matches) != 1:
+        listed = ", ".join(each.name for each in matches or clusters)
+        what = (
+            "matches more than one cluster"
+            if matches
+            else "is not a cluster in this group"
+        )
+        raise NotFoundError(f"“{typed}” {what}. Choose from: {listed or 'none yet'}.")
+    (cluster,) = matches
+    representative = reachable_representatives(member_rows.roster(session, sig.id)).get(
+        cluster.id
+    )
+    if representative is None:
+        raise NotFoundError(
+            f"{cluster.name} has no representative in Slack yet. Ask them to type "
+            "/practice in the group's channel first."
+        )
+    return Sponsor(person=representative.person, cluster=cluster)

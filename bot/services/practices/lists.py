@@ -1,0 +1,150 @@
+"""Filtered lists and exports of practices, and which one to present next."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.schema import Json
+from bot.domain.practices import Practice
+from bot.domain.practices.filters import (
+    FilterOptions,
+    PracticeFilters,
+    not_yet_presented,
+    parse,
+)
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.practices.queries import all_readable
+from storage import practices as practice_rows
+from storage.common.database import Database
+from storage.group import clusters as cluster_rows
+from storage.group import networks as network_rows
+from storage.group import themes as theme_rows
+from storage.practices import summaries
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeSelection:
+    """The readable practices that match the filters.
+
+    ``total`` is the unfiltered count; ``themes`` maps slugs to labels.
+    """
+
+    practices: tuple[Practice, ...]
+    filters: PracticeFilters
+    total: int
+    themes: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeSuggestion:
+    """The practice of the month, if any, and how many have yet to be presented."""
+
+    practice: Practice | None
+    waiting: int
+
+
+@query(None)
+def chosen(work: UserUnitOfWork, *, filters: str) -> PracticeSelection:
+    """Return the practices that match the filters and that the caller may read.
+
+    Drafts are private, and included only with the ``mine`` filter.
+    """
+    return _filtered(work, filters)
+
+
+def _filtered(work: UserUnitOfWork, filters: str) -> PracticeSelection:
+    """Return the practices that match the filters.
+
+    Raises:
+        InvalidInputError: A filter or its value is unknown.
+    """
+    readable, person_id = all_readable(work), work.caller.person.id
+    clusters = work.clusters()
+    if not work.may(
+        Permission.READ_GROUP
+    ):  # filters must not reveal clusters to guests
+        named = {each.cluster_id for each in readable}
+        clusters = tuple(each for each in clusters if each.id in named)
+    themes = theme_rows.all_themes(work.session, work.sig.id)
+    parsed = parse(filters, FilterOptions(themes=themes, clusters=clusters))
+    drafts = (
+        practice_rows.drafts_of(work.session, work.sig.id, person_id)
+        if parsed.mine
+        else ()
+    )
+    candidates = (*drafts, *readable)
+    return PracticeSelection(
+        practices=tuple(
+            each for each in candidates if parsed.matches(each, person_id=person_id)
+        ),
+        filters=parsed,
+        total=len(candidates),
+        themes={theme.slug: theme.label for theme in themes},
+    )
+
+
+@query(Permission.READ_PRACTICES)
+def suggested(work: UserUnitOfWork) -> PracticeSuggestion:
+    """Return the accepted practice that has waited longest to be presented."""
+    numbered = practice_rows.numbered(work.session, work.sig.id)
+    candidates = not_yet_presented(
+        numbered, summaries.presented(work.session, work.sig.id)
+    )
+    return PracticeSuggestion(
+        practice=next(iter(candidates), None), waiting=len(candidates)
+    )
+
+
+@command(None)
+def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
+    """Return the practices to export, and record the export in the audit log."""
+    selection = _filtered(work, filters)
+    numbered = tuple(each for each in selection.practices if each.number)
+    if not numbered:
+        matching = (
+            f" matching {', '.join(selection.filters.words)}" if filters.strip() else ""
+        )
+        raise NotFoundError(f"There are no practices{matching} to export.")
+    work.audit("exported", "sig", work.sig.id)
+    return replace(selection, practices=numbered)
+
+
+def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
+    """Return summaries of the register entries that the practices refer to.
+
+    An importing group adds only those that it does not have.
+    """
+    contents = [each.content for each in practices]
+    slugs = {slug for each in contents for slug in each.themes}
+    keys = {key for each in contents for key in each.networks}
+    cited = {each.source for content in contents for each in content.provenance}
+    clusters = {each.cluster_key for each in practices}
+    with db.read() as session:
+        return {
+            "sources": {
+                each.key: {"status": each.status, "where": each.where}
+                for each in cluster_rows.sources(session, sig_id)
+                if each.key in cited
+            },
+            "themes": [
+                {"id": each.slug, "label": each.label}
+                for each in theme_rows.all_themes(session, sig_id)
+                if each.slug in slugs
+            ],
+            "networks": [
+                {
+                    "id": each.slug,
+                    "name": each.name,
+                    "kind": each.kind,
+                    "relation": each.relation,
+                }
+                for each in network_rows.networks(session, sig_id)
+                if each.slug in keys
+            ],
+            "clusters": [
+                {"id": each.key, "name": each.name, "country": each.country}
+                for each in cluster_rows.clusters(session, sig_id)
+                if each.key in clusters
+            ],
+        }

@@ -1,0 +1,345 @@
+"""Notifies the channel, authors and reviewers as a practice moves through review."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.practices import (
+    BEING_REVISED,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    Review,
+    ReviewKind,
+    ReviewState,
+)
+from bot.domain.practices.models import REMOVED, PracticeEvent, edit_event
+from bot.domain.practices.reviews import (
+    REMINDER_DAYS,
+    Opinion,
+    ReviewerCandidate,
+    choose_reviewers,
+    is_independent,
+)
+from bot.services.group.unit_of_work import (
+    ANNOUNCEMENT_TTL,
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+)
+from bot.services.practices.queries import may_accept
+from storage import practices as practice_rows
+from storage.common import outbox
+from storage.group import members as member_rows
+from storage.practices import reviews, survey_links
+
+# An unsent reminder expires shortly before the next one is due.
+_REMINDER_TTL = timedelta(days=5)
+_TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
+    PracticeEvent.TAKE_UP: MessageKind.PRACTICE_TAKEN_UP,
+    PracticeEvent.ASK: MessageKind.PRACTICE_CHANGES,
+    PracticeEvent.ACCEPT: MessageKind.PRACTICE_ACCEPTED,
+    PracticeEvent.RULE: MessageKind.PRACTICE_ACCEPTED,
+    PracticeEvent.REJECT: MessageKind.PRACTICE_REJECTED,
+    PracticeEvent.PUBLISH: MessageKind.PRACTICE_PUBLISHED,
+    PracticeEvent.COMPLETE: MessageKind.PRACTICE_EDITED,
+    PracticeEvent.EDIT: MessageKind.PRACTICE_EDITED,
+    PracticeEvent.RESUBMIT: MessageKind.PRACTICE_EDITED,
+    PracticeEvent.WITHDRAW: MessageKind.PRACTICE_WITHDRAWN,
+    PracticeEvent.SUPERSEDE: MessageKind.PRACTICE_SUPERSEDED,
+}
+# The author is notified of these only if someone else triggered them.
+_OWN = {
+    PracticeEvent.COMPLETE,
+    PracticeEvent.EDIT,
+    PracticeEvent.RESUBMIT,
+    PracticeEvent.WITHDRAW,
+    PracticeEvent.SUPERSEDE,
+}
+_THERE = frozenset(PracticeStatus) - REMOVED
+# The statuses in which a message is still worth sending; unlisted kinds always are.
+_STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
+    MessageKind.PRACTICE_SUBMITTED: _THERE,
+    MessageKind.PRACTICE_ACCEPTED: _THERE,
+    MessageKind.PRACTICE_EDITED: _THERE,
+    MessageKind.PRACTICE_PERMISSION: {PracticeStatus.IDEA},
+    MessageKind.PRACTICE_TAKEN_UP: {PracticeStatus.UNDER_REVIEW},
+    MessageKind.PRACTICE_CHANGES: {PracticeStatus.CHANGES_REQUESTED},
+    MessageKind.PRACTICE_NUDGE: {PracticeStatus.CHANGES_REQUESTED},
+    MessageKind.PRACTICE_WITHDRAWN: {PracticeStatus.WITHDRAWN},
+    MessageKind.PRACTICE_PUBLISHED: {PracticeStatus.PUBLISHED},
+    MessageKind.PRACTICE_SUPERSEDED: {PracticeStatus.SUPERSEDED},
+}
+# The message that announced the practice in the channel.
+announcement_of = earlier_message_loader(
+    lambda message: _announcement_key(message.object_id)
+)
+
+
+def load_practice(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
+    """Load the practice for a message, or None if the message is obsolete.
+
+    A withdrawn practice is not announced, but an existing announcement is updated.
+    """
+    practice = practice_rows.by_id(work.session, message.object_id)
+    if message.kind is MessageKind.PRACTICE_REJECTED and not practice.reason:
+        return None
+    is_true = practice.status in _STILL_TRUE.get(message.kind, {practice.status})
+    return practice if is_true else None
+
+
+for_message = message_loader(load_practice)
+
+
+def log_and_notify(
+    work: UnitOfWork, event: PracticeEvent, practice: Practice, *, is_new: bool = False
+) -> None:
+    """Log a stored transition, then notify the author and the channel.
+
+    A practice is announced once, when it ``is_new``; later that message is updated.
+    """
+    work.audit(event.value.verb, "practice", practice.id)
+    is_own = work.actor_id == practice.author_id and event in _OWN
+    prefix = f"practice:{practice.id}:v{practice.version}"
+    if event in _TO_AUTHOR and practice.number and not is_own:
+        kind, author = _TO_AUTHOR[event], practice.author_user_id
+        key = f"{prefix}:{kind}:author"
+        work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
+    key = _announcement_key(practice.id)
+    # An imported idea has not been announced yet.
+    if is_new or (
+        event is PracticeEvent.SUBMIT and not outbox.by_key(work.session, key)
+    ):
+        work.post_news(MessageKind.PRACTICE_SUBMITTED, practice.id, key=key)
+    elif practice.number:
+        work.post_news(
+            MessageKind.PRACTICE_REFRESH, practice.id, key=f"{prefix}:refresh"
+        )
+    for call_id in survey_links.of_practice(work.session, practice.id):
+        work.post_news(
+            MessageKind.CALL_REFRESH, call_id, key=f"call:{call_id}:{prefix}"
+        )
+
+
+def apply_transition(
+    work: UnitOfWork, event: PracticeEvent, before: Practice, after: Practice
+) -> Practice:
+    """Store a transition and send its notifications."""
+    store = (
+        practice_rows.change_status
+        if after.content == before.content
+        else practice_rows.revise
+    )
+    practice = store(work.session, before, after)
+    log_and_notify(work, event, practice)
+    return practice
+
+
+@command(Permission.READ_PRACTICES)
+def refresh(work: UserUnitOfWork, *, practice: Practice) -> None:
+    """Update the channel's announcement again after a click on a stale button.
+
+    Clicks within the same minute cause a single update.
+    """
+    if practice.sig_id != work.sig.id:
+        raise NotFoundError("There is no such practice in this group.")
+    if practice.number:
+        prefix = f"practice:{practice.id}:v{practice.version}"
+        key = f"{prefix}:refresh:{work.now:%Y%m%d%H%M}"
+        work.post_news(MessageKind.PRACTICE_REFRESH, practice.id, key=key)
+
+
+def schedule_reminders(
+    work: UnitOfWork, about: Practice | Review, *, to: str | None, zone: str | None
+) -> None:
+    """Schedule private daytime reminders for an author or a reviewer."""
+    is_review = isinstance(about, Review)
+    kind = MessageKind.REVIEW_NUDGE if is_review else MessageKind.PRACTICE_NUDGE
+    since = about.asked_at if isinstance(about, Review) else work.now
+    work.enqueue_all(
+        work.message(
+            kind,
+            about.id,
+            to=to,
+            key=_reminder_key(about, days),
+            due=work.sig.when_awake(since + timedelta(days=days), zone),
+            until=_REMINDER_TTL,
+        )
+        for days in REMINDER_DAYS
+    )
+
+
+def cancel_reminders(work: UnitOfWork, about: Practice | Review) -> None:
+    """Cancel the reminders about a revision or a review."""
+    keys = (_reminder_key(about, days) for days in REMINDER_DAYS)
+    outbox.cancel(work.session, *keys, reason="it moved on")
+
+
+def _reminder_key(about: Practice | Review, days: int) -> str:
+    if isinstance(about, Review):
+        return f"review:{about.id}:nudge:{days}"
+    return f"practice:{about.id}:r{about.revision}:nudge:{days}"
+
+
+def notify_leaders(work: UnitOfWork, practice: Practice, kind: MessageKind) -> None:
+    """Notify the chair and secretariat that a practice needs their decision."""
+    for person in work.people_with(Permission.REJECT_PRACTICE.roles):
+        key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
+        work.enqueue(
+            kind, practice.id, to=person.user_id, key=key, until=ANNOUNCEMENT_TTL
+        )
+
+
+def _announcement_key(practice_id: int) -> str:
+    return f"practice:{practice_id}:submitted:channel"
+
+
+def ask_reviewers(
+    work: UnitOfWork,
+    practice: Practice,
+    *,
+    needed: int,
+    is_known: bool = False,
+    before: int | None = None,
+) -> None:
+    """Request the reviews needed, preferring the reviewers of revision ``before``.
+
+    Their earlier answers are carried over. If there are too few reviewers, the leaders
+    are notified, since they can decide alone. In a group without reviewers they always
+    decide; they see new practices in the channel, so they are notified only of one that
+    ``is_known`` there as an idea.
+    """
+    candidates = {each.person_id: each for each in _candidates(work)}
+    if not any(each.role is Role.REVIEWER for each in candidates.values()):
+        if before:
+            close_reviews(work, practice, before, is_told=False)
+        if is_known:
+            notify_leaders(work, practice, MessageKind.REVIEW_MISSING)
+        return
+    used_clusters = []
+    for review in (
+        reviews.of_revision(work.session, practice.id, before) if before else ()
+    ):
+        candidate = candidates.get(review.reviewer_id or 0)
+        was_asked = review.state is not ReviewState.CLOSED
+        is_first = was_asked and review.kind is ReviewKind.REVIEWER
+        if candidate and is_first and is_independent(candidate, practice):
+            answers = Opinion(answers=review.opinion.answers)
+            is_sent = review.state is ReviewState.GIVEN
+            _request_review(
+                work,
+                practice,
+                candidate,
+                opinion=answers if is_sent else review.opinion,
+            )
+            used_clusters.append(candidate.cluster_id or 0)
+    if before:
+        close_reviews(work, practice, before, is_told=False)
+    missing = max(needed - len(used_clusters), 0)
+    chosen = choose_reviewers(
+        candidates.values(), practice, taken=used_clusters, count=missing
+    )
+    for candidate in chosen:
+        _request_review(work, practice, candidate)
+    if len(chosen) < missing:
+        notify_leaders(work, practice, MessageKind.REVIEW_MISSING)
+
+
+def ask_referee(work: UnitOfWork, practice: Practice) -> bool:
+    """Request a tie-breaking review; return False if there is no one left to ask."""
+    existing = reviews.of_revision(work.session, practice.id, practice.revision)
+    if any(each.kind is ReviewKind.REFEREE for each in existing):
+        return True
+    taken = {each.cluster_id for each in existing if each.cluster_id is not None}
+    candidates = _candidates(work)
+    chosen = choose_reviewers(
+        candidates, practice, taken=taken, count=1, with_leaders=True
+    )
+    for candidate in chosen:
+        _request_review(work, practice, candidate, kind=ReviewKind.REFEREE)
+    return bool(chosen)
+
+
+def _request_review(
+    work: UnitOfWork,
+    practice: Practice,
+    who: ReviewerCandidate,
+    *,
+    kind: ReviewKind = ReviewKind.REVIEWER,
+    opinion: Opinion | None = None,
+) -> None:
+    """Request one review of the current revision, and schedule reminders."""
+    new = Review(
+        sig_id=work.sig.id,
+        practice_id=practice.id,
+        revision=practice.revision,
+        reviewer_id=who.person_id,
+        cluster_id=who.cluster_id,
+        kind=kind,
+        opinion=opinion or Opinion(),
+        asked_at=work.now,
+    )
+    review = reviews.add(work.session, new)
+    asked, key = MessageKind.REVIEW_ASKED, f"review:{review.id}:asked"
+    work.enqueue(asked, review.id, to=who.user_id, key=key, until=ANNOUNCEMENT_TTL)
+    schedule_reminders(work, review, to=who.user_id, zone=who.zone)
+
+
+def close_reviews(
+    work: UnitOfWork, practice: Practice, revision: int, *, is_told: bool = True
+) -> None:
+    """Close a revision's open reviews and, if ``is_told``, notify the reviewers."""
+    for review in reviews.of_revision(work.session, practice.id, revision):
+        cancel_reminders(work, review)
+        if review.state is not ReviewState.OPEN:
+            continue
+        reviews.close(work.session, review)
+        if is_told and review.reviewer_id is not None:
+            reader = member_rows.person(work.session, review.reviewer_id).user_id
+            kind, key = MessageKind.REVIEW_OVER, f"review:{review.id}:over"
+            work.enqueue(kind, review.id, to=reader, key=key, until=ANNOUNCEMENT_TTL)
+
+
+def has_reviewers(work: UnitOfWork) -> bool:
+    """Return whether anyone in the group has the reviewer role."""
+    return bool(work.people_with({Role.REVIEWER}))
+
+
+def _candidates(work: UnitOfWork) -> tuple[ReviewerCandidate, ...]:
+    reviewers = Permission.REVIEW_PRACTICE.roles
+    return reviews.candidates(work.session, work.sig.id, reviewers)
+
+
+def save_version(
+    work: UserUnitOfWork, before: Practice, content: PracticeContent, *, needed: int
+) -> Practice:
+    """Store a new revision if the content changed or changes were requested.
+
+    A change to an accepted practice takes effect at once if the caller may accept it.
+    Otherwise the same reviewers are asked again, or new ones for an accepted text.
+    Ideas are not reviewed.
+    """
+    event = edit_event(before.status)
+    if content == before.content and event is not PracticeEvent.RESUBMIT:
+        return before
+    after = before.revise(content)
+    if before.accepted_revision is not None and may_accept(work, before):
+        after = replace(after, status=PracticeStatus.ACCEPTED)
+    practice = practice_rows.revise(work.session, before, after)
+    cancel_reminders(work, before)
+    log_and_notify(work, event, practice)
+    if practice.status is PracticeStatus.IDEA:
+        return practice
+    if practice.status is PracticeStatus.ACCEPTED:
+        close_reviews(work, practice, before.revision)
+    elif before.status in BEING_REVISED:
+        ask_reviewers(work, practice, needed=needed, before=before.revision)
+    else:
+        close_reviews(work, practice, before.revision)
+        ask_reviewers(work, practice, needed=needed)
+    return practice

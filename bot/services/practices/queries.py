@@ -1,0 +1,348 @@
+"""Queries on practices, and the rules for who may read or change them."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from itertools import product
+from typing import NamedTuple
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoundError
+from bot.domain.common.permissions import Permission
+from bot.domain.practices.choices import Visibility
+from bot.domain.practices.content import PracticeContent
+from bot.domain.practices.duplicates import folded, gist_of, most_similar
+from bot.domain.practices.models import (
+    BEING_REVISED,
+    DECIDED,
+    EDITABLE,
+    IN_REVIEW,
+    Practice,
+    PracticeEvent,
+    PracticeStatus,
+    is_possible,
+    next_status,
+)
+from bot.domain.practices.search import ReadableStates
+from bot.domain.practices.validation import changed_fields
+from bot.services.group.callers import Caller, require_access, require_permission
+from bot.services.group.unit_of_work import UserUnitOfWork, query
+from storage import practices as practice_rows
+from storage.common.database import Database
+from storage.group import sigs
+from storage.group import themes as theme_rows
+from storage.practices import duplicates as index
+from storage.practices import queries as practice_queries
+from storage.practices.queries import texts
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Comparison:
+    """Two revisions of a practice, numbered ``first`` and ``second``.
+
+    ``themes`` maps slugs to labels.
+    """
+
+    practice: Practice
+    first: int
+    second: int
+    before: PracticeContent
+    after: PracticeContent
+    themes: Mapping[str, str]
+
+    @property
+    def fields(self) -> tuple[str, ...]:
+        """The fields in which they differ, in the form's order."""
+        return changed_fields(self.before, self.after)
+
+
+EVERY_STATE = frozenset(product(PracticeStatus, Visibility))
+_SHARED = DECIDED | {PracticeStatus.IDEA}
+# Which of other people's practices a user can read; the first permission held applies.
+_READS = {
+    Permission.ACCEPT_PRACTICE: EVERY_STATE,
+    Permission.REVIEW_PRACTICE: frozenset(product(_SHARED | BEING_REVISED, Visibility)),
+    Permission.READ_PRACTICES: frozenset(product(_SHARED | IN_REVIEW, Visibility)),
+}
+_PUBLIC = frozenset(product(DECIDED, [Visibility.PUBLIC]))
+
+
+def reach_of(clock: Clock, caller: Caller) -> ReadableStates:
+    """Return the caller's read access, which both searching and reading apply."""
+    allowed = (states for each, states in _READS.items() if caller.may(clock, each))
+    others = next(allowed, _PUBLIC)
+    return ReadableStates(person_id=caller.person.id, own=EVERY_STATE, others=others)
+
+
+def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
+    """Return whether the caller may read this practice in its current status."""
+    return practice.sig_id == caller.sig.id and practice in reach_of(clock, caller)
+
+
+def _anonymised(work: UserUnitOfWork, practice: Practice) -> Practice:
+    """Hide the origin of an anonymous practice from guests."""
+    is_own = practice.author_id == work.caller.person.id
+    if is_own or not practice.is_anonymous or work.may(Permission.READ_PRACTICES):
+        return practice
+    hidden = replace(practice, author_name=None, author_user_id=None)
+    if practice.content.organisation == practice.cluster_name:  # the form's default
+        hidden = replace(hidden, content=replace(practice.content, organisation=""))
+    return replace(hidden, cluster_id=None, cluster_key=None, cluster_name=None)
+
+
+def _readable(work: UserUnitOfWork, practice: Practice) -> Practice:
+    """Return the revision of a practice that the caller may read.
+
+    Raises:
+        NotFoundError: It is someone else's draft.
+        NotAllowedError: The caller may not read it; guests see only their own and
+            public practices.
+    """
+    reach = reach_of(work.clock, work.caller)
+    if of_group(work.caller, practice) in reach:
+        return _anonymised(work, practice)
+    if (
+        printed := practice_rows.by_id(work.session, practice.id, printable=True)
+    ) in reach:
+        return _anonymised(work, printed)
+    who = "its author and the editors" if practice.number else "its author"
+    raise NotAllowedError(f"Only {who} can read {practice.ref} at the moment.")
+
+
+@query(None)
+def read(work: UserUnitOfWork, *, practice_id: int) -> Practice:
+    """Return the latest revision that the caller may read, or else the accepted one.
+
+    Guests can read only their own and public practices.
+    """
+    return _readable(work, practice_rows.by_id(work.session, practice_id))
+
+
+@query(None)
+def find(work: UserUnitOfWork, *, number: int) -> Practice:
+    """Return the practice with that number, if the caller may read it."""
+    return _readable(work, practice_rows.get(work.session, work.sig.id, number))
+
+
+@query(None)
+def mine(work: UserUnitOfWork) -> tuple[Practice, ...]:
+    """Return the caller's drafts and practices, drafts first, newest first."""
+    person_id = work.caller.person.id
+    drafts = practice_rows.drafts_of(work.session, work.sig.id, person_id)
+    numbered = practice_rows.numbered(work.session, work.sig.id)
+    own = [each for each in numbered if each.author_id == person_id]
+    return (*drafts, *reversed(own))
+
+
+@query(None)
+def listed(work: UserUnitOfWork) -> tuple[Practice, ...]:
+    """Return every practice that the caller may read, by number."""
+    return all_readable(work)
+
+
+def all_readable(work: UserUnitOfWork) -> tuple[Practice, ...]:
+    """Return every practice that the caller may read, by number."""
+    reach = reach_of(work.clock, work.caller)
+    numbered = practice_rows.numbered(work.session, work.sig.id)
+    return tuple(_anonymised(work, each) for each in numbered if each in reach)
+
+
+def locked(work: UserUnitOfWork, practice_id: int) -> Practice:
+    """Return a practice of the caller's group, locked for this transaction."""
+    return of_group(work.caller, practice_rows.lock(work.session, practice_id))
+
+
+def editable(work: UserUnitOfWork, practice_id: int) -> Practice:
+    """Return a practice that the caller may edit, locked for this transaction."""
+    practice = practice_rows.lock(work.session, practice_id)
+    require_editable(work.clock, work.caller, practice)
+    return practice
+
+
+def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
+    """Whether the caller may change this practice now."""
+    try:
+        require_editable(clock, caller, practice)
+    except (NotAllowedError, NotFoundError):
+        return False
+    return True
+
+
+def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
+    """Whether the caller may accept it: leaders always, editors if not their own."""
+    if work.may(Permission.REJECT_PRACTICE):
+        return True
+    actor = work.caller.actor
+    is_near = actor.cluster_id is not None and actor.cluster_id == practice.cluster_id
+    is_own = is_near or practice.author_id == actor.person_id
+    return work.may(Permission.ACCEPT_PRACTICE) and not is_own
+
+
+def possible(
+    clock: Clock, caller: Caller, practice: Practice
+) -> frozenset[PracticeEvent]:
+    """Return the events that the caller may trigger on this practice now."""
+    is_author = practice.author_id == caller.person.id
+
+    def is_allowed(event: PracticeEvent) -> bool:
+        if event.value.by_author and is_author:
+            return True
+        permission = event.value.permission
+        return permission is not None and caller.may(clock, permission)
+
+    return frozenset(
+        event
+        for event in PracticeEvent
+        if is_possible(event, practice.status) and is_allowed(event)
+    )
+
+
+def require_possible(
+    clock: Clock, caller: Caller, practice: Practice, event: PracticeEvent
+) -> None:
+    """Check that the caller may trigger this event now.
+
+    Raises:
+        NotAllowedError: The caller lacks permission.
+        InvalidTransitionError: The practice's status does not allow it.
+    """
+    require_event_permission(clock, caller, practice, event)
+    next_status(event, practice.status, practice.ref)
+
+
+def require_event_permission(
+    clock: Clock, caller: Caller, practice: Practice, event: PracticeEvent
+) -> None:
+    """Check that the caller may trigger this event, regardless of status.
+
+    Raises:
+        NotFoundError: It is another group's practice, or someone else's draft.
+        NotAllowedError: The caller lacks permission, or their guest access has expired.
+    """
+    of_group(caller, practice)
+    require_access(clock, caller)
+    transition = event.value
+    is_author = practice.author_id == caller.person.id
+    if transition.permission and not (transition.by_author and is_author):
+        require_permission(clock, caller, transition.permission)
+
+
+def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
+    """Check that the caller may edit this practice now.
+
+    Raises:
+        NotFoundError: It is another group's practice, or someone else's draft.
+        NotAllowedError: The caller lacks permission, or its status is final.
+    """
+    of_group(caller, practice)
+    is_author = practice.author_id == caller.person.id
+    allowed = Permission.SUBMIT_PRACTICE if is_author else Permission.ACCEPT_PRACTICE
+    if not caller.may(clock, allowed):
+        raise NotAllowedError(
+            f"Only its author and the editors can change {practice.ref}."
+        )
+    if practice.status not in EDITABLE | {PracticeStatus.DRAFT}:
+        status = f"{practice.ref} is {practice.status.word}"
+        raise NotAllowedError(f"{status}, so it can no longer be changed.")
+
+
+def of_group(caller: Caller, practice: Practice) -> Practice:
+    """Return a numbered practice of the caller's group, or the caller's own draft.
+
+    Raises:
+        NotFoundError: The practice is not visible to the caller.
+    """
+    is_own = practice.author_id == caller.person.id
+    if practice.sig_id != caller.sig.id or not (practice.number or is_own):
+        raise NotFoundError("There is no such practice in this group.")
+    return practice
+
+
+def require_own(caller: Caller, draft: Practice) -> None:
+    """Check that the caller is the draft's author.
+
+    Raises:
+        NotAllowedError: It is someone else's.
+    """
+    if draft.author_id != caller.person.id:
+        raise NotAllowedError("This draft belongs to someone else.")
+
+
+@query(None)
+def compare(
+    work: UserUnitOfWork, *, practice_id: int, version: int | None = None
+) -> Comparison:
+    """Compare the newest version with an earlier one, by default the accepted one."""
+    practice = _with_versions(work, practice_id)
+    if practice.revision == 1:
+        said = f"{practice.ref} only has one version, so there's nothing to compare."
+        raise InvalidInputError({"version": said})
+    if version == practice.revision:
+        message = f"Version {version} is the latest. Please choose an earlier one."
+        raise InvalidInputError({"version": message})
+    earlier = practice.accepted_revision if practice.has_pending_revision else None
+    first = version or earlier or practice.revision - 1
+    themes = theme_rows.themes(work.session, work.sig.id)
+    return Comparison(
+        practice=practice,
+        first=first,
+        second=practice.revision,
+        before=practice_queries.text(work.session, practice, first),
+        after=practice.content,
+        themes={theme.slug: theme.label for theme in themes},
+    )
+
+
+@query(None)
+def version(
+    work: UserUnitOfWork, *, practice_id: int, number: int
+) -> tuple[Practice, PracticeContent]:
+    """Return a practice and the full content of one of its revisions."""
+    practice = _with_versions(work, practice_id)
+    return practice, practice_queries.text(work.session, practice, number)
+
+
+def _with_versions(work: UserUnitOfWork, practice_id: int) -> Practice:
+    """Return a practice whose history the caller may see; guests only their own."""
+    practice = _readable(work, practice_rows.by_id(work.session, practice_id))
+    if practice.author_id != work.caller.person.id:
+        work.require(Permission.READ_PRACTICES)
+    return practice
+
+
+class PossibleDuplicate(NamedTuple):
+    """A possible duplicate, with a similarity ``score`` of up to 100."""
+
+    practice: Practice
+    score: float
+
+
+def possible_duplicates(
+    work: UserUnitOfWork, content: PracticeContent, *, besides: int | None = None
+) -> tuple[PossibleDuplicate, ...]:
+    """Return up to three possible duplicates, most similar first.
+
+    Only practices that the caller may read are compared, since a match would reveal
+    something about the others. ``besides`` is the id of the practice being checked.
+    """
+    session, reach = work.session, reach_of(work.clock, work.caller)
+    others = index.visible_versions(session, work.sig.id, reach=reach, besides=besides)
+    known = index.folded_gists(session, others)
+    found = most_similar(folded(gist_of(content)), known)
+    loaded = texts(session, [each.practice_id for each in found])
+    return tuple(
+        PossibleDuplicate(_anonymised(work, loaded[e.practice_id, e.revision]), e.score)
+        for e in found
+    )
+
+
+def remember(db: Database) -> None:
+    """Warm the duplicate detection cache for all groups.
+
+    This keeps the first submission after start-up fast.
+    """
+    reach = ReadableStates(person_id=0, own=EVERY_STATE, others=EVERY_STATE)
+    with db.read() as session:
+        for sig in sigs.all_sigs(session):
+            index.folded_gists(
+                session, index.visible_versions(session, sig.id, reach=reach)
+            )

@@ -1,0 +1,354 @@
+"""Use cases for reviews: the queue, submitting one, and acting on the verdicts."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, replace
+from enum import StrEnum
+
+from sqlmodel import Session
+
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotAllowedError,
+    NotFoundError,
+)
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices import (
+    BEING_REVISED,
+    DEFAULT_REVIEWS,
+    IN_REVIEW,
+    Practice,
+    PracticeStatus,
+    Review,
+    ReviewState,
+    Verdict,
+    remarks_of,
+)
+from bot.domain.practices.models import PracticeEvent
+from bot.domain.practices.reviews import (
+    Opinion,
+    ReviewOutcome,
+    check_checklist,
+    check_opinion,
+    label_of,
+    outcome,
+    require_independent,
+    tidy_opinion,
+)
+from bot.domain.practices.validation import require_valid
+from bot.services.group.unit_of_work import (
+    ANNOUNCEMENT_TTL,
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+    query,
+)
+from bot.services.practices import notifications
+from bot.services.practices.queries import locked, of_group, require_editable
+from storage import practices as practice_rows
+from storage.common.database import Database
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+from storage.practices import reviews as review_rows
+
+# These messages concern one revision, and are obsolete once there is a newer one.
+_OF_ONE_TEXT = {MessageKind.REVIEW_MISSING, MessageKind.REVIEW_ADVICE}
+
+
+class ReviewSubmission(StrEnum):
+    """The result of submitting a review."""
+
+    GIVEN = "given"
+    # The author has saved a new revision: the form is shown again with its values.
+    TEXT_CHANGED = "text_changed"
+    # The practice has been withdrawn or decided: the review is kept but not needed.
+    OVER = "over"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReviewTask:
+    """A practice and the caller's review of it so far."""
+
+    practice: Practice
+    review: Review
+    sent: ReviewSubmission = ReviewSubmission.GIVEN
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReviewSummary:
+    """The reviews of the latest revision; ``clusters`` are the group's, by id."""
+
+    practice: Practice
+    reviews: tuple[Review, ...]
+    clusters: Mapping[int, Cluster]
+    has_reviewers: bool = True
+
+    @property
+    def asked(self) -> tuple[Cluster, ...]:
+        """The reviewers' clusters; the reviewers themselves stay anonymous."""
+        found = (self.clusters.get(each.cluster_id or 0) for each in self.reviews)
+        return tuple(each for each in found if each is not None)
+
+
+@query(Permission.REVIEW_PRACTICE)
+def queue(work: UserUnitOfWork) -> tuple[ReviewTask, ...]:
+    """Return the caller's pending reviews, oldest first."""
+    pending = review_rows.queue(work.session, work.sig.id, work.caller.person.id)
+    return tuple(
+        ReviewTask(review=review, practice=practice) for review, practice in pending
+    )
+
+
+@query(Permission.ACCEPT_PRACTICE)
+def of_practice(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
+    """Return the reviews of the latest revision, for a decision-maker."""
+    practice = practice_rows.by_id(work.session, practice_id)
+    return _summary(work.session, of_group(work.caller, practice))
+
+
+@query(None)
+def has_reviewers(work: UserUnitOfWork) -> bool:
+    """Whether the group has reviewers; without them reviews are not mentioned."""
+    return notifications.has_reviewers(work)
+
+
+def asked(db: Database, practice: Practice) -> int:
+    """Return the number of reviewers of a practice's latest revision."""
+    with db.read() as session:
+        existing = review_rows.of_revision(session, practice.id, practice.revision)
+    return sum(each.state is not ReviewState.CLOSED for each in existing)
+
+
+@query(None)
+def remarks(work: UserUnitOfWork, *, practice: Practice) -> dict[str, tuple[str, ...]]:
+    """Return the changes requested to the practice being edited, by field."""
+    require_editable(work.clock, work.caller, practice)
+    if practice.status is not PracticeStatus.CHANGES_REQUESTED:
+        return {}
+    return remarks_of(
+        review_rows.of_revision(work.session, practice.id, practice.revision)
+    )
+
+
+@message_loader
+def summary_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> ReviewSummary | None:
+    """Load the reviews for a message, or None if the message is obsolete."""
+    practice = notifications.load_practice(work, message)
+    if practice is None:
+        return None
+    summary = replace(
+        _summary(work.session, practice),
+        has_reviewers=notifications.has_reviewers(work),
+    )
+    is_old = f":r{practice.revision}:" not in message.key
+    if message.kind in _OF_ONE_TEXT and (is_old or practice.status not in IN_REVIEW):
+        return None
+    return summary
+
+
+@message_loader
+def task_of(work: UnitOfWork, message: OutboxMessage) -> ReviewTask | None:
+    """Load the review for a message, or None if the message is obsolete."""
+    review = review_rows.get(work.session, work.sig.id, message.object_id)
+    practice = practice_rows.by_id(work.session, review.practice_id)
+    is_open = review.state is ReviewState.OPEN and practice.status in IN_REVIEW
+    if is_open is (message.kind is MessageKind.REVIEW_OVER):
+        return None
+    return ReviewTask(practice=practice, review=review)
+
+
+def _summary(session: Session, practice: Practice) -> ReviewSummary:
+    reviews = tuple(
+        each
+        for each in review_rows.of_revision(session, practice.id, practice.revision)
+        if each.state is not ReviewState.CLOSED
+    )
+    clusters = {
+        each.id: each for each in cluster_rows.clusters(session, practice.sig_id)
+    }
+    return ReviewSummary(practice=practice, reviews=reviews, clusters=clusters)
+
+
+OpinionChange = Callable[[Opinion], Opinion]
+
+
+@command(Permission.REVIEW_PRACTICE)
+def take_up(work: UserUnitOfWork, *, practice_id: int) -> ReviewTask:
+    """Start a review, requested or not; the first puts the practice under review."""
+    practice = locked(work, practice_id)
+    _require_independent(work, practice)
+    if practice.status not in IN_REVIEW:
+        status = f"{practice.ref} is {practice.status.word}"
+        raise InvalidTransitionError(f"{status}, so there's nothing to review.")
+    review = _own(work, practice)
+    if review.state is ReviewState.GIVEN:
+        message = f"You've already reviewed {practice.ref}. Thank you!"
+        raise InvalidTransitionError(message)
+    return ReviewTask(practice=_begin(work, practice), review=review)
+
+
+@command(Permission.REVIEW_PRACTICE)
+def keep(work: UserUnitOfWork, *, review_id: int, change: OpinionChange) -> ReviewTask:
+    """Save the first page of a review that continues on a second."""
+    practice, review = _locked(work, review_id)
+    opinion = tidy_opinion(change(review.opinion))
+    require_valid(check_checklist(opinion))
+    if review.state is not ReviewState.GIVEN:
+        review = review_rows.save(work.session, replace(review, opinion=opinion))
+    return ReviewTask(practice=practice, review=review)
+
+
+@command(Permission.REVIEW_PRACTICE)
+def give(
+    work: UserUnitOfWork,
+    *,
+    review_id: int,
+    change: OpinionChange,
+    needed: int = DEFAULT_REVIEWS,
+) -> ReviewTask:
+    """Submit a review and act on the verdicts so far; idempotent.
+
+    If the practice has since been edited, decided or withdrawn, the review is saved but
+    not submitted, and the result says why.
+    """
+    practice, review = _locked(work, review_id)
+    if review.state is ReviewState.GIVEN:
+        return ReviewTask(practice=practice, review=review)
+    opinion = tidy_opinion(change(review.opinion))
+    require_valid(check_opinion(opinion))
+    _require_independent(work, practice)
+    sent = (
+        ReviewSubmission.GIVEN
+        if practice.status in BEING_REVISED
+        else ReviewSubmission.OVER
+    )
+    if sent is ReviewSubmission.GIVEN and review.revision != practice.revision:
+        sent, review = ReviewSubmission.TEXT_CHANGED, _own(work, practice)
+    if (
+        review.state is ReviewState.GIVEN
+    ):  # submitted from another device in the meantime
+        return ReviewTask(practice=practice, review=review)
+    review = replace(review, opinion=opinion)
+    if sent is not ReviewSubmission.GIVEN:
+        kept = review_rows.save(work.session, review)
+        return ReviewTask(practice=practice, review=kept, sent=sent)
+    given = replace(review, state=ReviewState.GIVEN, given_at=work.now)
+    review = review_rows.save(work.session, given)
+    notifications.cancel_reminders(work, review)
+    work.audit("reviewed", "review", review.id)
+    return ReviewTask(
+        practice=_apply_outcome(work, practice, review, needed=needed), review=review
+    )
+
+
+def _locked(work: UserUnitOfWork, review_id: int) -> tuple[Practice, Review]:
+    """Lock the practice, and return it with the caller's review reloaded."""
+    found = _mine(work, review_id)
+    practice = practice_rows.lock(work.session, found.practice_id)
+    return practice, _mine(work, review_id)
+
+
+def _mine(work: UserUnitOfWork, review_id: int) -> Review:
+    review = review_rows.get(work.session, work.sig.id, review_id)
+    if review.reviewer_id != work.caller.person.id:
+        raise NotFoundError("There is no such review in this group.")
+    return review
+
+
+def _require_independent(work: UserUnitOfWork, practice: Practice) -> None:
+    actor = work.caller.actor
+    if actor.cluster_id is None and actor.role in REPRESENTATIVE_ROLES:
+        raise NotAllowedError(
+            "I need to know which cluster you represent, because no one can review "
+            "their own cluster's practices. Please ask the chair to set it."
+        )
+    require_independent(
+        practice, person_id=actor.person_id, cluster_id=actor.cluster_id
+    )
+
+
+def _own(work: UserUnitOfWork, practice: Practice) -> Review:
+    """Return the caller's review of this revision, creating it if necessary."""
+    caller = work.caller
+    existing = review_rows.of_revision(work.session, practice.id, practice.revision)
+    cluster_id = caller.actor.cluster_id
+    for each in existing:
+        if each.reviewer_id == caller.person.id:
+            return each
+    for each in existing:
+        is_same = cluster_id is not None and each.cluster_id == cluster_id
+        if is_same and each.state is not ReviewState.CLOSED:
+            message = f"Someone from your cluster is already reviewing {practice.ref}."
+            raise NotAllowedError(message)
+    new = Review(
+        sig_id=caller.sig.id,
+        practice_id=practice.id,
+        revision=practice.revision,
+        reviewer_id=caller.person.id,
+        cluster_id=cluster_id,
+        asked_at=work.now,
+    )
+    return review_rows.add(work.session, new)
+
+
+def _begin(work: UserUnitOfWork, practice: Practice) -> Practice:
+    if practice.status is not PracticeStatus.SUBMITTED:
+        return practice
+    return notifications.apply_transition(
+        work, PracticeEvent.TAKE_UP, practice, practice.take_up()
+    )
+
+
+def _apply_outcome(
+    work: UserUnitOfWork, practice: Practice, review: Review, *, needed: int
+) -> Practice:
+    """Act on the outcome of the verdicts on this revision."""
+    if practice.status is PracticeStatus.CHANGES_REQUESTED:
+        if (
+            review.verdict is Verdict.CHANGES
+        ):  # a second request for changes to this revision
+            kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
+            key = f"review:{review.id}:v{review.version}:changes:author"
+            work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
+        return practice
+    practice = _begin(work, practice)
+    reviews = review_rows.of_revision(work.session, practice.id, practice.revision)
+    result = outcome(reviews, needed=needed)
+    if result is ReviewOutcome.CHANGES:
+        return _ask_author(work, practice, reviews)
+    if result is ReviewOutcome.ACCEPT:
+        accepted = practice.accept(work.now, label=label_of(reviews), is_ruling=False)
+        practice = notifications.apply_transition(
+            work, PracticeEvent.ACCEPT, practice, accepted
+        )
+        notifications.close_reviews(work, practice, practice.revision)
+        return practice
+    if result is ReviewOutcome.ASK_REFEREE:
+        is_pending = notifications.ask_referee(work, practice)
+    else:
+        is_waiting = any(each.state is ReviewState.OPEN for each in reviews)
+        is_pending = result is ReviewOutcome.WAIT and is_waiting
+    if not is_pending:  # the reviews are inconclusive
+        notifications.notify_leaders(work, practice, MessageKind.REVIEW_ADVICE)
+    return practice
+
+
+def _ask_author(
+    work: UserUnitOfWork, practice: Practice, reviews: Iterable[Review]
+) -> Practice:
+    """Request changes; pending reviewers are asked again about the next revision."""
+    after = notifications.apply_transition(
+        work, PracticeEvent.ASK, practice, practice.request_changes()
+    )
+    for each in reviews:
+        notifications.cancel_reminders(work, each)
+    if after.author_id is not None:
+        zone = member_rows.person(work.session, after.author_id).zone
+        notifications.schedule_reminders(
+            work, after, to=after.author_user_id, zone=zone
+        )
+    return after

@@ -1,0 +1,132 @@
+"""Sharing a practice with the short form, from scratch or from an existing text."""
+
+from dataclasses import replace
+
+from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind
+from bot.domain.practices import (
+    DEFAULT_REVIEWS,
+    LIMITS,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    ShortFormAnswers,
+)
+from bot.domain.practices import validation as practice_validation
+from bot.domain.practices.drafts import nonce_of_text, with_defaults
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.models import PracticeEvent
+from bot.domain.practices.short_form import full_consent, with_stated_facts
+from bot.services.group.unit_of_work import UserUnitOfWork, command
+from bot.services.practices import drafts, notifications
+from bot.services.practices.imports import StoredDraft, store_draft
+from bot.services.practices.queries import editable, require_own
+from storage import practices as practice_rows
+from storage.group import sigs as sig_rows
+from storage.practices import survey_links
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def draft_from_text(
+    work: UserUnitOfWork, *, text: str, content: PracticeContent
+) -> StoredDraft:
+    """Save content extracted from a text as a draft; idempotent for the same text.
+
+    Raises:
+        InvalidInputError: The text is too long for a practice.
+    """
+    length, limit = len(content.description), LIMITS["description"]
+    if length > limit:
+        sentence = (
+            f"This text has {length:,} characters, and a practice can have up to "
+            f"{limit:,}. Please send me just the part that describes the practice."
+        )
+        raise InvalidInputError({"what": sentence})
+    if not content.description and len(text.splitlines()) == 1:
+        # A single line serves as both the description and the title.
+        content = replace(content, description=content.title)
+    person_id = work.caller.person.id
+    content = with_defaults(
+        content, drafts.default_content(work, work.caller.actor.cluster_id)
+    )
+    return store_draft(
+        work, person_id, nonce_of_text(text, person_id=person_id), content
+    )
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def share(
+    work: UserUnitOfWork,
+    *,
+    nonce: str,
+    idea: ShortFormAnswers,
+    call_id: int | None = None,
+    needed: int = DEFAULT_REVIEWS,
+) -> Practice:
+    """Number and announce a practice: submitted if it has consent, else an idea.
+
+    ``nonce`` makes this idempotent. ``call_id`` is the survey that it answers.
+    """
+    draft = drafts.own_or_new(work, nonce)
+    if draft.number is not None:
+        return draft
+    content = draft.content
+    if not draft.id:  # a stored draft has already been through extraction or a form
+        content = with_stated_facts(content, extract_practice(idea.what))
+    draft = replace(draft, content=_checked(idea, content))
+    number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
+    step = draft.submit if idea.may_print else draft.share
+    practice = practice_rows.submit(work.session, step(number, work.now), nonce)
+    if practice.number != number:  # a concurrent submission of the same form won
+        return practice
+    survey_links.link_practice(work.session, work.sig.id, call_id, practice.id)
+    drafts.attach_to_surveys(work, practice)
+    if not idea.may_print:
+        notifications.log_and_notify(work, PracticeEvent.SHARE, practice, is_new=True)
+        return practice
+    practice = _with_consent(work, practice)
+    notifications.log_and_notify(work, PracticeEvent.SUBMIT, practice, is_new=True)
+    notifications.ask_reviewers(work, practice, needed=needed)
+    return practice
+
+
+@command(Permission.SUBMIT_PRACTICE)
+def complete(
+    work: UserUnitOfWork,
+    *,
+    practice_id: int,
+    revision: int,
+    idea: ShortFormAnswers,
+    needed: int = DEFAULT_REVIEWS,
+) -> Practice:
+    """Save the short form of the caller's idea, and submit it if it has consent.
+
+    ``revision`` is the one that the form showed. Idempotent.
+    """
+    practice = editable(work, practice_id)
+    require_own(work.caller, practice)
+    content = _checked(idea, practice.content)
+    is_idea = practice.status is PracticeStatus.IDEA
+    if content != practice.content and (practice.revision != revision or not is_idea):
+        raise StaleVersionError(
+            f"{practice.ref} has changed since you opened this form. Please copy what "
+            "you need and open it again."
+        )
+    if not is_idea:
+        return practice
+    practice = notifications.save_version(work, practice, content, needed=needed)
+    if not idea.may_print:
+        return practice
+    return drafts.submit_idea(work, _with_consent(work, practice), needed=needed)
+
+
+def _checked(idea: ShortFormAnswers, before: PracticeContent) -> PracticeContent:
+    content = practice_validation.tidy(idea.onto(before))
+    practice_validation.require_valid(idea.check(content))
+    return content
+
+
+def _with_consent(work: UserUnitOfWork, practice: Practice) -> Practice:
+    declaration = full_consent(work.caller.person.display_name)
+    return drafts.record_consent(work, practice, declaration)

@@ -1,0 +1,1 @@
+"""Use cases for scheduling meetings and preparing their agendas."""

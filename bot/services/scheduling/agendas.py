@@ -1,0 +1,396 @@
+"""Use cases for agendas: view, propose, edit and reorder items."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
+from bot.domain.meetings import agendas as rules
+from bot.domain.meetings.agendas import MoveDirection, accepted_items, require_open
+from bot.domain.practices import PracticeStatus
+from bot.domain.practices.filters import not_yet_presented
+from bot.domain.scheduling import (
+    Agenda,
+    AgendaItemOptions,
+    OpenBusiness,
+    Presenter,
+    standing_items,
+    suggestion,
+    timing,
+)
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import get_by_number, meeting_loader, resolve_meeting
+from bot.services.practices.queries import may_read
+from bot.services.scheduling.carryover import (
+    carry_over_deferred,
+    reported_actions,
+    withdraw_copy,
+)
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage import practices as practice_rows
+from storage.common.database import Database, lock_globally
+from storage.group import members as member_rows
+from storage.group import networks as network_rows
+from storage.group.directory import Directory
+from storage.meetings import agendas as agenda_rows
+from storage.practices import summaries
+
+
+@query(Permission.READ_MEETINGS)
+def get_agenda(work: UserUnitOfWork, *, text: str) -> Agenda:
+    """Return the agenda of the named meeting, or of the next one."""
+    return agenda_for_caller(work, resolve_meeting(work, text))
+
+
+def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
+    """Return a meeting's agenda with the caller's permissions applied."""
+    agenda, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
+    own = (each.id for each in meeting.agenda if each.proposed_by == work.actor_id)
+    return replace(
+        agenda,
+        suggestion=agenda.suggestion if is_full else None,
+        own=frozenset(own),
+        is_full=is_full,
+        may_order=work.may(Permission.ORDER_AGENDA),
+    )
+
+
+@meeting_loader
+def for_message(work: UnitOfWork, meeting: Meeting, _: OutboxMessage) -> Agenda | None:
+    """Load a meeting's public agenda, or return None if it is cancelled or over."""
+    return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
+
+
+def proposal_of(db: Database, message: OutboxMessage) -> Agenda | None:
+    """Load the agenda for a notification of proposed items.
+
+    Returns None if no proposals are pending or the meeting is over.
+    """
+    agenda = for_message(db, message)
+    return agenda if agenda and agenda.proposed else None
+
+
+def presenters(work: UnitOfWork, who: Directory) -> dict[str, Presenter]:
+    """Return all possible presenters by key."""
+    members = work.roster()
+    accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
+    return {
+        key: Presenter(name=name, user_id=accounts.get(key))
+        for key, name in who.names.items()
+    }
+
+
+def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
+    session, sig_id = work.session, work.sig.id
+    who = work.directory()
+    practices = practice_rows.numbered(session, sig_id)
+    actions = action_rows.all_actions(session, sig_id, who=who)
+    situation = OpenBusiness(
+        meetings=meeting_rows.all_meetings(session, sig_id, who=who),
+        actions=actions,
+        done=reported_actions(work, actions, meeting),
+        networks=network_rows.networks(session, sig_id),
+        practice=next(
+            iter(not_yet_presented(practices, summaries.presented(session, sig_id))),
+            None,
+        ),
+        today=work.today,
+    )
+    standing = standing_items(meeting, situation)
+    return Agenda(
+        meeting=meeting,
+        timing=timing(meeting, standing),
+        openings=standing,
+        suggestion=suggestion(meeting, situation),
+        presenters=presenters(work, who),
+        is_open=rules.is_open(meeting, now=work.now),
+        is_running=meeting.status is MeetingStatus.IN_PROGRESS,
+    )
+
+
+_NOT_YOURS = (
+    "Only the chair and secretariat can change the agenda. You can edit your own "
+    "proposals until they're accepted."
+)
+_NO_SUGGESTION = (
+    "Either a presentation is already on the agenda or there's no practice left to "
+    "present. Use /meeting agenda to see the latest version."
+)
+_EXPIRES_AFTER = timedelta(days=7)
+_NOT_HERE = (
+    "This person isn't in the group yet. Select their cluster instead, or ask them to "
+    "type /meeting in the group's channel first."
+)
+_NOT_OFFERED = {
+    PracticeStatus.DRAFT,
+    PracticeStatus.WITHDRAWN,
+    PracticeStatus.REJECTED,
+}
+
+
+@query(Permission.PROPOSE_AGENDA)
+def choices(
+    work: UserUnitOfWork, *, text: str, suggested: bool = False
+) -> AgendaItemOptions:
+    """Return the modal options for a new item on the named meeting's agenda.
+
+    ``suggested`` pre-fills a presentation of the suggested practice.
+    """
+    meeting = resolve_meeting(work, text)
+    require_open(meeting, now=work.now)
+    options = _choices(work, meeting)
+    if not suggested:
+        return replace(options, person=work.caller.person.user_id)
+    practice = agenda_for_caller(work, meeting).suggestion
+    if practice is None:
+        raise NotFoundError(_NO_SUGGESTION)
+    key = work.directory().key_of(None, practice.cluster_id)
+    return replace(options, item=rules.presentation(practice, key))
+
+
+@command(Permission.PROPOSE_AGENDA)
+def propose(
+    work: UserUnitOfWork, *, number: int, nonce: str, typed: FormValues
+) -> Agenda:
+    """Add an item to a meeting's agenda. Idempotent on ``nonce``.
+
+    Items from the chair or secretariat are accepted immediately.
+    """
+    lock_globally(work.session)
+    meeting = get_by_number(work, number)
+    require_open(meeting, now=work.now)
+    item = _read(work, FormReader(typed), to=_blank(work, meeting))
+    if not work.claim_idempotency_key("agenda", nonce):
+        return agenda_for_caller(work, meeting)
+    rules.require_space(meeting)
+    added = agenda_rows.add(work.session, work.sig.id, meeting, item=item)
+    work.audit("proposed", "agenda_item", added.id)
+    if added.state is AgendaState.PROPOSED:
+        _notify_chairs(work, meeting)
+    return agenda_for_caller(work, get_by_number(work, number))
+
+
+@query(Permission.PROPOSE_AGENDA)
+def editable(work: UserUnitOfWork, *, item_id: int) -> AgendaItemOptions:
+    """Return an agenda item with its modal options."""
+    meeting, item = _editable_item(work, item_id)
+    by_key = presenters(work, work.directory())
+    person = by_key[item.presenter].user_id if item.presenter else None
+    return replace(_choices(work, meeting), item=item, person=person)
+
+
+@command(Permission.PROPOSE_AGENDA)
+def edit(
+    work: UserUnitOfWork, *, item_id: int, version: int, typed: FormValues
+) -> EditResult[AgendaItem]:
+    """Save an agenda item's details, state and position."""
+    lock_globally(work.session)
+    form = FormReader(typed)
+    meeting, stored = _editable_item(work, item_id)
+    changed = _decided(work, form, _read(work, form, to=stored))
+    place = _new_position(form, meeting, stored)
+    if changed == stored and place is None:
+        return EditResult(stored=stored)  # unchanged, or a repeated submission
+    if stored.version != version:
+        return EditResult(stored=stored, typed=changed)
+    agenda_rows.change(work.session, work.sig.id, changed)
+    work.audit("edited", "agenda_item", item_id)
+    if place is not None:
+        before = accepted_items(get_by_number(work, meeting.number))
+        agenda_rows.reorder(work.session, before, rules.placed(before, item_id, place))
+    if changed.state is AgendaState.DEFERRED:
+        carry_over_deferred(work)
+    return EditResult(stored=_find_item(work, item_id)[1])
+
+
+@command(Permission.ORDER_AGENDA)
+def accept(work: UserUnitOfWork, *, item_id: int, version: int) -> Agenda:
+    """Accept a proposed item. Idempotent."""
+    return _set_state(work, item_id, version, AgendaState.ACCEPTED)
+
+
+@command(Permission.ORDER_AGENDA)
+def finish(work: UserUnitOfWork, *, item_id: int, version: int) -> Agenda:
+    """Mark an item as done, so that it is not carried over.
+
+    This also works after the meeting, until its minutes are approved; the copy in the
+    next meeting is then withdrawn.
+    """
+    return _set_state(work, item_id, version, AgendaState.DONE)
+
+
+@command(Permission.ORDER_AGENDA)
+def move(
+    work: UserUnitOfWork, *, item_id: int, version: int, to: MoveDirection
+) -> Agenda:
+    """Move an item up or down by one place.
+
+    ``version`` is the one that the caller saw, so a double click or a concurrent move
+    has no effect.
+    """
+    lock_globally(work.session)
+    meeting, item = _find_item(work, item_id)
+    require_open(meeting, now=work.now)
+    is_stale = item.version != version
+    if not is_stale:
+        before = accepted_items(meeting)
+        agenda_rows.reorder(work.session, before, rules.moved(before, item_id, to))
+        work.audit("moved", "agenda_item", item.id)
+    return replace(
+        agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
+    )
+
+
+def _set_state(
+    work: UserUnitOfWork, item_id: int, version: int, state: AgendaState
+) -> Agenda:
+    lock_globally(work.session)
+    meeting, item = _find_item(work, item_id)
+    if not (state is AgendaState.DONE and rules.is_correctable(meeting)):
+        require_open(meeting, now=work.now)
+    is_stale = item.state is not state and item.version != version
+    if item.state is not state and not is_stale:
+        agenda_rows.change(work.session, work.sig.id, rules.with_state(item, state))
+        if item.state is AgendaState.DEFERRED:
+            withdraw_copy(work, item)
+        work.audit(state.value, "agenda_item", item.id)
+    return replace(
+        agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
+    )
+
+
+def _decided(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> AgendaItem:
+    """Apply the selected state. A proposer may only withdraw their own item."""
+    chosen = form.raw("state")
+    if chosen not in set(AgendaState):
+        return item
+    state = AgendaState(chosen)
+    is_theirs = state in {item.state, AgendaState.WITHDRAWN}
+    if not is_theirs and not work.may(Permission.ORDER_AGENDA):
+        raise NotAllowedError(_NOT_YOURS)
+    return rules.with_state(item, state)
+
+
+def _new_position(form: FormReader, meeting: Meeting, item: AgendaItem) -> int | None:
+    """Return the selected position if the item is accepted and it has changed."""
+    chosen, now = form.raw("place"), rules.position_of(accepted_items(meeting), item.id)
+    is_place = now and chosen.isascii() and chosen.isdecimal()
+    return int(chosen) if is_place and int(chosen) != now else None
+
+
+def _find_item(work: UserUnitOfWork, item_id: int) -> tuple[Meeting, AgendaItem]:
+    meeting = get_by_number(
+        work, agenda_rows.number_of(work.session, work.sig.id, item_id)
+    )
+    for item in meeting.agenda:
+        if item.id == item_id:
+            return meeting, item
+    raise NotFoundError(agenda_rows.NOT_FOUND)
+
+
+def _editable_item(work: UserUnitOfWork, item_id: int) -> tuple[Meeting, AgendaItem]:
+    """Return an agenda item that the caller may edit now."""
+    meeting, item = _find_item(work, item_id)
+    is_own = item.proposed_by == work.actor_id and item.state is AgendaState.PROPOSED
+    if not is_own and not work.may(Permission.ORDER_AGENDA):
+        raise NotAllowedError(_NOT_YOURS)
+    require_open(meeting, now=work.now)
+    return meeting, item
+
+
+def _blank(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
+    """Return an empty item at the end of the agenda, presented by the caller."""
+    person_id, leads = work.caller.person.id, work.may(Permission.ORDER_AGENDA)
+    return AgendaItem(
+        position=rules.last_position(meeting) + 1,
+        kind="",
+        title="",
+        minutes=0,
+        presenter=work.directory().people.get(person_id),
+        state=AgendaState.ACCEPTED if leads else AgendaState.PROPOSED,
+        proposed_by=person_id,
+    )
+
+
+def _notify_chairs(work: UserUnitOfWork, meeting: Meeting) -> None:
+    """Notify the chair and secretariat of proposals, at most once an hour."""
+    places = [work.sig.chairs_channel_id]
+    if work.sig.chairs_channel_id is None:
+        places = [e.user_id for e in work.people_with(Permission.ORDER_AGENDA.roles)]
+    for to in places:
+        key = f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{to}"
+        work.enqueue(
+            MessageKind.AGENDA_PROPOSED,
+            meeting.id,
+            to=to,
+            key=key,
+            until=_EXPIRES_AFTER,
+        )
+
+
+def _choices(work: UserUnitOfWork, meeting: Meeting) -> AgendaItemOptions:
+    """Return the caller's options for the agenda item modal."""
+    is_full = work.may(Permission.READ_GROUP)
+    clusters = work.active_clusters() if is_full else ()
+    networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
+    return AgendaItemOptions(
+        meeting=meeting,
+        clusters={each.key: each.name for each in ordered(clusters)},
+        networks={each.slug: each.name for each in networks},
+        is_full=is_full,
+        may_order=work.may(Permission.ORDER_AGENDA),
+    )
+
+
+def _read(work: UserUnitOfWork, form: FormReader, *, to: AgendaItem) -> AgendaItem:
+    """Apply the form to an agenda item, or raise ``InvalidInputError``.
+
+    A caller who may not see clusters and networks cannot set or clear them.
+    """
+    item = rules.read(form, to)
+    if item.practice is not None and item.practice != to.practice:
+        _check_practice(work, form, item.practice)
+    if work.may(Permission.READ_GROUP):
+        networks = network_rows.networks(work.session, work.sig.id)
+        network = form.choice(
+            "network", {to.network or "", *(e.slug for e in networks)}
+        )
+        item = replace(item, network=network, presenter=_presenter(work, form, to))
+    form.raise_errors()
+    return item
+
+
+def _check_practice(work: UserUnitOfWork, form: FormReader, number: int) -> None:
+    """Check that the practice exists, is current and is visible to the caller."""
+    try:
+        practice = practice_rows.get(work.session, work.sig.id, number)
+    except NotFoundError:
+        practice = None
+    if practice is None or not may_read(work.clock, work.caller, practice):
+        message = f"I can't find a practice P-{number} that you have access to."
+        form.add_error("practice", f"{message} Use /practice list to see them all.")
+    elif practice.status in _NOT_OFFERED:
+        form.add_error("practice", f"{practice.ref} is no longer available.")
+
+
+def _presenter(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> str | None:
+    """Return the key of the selected presenter."""
+    who = work.directory()
+    if account := form.raw("person"):
+        people = member_rows.in_group(work.session, work.sig.id, user_id=account)
+        key = next((who.people.get(each.id) for each in people), None)
+        if key is None:
+            form.add_error("person", _NOT_HERE)
+        return key
+    if cluster := form.choice("cluster", who.clusters.values()):
+        return cluster
+    # Someone known only by role has no Slack account for the form to show.
+    if item.presenter and item.presenter in who.people.values():
+        return None if presenters(work, who)[item.presenter].user_id else item.presenter
+    return None

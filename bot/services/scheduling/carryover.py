@@ -1,0 +1,143 @@
+"""Carry unfinished agenda items and open actions over to the next meeting.
+
+Open actions appear on every agenda anyway. This module records which ones each meeting
+left open or reported as done, so that none is reported twice and the chair is alerted
+to repeated carry-overs.
+"""
+
+from dataclasses import replace
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+from bot.domain.actions import ActionItem
+from bot.domain.actions.lists import ESCALATE_AFTER, to_carry_over, to_report
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Role
+from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
+from bot.domain.meetings import agendas as rules
+from bot.domain.scheduling import last_held
+from bot.services.group.unit_of_work import UnitOfWork
+from storage import actions as action_rows
+from storage import meetings as meeting_rows
+from storage.common.database import lock_globally
+from storage.meetings import agendas as agenda_rows
+
+_CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
+_EXPIRES_AFTER = timedelta(days=14)
+# Allow time for the notes to arrive, as they may report the actions as done.
+_NOTES_EXPECTED = timedelta(days=3)
+
+
+def carry_over(work: UnitOfWork, meeting: Meeting) -> tuple[AgendaItem, ...]:
+    """Defer a meeting's unfinished items and copy them to the next meeting.
+
+    If there is no next meeting they wait for one; see ``carry_over_deferred``.
+    Idempotent. Returns the new copies.
+    """
+    lock_globally(work.session)
+    current = meeting_rows.find(work.session, work.sig.id, meeting.number)
+    for item in rules.in_state(current, AgendaState.ACCEPTED) if current else ():
+        agenda_rows.change(
+            work.session, work.sig.id, rules.with_state(item, AgendaState.DEFERRED)
+        )
+    return _copy_forward(work, ended=meeting.number)
+
+
+def carry_over_deferred(work: UnitOfWork) -> tuple[AgendaItem, ...]:
+    """Copy all deferred items to the following meeting, where there is one.
+
+    Call this after deferring an item or adding a meeting. Idempotent.
+    """
+    lock_globally(work.session)
+    return _copy_forward(work)
+
+
+def withdraw_copy(work: UnitOfWork, item: AgendaItem) -> None:
+    """Withdraw the carried-over copy of an item that was covered after all."""
+    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
+        for each in rules.in_state(meeting, *rules.WAITING):
+            if each.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
+                withdrawn = rules.with_state(each, AgendaState.WITHDRAWN)
+                agenda_rows.change(work.session, work.sig.id, withdrawn)
+
+
+def close(work: UnitOfWork, meeting: Meeting) -> None:
+    """Record which actions a meeting left open or reported as done. Idempotent.
+
+    The chair is privately notified of actions carried over for the second time.
+    """
+    session, sig = work.session, work.sig
+    actions = action_rows.all_actions(session, sig.id)
+    reported = reported_actions(work, actions, meeting)
+    already = action_rows.carried_ids(session, meeting.id)
+    new = action_rows.recorded_since(session, sig.id, meeting.starts_at)
+    left = to_carry_over(actions, meeting, new=new)
+    action_rows.carry(
+        session,
+        meeting.id,
+        left_open=[each.id for each in left],
+        read_out=[each.id for each in reported],
+    )
+    due = work.now if meeting.began_at else work.now + _NOTES_EXPECTED
+    if any(
+        each.carried + 1 == ESCALATE_AFTER for each in left if each.id not in already
+    ):
+        for person in work.people_with(_CHAIRS):
+            kind, to = MessageKind.ACTIONS_CARRIED, person.user_id
+            key = f"meeting:{meeting.id}:carried:{to}"
+            work.enqueue(
+                kind, meeting.id, to=to, key=key, due=due, until=_EXPIRES_AFTER
+            )
+
+
+def reopened(work: UnitOfWork, meeting: Meeting) -> Meeting:
+    """Undo ``close`` for a meeting that was only assumed to have been held.
+
+    The caller stores the returned meeting.
+    """
+    if not meeting.is_assumed_held:
+        return meeting
+    action_rows.uncarry(work.session, meeting.id)
+    return replace(
+        meeting, status=MeetingStatus.SCHEDULED, ended_at=None, minutes_waived=False
+    )
+
+
+def reported_actions(
+    work: UnitOfWork, known: tuple[ActionItem, ...], meeting: Meeting
+) -> tuple[ActionItem, ...]:
+    """Return the completed actions that a meeting reports, fixed once it is held."""
+    if meeting.status is MeetingStatus.HELD:
+        ids = action_rows.reported_in(work.session, meeting.id)
+        return tuple(each for each in known if each.id in ids)
+    zone = ZoneInfo(work.sig.zone)
+    moments = action_rows.last_reported(work.session, work.sig.id)
+    last = last_held(meeting_rows.all_meetings(work.session, work.sig.id), meeting)
+    return to_report(
+        known,
+        heard={each: at.astimezone(zone).date() for each, at in moments.items()},
+        last=last.starts_at.astimezone(zone).date() if last else None,
+    )
+
+
+def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]:
+    """Copy deferred items, and proposals still pending when their meeting ended."""
+    session, sig_id = work.session, work.sig.id
+    who = work.directory()
+    meetings = meeting_rows.all_meetings(session, sig_id, who=who)
+    taken = {item.carried_from_id for each in meetings for item in each.agenda}
+    ends = {each.number: rules.last_position(each) for each in meetings}
+    added = []
+    for meeting in meetings:
+        to, left = (
+            rules.next_meeting(meetings, meeting, now=work.now),
+            [AgendaState.DEFERRED],
+        )
+        if meeting.number == ended or meeting.status is MeetingStatus.HELD:
+            left.append(AgendaState.PROPOSED)
+        for item in rules.in_state(meeting, *left):
+            if to is not None and item.id not in taken:
+                ends[to.number] += 1
+                new = rules.carried_over(item, ends[to.number])
+                added.append(agenda_rows.add(session, sig_id, to, item=new, who=who))
+    return tuple(added)

@@ -1,0 +1,262 @@
+"""Create, reschedule, cancel and restore single meetings."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from bot.domain.common import zones
+from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings import holidays as holiday_rules
+from bot.domain.meetings.planning import (
+    is_rescheduled,
+    read_meeting,
+    read_reason,
+    start_fields,
+)
+from bot.domain.meetings.views import HolidayChoice, MeetingChange
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import calendars, get_by_number, resolve_meeting, series_of
+from bot.services.meetings import notifications as meeting_notifications
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.scheduling import carryover
+from storage import meetings as meeting_rows
+from storage.meetings import series as series_rows
+
+NOT_HELD = "It did not take place."
+_WHICH = "Which meeting? Use /meeting list cancelled to see the cancelled ones."
+
+
+def create(work: UnitOfWork, meeting: Meeting) -> Meeting:
+    """Create a meeting with its announcement and reminders, and return it numbered."""
+    added = meeting_rows.add(work.session, work.sig.id, meeting)
+    work.audit("scheduled", "meeting", added.id)
+    meeting_notifications.announce(work, added)
+    meeting_reminders.replan(work, [added.number])
+    carryover.carry_over_deferred(work)
+    return added
+
+
+@query(Permission.SCHEDULE_MEETINGS)
+def editable(work: UserUnitOfWork, *, text: str) -> MeetingChange:
+    """Return a meeting that can be rescheduled or cancelled, with its series."""
+    meeting = resolve_meeting(work, text)
+    _require_upcoming(meeting)
+    return MeetingChange(meeting=meeting, series=series_of(work, meeting))
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def reschedule(
+    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+) -> MeetingChange:
+    """Change one meeting's time, location or title, leaving its series as it is."""
+    stored = get_by_number(work, number)
+    new, reason = _read(work, stored, typed)
+    if new == replace(stored, starts_local=new.starts_local):
+        return MeetingChange(meeting=stored)  # unchanged, or a repeated submission
+    _require_upcoming(stored)
+    if stored.version != version:
+        return MeetingChange(meeting=stored, is_stale=True)
+    kind = MessageKind.MEETING_CHANGED
+    if is_rescheduled(new, stored):
+        kind, again = MessageKind.MEETING_MOVED, carryover.reopened(work, stored)
+        new = replace(
+            new,
+            status=again.status,
+            ended_at=again.ended_at,
+            minutes_waived=again.minutes_waived,
+        )
+        new = replace(new, moved_from=stored.moved_from or stored.starts_local.date())
+    saved = save_change(work, replace(new, note=reason or stored.note), kind=kind)
+    return MeetingChange(meeting=saved, is_new=True)
+
+
+@query(Permission.SCHEDULE_MEETINGS)
+def validate_reschedule(
+    work: UserUnitOfWork, *, number: int, typed: FormValues
+) -> MeetingChange:
+    """Validate the form before the change is applied to the whole series."""
+    stored = get_by_number(work, number)
+    _read(work, stored, typed)
+    _require_upcoming(stored)
+    return MeetingChange(meeting=stored, series=series_of(work, stored))
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def cancel(
+    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+) -> MeetingChange:
+    """Cancel a meeting, giving a reason. Idempotent."""
+    reason = read_required_reason(typed)
+    stored = get_by_number(work, number)
+    if stored.is_cancelled:
+        return MeetingChange(meeting=stored)
+    _require_upcoming(stored)
+    if stored.version != version:
+        return MeetingChange(meeting=stored, is_stale=True)
+    stored = carryover.reopened(work, stored)
+    return MeetingChange(
+        meeting=cancel_meeting(work, stored, reason=reason), is_new=True
+    )
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def mark_not_held(work: UserUnitOfWork, *, number: int) -> Meeting:
+    """Cancel a past meeting without an announcement, and carry over its agenda."""
+    stored = get_by_number(work, number)
+    if stored.is_cancelled:
+        return stored
+    _require_upcoming(stored)
+    if stored.starts_at > work.now:
+        raise InvalidTransitionError(
+            f"{stored.ref} has been rescheduled to {stored.starts_local:%-d %B %Y}. "
+            f"To cancel it, use /meeting cancel {stored.ref}."
+        )
+    stored = carryover.reopened(work, stored)
+    return cancel_meeting(work, stored, reason=NOT_HELD, is_told=False)
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def set_link(
+    work: UserUnitOfWork, *, number: int, typed: FormValues
+) -> tuple[Meeting, ...]:
+    """Set a meeting's join link; return the meetings that have it now.
+
+    Its series gets the link too, except for meetings that have one of their own.
+    """
+    meeting, form = get_by_number(work, number), FormReader(typed)
+    _require_upcoming(meeting)
+    url = form.address("join_url", None) or ""
+    if not url:
+        form.add_error("join_url", "Paste the link from Teams, Zoom or Meet.")
+    form.raise_errors()
+    changed, series = [meeting], series_of(work, meeting)
+    if series and meeting.join_url in {"", series.join_url}:
+        series_rows.change(work.session, replace(series, join_url=url))
+        changed = [
+            each
+            for each in meeting_notifications.meetings_of(work, series)
+            if each.id == meeting.id
+            or (each.is_upcoming and each.join_url in {"", series.join_url})
+        ]
+    for each in (e for e in changed if e.join_url != url):
+        linked = replace(each, join_url=url)
+        if each.sequence or calendars.announced_at(each, now=work.now) <= work.now:
+            save_change(work, linked, kind=MessageKind.MEETING_CHANGED)
+        else:  # not announced yet, so the announcement will include the link
+            meeting_rows.change(work.session, work.sig.id, linked)
+    return tuple(changed)
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def reopen(work: UserUnitOfWork, *, text: str) -> MeetingChange:
+    """Restore a cancelled meeting. Idempotent."""
+    if not text.strip():
+        raise InvalidInputError({"reference": _WHICH})
+    stored = resolve_meeting(work, text)
+    if not stored.is_cancelled:
+        _require_upcoming(stored)
+        return MeetingChange(meeting=stored)
+    is_undone = stored.cancelled_reason == NOT_HELD
+    if stored.starts_at <= work.now and not is_undone:
+        raise InvalidTransitionError(
+            f"{stored.ref} is in the past, so it can't be restored. Use /meeting "
+            "schedule to add a new meeting."
+        )
+    again = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
+    saved = save_change(
+        work, again, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone
+    )
+    return MeetingChange(meeting=saved, is_new=True)
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def resolve_holiday(
+    work: UserUnitOfWork, *, number: int, choice: HolidayChoice
+) -> MeetingChange:
+    """Keep a meeting on a holiday, move it to the next working day or cancel it.
+
+    Does nothing once the meeting has been decided on or otherwise changed.
+    """
+    meeting = get_by_number(work, number)
+    if not meeting.is_upcoming or meeting.sequence or meeting.starts_at <= work.now:
+        return MeetingChange(meeting=meeting)
+    if choice is HolidayChoice.KEEP:
+        work.audit("kept on holiday", "meeting", meeting.id)
+        return MeetingChange(meeting=meeting)
+    series, day = series_of(work, meeting), meeting.starts_local.date()
+    among = series.holiday_places if series else ()
+    holidays = "; ".join(f"{e.name} ({e.where})" for e in holiday_rules.on(day, among))
+    reason = f"Public holiday: {holidays}."[:300]
+    if choice is HolidayChoice.SKIP:
+        return MeetingChange(
+            meeting=cancel_meeting(work, meeting, reason=reason), is_new=True
+        )
+    hour = series.local_time if series else meeting.starts_local.time()
+    wall = datetime.combine(holiday_rules.next_working_day(day, among), hour)
+    moment = zones.resolve(wall, meeting.zone)
+    later = replace(meeting, **start_fields(moment), moved_from=day, note=reason)
+    saved = save_change(work, later, kind=MessageKind.MEETING_MOVED)
+    return MeetingChange(meeting=saved, is_new=True)
+
+
+def cancel_meeting(
+    work: UnitOfWork, meeting: Meeting, *, reason: str, is_told: bool = True
+) -> Meeting:
+    """Cancel a meeting and carry over its agenda. ``is_told`` announces it."""
+    cancelled = replace(
+        meeting, status=MeetingStatus.CANCELLED, cancelled_reason=reason
+    )
+    kind = MessageKind.MEETING_CANCELLED
+    saved = save_change(work, cancelled, kind=kind, is_told=is_told)
+    carryover.carry_over(work, saved)
+    return saved
+
+
+def save_change(
+    work: UnitOfWork, meeting: Meeting, *, kind: MessageKind, is_told: bool = True
+) -> Meeting:
+    """Save a change to a meeting, announce it and replan its reminders.
+
+    The incremented sequence makes calendars accept the change (RFC 5546, 2.1.4).
+    """
+    numbered_up = replace(meeting, sequence=meeting.sequence + 1)
+    saved = meeting_rows.change(work.session, work.sig.id, numbered_up)
+    work.audit(kind.value.removeprefix("meeting_"), "meeting", saved.id)
+    if is_told:
+        meeting_notifications.announce_change(work, saved, kind=kind)
+    meeting_reminders.replan(work, [saved.number])
+    return saved
+
+
+def read_required_reason(typed: FormValues) -> str:
+    """Parse the required reason for a cancellation."""
+    form = FormReader(typed)
+    reason = read_reason(
+        form, missing="Please give a short reason. It will be posted in the channel."
+    )
+    form.raise_errors()
+    return reason
+
+
+def _read(work: UnitOfWork, meeting: Meeting, typed: FormValues) -> tuple[Meeting, str]:
+    form = FormReader(typed)
+    read = read_meeting(form, now=work.now, known=meeting)
+    reason = read_reason(form)
+    form.raise_errors()
+    return read.meeting, reason
+
+
+def _require_upcoming(meeting: Meeting) -> None:
+    """Raise unless a meeting can still be rescheduled or cancelled."""
+    if meeting.is_upcoming or meeting.is_assumed_held:
+        return
+    problem = {
+        MeetingStatus.CANCELLED: (
+            f"has been cancelled. To restore it, use /meeting reopen {meeting.ref}."
+        ),
+        MeetingStatus.IN_PROGRESS: "has already started. To end it, use /meeting end.",
+    }.get(meeting.status, "has already taken place and can't be changed.")
+    raise InvalidTransitionError(f"{meeting.ref} {problem}")

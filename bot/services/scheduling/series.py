@@ -1,0 +1,174 @@
+"""Change or end a series from one of its meetings onwards."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting, recurrence
+from bot.domain.meetings.planning import (
+    SeriesScope,
+    occurrence_fields,
+    read_reason,
+    read_schedule,
+)
+from bot.domain.meetings.recurrence import Series
+from bot.domain.meetings.views import MeetingChange, SeenVersions, SeriesChange
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import get_by_number, series_of
+from bot.services.meetings import notifications as meeting_notifications
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.scheduling import carryover, commands
+from bot.services.scheduling.creation import next_occurrences, people_by_zone, top_up
+from storage import meetings as meeting_rows
+from storage.common import audit
+from storage.meetings import series as series_rows
+
+_NOT_IN_SERIES = "This meeting isn't part of a series, so edit it on its own."
+_ONCE = "Select how the series repeats. To end it, use /meeting cancel."
+_SURPLUS = "This date is no longer part of the series."
+
+
+@query(Permission.SCHEDULE_MEETINGS)
+def preview(
+    work: UserUnitOfWork, *, number: int, scope: SeriesScope, typed: FormValues
+) -> SeriesChange:
+    """Return the effect of a change to a series, without saving it."""
+    return _plan(work, get_by_number(work, number), scope, typed)[0]
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def save(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    scope: SeriesScope,
+    seen: SeenVersions,
+    nonce: str,
+    typed: FormValues,
+) -> SeriesChange:
+    """Replace a series' rule with a new one. Idempotent on ``nonce``.
+
+    Meetings that were held, cancelled or individually rescheduled are unchanged. The
+    others keep their numbers and follow the new rule. The old rule ends the day before.
+    """
+    session, sig_id = work.session, work.sig.id
+    source = f"reshape:{sig_id}:{nonce}"
+    before = get_by_number(work, number)
+    if done := series_rows.find(session, sig_id, source=source):
+        return SeriesChange(series=done)
+    _occurrence_date(before)
+    series_rows.lock(session, sig_id, before.series_id or 0)
+    plan, ended = _plan(work, get_by_number(work, number), scope, typed)
+    if plan.seen != seen:
+        return replace(plan, is_stale=True)
+    audit.claim_idempotency_key(session, source, work.now)
+    series_rows.change(session, ended)
+    plan = replace(
+        plan, series=series_rows.add(session, sig_id, plan.series, source=source)
+    )
+    _apply_rule(work, plan, reason=read_reason(FormReader(typed)))
+    work.audit("changed", "meeting_series", plan.series.id)
+    top_up(session, sig_id, work.now)
+    return plan
+
+
+@command(Permission.SCHEDULE_MEETINGS)
+def end(
+    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+) -> MeetingChange:
+    """Cancel a meeting and all that follow it in its series. Idempotent."""
+    reason = commands.read_required_reason(typed)
+    meeting = get_by_number(work, number)
+    first = _occurrence_date(meeting)
+    old = series_rows.lock(work.session, work.sig.id, meeting.series_id or 0)
+    if old.ends_on is not None and old.ends_on < first:
+        return MeetingChange(meeting=meeting)  # a repeated submission
+    if meeting.version != version:
+        return MeetingChange(meeting=meeting, is_stale=True)
+    series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
+    called_off = tuple(
+        commands.cancel_meeting(
+            work, carryover.reopened(work, each), reason=reason, is_told=False
+        )
+        for each in meeting_notifications.meetings_of(work, old)
+        if (each.is_upcoming or each.is_assumed_held)
+        and _occurrence_date(each) >= first
+    )
+    news = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
+    for each in called_off:
+        meeting_notifications.with_series(work, each, news=news)
+    work.audit("ended", "meeting_series", old.id)
+    return MeetingChange(meeting=meeting, is_new=True, called_off=called_off)
+
+
+def _plan(
+    work: UnitOfWork, meeting: Meeting, scope: SeriesScope, typed: FormValues
+) -> tuple[SeriesChange, Series]:
+    """Return the effect of a change, and the old series with its new end date."""
+    old = series_of(work, meeting)
+    if old is None:
+        raise InvalidInputError({"day": _NOT_IN_SERIES})
+    form = FormReader(typed)
+    read = read_schedule(form, now=work.now)
+    read_reason(form)
+    if read.series is None:
+        form.add_error("repeats", _ONCE)
+    form.raise_errors()
+    new = replace(read.series or old, replaces_id=old.id, regions=old.regions)
+    first, held = (
+        _occurrence_date(meeting),
+        sorted(meeting_notifications.meetings_of(work, old), key=_occurrence_date),
+    )
+    if scope is SeriesScope.ALL:
+        coming = [_occurrence_date(each) for each in held if each.starts_at > work.now]
+        before = sum(day < first for day in coming)
+        first = min([first, *coming])
+        new = recurrence.start_earlier(new, before=before, after=work.now)
+    turns = recurrence.meetings(new, after=work.now)
+    plan = SeriesChange(
+        series=new,
+        turns=next_occurrences(work, new),
+        placed=tuple(
+            (e, next(turns, None)) for e in held if _occurrence_date(e) >= first
+        ),
+        people=people_by_zone(work),
+        seen=SeenVersions(meeting=meeting.version, series=old.version),
+    )
+    return plan, replace(old, ends_on=first - timedelta(days=1))
+
+
+def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
+    """Announce the new rule and move the old rule's meetings to it."""
+    session, sig_id, new = work.session, work.sig.id, plan.series
+    news = meeting_notifications.announce_series(
+        work, new, MessageKind.SERIES_ANNOUNCED
+    )
+    for meeting, turn in plan.moved:
+        note, sequence = reason or meeting.note, meeting.sequence + 1
+        moved = replace(
+            meeting, **occurrence_fields(new, turn), note=note, sequence=sequence
+        )
+        saved = meeting_rows.change(session, sig_id, moved)
+        meeting_notifications.with_series(work, saved, news=news)
+        meeting_reminders.replan(work, [saved.number])
+    for meeting, taken in plan.placed:
+        if taken and meeting in plan.kept:  # unchanged, but it uses up its occurrence
+            kept = replace(meeting, series_id=new.id, occurs_on=taken.occurs_on)
+            meeting_rows.change(session, sig_id, kept)
+    for meeting in plan.surplus:
+        dropped = commands.cancel_meeting(work, meeting, reason=_SURPLUS, is_told=False)
+        meeting_notifications.with_series(work, dropped, news=news)
+
+
+def _occurrence_date(meeting: Meeting) -> date:
+    """Return a meeting's original date in its series.
+
+    Raises:
+        InvalidInputError: It is not part of a series.
+    """
+    if meeting.series_id is None or meeting.occurs_on is None:
+        raise InvalidInputError({"scope": _NOT_IN_SERIES})
+    return meeting.occurs_on

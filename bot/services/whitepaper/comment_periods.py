@@ -1,0 +1,178 @@
+"""Comment periods, and notifications about comments."""
+
+from contextlib import suppress
+from datetime import datetime, timedelta
+
+from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind, OutboxMessage, subject_of
+from bot.domain.common.permissions import Permission
+from bot.domain.practices import Practice
+from bot.domain.whitepaper.comments import (
+    NOTE_LIMIT,
+    REMINDER,
+    Comment,
+    CommentPeriod,
+    CommentPeriodNotice,
+    CommentReplyNotice,
+    CommentState,
+)
+from bot.domain.whitepaper.sections import StoredSection
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+)
+from bot.services.whitepaper.common import list_sections, reads_outline
+from storage import practices
+from storage.common import outbox
+from storage.group import members
+from storage.whitepaper import comments as comment_rows
+from storage.whitepaper import sections as section_rows
+
+_NOTIFICATION_TTL = timedelta(days=14)
+
+
+@reads_outline(Permission.OUTLINE_WHITEPAPER)
+def commentable_sections(work: UserUnitOfWork) -> tuple[StoredSection, ...]:
+    """Return the sections that a comment period can cover."""
+    return list_sections(work)
+
+
+@command(Permission.OUTLINE_WHITEPAPER)
+def open_period(
+    work: UserUnitOfWork, *, nonce: str, typed: FormValues
+) -> CommentPeriod:
+    """Open a comment period until the end of a day, and announce it once.
+
+    Unanswered late comments from the previous period are reopened.
+    """
+    sections = list_sections(work)
+    keys = {each.section.key for each in sections}
+    window = _read(work, FormReader(typed), keys, nonce=nonce)
+    covered = [each.id for each in sections if window.covers(each.section.key)]
+    comment_rows.reopen_late(work.session, work.sig.id, covered)
+    added = comment_rows.add_window(work.session, work.sig.id, window, by=work.actor_id)
+    _announce(work, MessageKind.COMMENTS_OPENED, added, due=work.now)
+    reminder = added.closes_at - REMINDER
+    if reminder > work.now + REMINDER / 2:
+        _announce(work, MessageKind.COMMENTS_REMINDER, added, due=reminder)
+    work.audit("opened", "comments", added.id)
+    return added
+
+
+def _read(
+    work: UserUnitOfWork, form: FormReader, keys: set[str], *, nonce: str
+) -> CommentPeriod:
+    until = form.day("until")
+    if until is None:
+        form.add_error("until", "Please select a closing date.")
+    sections = form.choices("sections", keys)
+    note = form.text("note", NOTE_LIMIT) or ""
+    form.raise_errors()
+    closes_at = work.sig.end_of(until or work.now.date())
+    if closes_at <= work.now:
+        raise InvalidInputError(
+            {"until": "That date has passed. Please select a later one."}
+        )
+    return CommentPeriod(
+        nonce=nonce,
+        sections=sections,
+        note=note,
+        opened_at=work.now,
+        closes_at=closes_at,
+    )
+
+
+def _key(kind: MessageKind, window: CommentPeriod) -> str:
+    return f"{kind.value}:{window.id}"
+
+
+def _announce(
+    work: UserUnitOfWork, kind: MessageKind, window: CommentPeriod, *, due: datetime
+) -> None:
+    key = _key(kind, window)
+    work.notify_channel(kind, window.id, key=key, due=due, until=window.closes_at)
+
+
+@command(Permission.OUTLINE_WHITEPAPER)
+def end_period(work: UserUnitOfWork, *, window_id: int) -> CommentPeriod:
+    """End a comment period now; later comments are deferred to the next edition."""
+    period = comment_rows.window(work.session, work.sig.id, window_id)
+    if period.is_open(work.now):
+        comment_rows.close_window(work.session, period, at=work.now)
+        reminder = _key(MessageKind.COMMENTS_REMINDER, period)
+        outbox.cancel(work.session, reminder, reason="ended early")
+        work.audit("ended", "comments", period.id)
+    return comment_rows.window(work.session, work.sig.id, window_id)
+
+
+@message_loader
+def opened_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> CommentPeriodNotice | None:
+    """Load the comment period that a message is about; None once it has ended."""
+    period = comment_rows.window(work.session, work.sig.id, message.object_id)
+    if not period.is_open(work.now):
+        return None
+    about = (e.section for e in list_sections(work) if e.section.key in period.sections)
+    titles = tuple(each.title for each in about)
+    count = len(comment_rows.listed(work.session, work.sig.id, window_id=period.id))
+    return CommentPeriodNotice(
+        window=period, titles=titles, zone=work.sig.zone, comments=count
+    )
+
+
+def notify_reply(work: UserUnitOfWork, comment: Comment) -> None:
+    """Notify a comment's author of the reply, outside their quiet hours."""
+    if comment.person_id in {None, work.actor_id} or comment.state is CommentState.OPEN:
+        return
+    person = members.person(work.session, comment.person_id or 0)
+    key = f"comment:{comment.id}:v{comment.version}:answered"
+    work.notify_user(
+        person,
+        MessageKind.COMMENT_ANSWERED,
+        comment.id,
+        key=key,
+        until=_NOTIFICATION_TTL,
+    )
+
+
+@message_loader
+def answer_for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> CommentReplyNotice | None:
+    """Load the comment for a reply notification; None if it is open again."""
+    comment = comment_rows.find(work.session, work.sig.id, message.object_id)
+    if comment.state is CommentState.OPEN or comment.person_id is None:
+        return None
+    if members.membership(work.session, work.sig.id, comment.person_id) is None:
+        return None
+    stored = section_rows.find(work.session, work.sig.id, comment.section_id)
+    return CommentReplyNotice(
+        comment=comment, section=stored.section.title, group=work.sig.name
+    )
+
+
+def forward_to_author(work: UnitOfWork, comment: Comment, *, anchor: str) -> None:
+    """Forward a comment made on a practice's box to the practice's author."""
+    kind, _, number = anchor.partition("-")
+    if kind != "p" or not number.isdecimal():
+        return
+    with suppress(NotFoundError):
+        practice = practices.get(work.session, work.sig.id, int(number))
+        author = members.person(work.session, practice.author_id or 0)
+        if members.membership(work.session, work.sig.id, author.id):
+            key = f"practice:{practice.id}:proposal:{comment.id}"
+            work.notify_user(author, MessageKind.PRACTICE_PROPOSAL, comment.id, key=key)
+
+
+@message_loader
+def for_message(
+    work: UnitOfWork, message: OutboxMessage
+) -> tuple[Practice, Comment] | None:
+    """Load a practice and the change suggested for it."""
+    about = subject_of(message.key)
+    comment = comment_rows.find(work.session, work.sig.id, message.object_id)
+    return practices.by_id(work.session, about.id if about else 0), comment

@@ -1,0 +1,161 @@
+"""Finds the base of an edited file: an edition, an exported draft or sections."""
+
+from dataclasses import replace
+from datetime import date
+
+from sqlmodel import Session
+
+from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
+from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.markers import (
+    EditedDraft,
+    import_error,
+    short_sha,
+    with_section_markers,
+)
+from bot.domain.whitepaper.models import opening_key
+from storage import whitepaper as papers
+from storage.common.database import Database
+from storage.group import themes
+from storage.whitepaper import editions, sections
+
+_RECENT = 30
+_UNKNOWN = (
+    "It's a draft from another group, or from an edition that I don't have. Get the "
+    "latest one with /whitepaper export md and copy your changes into it."
+)
+
+
+def find_base(
+    session: Session, sig_id: int, incoming: EditedDraft
+) -> tuple[Edition, bool]:
+    """Return a file's base, and whether its generated parts are exact.
+
+    Raises:
+        ImportRejectedError: The base is unknown.
+    """
+    version, snapshot = incoming.version, incoming.snapshot
+    if snapshot and (base := _stored_base(session, sig_id, snapshot, version)):
+        return base
+    # Without its snapshot id, the edits in a whole draft cannot be determined.
+    is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
+    if not is_whole and (exported := _sections(session, sig_id, incoming)):
+        return _edition("\n".join(map(with_section_markers, exported))), True
+    raise import_error(_UNKNOWN)
+
+
+def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
+    """Return the draft that a Word file was exported from.
+
+    Raises:
+        ImportRejectedError: The group has no draft with this snapshot id.
+    """
+    with db.read() as session:
+        if base := _stored_base(session, sig_id, snapshot):
+            return base[0].markdown
+    raise import_error(_UNKNOWN)
+
+
+def writable_sections(session: Session, sig_id: int) -> list[Section]:
+    """Return the sections that an edited draft may contain text for.
+
+    These are the outline's, plus those that ``ensure`` adds when they get text.
+    """
+    all_sections = _all(session, sig_id).values()
+    return [
+        replace(e, is_removed=False)
+        for e in all_sections
+        if not e.is_removed or e.body is None
+    ]
+
+
+def _all(session: Session, sig_id: int) -> dict[str, Section]:
+    """Return all sections by key, including theme introductions without a row."""
+    by_hand = SectionMode.HANDWRITTEN
+    openings = (
+        Section(key=opening_key(each), title=each.label, position=0, mode=by_hand)
+        for each in themes.themes(session, sig_id)
+    )
+    paper = papers.paper(session, sig_id, with_removed=True)
+    return {each.key: each for each in (*openings, *(paper.sections if paper else ()))}
+
+
+def recent_drafts(db: Database, sig_id: int) -> list[str]:
+    """Return the recent drafts that may have been exported, oldest first."""
+    with db.read() as session:
+        stored = [each.markdown for each in editions.all_editions(session, sig_id)]
+        return stored[-_RECENT:] + editions.bases(session, sig_id)[-_RECENT:]
+
+
+def save_base(
+    db: Database, sig_id: int, markdown: str, *, of: EditedDraft, is_exact: bool = True
+) -> None:
+    """Store a file's base that is not one of the group's editions.
+
+    Raises:
+        NotSavedError: The database is not accepting writes.
+    """
+    with db.begin() as session:
+        if _stored_base(session, sig_id, of.snapshot, of.version) is None:
+            editions.add_base(session, sig_id, markdown, of, is_exact=is_exact)
+
+
+def rebuild_data(
+    db: Database, sig_id: int, incoming: EditedDraft
+) -> tuple[Snapshot, dict[str, str]] | None:
+    """Return the data for rebuilding a file's base, if none is stored.
+
+    This is today's snapshot with the section texts as of the export, and those texts by
+    key. None means the base is known or belongs to another group.
+    """
+    version, snapshot = incoming.version, incoming.snapshot
+    with db.read() as session:
+        if not snapshot or _stored_base(session, sig_id, snapshot, version):
+            return None
+        if (exported := _sections(session, sig_id, incoming)) is None:
+            return None
+        today = papers.snapshot(session, sig_id)
+    by_key = {each.key: each for each in exported}
+    written = tuple(by_key.get(each.key, each) for each in today.paper.sections)
+    paper = replace(today.paper, sections=written)
+    rebuilt = replace(
+        today, paper=paper, editions=editions_before(today.editions, version)
+    )
+    return rebuilt, {key: each.body or "" for key, each in by_key.items()}
+
+
+def _stored_base(
+    session: Session, sig_id: int, snapshot: str, version: str = ""
+) -> tuple[Edition, bool] | None:
+    edition = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
+    if edition:
+        return edition, True
+    stored = editions.base(session, sig_id, version=version, snapshot=snapshot)
+    return (_edition(stored[0], version), stored[1]) if stored else None
+
+
+def _edition(markdown: str, version: str = "") -> Edition:
+    return Edition(
+        version=version, as_of=date.min, sha256="", fingerprint="", markdown=markdown
+    )
+
+
+def _sections(
+    session: Session, sig_id: int, incoming: EditedDraft
+) -> list[Section] | None:
+    """Return the file's sections with their text at export time, if they are ours."""
+    by_key = _all(session, sig_id)
+    result = []
+    for body in incoming.bodies:
+        if (part := by_key.get(body.key)) is None:
+            return None
+        texts = {
+            each.number: each.body for each in sections.revisions(session, part.id)
+        }
+        # A section has no revision until it is first written.
+        is_early = body.revision <= min(texts, default=body.revision)
+        text = texts.get(body.revision, "" if is_early else None)
+        if text is None or short_sha(text) != body.sha:
+            return None
+        result.append(replace(part, revision=body.revision, body=text))
+    return result

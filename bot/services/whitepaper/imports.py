@@ -1,0 +1,379 @@
+"""Imports an edited draft or an existing paper: preview, then apply atomically."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from sqlmodel import Session
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.permissions import Permission
+from bot.domain.group.models import Sig
+from bot.domain.whitepaper import Section, SectionMode
+from bot.domain.whitepaper.conflicts import (
+    MAX_IMPORTED_COMMENTS,
+    Conflict,
+    ConflictResolution,
+    ConflictState,
+    ConflictView,
+    ImportState,
+    PaperImport,
+    comment_for_edit,
+    nonce,
+    plan_hash,
+    split_notes,
+)
+from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
+from bot.domain.whitepaper.markers import decode_draft, read
+from bot.domain.whitepaper.models import THEME_PREFIX, TITLE_PAGE
+from bot.domain.whitepaper.outline import has_default_title, initial_paper
+from bot.domain.whitepaper.reimport import (
+    UNPLACED,
+    GeneratedEdit,
+    PaperImportPlan,
+    plan_import,
+)
+from bot.domain.whitepaper.sections import REASON_LIMIT, StaleTextError, StoredSection
+from bot.services.group.callers import Caller, require_permission
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.whitepaper import comment_periods, import_bases
+from bot.services.whitepaper.comments import store_comment
+from bot.services.whitepaper.common import ensure_paper, list_sections, set_title, write
+from storage import whitepaper as papers
+from storage.common.database import Database
+from storage.group import sigs
+from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import sections
+
+# The retention period for unconfirmed imports: long enough for a holiday.
+_RETENTION = timedelta(days=60)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaperImportPreview:
+    """An import and its plan; ``is_taken`` means it has been applied."""
+
+    import_id: int
+    name: str
+    plan: PaperImportPlan
+    is_taken: bool = False
+
+
+def preview_import(
+    db: Database,
+    clock: Clock,
+    caller: Caller,
+    *,
+    file_name: str,
+    data: bytes,
+    notes: Sequence[GeneratedEdit] = (),
+) -> PaperImportPreview:
+    """Plan an import and store it until it is confirmed.
+
+    ``notes`` are a Word file's suggestions and losses.
+
+    Raises:
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
+        NotAllowedError: The caller lacks permission.
+    """
+    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
+    by = caller.person.id
+    return preview_import_as(
+        db, caller.sig, file_name=file_name, data=data, notes=notes, by=by
+    )
+
+
+def preview_import_as(
+    db: Database,
+    sig: Sig,
+    *,
+    file_name: str,
+    data: bytes,
+    notes: Sequence[GeneratedEdit] = (),
+    by: int | None = None,
+) -> PaperImportPreview:
+    """Plan and store an import; without ``by`` it comes from the operator.
+
+    Raises:
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
+    """
+    with db.begin() as session:
+        ensure_paper(session, sig)  # the first draft may predate the stored outline
+    # Compare outside the write transaction, so that a large draft blocks no one.
+    with db.read() as session:
+        import_plan = plan_file(session, sig.id, data, notes)
+    new = PaperImport(
+        person_id=by,
+        name=file_name,
+        text=decode_draft(data),
+        preview=plan_hash(import_plan),
+        notes=tuple(notes),
+    )
+    with db.begin() as session:
+        import_id = edition_rows.add_import(session, sig.id, new)
+    return PaperImportPreview(import_id=import_id, name=file_name, plan=import_plan)
+
+
+def apply_import(
+    db: Database, clock: Clock, caller: Caller, *, import_id: int
+) -> PaperImportPreview:
+    """Apply a previewed import, atomically and idempotently.
+
+    If the paper has changed since the preview, nothing is applied and the result is a
+    new preview with ``is_taken`` False.
+
+    Raises:
+        InvalidTransitionError: The import was discarded.
+        NotAllowedError: The caller lacks permission.
+        NotFoundError: The import has expired.
+    """
+    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
+    return apply_import_as(
+        db, clock, caller.sig, import_id=import_id, by=caller.person.id
+    )
+
+
+def apply_import_as(
+    db: Database, clock: Clock, sig: Sig, *, import_id: int, by: int | None = None
+) -> PaperImportPreview:
+    """Apply a previewed import; without ``by`` the operator does so."""
+
+    def once() -> PaperImportPreview:
+        with db.begin() as session:
+            work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=by)
+            return _apply(work, import_id)
+
+    try:
+        return once()
+    except StaleTextError:
+        # Someone saved a text concurrently; the retry takes it into account.
+        return once()
+
+
+@command(Permission.IMPORT_WHITEPAPER)
+def discard(work: UserUnitOfWork, *, import_id: int) -> str:
+    """Discard an import that has not been applied, and return its file name."""
+    stored = edition_rows.lock(work.session, work.sig.id, import_id)
+    if stored.state is ImportState.TAKEN:
+        raise InvalidTransitionError(f"{stored.name} has already been imported.")
+    edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
+    return stored.name
+
+
+def purge_expired_imports(db: Database, clock: Clock) -> int:
+    """Delete expired unconfirmed imports, and return how many."""
+    with db.begin() as session:
+        return edition_rows.purge_imports_before(session, clock() - _RETENTION)
+
+
+def plan_file(
+    session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit] = ()
+) -> PaperImportPlan:
+    """Plan a file's import against the current paper.
+
+    Raises:
+        ImportRejectedError: It is not this group's draft, or its markers are broken.
+    """
+    notes, losses = split_notes(notes)
+    if manuscript := Manuscript.from_stored(data):
+        sig = sigs.get(session, sig_id)
+        paper = papers.paper(session, sig_id, with_removed=True) or initial_paper(sig)
+        has_title = not has_default_title(paper, sig.name)
+        import_plan = plan_chapters(manuscript, paper, notes, has_title=has_title)
+        return replace(import_plan, losses=(*losses, *import_plan.losses))
+    incoming = read(data)
+    edition, is_exact = import_bases.find_base(session, sig_id, incoming)
+    import_plan = plan_import(
+        incoming,
+        edition,
+        import_bases.writable_sections(session, sig_id),
+        is_exact=is_exact,
+    )
+    generated = (*import_plan.generated, *notes)
+    return replace(
+        import_plan, generated=generated, losses=(*losses, *import_plan.losses)
+    )
+
+
+def lock_import(
+    work: UnitOfWork, import_id: int
+) -> tuple[PaperImport, PaperImportPlan]:
+    """Lock a stored import and return it with its current plan.
+
+    Raises:
+        InvalidTransitionError: The import was discarded.
+        NotFoundError: The import has expired.
+    """
+    stored = edition_rows.lock(work.session, work.sig.id, import_id)
+    if stored.state is ImportState.DISCARDED:
+        message = (
+            f"{stored.name} has been discarded. Upload it again with /whitepaper "
+            "import."
+        )
+        raise InvalidTransitionError(message)
+    return stored, plan_file(
+        work.session, work.sig.id, stored.text.encode(), stored.notes
+    )
+
+
+def _apply(work: UnitOfWork, import_id: int) -> PaperImportPreview:
+    stored, import_plan = lock_import(work, import_id)
+    result = PaperImportPreview(import_id=stored.id, name=stored.name, plan=import_plan)
+    if stored.state is not ImportState.TAKEN:
+        if plan_hash(import_plan) != stored.preview:
+            edition_rows.update_import(
+                work.session, stored, preview=plan_hash(import_plan)
+            )
+            return result
+        _store(work, stored, import_plan)
+    return replace(result, is_taken=True)
+
+
+def _store(work: UnitOfWork, kept: PaperImport, import_plan: PaperImportPlan) -> None:
+    edited = [each.key for each in import_plan.taken if not each.chapter]
+    paper_id = ensure_paper(work.session, work.sig, written=edited)
+    _change_outline(work, paper_id, import_plan)
+    by_key = {each.section.key: each for each in list_sections(work)}
+    source = (
+        f"Edited draft {import_plan.version}:"
+        if import_plan.version
+        else "Imported from"
+    )
+    reason = f"{source} {kept.name}"[:REASON_LIMIT]
+    for edit in import_plan.taken:
+        write(work, by_key[edit.key], edit.result, edit.revision, reason)
+    open_conflicts = (
+        edition_rows.conflicts(work.session, work.sig.id)
+        if import_plan.conflicts
+        else ()
+    )
+    for edit in import_plan.conflicts:
+        if any((e.key, e.edited) == (edit.key, edit.edited) for e in open_conflicts):
+            continue  # the same file again
+        section_id = by_key[edit.key].id if edit.key in by_key else None
+        edition_rows.add_conflict(work.session, work.sig.id, kept.id, edit, section_id)
+    if import_plan.unplaced:
+        unplaced = by_key.get(UNPLACED) or _unplaced_section(work, paper_id)
+        text = "\n\n".join(filter(None, [unplaced.body, import_plan.unplaced]))
+        write(work, unplaced, text, unplaced.section.revision, reason)
+    edition_rows.update_import(work.session, kept, state=ImportState.TAKEN)
+    work.audit("imported", "paper_import", kept.id)
+
+
+def _change_outline(
+    work: UnitOfWork, paper_id: int, import_plan: PaperImportPlan
+) -> None:
+    """Apply the title and outline changes from a paper written outside Convenor."""
+    if (import_plan.title or import_plan.subtitle) and (
+        paper := papers.paper(work.session, work.sig.id)
+    ):
+        set_title(
+            work,
+            import_plan.title or paper.title,
+            import_plan.subtitle or paper.subtitle,
+        )
+    if not import_plan.sections:
+        return
+    by_key = {
+        e.section.key: e
+        for e in list_sections(work) + list_sections(work, is_removed=True)
+    }
+    ids = {key: each.id for key, each in by_key.items()}
+    for new in import_plan.sections:
+        if (old := by_key.get(new.key)) is None:
+            ids[new.key] = sections.add(work.session, paper_id, new)
+        elif old.section.is_removed or old.section.mode is not new.mode:
+            values = {"title": new.title, "mode": new.mode, "removed_at": None}
+            sections.update(work.session, old, **values)
+    sections.reorder(work.session, [ids[key] for key in import_plan.order])
+
+
+def _unplaced_section(work: UnitOfWork, paper_id: int) -> StoredSection:
+    """Create or restore the section for unplaced text, at the end of the outline."""
+    for stored in list_sections(work, is_removed=True):
+        if stored.section.key == UNPLACED:
+            sections.update(work.session, stored, removed_at=None)
+            return stored
+    last = max((each.section.position for each in list_sections(work)), default=0)
+    by_hand = SectionMode.HANDWRITTEN
+    new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
+    return StoredSection(
+        section=replace(new, id=sections.add(work.session, paper_id, new))
+    )
+
+
+@query(Permission.IMPORT_WHITEPAPER)
+def list_conflicts(work: UserUnitOfWork) -> tuple[Conflict, ...]:
+    """Return the unresolved conflicts."""
+    return edition_rows.conflicts(work.session, work.sig.id)
+
+
+@query(Permission.IMPORT_WHITEPAPER)
+def get_conflict(work: UserUnitOfWork, *, conflict_id: int) -> ConflictView:
+    """Return an unresolved conflict, for its modal."""
+    return _conflict_view(work, conflict_id)
+
+
+def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
+    conflict = edition_rows.conflict(work.session, work.sig.id, conflict_id)
+    conflict.require_open()
+    stored = next(
+        (each for each in list_sections(work) if each.section.key == conflict.key), None
+    )
+    return ConflictView(conflict=conflict, kept=stored)
+
+
+@command(Permission.IMPORT_WHITEPAPER)
+def resolve_conflict(
+    work: UserUnitOfWork, *, chosen: ConflictResolution
+) -> ConflictView:
+    """Resolve a conflict by saving the chosen text.
+
+    Keeping the current text creates no revision, so it also works for a locked or
+    removed section. If the section has changed since the user saw it, nothing is saved
+    and the conflict stays open.
+    """
+    choice = _conflict_view(work, chosen.conflict_id)
+    if choice.revision != chosen.base_revision:
+        return choice
+    body, state = chosen.text_of(choice), ConflictState.KEPT
+    if choice.kept is not None and body != choice.current:
+        state = ConflictState.TAKEN
+        write(work, choice.kept, body, choice.revision, "Import conflict resolved")
+    edition_rows.resolve_conflict(
+        work.session, choice.conflict, state=state, person_id=work.caller.person.id
+    )
+    work.audit("settled", "section_conflict", choice.conflict.id)
+    return replace(choice, is_settled=True)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportedComments:
+    """The sections that received comments, and the number of edits over the limit."""
+
+    titles: tuple[str, ...]
+    left: int
+
+
+@command(Permission.IMPORT_WHITEPAPER)
+def keep_as_comments(
+    work: UserUnitOfWork, *, import_id: int, most: int = MAX_IMPORTED_COMMENTS
+) -> ImportedComments:
+    """Save the edits that an import does not apply as comments; idempotent."""
+    stored, import_plan = lock_import(work, import_id)
+    ensure_paper(work.session, work.sig)
+    present, titles = list_sections(work), []
+    by_key = {each.section.key: each for each in present}
+    for edit in import_plan.generated[:most]:
+        # A section that has since been removed cannot take comments.
+        parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
+        target = by_key.get(edit.section) or by_key.get(parent) or present[0]
+        content = comment_for_edit(edit, file_name=stored.name)
+        comment = store_comment(
+            work, target, said=content, nonce=nonce(edit, version=import_plan.version)
+        )
+        comment_periods.forward_to_author(work, comment, anchor=edit.anchor)
+        titles.append(target.section.title)
+    left = max(0, len(import_plan.generated) - most)
+    return ImportedComments(titles=tuple(dict.fromkeys(titles)), left=left)

@@ -1,0 +1,1 @@
+"""The Slack edge: Bolt, request routing, connections, files and OAuth."""

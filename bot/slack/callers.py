@@ -1,0 +1,227 @@
+"""Identifies a request's sender: from the database, or from Slack the first time."""
+
+import logging
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from slack_bolt import Args
+from slack_sdk.errors import SlackApiError
+
+from bot.deps import Deps
+from bot.domain.common.errors import (
+    ConvenorError,
+    InvalidInputError,
+    NotAllowedError,
+    UnavailableError,
+)
+from bot.domain.common.permissions import Permission, may
+from bot.services.group import members
+from bot.services.group.members import Caller, Origin, Profile, SlackAccount
+from bot.slack.payloads import channel_of, group_of, user_of
+
+logger = logging.getLogger(__name__)
+_UNKNOWN = "I couldn't check your account with Slack. Please try again in a minute."
+
+
+class NewcomerError(ConvenorError):
+    """The user must first join the group or read the current privacy notice.
+
+    The interrupted request is replayed afterwards: see ``Listeners``.
+    """
+
+    def __init__(self, origin: Origin, zone: str | None = None) -> None:
+        self.origin = origin
+        self.zone = zone
+        super().__init__("Please type a command in the group's channel first.")
+
+
+def known_caller(args: Args, deps: Deps) -> Caller:
+    """Return the caller without calling Slack, for use before the ack.
+
+    An open modal keeps working even if the privacy notice has changed since.
+
+    Raises:
+        SetupNeededError: no group has been set up here.
+        NotAllowedError: the person has left the group, or their guest access has
+            expired.
+    """
+    member = members.find(deps.db, origin_of(args))
+    if member is None:
+        raise NotAllowedError(
+            "You're no longer in this group. Please contact the chair."
+        )
+    members.require_access(deps.clock, member)
+    return member
+
+
+def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
+    """Return the caller; a new user is looked up in Slack and welcomed first.
+
+    ``sig_id`` is for buttons in direct messages, where no channel identifies the group.
+
+    Raises:
+        NewcomerError: the user must be onboarded first; ``Listeners`` handles it.
+        SetupNeededError: no group has been set up here.
+        NotAllowedError: a guest without a sponsor, a bot, another workspace, or expired
+            guest access.
+        UnavailableError: Slack cannot identify the user.
+    """
+    if is_in_modal(args.body):
+        return known_caller(args, deps)
+    origin = replace(origin_of(args), sig_id=sig_id or group_of(args.body))
+    member = members.find(deps.db, origin)
+    if member is None:
+        member = members.reactivate(deps.db, deps.clock, origin)
+    if member is None:
+        member = _newcomer(args, deps, origin)
+    if not member.has_seen_notice:
+        team = member.person.team_id
+        raise NewcomerError(replace(origin, user_team_id=team), member.person.zone)
+    members.require_access(deps.clock, member)
+    return member
+
+
+def _newcomer(args: Args, deps: Deps, origin: Origin) -> Caller:
+    """Look the user up in Slack; an invited guest may turn out to be a member."""
+    profile = Profile(is_outside=True)
+    if not origin.is_outside:
+        profile = profile_of(args, origin)
+        if profile.is_outside and profile.team_id:
+            member = members.find(
+                deps.db, replace(origin, user_team_id=profile.team_id)
+            )
+            if member is not None:
+                return member
+    members.require_may_join(profile)
+    raise NewcomerError(origin, profile.zone)
+
+
+def newcomer_origin(args: Args, deps: Deps, *, team: str | None) -> Origin:
+    """Return the origin of a welcome form submission, if the user may join.
+
+    A non-member is checked with Slack again, because having the form is not an
+    invitation. ``team`` is the account's workspace when the form was opened; one named
+    in the request takes precedence.
+
+    Raises:
+        NotAllowedError: a guest without a sponsor, a bot, or another workspace.
+        SetupNeededError: no group has been set up here.
+        UnavailableError: Slack cannot identify the user.
+    """
+    origin = origin_of(args)
+    if not origin.is_outside:
+        origin = replace(origin, user_team_id=team)
+    if members.arrival(deps.db, origin).is_new:
+        members.require_may_join(profile_of(args, origin))
+    return origin
+
+
+def permissions_lookup(deps: Deps) -> Callable[[Args], frozenset[Permission] | None]:
+    """Return a function that gives a sender's permissions without calling Slack.
+
+    It returns None for a non-member or if there is no group: help must work then too.
+    """
+
+    def of(args: Args) -> frozenset[Permission] | None:
+        try:
+            member = members.find(deps.db, origin_of(args))
+        except ConvenorError:
+            return None
+        if member is None:
+            return None
+        day = members.today(deps.clock, member.sig)
+        return frozenset(
+            each for each in Permission if may(member.actor, each, today=day)
+        )
+
+    return of
+
+
+def origin_of(args: Args) -> Origin:
+    body = args.body
+    user = body.get("user") or {}
+    return Origin(
+        team_id=args.context["authorize_result"].team_id,
+        user_id=str(user_of(body)),
+        channel_id=channel_of(body),
+        user_team_id=user.get("team_id"),
+        sig_id=group_of(body),
+    )
+
+
+def is_in_modal(body: Mapping[str, Any]) -> bool:
+    """Whether the request is a modal submission or an interaction inside a modal."""
+    return (body.get("view") or {}).get("type") == "modal"
+
+
+def account_of(args: Args, user_id: str) -> SlackAccount:
+    """Return a Slack account that can be added to the group.
+
+    Raises:
+        InvalidInputError: it is a bot, deactivated or not visible.
+        UnavailableError: Slack does not respond.
+    """
+    user = _user_info(args, user_id)
+    if user is not None and (user.get("is_bot") or user.get("deleted")):
+        state = "a bot" if user.get("is_bot") else "deactivated"
+        raise InvalidInputError({"person": f"This account is {state}."})
+    details = user or {}
+    home = origin_of(args).team_id
+    return SlackAccount(
+        user_id=user_id,
+        team_id=workspace_of(details, home) or home,
+        zone=details.get("tz"),
+    )
+
+
+def profile_of(args: Args, origin: Origin) -> Profile:
+    """Return the sender's Slack profile.
+
+    Raises:
+        UnavailableError: Slack does not respond.
+    """
+    user = _user_info(args, origin.user_id)
+    if user is None:
+        return Profile()  # a server without users.info has no guests
+    team = workspace_of(user, origin.team_id)
+    return Profile(
+        is_admin=any(
+            user.get(flag) for flag in ("is_admin", "is_owner", "is_primary_owner")
+        ),
+        is_guest=bool(user.get("is_restricted") or user.get("is_ultra_restricted")),
+        is_outside=bool(user.get("is_stranger"))
+        or bool(team and team != origin.team_id),
+        is_bot=bool(user.get("is_bot")),
+        zone=user.get("tz"),
+        team_id=team,
+    )
+
+
+def workspace_of(account: Mapping[str, Any], home: str) -> str | None:
+    """Return an account's workspace; on Enterprise Grid, prefer ``home``."""
+    grid = account.get("enterprise_user") or {}
+    if home in (grid.get("teams") or ()):
+        return home
+    team: str | None = account.get("team_id") or grid.get("enterprise_id")
+    return team
+
+
+def _user_info(args: Args, user_id: str) -> dict[str, Any] | None:
+    """Return the result of ``users.info``; None if the server lacks that method.
+
+    Raises:
+        UnavailableError: Slack does not respond.
+    """
+    try:
+        user: dict[str, Any] = args.client.users_info(user=user_id)["user"]
+    except SlackApiError as error:
+        code = error.response.get("error")
+        logger.warning("users.info is not available: %s", code)
+        if code == "unknown_method":
+            return None
+        raise UnavailableError(_UNKNOWN) from None
+    except OSError as error:
+        logger.warning("users.info is not available: %s", type(error).__name__)
+        raise UnavailableError(_UNKNOWN) from None
+    return user

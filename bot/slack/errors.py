@@ -1,0 +1,126 @@
+"""Classifies Slack API errors, for all methods.
+
+A response with ``ok: false`` means that nothing was done. A short list of errors is
+temporary, another concerns the app as a whole, and all others, known or not, are
+permanent (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
+"""
+
+import re
+from dataclasses import dataclass
+from enum import StrEnum
+from http import HTTPStatus
+from http.client import HTTPException
+
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot.domain.group.models import ChannelStatus
+
+# Everything that a call to Slack can raise.
+CALL_ERRORS = (SlackClientError, OSError, HTTPException)
+_BUSY = {"ratelimited", "rate_limited"}
+# Slack says that the call may have partly succeeded despite these.
+_DOUBTFUL = {"internal_error", "fatal_error"}
+_TEMPORARY = _BUSY | _DOUBTFUL | {"service_unavailable", "request_timeout"}
+UNINSTALLED = frozenset({"account_inactive", "token_revoked", "token_expired"})
+WRONG_TOKEN = frozenset({"invalid_auth", "not_authed", "not_allowed_token_type"})
+# The workspace is migrating to another organisation, or blocks this network.
+_CLOSED = {
+    "team_added_to_org",
+    "org_login_required",
+    "team_access_not_granted",
+    "accesslimited",
+    "two_factor_setup_required",
+}
+_MISSING_SCOPE = "missing_scope"
+_OFF = UNINSTALLED | WRONG_TOKEN | _CLOSED | {_MISSING_SCOPE}
+# Without this scope the bot cannot even report that a scope is missing.
+_POSTING_SCOPE = "chat:write"
+# These reveal channel events that the bot missed while it was down.
+_LOST = {
+    "is_archived": ChannelStatus.ARCHIVED,
+    "is_inactive": ChannelStatus.ARCHIVED,
+    "not_in_channel": ChannelStatus.LEFT,
+}
+_CANNOT_LOOK = {_MISSING_SCOPE, "unknown_method"}
+_WORD = re.compile(r"[a-z0-9_]{1,80}")
+_WAIT_SECONDS = 30.0
+
+
+class RetryPolicy(StrEnum):
+    """How to handle a Slack error."""
+
+    LATER = "later"  # temporary: retry a limited number of times
+    OFF = "off"  # the app is disabled: hold everything until it is back
+    NEVER = "never"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SlackFailure:
+    """A classified Slack error; ``code`` is Slack's error string.
+
+    ``wait`` is Retry-After in seconds, and ``lost`` the channel's new status. If
+    ``is_doubtful``, the call may have succeeded.
+    """
+
+    code: str
+    meaning: RetryPolicy
+    wait: float | None = None
+    is_doubtful: bool = False
+    cannot_look: bool = False
+    lost: ChannelStatus | None = None
+
+    @property
+    def passes(self) -> bool:
+        """Whether the error is temporary."""
+        return self.meaning is RetryPolicy.LATER
+
+
+def classify(error: SlackApiError) -> SlackFailure:
+    """Classify an error.
+
+    Slack signals a rate limit with one of two codes, or with status 429 alone
+    (https://docs.slack.dev/apis/web-api/rate-limits). Anything that does not look like
+    an error code is a proxy's error page.
+    """
+    code = str(error.response.get("error"))
+    status = error.response.status_code
+    if status == HTTPStatus.TOO_MANY_REQUESTS or code in _BUSY:
+        return SlackFailure(code=code, meaning=RetryPolicy.LATER, wait=_seconds(error))
+    if not _WORD.fullmatch(code):
+        return SlackFailure(
+            code="service_unavailable", meaning=RetryPolicy.LATER, is_doubtful=True
+        )
+    return SlackFailure(
+        code=code,
+        meaning=_meaning(code, needed=error.response.get("needed")),
+        is_doubtful=code in _DOUBTFUL,
+        cannot_look=code in _CANNOT_LOOK,
+        lost=_LOST.get(code),
+    )
+
+
+def error_code(error: Exception) -> str:
+    """Name an error without its text, which may contain a URL or payload."""
+    return (
+        classify(error).code
+        if isinstance(error, SlackApiError)
+        else type(error).__name__
+    )
+
+
+def is_app_disabled(code: str) -> bool:
+    """Whether the code means that the app is disabled, whatever was requested."""
+    return code in _OFF
+
+
+def _meaning(code: str, *, needed: str | None) -> RetryPolicy:
+    if code in _TEMPORARY:
+        return RetryPolicy.LATER
+    if code == _MISSING_SCOPE and needed and _POSTING_SCOPE not in needed:
+        return RetryPolicy.NEVER
+    return RetryPolicy.OFF if is_app_disabled(code) else RetryPolicy.NEVER
+
+
+def _seconds(error: SlackApiError) -> float:
+    header = str(error.response.headers.get("Retry-After", ""))
+    return float(header) if header.isdecimal() else _WAIT_SECONDS

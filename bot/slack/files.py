@@ -1,0 +1,273 @@
+"""Uploads files to Slack and downloads the files that users share."""
+
+import copy
+import logging
+import time
+import urllib.error
+import urllib.request
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from http import HTTPStatus
+from http.client import HTTPException
+from typing import Any, NamedTuple
+from urllib.parse import urlsplit
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot.domain.common.content import MAX_BYTES
+from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.domain.practices.offline_form import require_small
+from bot.slack import errors
+from bot.uploads import workbooks
+from templates.common.files import OutgoingFile, UploadOutcome
+from templates.common.messages import Post
+
+logger = logging.getLogger(__name__)
+_SECONDS = 8
+_FILES_PER_UPLOAD = 10
+_SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
+_GONE = {"file_not_found", "file_deleted"}
+_HOSTS = ("slack.com", "slack-gov.com")
+# Downloads can be redirected to signed addresses here, which need no token.
+_SIGNED_HOSTS = ("slack-files.com", "slack-edge.com")
+_NOT_PERMITTED = (
+    "I don't have permission to read files here. Ask your Convenor administrator to "
+    "add the files:read permission and reinstall the app."
+)
+_NOT_THERE = "This file is no longer available. Please share it again."
+_DOWNLOAD_FAILED = (
+    "I couldn't download the file from Slack. Please try again in a minute."
+)
+
+
+class MessageLocation(NamedTuple):
+    """The channel and timestamp that identify a message."""
+
+    channel: str
+    ts: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SharedFile:
+    """A downloaded file, with its name and owner in Slack."""
+
+    name: str
+    user: str
+    data: bytes
+
+
+@dataclass(slots=True)
+class FileUpload:
+    """An upload to one person or channel, with a progress message.
+
+    Files cannot be ephemeral, so private ones go to the direct message with the bot.
+    Posting there opens the conversation and returns its id, without the ``im:write``
+    scope.
+    """
+
+    client: WebClient
+    to: str
+    place: MessageLocation | None = None
+
+    def open(self, post: Post) -> bool:
+        """Post the progress message; False if the recipient cannot be messaged."""
+        try:
+            self.start(post)
+        except SlackApiError as error:
+            code = error.response.get("error")
+            logger.warning("Could not message the user who requested a file: %s", code)
+            return False
+        return True
+
+    def start(self, post: Post) -> None:
+        """Post the progress message, or raise ``SlackApiError``."""
+        answer = self.client.chat_postMessage(channel=self.to, **post.arguments())
+        self.place = MessageLocation(str(answer["channel"]), str(answer["ts"]))
+
+    def show(self, post: Post) -> None:
+        """Update the progress message; a failure is only logged."""
+        if self.place is None:
+            return
+        channel, ts = self.place
+        try:
+            self.client.chat_update(channel=channel, ts=ts, **post.content())
+        except (SlackClientError, OSError) as error:
+            logger.warning(
+                "The progress message was not updated: %s", type(error).__name__
+            )
+
+    def move_to(self, file_name: str) -> None:
+        """Continue in the message that carries this file, and delete the old one."""
+        if self.place is None:
+            return
+        channel, old = self.place
+        try:
+            if upload_ts := self._message_with(file_name, self.place):
+                self.client.chat_delete(channel=channel, ts=old)
+                self.place = MessageLocation(channel, upload_ts)
+        except (SlackClientError, OSError) as error:
+            logger.info("The progress message stays: %s", type(error).__name__)
+
+    def _message_with(self, file_name: str, after: MessageLocation) -> str | None:
+        for pause in _SHARING_PAUSES:  # Slack posts an upload a moment after answering
+            time.sleep(pause)
+            history = self.client.conversations_history(
+                channel=after.channel, oldest=after.ts, limit=20
+            )
+            for message in history["messages"]:
+                names = {each.get("name") for each in message.get("files") or ()}
+                if file_name in names:
+                    return str(message["ts"])
+        return None
+
+    def upload(
+        self,
+        files: Iterable[OutgoingFile],
+        *,
+        comment: str | None = None,
+        in_thread: bool = False,
+    ) -> UploadOutcome:
+        """Upload the files, below the progress message or into its thread."""
+        channel, ts = self.place or (None, None)
+        uploads = [each.upload for each in files]
+        try:
+            for start in range(0, len(uploads), _FILES_PER_UPLOAD):
+                self.client.files_upload_v2(
+                    channel=channel,
+                    thread_ts=ts if in_thread else None,
+                    initial_comment=None if start else comment,
+                    file_uploads=uploads[start : start + _FILES_PER_UPLOAD],
+                )
+        except SlackApiError as error:
+            return upload_failure(error)
+        except (SlackClientError, OSError) as error:
+            logger.warning("The upload is uncertain: %s", type(error).__name__)
+            return UploadOutcome.UNCERTAIN
+        return UploadOutcome.DONE
+
+
+def upload_failure(error: SlackApiError) -> UploadOutcome:
+    """Classify a rejected upload as a permanent failure or as uncertain."""
+    refusal = errors.classify(error)
+    logger.warning("Files cannot be uploaded here: %s.", refusal.code)
+    return UploadOutcome.UNCERTAIN if refusal.passes else UploadOutcome.REFUSED
+
+
+def name_of(client: WebClient, file_id: str) -> str:
+    """Return a file's name, or "" if Slack does not provide it."""
+    try:
+        return str(client.files_info(file=file_id)["file"].get("name") or "")
+    except (SlackClientError, OSError) as error:
+        logger.info("A shared file's name could not be read: %s.", type(error).__name__)
+        return ""
+
+
+def fetch(
+    client: WebClient,
+    file_id: str,
+    *,
+    seconds: int = _SECONDS,
+    require: Callable[[int], None] = require_small,
+) -> SharedFile:
+    """Download a shared file into memory.
+
+    Our own forms and tables are returned as text, even if Word or Excel saved them.
+    ``seconds`` is the timeout for each of the two calls to Slack. ``require`` checks
+    the size in bytes, before and after the download.
+
+    Raises:
+        InvalidInputError: the file is too large.
+        NotFoundError: it has been deleted.
+        UnavailableError: the scope is missing, or Slack does not respond.
+    """
+    client = copy.copy(client)
+    client.timeout = seconds
+    try:
+        file = client.files_info(file=file_id)["file"]
+    except SlackApiError as error:
+        refusal = errors.classify(error)
+        logger.warning("A shared file could not be looked up: %s.", refusal.code)
+        if refusal.code in _GONE:
+            raise NotFoundError(_NOT_THERE) from None
+        raise UnavailableError(
+            _DOWNLOAD_FAILED if refusal.passes else _NOT_PERMITTED
+        ) from None
+    except (SlackClientError, OSError) as error:
+        logger.warning(
+            "A shared file could not be looked up: %s.", type(error).__name__
+        )
+        raise UnavailableError(_DOWNLOAD_FAILED) from None
+    require(int(file.get("size") or 0))
+    address = str(file.get("url_private_download") or file.get("url_private") or "")
+    data = _download(client, address, seconds)
+    require(len(data))
+    name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
+    return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
+
+
+def _download(client: WebClient, address: str, seconds: int) -> bytes:
+    """Download a file with the bot's token, which is only ever sent to Slack."""
+    if not _is_slack_url(client, address):
+        logger.warning("A shared file is hosted outside Slack.")
+        raise UnavailableError(
+            "This file is stored outside Slack, so I can't open it. Please upload it."
+        )
+    request = urllib.request.Request(  # noqa: S310 - checked above
+        address, headers={"Authorization": f"Bearer {client.token}"}
+    )
+    opener = urllib.request.build_opener(_WithinSlack(client))
+    try:
+        with opener.open(request, timeout=seconds) as answer:
+            kind = answer.headers.get_content_type()
+            data: bytes = answer.read(MAX_BYTES + 1)
+    except urllib.error.HTTPError as error:
+        code = error.code
+        error.close()
+        logger.warning("A shared file could not be downloaded: HTTP %s.", code)
+        message = (
+            _DOWNLOAD_FAILED
+            if code >= HTTPStatus.INTERNAL_SERVER_ERROR
+            else _NOT_PERMITTED
+        )
+        raise UnavailableError(message) from None
+    except (OSError, HTTPException) as error:
+        logger.warning(
+            "A shared file could not be downloaded: %s.", type(error).__name__
+        )
+        raise UnavailableError(_DOWNLOAD_FAILED) from None
+    if kind == "text/html":
+        # Slack returns its sign-in page if the token may not read the file.
+        raise UnavailableError(_NOT_PERMITTED)
+    return data
+
+
+def _is_slack_url(client: WebClient, address: str) -> bool:
+    """Whether the token may be sent there: Slack's hosts or the configured API host."""
+    target, api = urlsplit(address), urlsplit(client.base_url)
+    if (target.scheme, target.netloc) == (api.scheme, api.netloc):
+        return True
+    return _is_on(address, _HOSTS)
+
+
+def _is_on(address: str, domains: Iterable[str]) -> bool:
+    url = urlsplit(address)
+    host = f".{url.hostname}"
+    return url.scheme == "https" and any(host.endswith(f".{e}") for e in domains)
+
+
+class _WithinSlack(urllib.request.HTTPRedirectHandler):
+    """Follows the redirects of Enterprise Grid, but only to Slack's own hosts."""
+
+    def __init__(self, client: WebClient) -> None:
+        self._client = client
+
+    def redirect_request(self, *args: Any) -> urllib.request.Request | None:
+        """Return the next request, or None to stop."""
+        request, address = super().redirect_request(*args), args[-1]
+        if _is_slack_url(self._client, address):
+            return request
+        if request is None or not _is_on(address, _SIGNED_HOSTS):
+            return None
+        request.remove_header("Authorization")
+        return request

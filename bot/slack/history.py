@@ -1,0 +1,61 @@
+"""Looks up an earlier message, and the members of a channel."""
+
+import logging
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot.domain.common import slack_input
+from bot.domain.common.content import ContentSource
+from bot.domain.common.errors import NotFoundError, UnavailableError
+
+logger = logging.getLogger(__name__)
+_GONE = "I can't find that message any more. Please send it again."
+_NO_ANSWER = "Slack isn't responding. Please try again in a minute."
+_PAGE = 1000
+
+
+def message(client: WebClient, source: ContentSource) -> dict[str, Any]:
+    """Return a message in the shape of its event.
+
+    Raises:
+        NotFoundError: it has been deleted.
+        UnavailableError: Slack does not respond.
+    """
+    only: dict[str, Any] = {"oldest": source.ts, "latest": source.ts, "inclusive": True}
+    try:
+        if source.thread_ts:
+            answer = client.conversations_replies(
+                channel=source.channel, ts=source.thread_ts, **only
+            )
+        else:
+            answer = client.conversations_history(channel=source.channel, **only)
+    except SlackApiError as error:
+        logger.info("A message cannot be read: %s", error.response.get("error"))
+        raise NotFoundError(_GONE) from None
+    except (SlackClientError, OSError):
+        raise UnavailableError(_NO_ANSWER) from None
+    for each in answer["messages"]:
+        if each["ts"] == source.ts:
+            slack_input.normalise_message(each)
+            return {**each, "channel": source.channel}
+    raise NotFoundError(_GONE)
+
+
+def members(client: WebClient, channel: str) -> list[str]:
+    """Return the ids of a channel's members; none if the bot cannot see the channel.
+
+    Raises:
+        UnavailableError: Slack does not answer.
+    """
+    try:
+        pages = client.conversations_members(channel=channel, limit=_PAGE)
+        return [str(user) for page in pages for user in page["members"]]
+    except SlackApiError as error:
+        logger.info(
+            "A channel's members could not be read: %s", error.response.get("error")
+        )
+        return []
+    except (SlackClientError, OSError):
+        raise UnavailableError(_NO_ANSWER) from None

@@ -1,0 +1,151 @@
+"""Runs long work as a job, and resumes the jobs of a process that has stopped."""
+
+import logging
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from slack_bolt import Args, BoltRequest
+from slack_bolt.authorization import AuthorizeResult
+from slack_bolt.kwargs_injection import build_required_kwargs
+
+from bot.deps import Deps
+from bot.domain.common.errors import ConvenorError, UnavailableError
+from bot.domain.common.jobs import JobRecord
+from bot.jobs.job import Job, is_temporary
+from bot.slack import errors
+from bot.slack.listeners import Listeners
+from bot.slack.replies import guarded, reply
+from bot.slack.workspaces import Workspace
+from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
+from templates.common.jobs import INTERRUPTED
+from templates.common.messages import paragraph, sentence
+
+logger = logging.getLogger(__name__)
+
+JobWork = Callable[[Job], None]
+_RESUMED = "resumed_job"
+# The parts of a request that say who asked and where to answer; nothing they typed.
+_ORIGIN = ("user", "user_id", "channel", "channel_id", "container", "answer_in")
+_ORIGIN_PARTS = {
+    "view": ("type", "private_metadata"),
+    "message": ("ts", "thread_ts", "metadata"),
+}
+
+
+def start_job(
+    args: Args, deps: Deps, work: JobWork, resume: Mapping[str, Any] | None = None
+) -> None:
+    """Record a job and queue it. ``resume`` replaces a request that can't be repeated.
+
+    Commands and button presses can be repeated; forms and events cannot.
+    """
+    if resumed := args.context.pop(_RESUMED, None):
+        work(resumed)
+        return
+    team_id = args.context["authorize_result"].team_id
+    record = deps.jobs.add(team_id, _stored_request(args.body, resume))
+    _submit(deps, args, Job(record, deps.jobs, args.client), work)
+
+
+def deliver_files(
+    args: Args,
+    user: str,
+    make: Callable[[], Iterable[OutgoingFile] | FileBatch],
+    texts: DeliveryMessages,
+    job: Job,
+) -> None:
+    """Create files and send them to a user, with one progress message."""
+    parcel = job.file_upload(user)
+
+    def send(_: Args) -> None:
+        result = make()
+        files = result if isinstance(result, FileBatch) else FileBatch(made=result)
+        parcel.show(texts.delivered(parcel.upload(files.made), trouble=files.trouble))
+
+    if parcel.open(paragraph(texts.making)):
+        guarded(send, failed=lambda _, reason: parcel.show(texts.failed(reason)))(args)
+    elif texts.nowhere:
+        reply(args, paragraph(texts.nowhere))
+
+
+def resume_next(listeners: Listeners, deps: Deps) -> bool:
+    """Take over one interrupted job and queue it; False if there is none."""
+    record = deps.jobs.claim()
+    if record is None:
+        return False
+    try:
+        workspace = deps.workspaces.of(record.team_id)
+    except ConvenorError as error:
+        logger.warning("Job %s is postponed: %s", record.key[:8], error)
+        deps.jobs.finish(record.key, retry=True)
+        return True
+    if workspace is None:
+        deps.jobs.finish(record.key)
+        return True
+    logger.info("Resuming job %s, attempt %s.", record.key[:8], record.attempts)
+    args = _rebuilt_args(record, workspace)
+
+    def replay(job: Job) -> None:
+        args.context[_RESUMED] = job
+        if not record.is_abandoned(deps.clock()):
+            listeners.again(args, args.body)
+        if args.context.pop(_RESUMED, None):  # the request did not lead to the job
+            raise UnavailableError(INTERRUPTED)
+
+    _submit(deps, args, Job(record, deps.jobs, workspace.client), replay)
+    return True
+
+
+def _submit(deps: Deps, args: Args, job: Job, work: JobWork) -> None:
+    with suppress(RuntimeError):  # shutting down: the next process runs it
+        deps.slow.submit(_run, args, job, work)
+
+
+def _run(args: Args, job: Job, work: JobWork) -> None:
+    """Do the work; an error ends the progress message with its reason."""
+    try:
+        guarded(lambda _: work(job), failed=partial(_report, job))(args)
+    except errors.CALL_ERRORS as error:
+        job.needs_retry = is_temporary(error)
+    finally:
+        job.leases.finish(job.record.key, retry=job.needs_retry)
+
+
+def _report(job: Job, args: Args, reason: str) -> None:
+    if not job.report(sentence(reason)):
+        reply(args, sentence(reason))
+
+
+def _stored_request(
+    body: Mapping[str, Any], resume: Mapping[str, Any] | None
+) -> dict[str, Any]:
+    names = [*_ORIGIN, "response_url"]
+    if resume is None:
+        names += ["command", "text"] if "command" in body else ["actions"]
+    request = {name: body[name] for name in names if name in body}
+    for name, parts in _ORIGIN_PARTS.items():
+        if section := body.get(name):
+            request[name] = {part: section[part] for part in parts if part in section}
+    return request | dict(resume or {})
+
+
+def _rebuilt_args(record: JobRecord, workspace: Workspace) -> Args:
+    """Return what Bolt would pass to a listener for the stored request."""
+    authorized = AuthorizeResult(
+        enterprise_id=None,
+        team_id=record.team_id,
+        bot_token=workspace.client.token,
+        bot_id=workspace.bot_id,
+        bot_user_id=workspace.bot_user_id,
+    )
+    request = BoltRequest(body=dict(record.request), mode="socket_mode")
+    request.context.set_authorize_result(authorized)
+    # The Home tab was published long ago, so a reply has to be a message.
+    request.context.update(client=workspace.client, home_shown=True)
+    built = build_required_kwargs(
+        logger=logger, required_arg_names=["args"], request=request, response=None
+    )
+    args: Args = built["args"]
+    return args

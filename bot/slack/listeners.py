@@ -1,0 +1,336 @@
+"""Registers Bolt listeners that acknowledge at once and report every error."""
+
+import copy
+import logging
+import re
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from slack_bolt import App, Args, BoltResponse
+
+from bot.domain.common.content import ContentKind, is_content
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import decode_slack
+from bot.metrics import Metrics
+from bot.services.group.callers import Caller
+from bot.slack.callers import NewcomerError
+from bot.slack.files import SharedFile
+from bot.slack.payloads import channel_of, is_on_home
+from bot.slack.replies import (
+    BoltHandler,
+    guard_button_value,
+    guarded,
+    reply,
+    with_origin,
+)
+from templates.common import help as helps
+
+logger = logging.getLogger(__name__)
+# Gets the text after the sub-command: "P-7" for `/practice show P-7`.
+SubcommandHandler = Callable[[Args, str], None]
+# Handles a file, given who sent it.
+FileHandler = Callable[[Args, Caller, SharedFile], None]
+# The same for content that has been classified, with its readable text.
+ContentHandler = Callable[[Args, Caller, SharedFile, str], None]
+# The sender's permissions, without calling Slack; None for a non-member.
+PermissionsLookup = Callable[[Args], Collection[Permission] | None]
+WelcomeHandler = Callable[[Args, NewcomerError], None]
+# Publishes a user's Home tab with a notice at the top, which may be empty.
+HomePublisher = Callable[[Args, str], None]
+# The parts of a request that are stored to replay it after onboarding.
+_REPLAYED = ("command", "text", "type", "actions", "container")
+_REPLAYED_FOR_SHORTCUT = ("callback_id", "message")
+# The parts that a replay takes from the current request: user and trigger.
+_FROM_CURRENT_REQUEST = (
+    "user",
+    "user_id",
+    "team",
+    "team_id",
+    "trigger_id",
+    "waiting_view",
+)
+
+
+ANYTHING = re.compile(r".*", re.DOTALL)
+# After these sub-commands, any text is a search query.
+_TAKES_ANY_TEXT = {"search", "find"}
+_NUMBER, _START = re.compile(r"\b[A-Za-z]-\d"), 20
+
+
+def _asks_help(word: str, rest: str) -> bool:
+    return rest.strip().lower() == "help" and word.lower() not in _TAKES_ANY_TEXT
+
+
+def _is_pasted(word: str, typed: str) -> bool:
+    """Whether it is a text such as "Review of medication…", not a typed command."""
+    return word.istitle() and is_content(typed) and not _NUMBER.search(typed[:_START])
+
+
+@dataclass(slots=True)
+class SlashCommand:
+    """A slash command's sub-commands, and its handler for any other text.
+
+    With ``takes_pasted_text``, a long text goes to that handler whatever its first
+    word.
+    """
+
+    name: str
+    rights: PermissionsLookup
+    words: dict[str, SubcommandHandler] = field(default_factory=dict)
+    otherwise: SubcommandHandler | None = None
+    takes_pasted_text: bool = False
+
+    def __call__(self, args: Args) -> None:
+        """Dispatch the sub-command; reply to an unknown one with help."""
+        typed = decode_slack(str(args.body.get("text") or "")).strip()
+        word, rest, *_ = (*typed.split(maxsplit=1), "", "")
+        about = word.lower() if _asks_help(word, rest) else None
+        if self.otherwise and self.takes_pasted_text and _is_pasted(word, typed):
+            self.otherwise(args, typed)
+        elif about in self.words:
+            reply(args, helps.show(self.name, self.rights(args), word=about))
+        elif word.lower() in self.words:
+            self.words[word.lower()](args, rest.strip())
+        elif word.lower() in {"", "help"}:
+            reply(args, helps.short(self.name, self.rights(args)))
+        elif self.otherwise is not None:
+            self.otherwise(args, typed)
+        else:
+            reply(args, helps.unknown(self.name, word))
+
+
+@dataclass(frozen=True, slots=True)
+class FileKind:
+    """A kind of file that users send; ``command`` is the equivalent slash command."""
+
+    command: str
+    is_it: Callable[[bytes], bool]
+    then: FileHandler
+
+
+@dataclass(frozen=True, slots=True)
+class Listeners:
+    """The handlers of all features, by command, action id or callback id.
+
+    ``then`` runs in the pool after the acknowledgement; ``take`` runs before it,
+    commits and acknowledges. Bolt gets one listener of each type, which looks the
+    handler up by name; otherwise it would try hundreds of listeners on every request.
+    """
+
+    app: App
+    rights: PermissionsLookup
+    meter: Metrics = field(default_factory=Metrics)
+    commands: dict[str, SlashCommand] = field(default_factory=dict)
+    actions: dict[str, BoltHandler] = field(default_factory=dict)
+    shortcuts: dict[str, BoltHandler] = field(default_factory=dict)
+    views: dict[str, BoltHandler] = field(default_factory=dict)
+    followed: dict[str, BoltHandler] = field(default_factory=dict)
+    menus: dict[str, BoltHandler] = field(default_factory=dict)
+    welcomes: list[WelcomeHandler] = field(default_factory=list)
+    homes: list[HomePublisher] = field(default_factory=list)
+    files: list[FileKind] = field(default_factory=list)
+    contents: dict[ContentKind, ContentHandler] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        """Register one dispatching Bolt listener for each type of request."""
+        app, command = (
+            self.app,
+            self._with_onboarding(self._timed(_dispatcher(self.commands))),
+        )
+        app.command(ANYTHING, _matcher(self.commands))(
+            ack=_acknowledge, lazy=[guarded(command)]
+        )
+        press = guarded(
+            guard_button_value(
+                self._with_onboarding(self._timed(_dispatcher(self.actions)))
+            )
+        )
+        app.action(ANYTHING, _matcher(self.actions))(
+            ack=_acknowledge, lazy=[self._with_home_refresh(press)]
+        )
+        shortcut = guarded(
+            self._with_onboarding(self._timed(_dispatcher(self.shortcuts)))
+        )
+        app.shortcut(ANYTHING, _matcher(self.shortcuts))(
+            ack=_acknowledge, lazy=[shortcut]
+        )
+        take = _with_args(self._timed(_dispatcher(self.views)))
+        app.view(ANYTHING, _matcher(self.views))(
+            ack=self._with_follow_up(take), lazy=[]
+        )
+        app.options(ANYTHING, _matcher(self.menus))(
+            ack=_with_args(self._timed(_dispatcher(self.menus))), lazy=[]
+        )
+
+    def again(
+        self, args: Args, asked: Mapping[str, Any], *, channel: str | None = None
+    ) -> None:
+        """Replay a stored request with the current request's user and trigger id.
+
+        ``channel`` overrides the current request's channel.
+        """
+        body = dict(asked)
+        for name in _FROM_CURRENT_REQUEST:
+            body[name] = args.body.get(name)
+        body["channel_id"] = channel or channel_of(args.body)
+        replayed = copy.copy(args)
+        replayed.body = body
+        if command := self.commands.get(str(body.get("command"))):
+            command(replayed)
+        for action in body.get("actions") or ():
+            if work := self.actions.get(str(action.get("action_id"))):
+                work(replayed)
+        if work := self.shortcuts.get(str(body.get("callback_id"))):
+            work(replayed)
+
+    def word(self, command: str, *words: str, then: SubcommandHandler) -> None:
+        """Register sub-commands of a slash command; "" is the bare command."""
+        slash_command = self.command(command)
+        for word in words:
+            if word in slash_command.words:
+                raise ValueError(f"{command} {word} is registered twice")
+            slash_command.words[word] = then
+
+    def action(self, action_id: str, *, then: BoltHandler) -> None:
+        """Register a button or another element."""
+        self.actions[action_id] = then
+
+    def view(
+        self, callback_id: str, *, take: BoltHandler, then: BoltHandler | None = None
+    ) -> None:
+        """Register a modal's submission handler."""
+        self.views[callback_id] = take
+        if then:
+            self.followed[callback_id] = self._with_home_refresh(guarded(then))
+
+    def event(self, name: str, *, then: BoltHandler) -> None:
+        """Register an event; Slack may redeliver it, so ``then`` must be idempotent."""
+        self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
+
+    def kind_of(self, file: SharedFile) -> FileKind:
+        """Return the kind of a file or pasted text."""
+        return next(each for each in self.files if each.is_it(file.data))
+
+    def command(self, name: str) -> SlashCommand:
+        """Return a slash command, creating it on first use."""
+        return self.commands.setdefault(name, SlashCommand(name, self.rights))
+
+    def _timed(self, work: BoltHandler, name: str = "") -> BoltHandler:
+        def run(args: Args) -> None:
+            with self.meter.request(name or _name(args.body)):
+                work(args)
+
+        return run
+
+    def _with_follow_up(self, take: BoltHandler) -> BoltHandler:
+        """Schedule a submission's follow-up; a lazy listener would copy the payload."""
+        pool = self.app.listener_runner.listener_executor
+
+        def follow(args: Args) -> None:
+            self.meter.in_flight.yield_to_requests()
+            _dispatcher(self.followed)(args)
+
+        def run(args: Args) -> None:
+            try:
+                take(args)
+            finally:
+                with suppress(
+                    RuntimeError
+                ):  # shutting down: the input is already saved
+                    pool.submit(_logged(follow), args)
+
+        return run
+
+    def _with_home_refresh(self, work: BoltHandler) -> BoltHandler:
+        """Republish the Home tab with the result of a click or form started there."""
+
+        def run(args: Args) -> None:
+            work(args)
+            args.context["home_shown"] = True
+            notice = str(args.context.get("home_notice") or "")
+            if is_on_home(args.body) or notice:
+                for show in self.homes:
+                    show(args, notice)
+
+        return run
+
+    def _with_onboarding(self, work: BoltHandler) -> BoltHandler:
+        """Onboard a new user first if the handler needs to know the caller."""
+
+        def run(args: Args) -> None:
+            try:
+                work(args)
+            except NewcomerError as newcomer:
+                for welcome in self.welcomes:
+                    welcome(args, newcomer)
+
+        return run
+
+
+def replayable_request(args: Args) -> dict[str, Any]:
+    """Return the parts of a request that are needed to replay it."""
+    is_shortcut = "callback_id" in args.body
+    names = (*_REPLAYED, *_REPLAYED_FOR_SHORTCUT) if is_shortcut else _REPLAYED
+    return {name: args.body[name] for name in names if name in args.body}
+
+
+def _name(body: Mapping[str, Any]) -> str:
+    """Return the name under which a request's handler is registered."""
+    (source, *_) = body.get("actions") or [body]
+    names = (source.get(name) for name in ("command", "action_id", "callback_id"))
+    return str(next(filter(None, names), None) or body["view"]["callback_id"])
+
+
+def _matcher(works: Mapping[str, BoltHandler]) -> list[Callable[..., bool]]:
+    return [lambda body: _name(body) in works]
+
+
+def _dispatcher(works: Mapping[str, BoltHandler]) -> BoltHandler:
+    """Return a handler that dispatches by name and ignores unknown names."""
+
+    def run(args: Args) -> None:
+        if work := works.get(_name(args.body)):
+            work(args)
+
+    return run
+
+
+def _acknowledge(args: Args) -> None:
+    args.ack()
+
+
+def _with_args(take: BoltHandler) -> Callable[[Args], None]:
+    """Wrap a handler that acknowledges, so that the next modal keeps the thread."""
+
+    def run(args: Args) -> None:
+        ack = args.ack
+
+        def acknowledge(**answer: Any) -> BoltResponse:
+            if "view" in answer:
+                answer["view"] = with_origin(args.body, answer["view"])
+            return ack(**answer)
+
+        args.ack = acknowledge  # type: ignore[assignment]  # called the same way
+        take(args)
+
+    return run
+
+
+def _logged(work: BoltHandler) -> BoltHandler:
+    """Wrap a background handler: failures are logged, without user text."""
+
+    def run(args: Args) -> None:
+        event: dict[str, Any] = args.body.get("event") or args.body
+        try:
+            work(args)
+        except ConvenorError as error:
+            kind = type(error).__name__
+            logger.info("Ignored %s: %s", event.get("type"), kind)
+        except Exception:
+            # No one is waiting for a reply, so it can only be logged.
+            logger.exception("The event %s failed.", event.get("type"))
+
+    return run

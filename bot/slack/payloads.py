@@ -1,0 +1,113 @@
+"""Reads a request's origin and carries it between modals in ``private_metadata``."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from templates.common.text import utf16_length
+
+_LIMIT = 3000  # https://docs.slack.dev/reference/views/modal-views
+
+
+def parse_metadata(meta: str | None) -> dict[str, Any]:
+    """Parse ``private_metadata``; empty if it is not a JSON object."""
+    try:
+        parsed = json.loads(meta or "{}")
+    except ValueError:
+        return {}
+    return parsed if isinstance(parsed, dict) else {}
+
+
+def merge_metadata(meta: str | None, kept: dict[str, Any]) -> str:
+    """Add entries to ``private_metadata``; leave it unchanged if they do not fit."""
+    existing = parse_metadata(meta)
+    if meta and not existing:
+        return meta
+    merged = json.dumps(existing | kept, separators=(",", ":"), ensure_ascii=False)
+    return merged if utf16_length(merged) <= _LIMIT else str(meta)
+
+
+def add_origin(
+    meta: str | None, body: Mapping[str, Any], channel: str | None
+) -> str | None:
+    """Add the channel, thread and Home flag to ``private_metadata``, if any."""
+    existing = parse_metadata(meta)
+    if not meta or existing.get("c") not in {None, channel}:
+        return meta
+    before = meta_of(body)
+    place = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
+    new = {
+        name: value for name, value in place.items() if value and not existing.get(name)
+    }
+    return merge_metadata(meta, new) if new else meta
+
+
+def thread_of(body: Mapping[str, Any]) -> str | None:
+    """Return the thread the user is in, or the one a modal was opened from.
+
+    A click on a thread's parent message does not count: the user may be in the channel.
+    """
+    message, container = body.get("message") or {}, body.get("container") or {}
+    thread = container.get("thread_ts") or message.get("thread_ts")
+    if thread is None:
+        thread = meta_of(body).get("thread")
+    is_head = thread in {container.get("message_ts"), message.get("ts")}
+    return str(thread) if thread and not is_head else None
+
+
+def user_of(body: Mapping[str, Any]) -> str | None:
+    """Return the Slack id of the request's user."""
+    user: str | None = body.get("user_id") or (body.get("user") or {}).get("id")
+    return user
+
+
+def is_on_home(body: Mapping[str, Any]) -> bool:
+    """Whether the request is a click on the Home tab."""
+    return (body.get("view") or {}).get("type") == "home"
+
+
+def is_from_home(body: Mapping[str, Any]) -> bool:
+    """Whether the request comes from the Home tab or a modal opened from it."""
+    return is_on_home(body) or bool(meta_of(body).get("h"))
+
+
+def group_of(body: Mapping[str, Any]) -> int | None:
+    """Return the group id that our views and messages store under "g"."""
+    message = (body.get("message") or {}).get("metadata") or {}
+    from_message = (message.get("event_payload") or {}).get("g")
+    group = (
+        meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or from_message
+    )
+    return group if isinstance(group, int) else None
+
+
+def channel_of(body: Mapping[str, Any]) -> str | None:
+    """Return the request's channel, or the one a modal was opened from."""
+    if body.get("channel_id"):
+        return str(body["channel_id"])
+    if (body.get("channel") or {}).get("id"):
+        return str(body["channel"]["id"])
+    channel = meta_of(body).get("c")
+    return str(channel) if channel else None
+
+
+def meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the parsed ``private_metadata`` of the request's view."""
+    return parse_metadata((body.get("view") or {}).get("private_metadata"))
+
+
+def outbox_key(body: Mapping[str, Any]) -> str:
+    """Return the outbox key of the clicked message, if it has one."""
+    metadata = (body.get("message") or {}).get("metadata") or {}
+    return str((metadata.get("event_payload") or {}).get("key") or "")
+
+
+def mark_from_home(body: Mapping[str, Any], meta: str | None) -> str:
+    """Add the group and the Home flag to ``private_metadata``."""
+    origin = {"g": group_of(body), "c": channel_of(body)}
+    return merge_metadata(meta, origin | parse_metadata(meta) | {"h": 1})
+
+
+def is_ephemeral(body: Mapping[str, Any]) -> bool:
+    """Whether the clicked button is in an ephemeral message."""
+    return bool((body.get("container") or {}).get("is_ephemeral"))

@@ -1,0 +1,168 @@
+"""Posts to Slack and finds posts by key; carriers handle other recipients."""
+
+import uuid
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+from functools import partial
+from typing import Any, Protocol
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.slack import errors
+from templates.common.messages import Post
+
+
+class UndeliverableError(Exception):
+    """The message can never be delivered; the text gives a short reason."""
+
+
+class NotSentError(Exception):
+    """The message was definitely not sent and can be retried after ``wait``."""
+
+    def __init__(self, reason: str, *, wait: timedelta) -> None:
+        self.wait = wait
+        super().__init__(reason)
+
+
+class Carrier(Protocol):
+    """Delivers to recipients whose address has a scheme, such as ``mailto:``.
+
+    A carrier renders the message itself at send time. It returns an id of what it sent,
+    or None if the message is no longer relevant.
+
+    If it cannot tell whether the message arrived, it raises an ``OSError`` (which
+    includes ``smtplib``'s errors). The message is then retried after the lease with
+    ``is_uncertain`` set, and the carrier decides whether repeating it is safe. The
+    worker handles ``SlackApiError`` itself.
+
+    Raises:
+        NotSentError: definitely not sent; retry later.
+        RefusedError: it can never be delivered.
+    """
+
+    def __call__(self, message: OutboxMessage) -> str | None:
+        """Send it."""
+
+
+EVENT_TYPE = "convenor_message"
+# For client_msg_id, a second safeguard: Slack may use it to drop a duplicate.
+_NAMESPACE = uuid.UUID("8a1c7d5e-6f3b-4e0c-9b57-2d1f4c0e6a90")
+# The lookup starts this long before the first attempt: our clock may have been off by a
+# time zone, and the history uses Slack's.
+_MAX_CLOCK_ERROR = timedelta(hours=26)
+_PAGE = 200
+
+
+class DeliveryUnknownError(Exception):
+    """It is impossible to tell whether the message was posted."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Destination:
+    """A message's recipient and, optionally, thread."""
+
+    recipient: str
+    thread_ts: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Poster:
+    """Posts, updates and finds outbox messages in Slack."""
+
+    client: WebClient
+
+    def post(
+        self, message: OutboxMessage, post: Post, place: Destination
+    ) -> tuple[str, str]:
+        """Post a message with its key; return its channel and timestamp.
+
+        Raises:
+            SlackApiError: Slack rejects it.
+        """
+        is_shared = "," in place.recipient
+        payload: dict[str, Any] = {"key": message.key}
+        if message.kind is MessageKind.ACTION_DIGEST:
+            # Not all of its buttons name their group, and a reader may be in several.
+            payload["g"] = message.sig_id
+        answer = self.client.chat_postMessage(
+            channel=self._channel_of(place) if is_shared else place.recipient,
+            thread_ts=place.thread_ts,
+            metadata={"event_type": EVENT_TYPE, "event_payload": payload},
+            client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key)),
+            **post.arguments(),
+        )
+        return str(answer["channel"]), str(answer["ts"])
+
+    def change(self, earlier: OutboxMessage, post: Post) -> tuple[str, str]:
+        """Update an earlier message.
+
+        Raises:
+            SlackApiError: Slack rejects it.
+        """
+        channel, ts = str(earlier.channel_id), str(earlier.ts)
+        self.client.chat_update(channel=channel, ts=ts, **post.content())
+        return channel, ts
+
+    def find(
+        self, message: OutboxMessage, place: Destination
+    ) -> tuple[str, str] | None:
+        """Find a message by its key, in the channel or the thread.
+
+        Raises:
+            DoubtfulError: the bot may not read the history.
+            SlackApiError: Slack rejects the call for another reason.
+        """
+        try:
+            channel = self._channel_of(place)
+            for entry in self._history(message, place, channel):
+                payload = (entry.get("metadata") or {}).get("event_payload") or {}
+                if payload.get("key") == message.key:
+                    return channel, str(entry["ts"])
+        except SlackApiError as error:
+            if errors.classify(error).cannot_look:
+                raise DeliveryUnknownError from None
+            raise
+        return None
+
+    def is_deactivated(self, user_id: str) -> bool:
+        """Whether Slack reports the account as deactivated."""
+        try:
+            user = self.client.users_info(user=user_id)["user"]
+        except errors.CALL_ERRORS:
+            return False
+        return bool(user.get("deleted"))
+
+    def _history(
+        self, message: OutboxMessage, place: Destination, channel: str
+    ) -> Iterator[Mapping[str, Any]]:
+        """Yield the messages since the first attempt, newest pages first."""
+        since = (message.first_tried_at or message.due_at) - _MAX_CLOCK_ERROR
+        return history(
+            self.client, channel, place.thread_ts, f"{since.timestamp():.6f}"
+        )
+
+    def _channel_of(self, place: Destination) -> str:
+        """Return the channel id, opening a direct message if necessary.
+
+        Opening it again returns the existing conversation, so its history can be
+        searched (https://docs.slack.dev/reference/methods/conversations.open).
+        """
+        if place.recipient[0] not in "UW":
+            return place.recipient
+        opened = self.client.conversations_open(users=place.recipient)
+        return str(opened["channel"]["id"])
+
+
+def history(
+    client: WebClient, channel: str, thread_ts: str | None, oldest: str
+) -> Iterator[Mapping[str, Any]]:
+    """Yield the messages of a channel or thread since ``oldest``."""
+    arguments: dict[str, Any] = {"channel": channel, "oldest": oldest, "limit": _PAGE}
+    read = client.conversations_history
+    if thread_ts is not None:
+        read = partial(client.conversations_replies, ts=thread_ts)
+    for page in read(**arguments, include_all_metadata=True):
+        yield from page["messages"]

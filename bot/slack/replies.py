@@ -1,0 +1,402 @@
+"""Replies, modals, and the one place where errors become Slack messages."""
+
+import json
+import logging
+import uuid
+from collections.abc import Callable, Mapping
+from http import HTTPStatus
+from typing import Any
+
+from slack_bolt import App, Args, BoltResponse
+from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.models.views import View
+from slack_sdk.web import SlackResponse
+
+from bot.domain.common.errors import (
+    ConvenorError,
+    ImportRejectedError,
+    InvalidInputError,
+    UnavailableError,
+)
+from bot.slack import modals, payloads
+from bot.slack.payloads import channel_of, group_of, is_from_home, is_on_home, user_of
+from templates.common import messages
+from templates.common.text import mrkdwn, truncate
+
+logger = logging.getLogger(__name__)
+
+BoltHandler = Callable[[Args], None]
+ErrorReporter = Callable[[Args, str], None]
+AnyView = View | dict[str, Any]
+_ERROR_TEXT = 300
+_CLOSED = (
+    "You closed the window, but nothing you saved has been lost. Repeat the last step "
+    "to see it again."
+)
+_NO_FORM = (
+    "This needs a form, which I can only open when you click a button or type a "
+    "command such as /practice or /action."
+)
+_UNREADABLE = (
+    "This button no longer works, probably because the message is old. Run the "
+    "command again to get a new one, or type /sig help."
+)
+
+
+def register(app: App) -> None:
+    """Handle errors raised before the acknowledgement."""
+
+    @app.error
+    def answer(error: Exception, body: dict[str, Any]) -> BoltResponse:
+        problems = _problems(error)
+        payload: dict[str, Any] | None = None
+        if body.get("type") == "block_suggestion":
+            payload = {"options": []}
+        elif "command" in body:
+            text = mrkdwn(" ".join(problems.values()))
+            payload = {"response_type": "ephemeral", "text": text}
+        elif errors := _field_errors(problems, body.get("view") or {}):
+            payload = {"response_action": "errors", "errors": errors}
+        return BoltResponse(
+            status=200,
+            body=json.dumps(payload) if payload else "",
+            headers={"Content-Type": "application/json"},
+        )
+
+
+def guarded(work: BoltHandler, *, failed: ErrorReporter | None = None) -> BoltHandler:
+    """Wrap a handler so that its errors are reported to the user privately.
+
+    ``failed`` overrides where they are reported.
+    """
+    report = failed or _show_error
+
+    def run(args: Args) -> None:
+        try:
+            work(args)
+        except ImportRejectedError as error:
+            report(args, "\n• ".join([str(error), *error.problems]))
+        except ConvenorError as error:
+            report(args, str(error))
+        except Exception as error:  # noqa: BLE001 - the boundary for every listener
+            # Whatever the error, the user gets one polite sentence.
+            report(args, _log_unexpected(error))
+
+    return run
+
+
+def guard_button_value(work: BoltHandler) -> BoltHandler:
+    """Wrap a button handler so that a malformed value gets a reply.
+
+    Slack signs its requests, so such a value comes from an older release or from
+    tampering. It is still logged, because it may be our bug.
+    """
+
+    def run(args: Args) -> None:
+        try:
+            work(args)
+        except (ValueError, OverflowError, IndexError) as error:
+            actions = args.body.get("actions") or [{}]
+            name = actions[0].get("action_id")
+            logger.warning("Button %s has a malformed value.", name, exc_info=error)
+            raise UnavailableError(_UNREADABLE) from None
+
+    return run
+
+
+def reply(args: Args, post: messages.Post, *, instead: bool = False) -> None:
+    """Reply privately: ephemerally if Slack allows it, else by direct message.
+
+    ``instead`` replaces the private message that was clicked. The Home tab has no
+    channel, so a short reply appears at the top and a longer one in a modal (see
+    ``Listeners``).
+    """
+    user = user_of(args.body)
+    # The weekly digest has many buttons: the reply to one must not replace it.
+    instead = instead and not payloads.outbox_key(args.body).startswith("digest:")
+    if _try_on_screen(args, post, instead=instead):
+        return
+    if user and is_from_home(args.body):
+        reply_directly(args, post)
+        return
+    if "answer_in" in args.body:
+        _reply_in_conversation(args, post)
+        return
+    channel, thread = channel_of(args.body), payloads.thread_of(args.body)
+    # A response_url posts to the channel, even if the button is in a thread.
+    if thread and not instead and _try_ephemeral(args, channel, post, thread=thread):
+        return
+    if args.body.get("response_url") and _try_response_url(args, post, instead=instead):
+        return
+    if user and not _try_ephemeral(args, channel, post):
+        reply_directly(args, post)
+
+
+def reply_directly(args: Args, post: messages.Post) -> None:
+    """Reply by direct message, with metadata that identifies the group."""
+    _post(args, post, channel=str(user_of(args.body)))
+
+
+def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None:
+    """Post a reply; this is the last resort, so a failure is only logged."""
+    metadata = _group_metadata(args.body)
+    try:
+        args.client.chat_postMessage(
+            channel=channel, metadata=metadata, **more, **post.arguments()
+        )
+    except SlackApiError as error:
+        logger.warning("A reply could not be posted: %s", error.response.get("error"))
+
+
+def open_view(args: Args, view: View) -> None:
+    """Open a modal on top of the current one; a redelivered request opens nothing.
+
+    Raises:
+        UnavailableError: the trigger id has expired (after three seconds), or there is
+            none: only clicks and commands have one.
+    """
+    if not args.body.get("trigger_id"):
+        raise UnavailableError(_NO_FORM)
+    if is_from_home(args.body):
+        view.private_metadata = payloads.mark_from_home(
+            args.body, view.private_metadata
+        )
+    if modals.collect(view):
+        return
+    if args.body.get("waiting_view"):
+        _replace_waiting(args, view)
+        return
+    if not modals.can_open(args):
+        raise UnavailableError(_NO_FORM)
+    is_above = (args.body.get("view") or {}).get("type") == "modal"
+    show = args.client.views_push if is_above else args.client.views_open
+    _show_with_trigger(args, show, with_origin(args.body, view))
+
+
+def in_same_modal(args: Args, work: Callable[[], None]) -> View | None:
+    """Run work for a submitted form; return the modal it opened, to show in its place.
+
+    None closes the form. Errors are told privately, as the form is already saved.
+    """
+    with modals.collecting() as views:
+        guarded(lambda _: work())(args)
+    for earlier in views[:-1]:
+        blocks = earlier.blocks or ()
+        reply_directly(args, messages.Post(text="Convenor", blocks=blocks))
+    return views[-1] if views else None
+
+
+def _show_with_trigger(
+    args: Args, show: Callable[..., SlackResponse], view: AnyView
+) -> SlackResponse | None:
+    """Show a modal and return Slack's response; None if the trigger is used up."""
+    try:
+        return show(trigger_id=args.body["trigger_id"], view=view)
+    except SlackApiError as error:
+        code = error.response.get("error")
+        if code == "expired_trigger_id":
+            raise UnavailableError(
+                "Slack took too long to respond. Please try again."
+            ) from None
+        if code != "exchanged_trigger_id":
+            raise
+        return None
+
+
+def open_loading_view(args: Args, view: View) -> bool:
+    """Open a loading modal, which the next modal replaces.
+
+    For work that may outlast the trigger id's three seconds. Returns False for a
+    redelivered request.
+
+    Raises:
+        UnavailableError: the trigger id has already expired.
+    """
+    if modals.is_collecting():  # the submitted modal is still open
+        return True
+    answer = _show_with_trigger(args, args.client.views_open, view)
+    if answer is not None:
+        args.body["waiting_view"] = str(answer["view"]["id"])
+    return answer is not None
+
+
+def _replace_waiting(args: Args, view: View) -> None:
+    """Replace the loading modal, or tell the user if they have closed it."""
+    args.body["view"] = {"id": args.body["waiting_view"]}
+    if not update_view(args, view):
+        reply(args, messages.sentence(_CLOSED))
+
+
+def update_view(args: Args, view: AnyView) -> bool:
+    """Update the current modal; return whether it was still open.
+
+    The input has been saved by then, so a closed modal is not an error.
+    """
+    payload = with_origin(args.body, view)
+    try:
+        args.client.views_update(view_id=args.body["view"]["id"], view=payload)
+    except SlackApiError as error:
+        code = error.response.get("error")
+        if code not in {"not_found", "hash_conflict", "unknown_method"}:
+            raise
+        logger.info("The modal was not updated: %s", code)
+        return False
+    return True
+
+
+def _show_error(args: Args, sentence: str) -> None:
+    """Show an error in the current modal, or else in a private reply."""
+    view = args.body.get("view") or {}
+    is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
+    if not (is_modal and update_view(args, messages.with_error(view, sentence))):
+        reply(args, messages.sentence(sentence))
+
+
+def _try_response_url(args: Args, post: messages.Post, *, instead: bool) -> bool:
+    try:
+        answer = args.respond(
+            response_type="ephemeral", replace_original=instead, **post.arguments()
+        )
+    except OSError as error:
+        logger.info("The response_url failed: %s", type(error).__name__)
+        return False
+    # It expires after five uses or thirty minutes; the caller then falls back.
+    return answer.status_code == HTTPStatus.OK
+
+
+def is_private(args: Args) -> bool:
+    """Whether only the user can see the message they interacted with."""
+    is_direct = (channel_of(args.body) or "").startswith("D")
+    is_ephemeral = (args.body.get("container") or {}).get("is_ephemeral")
+    return is_direct or is_on_home(args.body) or bool(is_ephemeral)
+
+
+def with_origin(body: Mapping[str, Any], view: AnyView) -> AnyView:
+    """Store in a modal where its flow began: channel, thread or Home tab."""
+    payload = view.to_dict() if isinstance(view, View) else view
+    metadata = payloads.add_origin(
+        payload.get("private_metadata"), body, channel_of(body)
+    )
+    return payload | {"private_metadata": metadata} if metadata else view
+
+
+def _try_ephemeral(
+    args: Args, channel: str | None, post: messages.Post, *, thread: str | None = None
+) -> bool:
+    """Post an ephemeral message; False in a direct message or if Slack refuses."""
+    user = user_of(args.body)
+    if not channel or not user or channel.startswith("D"):
+        return False
+    try:
+        args.client.chat_postEphemeral(
+            channel=channel, user=user, thread_ts=thread, **post.content()
+        )
+    except SlackApiError as error:
+        code = error.response.get("error")
+        logger.info("Ephemeral reply failed (%s); falling back.", code)
+        return False
+    return True
+
+
+def _group_metadata(body: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Return the metadata that ties a direct message's buttons to their group.
+
+    https://docs.slack.dev/messaging/message-metadata
+    """
+    group = group_of(body)
+    if group is None:
+        return None
+    return {"event_type": "convenor_group", "event_payload": {"g": group}}
+
+
+def _try_on_screen(args: Args, post: messages.Post, *, instead: bool) -> bool:
+    """Reply in the answer modal, at the top of the Home tab, or in a new modal."""
+    body, view = args.body, args.body.get("view") or {}
+    if (
+        view.get("callback_id") == messages.ANSWER
+        and body.get("type") == "block_actions"
+    ):
+        return update_view(args, messages.as_view(post, view["private_metadata"]))
+    is_sent_from_home = is_from_home(body) and body.get("type") == "view_submission"
+    if (is_on_home(body) or is_sent_from_home) and (instead or post.is_short):
+        earlier = args.context.get("home_notice")
+        args.context["home_notice"] = (
+            f"{earlier}\n{post.text}" if earlier else post.text
+        )
+        # Slow work ends after Home was published, so it replies by direct message.
+        return not args.context.get("home_shown")
+    wants_modal = is_on_home(body) or is_sent_from_home
+    wants_modal = wants_modal or bool((body.get("answer_in") or {}).get("modal"))
+    return wants_modal and _try_modal(args, post)
+
+
+def _try_modal(args: Args, post: messages.Post) -> bool:
+    body = args.body
+    modal = messages.as_view(post, payloads.mark_from_home(body, None))
+    if modals.collect(modal):
+        return True
+    if not modals.can_open(args):
+        return False
+    try:
+        args.client.views_open(trigger_id=body["trigger_id"], view=modal)
+    except SlackApiError as error:
+        logger.info(
+            "The reply modal could not be opened: %s", error.response.get("error")
+        )
+        return False
+    return True
+
+
+def _reply_in_conversation(args: Args, post: messages.Post) -> None:
+    """Reply where the user wrote to the bot; ephemerally if that is a channel."""
+    place = args.body["answer_in"]
+    channel, thread = str(place.get("channel") or ""), place.get("thread_ts")
+    if channel.startswith("D"):
+        _post(args, post, channel=channel, thread_ts=thread)
+    elif not _try_ephemeral(args, channel, post, thread=thread):
+        reply_directly(args, post)
+
+
+def _problems(error: Exception) -> dict[str, str]:
+    if isinstance(error, InvalidInputError):
+        return error.fields
+    if isinstance(error, ConvenorError):
+        return {"": str(error)}
+    return {"": _log_unexpected(error)}
+
+
+def _log_unexpected(error: Exception) -> str:
+    """Log an unexpected error and return the message for the user."""
+    error_id = uuid.uuid4().hex[:8]
+    if isinstance(error, (SlackClientError, OSError)):
+        # The traceback of a Slack error may contain user text.
+        response = getattr(error, "response", None)
+        code = response.get("error") if response is not None else type(error).__name__
+        logger.error("Error %s: Slack returned %s.", error_id, code)
+    else:
+        logger.error("Error %s", error_id, exc_info=error)
+    return (
+        "Sorry, something went wrong. Anything you entered in a form is still there, "
+        "so please try again. If it keeps happening, give the chair this error code: "
+        f"{error_id}."
+    )
+
+
+def _field_errors(
+    problems: Mapping[str, str], view: Mapping[str, Any]
+) -> dict[str, str]:
+    """Map problems to the input blocks of this view, the rest to the first one."""
+    inputs = [
+        block["block_id"]
+        for block in view.get("blocks", ())
+        if block.get("type") == "input"
+    ]
+    by_block: dict[str, str] = {}
+    for name, sentence in problems.items():
+        block = name if name in inputs else next(iter(inputs), None)
+        if block is not None:
+            combined = (
+                f"{by_block[block]} {sentence}" if block in by_block else sentence
+            )
+            by_block[block] = truncate(combined, _ERROR_TEXT)
+    return by_block

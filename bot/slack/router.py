@@ -1,0 +1,440 @@
+"""The request object that handlers receive, and the router that registers them."""
+
+import copy
+import uuid
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from typing import Any, ParamSpec, TypeVar
+
+from slack_bolt import Args
+from slack_sdk.models.views import View
+
+from bot.deps import Deps
+from bot.domain.common.content import ContentKind
+from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.permissions import Permission
+from bot.services.group import form_drafts
+from bot.services.group.callers import Caller, Origin, require_permission
+from bot.services.group.unit_of_work import UseCase
+from bot.slack.callers import caller, is_in_modal, origin_of
+from bot.slack.files import SharedFile
+from bot.slack.jobs import JobWork, deliver_files, start_job
+from bot.slack.listeners import FileKind, Listeners, SubcommandHandler
+from bot.slack.payloads import channel_of, is_from_home
+from bot.slack.replies import (
+    AnyView,
+    guarded,
+    in_same_modal,
+    is_private,
+    open_view,
+    reply,
+    update_view,
+)
+from templates.common import expandable, forms, pagination
+from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post, paragraph
+
+P = ParamSpec("P")
+T = TypeVar("T")
+AfterAck = Callable[[], None]
+
+
+@dataclass(frozen=True)
+class Request:
+    """One Slack request: a command, button click, form submission or event.
+
+    ``sig_id`` is the group, if a button names one; ``found`` is the caller, if already
+    looked up.
+    """
+
+    args: Args
+    deps: Deps
+    listeners: Listeners
+    sig_id: int | None = None
+    found: Caller | None = None
+
+    @cached_property
+    def caller(self) -> Caller:
+        """The caller; a new user is onboarded first."""
+        return self.found or caller(self.args, self.deps, sig_id=self.sig_id)
+
+    @property
+    def origin(self) -> Origin:
+        """The workspace, channel and user that the request comes from."""
+        return origin_of(self.args)
+
+    @property
+    def zone(self) -> str | None:
+        """The caller's time zone, if known."""
+        return self.caller.person.zone
+
+    @property
+    def value(self) -> str:
+        """The value of the clicked button or the selected option."""
+        action = self.args.body["actions"][0]
+        return str((action.get("selected_option") or action).get("value") or "")
+
+    @property
+    def numbers(self) -> tuple[int, ...]:
+        """The button's value, read as colon-separated integers."""
+        return tuple(map(int, self.value.split(":")))
+
+    @property
+    def action_id(self) -> str:
+        """The action id of the clicked button."""
+        return str(self.args.body["actions"][0]["action_id"])
+
+    @property
+    def channel(self) -> str | None:
+        return channel_of(self.args.body)
+
+    @property
+    def view(self) -> Mapping[str, Any]:
+        """The modal that was submitted or interacted with."""
+        view: Mapping[str, Any] = self.args.body["view"]
+        return view
+
+    @property
+    def callback_id(self) -> str:
+        """The callback id of the submitted modal."""
+        return str(self.view["callback_id"])
+
+    @property
+    def modal_state(self) -> RecordModalState:
+        """The state stored in the modal's ``private_metadata``."""
+        return RecordModalState.read(self.view)
+
+    @property
+    def inputs(self) -> dict[str, Any]:
+        """The modal's input values, by field name."""
+        return forms.read_values(self.view)
+
+    @property
+    def is_private(self) -> bool:
+        """Whether only the caller can see the message they interacted with."""
+        return is_private(self.args)
+
+    def for_group(self, sig_id: int | None) -> "Request":
+        """Return the same request, scoped to the given group."""
+        return replace(self, sig_id=sig_id, found=None)
+
+    def with_payload(self, body: dict[str, Any]) -> "Request":
+        """Return a request with another payload, so that an event can be replied to."""
+        args = copy.copy(self.args)
+        args.body = body
+        return Request(args, self.deps, self.listeners)
+
+    def text(self, name: str) -> str:
+        """Return a text field's value, which may be empty."""
+        return str(self.inputs.get(name) or "")
+
+    def redispatch(
+        self, asked: Mapping[str, Any], *, channel: str | None = None
+    ) -> None:
+        """Dispatch another command or button, reusing this request's trigger id."""
+        self.listeners.again(self.args, asked, channel=channel)
+
+    def dispatch_file(self, who: Caller, file: SharedFile) -> None:
+        """Pass a file, or pasted text, to the handler for its kind."""
+        self.listeners.kind_of(file).then(self.args, who, file)
+
+    def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+        """Run a use case as the caller, without waking the outbox worker."""
+        return use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
+
+    def read(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+        """Run a query as the caller."""
+        return self.run(use_case, *args, **kwargs)
+
+    def save(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+        """Run a use case, then wake the outbox worker to send its notifications."""
+        result = self.run(use_case, *args, **kwargs)
+        self.deps.wake()
+        return result
+
+    def reply(self, post: Post, *, instead: bool = False) -> None:
+        """Reply privately; ``instead`` replaces the message that was clicked."""
+        reply(self.args, post, instead=instead)
+
+    def open_modal(self, view: View) -> None:
+        """Open a modal; an expandable one starts collapsed and offers any draft."""
+        modal = expandable.collapse(view)
+        if isinstance(view, expandable.ExpandableModal):
+            typed = self.read(
+                form_drafts.find, form=expandable.draft_key(view.to_dict())
+            )
+            modal = expandable.with_draft_banner(modal, typed) if typed else modal
+        open_view(self.args, modal)
+
+    def update_modal(self, view: AnyView) -> bool:
+        """Replace the current modal; False if it has been closed."""
+        return update_view(self.args, view)
+
+    def require(self, permission: Permission) -> None:
+        """Raise ``NotAllowedError`` unless the caller has the permission."""
+        require_permission(self.deps.clock, self.caller, permission)
+
+    def new_modal_state(self, record_id: int = 0, version: int = 1) -> RecordModalState:
+        """Return the state for a new modal, with a fresh nonce."""
+        return RecordModalState(
+            nonce=uuid.uuid4().hex,
+            channel=self.channel,
+            record_id=record_id,
+            version=version,
+        )
+
+    def run_guarded(
+        self, work: AfterAck, failed: Callable[[str], None] | None = None
+    ) -> None:
+        """Run work and report its errors privately, or through ``failed``."""
+        report = None if failed is None else lambda _, sentence: failed(sentence)
+        guarded(lambda _: work(), failed=report)(self.args)
+
+    def run_in_background(
+        self, work: AfterAck, failed: Callable[[str], None] | None = None
+    ) -> None:
+        """Like ``attempt``, but in the slow pool, so that no other request waits."""
+        self.deps.slow.submit(self.run_guarded, work, failed)
+
+    def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
+        """Run a durable job in the slow pool; a restart replays this request."""
+        start_job(self.args, self.deps, work, resume)
+
+    def send_files(
+        self,
+        make: Callable[[], Iterable[OutgoingFile] | FileBatch],
+        said: DeliveryMessages,
+    ) -> None:
+        """Create files and send them to the caller, with one progress message."""
+        user = str(self.caller.person.user_id)
+        if said.coming:
+            self.reply(paragraph(said.coming))
+        self.run_job(partial(deliver_files, self.args, user, make, said))
+
+
+# The options that an external select offers for the typed text.
+SelectOptions = Sequence[dict[str, Any]]
+# A submission's result: the next modal, or a reply or callback for after it closes.
+SubmitOutcome = AnyView | Post | AfterAck | None
+RequestHandler = Callable[[Request], None]
+CommandHandler = Callable[[Request, str], None]
+
+
+@dataclass(frozen=True, slots=True)
+class Router:
+    """Registers handlers, which take the request object.
+
+    Commands and modals are restricted to members of the group, even if they read none
+    of its data. With ``anybody``, the caller is looked up only if the handler asks.
+    """
+
+    listeners: Listeners
+    deps: Deps
+
+    def request(self, args: Args, found: Caller | None = None) -> Request:
+        """Wrap Bolt's arguments in a request object."""
+        return Request(args, self.deps, self.listeners, found=found)
+
+    def subcommand(
+        self, command: str, *words: str, handler: CommandHandler, anybody: bool = False
+    ) -> None:
+        """Register sub-commands of a slash command; "" is the bare command."""
+        self.listeners.word(
+            command, *words, then=self._command_handler(handler, anybody=anybody)
+        )
+
+    def fallback(
+        self, command: str, handler: CommandHandler, *, anybody: bool = False
+    ) -> None:
+        """Register the handler for text that starts with no known sub-command."""
+        self.listeners.command(command).otherwise = self._command_handler(
+            handler, anybody=anybody
+        )
+
+    def _command_handler(
+        self, then: CommandHandler, *, anybody: bool
+    ) -> SubcommandHandler:
+        return lambda args, text: then(
+            self.request(args, None if anybody else caller(args, self.deps)), text
+        )
+
+    def action(
+        self, *action_ids: str, handler: RequestHandler, anybody: bool = False
+    ) -> None:
+        """Register buttons or other elements; in modals, only members may use them."""
+
+        def run(args: Args) -> None:
+            is_checked = is_in_modal(args.body) and not anybody
+            handler(self.request(args, caller(args, self.deps) if is_checked else None))
+
+        for action_id in action_ids:
+            self.listeners.action(action_id, then=run)
+
+    def pagination(
+        self, feature: str, listed: UseCase[[], Any], view: Callable[..., Post]
+    ) -> None:
+        """Register a list's pagination buttons, whose value is the ``offset``."""
+
+        def turn(request: Request) -> None:
+            request.reply(
+                view(request.read(listed), offset=int(request.value)), instead=True
+            )
+
+        self.action(*pagination.paging_action_ids(feature), handler=turn)
+
+    def shortcut(self, callback_id: str, handler: RequestHandler) -> None:
+        """Register a message shortcut or a global shortcut."""
+        self.listeners.shortcuts[callback_id] = lambda args: handler(self.request(args))
+
+    def event(self, *names: str, handler: RequestHandler) -> None:
+        """Register events; handlers must be idempotent, as Slack may redeliver."""
+        for name in names:
+            self.listeners.event(name, then=lambda args: handler(self.request(args)))
+
+    def file(
+        self,
+        command: str,
+        handler: Callable[[Request, SharedFile], None],
+        matches: Callable[[bytes], bool] | None = None,
+    ) -> None:
+        """Register a handler for all files, or those that ``is_it`` recognises."""
+
+        def run(args: Args, who: Caller, file: SharedFile) -> None:
+            handler(self.request(args, who), file)
+
+        if matches is None:
+            self.listeners.files.append(FileKind(command, lambda _: True, run))
+        else:
+            self.listeners.files.insert(0, FileKind(command, matches, run))
+
+    def content(
+        self, kind: ContentKind, handler: Callable[[Request, SharedFile, str], None]
+    ) -> None:
+        """Register a handler for a kind of content; it gets the file and its text."""
+        self.listeners.contents[kind] = lambda args, who, file, text: handler(
+            self.request(args, who), file, text
+        )
+
+    def options(
+        self, action_id: str, handler: Callable[[Request, str], SelectOptions]
+    ) -> None:
+        """Register the options loader of an external select."""
+
+        def run(args: Args) -> None:
+            typed = str(args.body.get("value") or "")
+            args.ack(options=handler(self.request(args), typed))
+
+        self.listeners.menus[action_id] = run
+
+    def form(
+        self,
+        *callback_ids: str,
+        on_submit: Callable[[Request], SubmitOutcome],
+        above: bool = False,
+        closes_all: bool = False,
+        whole: Callable[[Request], View] | None = None,
+        who: Callable[[Request], Caller] | None = None,
+        anybody: bool = False,
+    ) -> None:
+        """Register modals; ``take`` saves a submission before it is acknowledged.
+
+        ``above`` pushes the resulting view on top of the modal; ``closes_all`` closes
+        the whole stack. ``whole`` returns an expandable modal with all its fields, for
+        *More options* and for errors in hidden fields. ``who`` adds the submitter to
+        the group.
+        """
+        if whole is not None:
+            on_submit = self._expandable(callback_ids, on_submit, whole)
+
+        def run(args: Args) -> None:
+            request = self.request(args)
+            if not anybody:
+                request = replace(
+                    request, found=who(request) if who else request.caller
+                )
+            outcome = on_submit(request)
+            if (
+                isinstance(outcome, Post)
+                and is_from_home(args.body)
+                and not outcome.is_short
+            ):
+                outcome = in_same_modal(
+                    args, partial(_finish_submission, self.request(args), outcome)
+                )
+            if isinstance(outcome, View | dict):
+                args.ack(**_view_response(outcome, request.callback_id, above=above))
+                return
+            then = (
+                outcome
+                if callable(outcome)
+                else partial(_finish_submission, self.request(args), outcome)
+            )
+            args.context["then"] = then
+            args.ack(response_action="clear" if closes_all else None)
+
+        def follow(args: Args) -> None:
+            if then := args.context.get("then"):  # unset if the submission was rejected
+                then()
+
+        for callback_id in callback_ids:
+            self.listeners.view(callback_id, take=run, then=follow)
+
+    def _expandable(
+        self,
+        callback_ids: Iterable[str],
+        take: Callable[[Request], SubmitOutcome],
+        whole: Callable[[Request], View],
+    ) -> Callable[[Request], SubmitOutcome]:
+        """Expand the modal on request, or when a hidden field has an error."""
+
+        def run(request: Request) -> SubmitOutcome:
+            try:
+                return take(request)
+            except InvalidInputError as error:
+                if not expandable.needs_rerender(request.view, error.fields):
+                    raise
+                return expandable.expand(whole(request), request.view, error.fields)
+
+        def unfold(request: Request) -> None:
+            request.update_modal(expandable.expand(whole(request), request.view))
+
+        def take_back(request: Request) -> None:
+            typed = request.read(
+                form_drafts.find, form=expandable.draft_key(request.view)
+            )
+            save_form_draft(request, typed)
+            request.update_modal(
+                expandable.restore_draft(whole(request), request.view, typed)
+            )
+
+        self.action(
+            *(f"{expandable.MORE}:{each}" for each in callback_ids), handler=unfold
+        )
+        again = (f"{expandable.RESTORE}:{each}" for each in callback_ids)
+        self.action(*again, handler=take_back)
+        return run
+
+
+def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
+    """Save a modal's input as a draft until it is submitted."""
+    form, view = expandable.draft_key(ask.view), str(ask.view["root_view_id"])
+    ask.run(form_drafts.save_draft, form=form, view=view, typed=typed)
+
+
+def _finish_submission(request: Request, said: Post | None) -> None:
+    """Reply to a submission and delete its draft."""
+    if said is not None:
+        request.reply(said)
+    with suppress(ConvenorError):
+        request.run(form_drafts.discard, view=str(request.view.get("root_view_id")))
+
+
+def _view_response(view: AnyView, before: str, *, above: bool) -> dict[str, Any]:
+    """Return the response that shows a view; the same modal is updated, not pushed."""
+    payload = expandable.collapse(view).to_dict() if isinstance(view, View) else view
+    is_same = payload.get("callback_id") == before
+    action = "push" if above and not is_same else "update"
+    return {"response_action": action, "view": view if is_same else payload}

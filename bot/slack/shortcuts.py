@@ -1,0 +1,121 @@
+"""Global shortcuts, and helpers shared by message shortcuts."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any, TypeVar
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.errors import InvalidInputError, SetupNeededError
+from bot.domain.group.models import Sig
+from bot.services import practices
+from bot.services.group import callers, members
+from bot.slack import lookups, modals
+from bot.slack.replies import in_same_modal, open_loading_view
+from bot.slack.router import AfterAck, Request, Router
+from bot.slack.scopes import ACTION_SHORTCUT, MEETING_SHORTCUT
+from templates.common import messages
+from templates.overview import conversation
+
+T = TypeVar("T")
+GROUP = "group"
+_OWN = "That's one of my own messages. Please choose another."
+NOT_IN = "You're no longer in this group."
+
+
+def groups_of(request: Request) -> tuple[Sig, ...]:
+    """Return the groups that a message may be for."""
+    return practices.groups(request.deps.db, request.origin)
+
+
+def in_group(request: Request, sig_id: int) -> Request:
+    """Return the request in the group that the user selected.
+
+    Raises:
+        InvalidInputError: They are no longer in that group.
+    """
+    chosen = replace(request.origin, sig_id=sig_id)
+    is_theirs = sig_id in {sig.id for sig in groups_of(request)}
+    who = members.find(request.deps.db, chosen) if is_theirs else None
+    if who is None:
+        raise InvalidInputError({GROUP: NOT_IN})
+    return replace(request, found=who)
+
+
+def read(
+    request: Request,
+    reads: Callable[..., T],
+    mentioned: Callable[[Mapping[str, Any]], Iterable[str]],
+) -> T:
+    """Parse the selected message, with the names it mentions and its permalink.
+
+    Raises:
+        InvalidInputError: The bot wrote it.
+    """
+    message: Mapping[str, Any] = request.args.body["message"]
+    identity = request.args.context
+    by_bot = message.get("bot_id") and message.get("bot_id") == identity.bot_id
+    if by_bot or message.get("user") == identity.bot_user_id:
+        raise InvalidInputError({"message": _OWN})
+    client, channel = request.args.client, str(request.channel)
+    names = lookups.names(client, mentioned(message)).get
+    address = lookups.permalink(client, channel=channel, ts=str(message["ts"]))
+    return reads(message, names=names, permalink=address)
+
+
+def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) -> None:
+    """Run work that outlasts a trigger while a modal shows that it is in progress.
+
+    Errors appear in the modal or, if it has been closed, in a private message.
+    """
+
+    def say(sentence: str) -> None:
+        if modals.collect(messages.warning_modal(title, sentence)):
+            return
+        request.args.body["view"] = {"id": request.args.body["waiting_view"]}
+        if not request.update_modal(messages.warning_modal(title, sentence)):
+            request.reply(messages.sentence(sentence))
+
+    if open_loading_view(request.args, messages.info_modal(title, said)):
+        request.run_guarded(work, say)
+
+
+_NOWHERE = "You're not in a group yet. Type /sig in your group's channel to join."
+_COMMANDS = {
+    ACTION_SHORTCUT: {"command": "/action", "text": ""},
+    MEETING_SHORTCUT: {"command": "/meeting", "text": "next"},
+}
+
+
+def register(on: Router) -> None:
+    for callback_id in _COMMANDS:
+        on.shortcut(callback_id, handler=_on_shortcut)
+    on.form(conversation.WHICH, on_submit=_on_group_selected, anybody=True)
+
+
+def _on_shortcut(request: Request) -> None:
+    callback_id = str(request.args.body["callback_id"])
+    groups = callers.groups_for(request.deps.db, request.origin)
+    if not groups:
+        raise SetupNeededError(_NOWHERE)
+    if len(groups) > 1:
+        request.open_modal(conversation.which_group(groups, callback_id=callback_id))
+    else:
+        _run(request, callback_id, groups[0])
+
+
+def _on_group_selected(request: Request) -> View | None:
+    sig_id, callback_id = conversation.read_group(request.view)
+    mine = {sig.id: sig for sig in callers.groups_for(request.deps.db, request.origin)}
+    if sig_id not in mine or callback_id not in _COMMANDS:
+        raise InvalidInputError({GROUP: NOT_IN})
+    return in_same_modal(
+        request.args, partial(_run, request, callback_id, mine[sig_id])
+    )
+
+
+def _run(ask: Request, callback_id: str, sig: Sig) -> None:
+    """Run the shortcut's command and show the answer in a modal."""
+    request = {**_COMMANDS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
+    ask.redispatch(request, channel=sig.channel_id)

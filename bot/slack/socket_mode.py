@@ -1,0 +1,181 @@
+"""Socket Mode with a watchdog that replaces dead connections and drains on close."""
+
+import logging
+import socket
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+
+from slack_bolt import App
+from slack_bolt.adapter.socket_mode import SocketModeHandler
+from slack_sdk import WebClient
+from slack_sdk.socket_mode.builtin import SocketModeClient
+from slack_sdk.socket_mode.request import SocketModeRequest
+
+from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import ConvenorError
+from bot.metrics import InFlight
+from bot.slack import errors
+
+logger = logging.getLogger(__name__)
+
+PING_SECONDS = 3.0
+# The SDK treats a connection as stale after four pings; the watchdog acts just after.
+_SILENT_AFTER_PINGS = 4.5
+_CHECK_SECONDS = 1.0
+_FIRST_RETRY_SECONDS = 1.0
+_LAST_RETRY_SECONDS = 30.0
+_CLOSING_SECONDS = 10.0
+_CONCURRENCY = 32
+
+
+class _Handler(SocketModeHandler):
+    """Bolt's handler, counting each request as in flight until it is acknowledged."""
+
+    in_flight: InFlight
+
+    def handle(self, client: SocketModeClient, req: SocketModeRequest) -> None:  # type: ignore[override]
+        with self.in_flight.one():
+            super().handle(client, req)
+
+
+class SocketConnection:
+    """Keeps one healthy connection to Slack from ``start`` to ``stop``.
+
+    The SDK usually reconnects by itself. It does not if its first connection fails, if
+    a refresh is refused (which kills its reader thread), or if an open socket goes
+    silent; the watchdog then creates a new connection. ``before_connecting`` runs
+    before each attempt and may raise to postpone it.
+    """
+
+    def __init__(
+        self,
+        app: App,
+        *,
+        app_token: str,
+        web_client: WebClient,
+        before_connecting: Callable[[], None],
+        in_flight: InFlight,
+    ) -> None:
+        self._app = app
+        self._app_token = app_token
+        self._web_client = web_client
+        self._before_connecting = before_connecting
+        self._ping_seconds = PING_SECONDS
+        self._silence_seconds = _SILENT_AFTER_PINGS * PING_SECONDS
+        self._in_flight = in_flight
+        self._handler: _Handler | None = None
+        self._healthy_at = time.monotonic()
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(
+            target=self._supervise, name="socket-watchdog", daemon=True
+        )
+
+    def start(self) -> None:
+        """Start connecting, without blocking."""
+        self._thread.start()
+
+    def is_healthy(self) -> bool:
+        """Whether the socket is open and Slack answered a ping lately."""
+        handler = self._handler
+        return handler is not None and self._is_responsive(handler.client)
+
+    def stop(self, *, drain_seconds: float) -> None:
+        """Let running requests finish and acknowledge, then close."""
+        self._stopping.set()
+        if self._thread.is_alive():
+            self._thread.join(timeout=_CHECK_SECONDS * 2)
+        handler, self._handler = self._handler, None
+        if handler is None:
+            return
+        # The SDK would close the socket first and lose the acknowledgements.
+        if not self._in_flight.wait_until_idle(drain_seconds):
+            logger.warning("Some requests were still running when the socket closed.")
+        _close(handler)
+
+    def _supervise(self) -> None:
+        pause = _FIRST_RETRY_SECONDS
+        while not self._stopping.is_set():
+            if self._handler is not None and self._is_alive_or_recovering():
+                pause = _FIRST_RETRY_SECONDS
+                self._stopping.wait(_CHECK_SECONDS)
+            elif not self._rebuild():
+                self._stopping.wait(pause)
+                pause = min(pause * 2, _LAST_RETRY_SECONDS)
+
+    def _is_alive_or_recovering(self) -> bool:
+        if self.is_healthy():
+            self._healthy_at = time.monotonic()
+            return True
+        return time.monotonic() - self._healthy_at < self._silence_seconds
+
+    def _is_responsive(self, client: SocketModeClient) -> bool:
+        session = client.current_session
+        if session is None or not session.is_active():
+            return False
+        if not client.message_processor.is_alive():
+            return False
+        pong = session.last_ping_pong_time
+        return pong is None or system_clock().timestamp() - pong < self._silence_seconds
+
+    def _rebuild(self) -> bool:
+        if self._handler is not None:
+            logger.warning("The connection to Slack has gone silent; reconnecting.")
+            self._discard()
+        try:
+            self._before_connecting()
+            handler = _Handler(
+                self._app,
+                self._app_token,
+                web_client=self._web_client,
+                ping_interval=self._ping_seconds,
+                concurrency=_CONCURRENCY,
+            )
+            handler.in_flight = self._in_flight
+            self._handler = handler
+            handler.connect()  # type: ignore[no-untyped-call]
+        except (*errors.CALL_ERRORS, ConvenorError) as error:
+            is_ours = isinstance(error, ConvenorError)
+            reason = str(error) if is_ours else errors.error_code(error)
+            if errors.is_app_disabled(reason):
+                logger.error(  # noqa: TRY400 - no trace for a setting
+                    "Slack rejected the token (%s). Run: convenor doctor", reason
+                )
+            else:
+                logger.warning("Not connected to Slack yet: %s", reason)
+            self._discard()
+            return False
+        self._healthy_at = time.monotonic()
+        logger.info("Connected to Slack over Socket Mode.")
+        return True
+
+    def _discard(self) -> None:
+        handler, self._handler = self._handler, None
+        if handler is not None:
+            # Closing waits for the old connection's workers, so do it in the
+            # background.
+            threading.Thread(target=_close, args=(handler,), daemon=True).start()
+
+
+def _close(handler: SocketModeHandler) -> None:
+    """Close without the SDK's waits of 3 s for its reader and 1 s for its queue."""
+    client = handler.client
+    client.auto_reconnect_enabled = False
+    session = client.current_session
+    if session is not None and session.sock is not None:
+        with suppress(OSError):
+            session.sock.shutdown(socket.SHUT_RDWR)
+
+    def close() -> None:
+        # The SDK's threads may already have released what its close method uses.
+        with suppress(AttributeError, OSError):
+            handler.close()  # type: ignore[no-untyped-call]
+
+    closing = threading.Thread(target=close, daemon=True)
+    closing.start()
+    # Do not let a hung SDK thread block shutdown.
+    ends = time.monotonic() + _CLOSING_SECONDS
+    while closing.is_alive() and time.monotonic() < ends:
+        client.message_queue.put(None)  # wakes the SDK's consumer, which ignores it
+        closing.join(0.02)

@@ -1,0 +1,1 @@
+"""Classifies and parses uploaded files, in the sandbox."""

@@ -1,0 +1,81 @@
+"""Classifies a file or pasted text, for Slack and for the command line."""
+
+from bot.documents import read_text
+from bot.domain.common import reimport
+from bot.domain.common.content import Classification, ContentKind
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.imports.classification import NOTES, kind_of_prose
+from bot.domain.minutes.notes import looks_like_notes
+from bot.domain.practices import offline_form
+from bot.domain.whitepaper.manuscripts import looks_like_a_paper
+from bot.domain.whitepaper.markers import looks_like_a_draft
+from bot.sandbox import isolated
+from bot.uploads import workbooks
+from templates.actions import files as action_files
+from templates.practices import exports as practice_files
+from templates.practices import offline_form as offline_form_views
+from templates.whitepaper.documents.word import snapshot_of
+
+# Only attendance reports and transcripts score this much, and they can be tables too.
+_CERTAINLY_NOTES = 1.0
+
+
+@isolated
+def classify(name: str, data: bytes) -> Classification:
+    """Classify content, checking for the bot's own file formats first.
+
+    Raises:
+        InvalidInputError: The file cannot be read.
+    """
+    if own := _own_kind(name, data):
+        return Classification(kind=own)
+    is_table = workbooks.is_table(data)
+    try:
+        text = read_text(name, data)
+    except InvalidInputError:
+        if is_table:
+            return Classification(kind=ContentKind.TABLE)
+        raise
+    score = looks_like_notes(text)
+    if name and score < NOTES and looks_like_a_paper(text):
+        return Classification(kind=ContentKind.PAPER, text=text)
+    if is_table and score < _CERTAINLY_NOTES:
+        return Classification(kind=ContentKind.TABLE)
+    return Classification(kind=kind_of_prose(name, text, notes=score), text=text)
+
+
+def read_as(kind: ContentKind, name: str, data: bytes) -> str:
+    """Return the text of content whose kind the sender has specified."""
+    return "" if kind is ContentKind.TABLE else read_text(name, data)
+
+
+def _own_kind(name: str, data: bytes) -> ContentKind | None:
+    if looks_like_a_draft(data) or snapshot_of(data):
+        return ContentKind.PAPER
+    if name and _is_export(data) and not workbooks.is_table(data):
+        return ContentKind.EXPORT
+    is_form = name and (workbooks.is_form(data) or _is_partial_form(name, data))
+    return ContentKind.FORM if is_form else None
+
+
+def _is_export(data: bytes) -> bool:
+    return (
+        reimport.is_table(data, practice_files.COLUMNS)
+        or action_files.is_export(data)
+        or practice_files.is_json_export(data)
+        or practice_files.is_markdown_export(data)
+    )
+
+
+def _is_partial_form(name: str, data: bytes) -> bool:
+    """Whether a text has nothing but answers to some of the form's questions."""
+    if not name.lower().endswith((".md", ".markdown", ".txt")):
+        return False
+    try:
+        reading = offline_form.read(
+            name, data, offline_form_views.questions(DEFAULT_THEMES)
+        )
+    except InvalidInputError:
+        return False
+    return not reading.problems and any(e.content.title for e in reading.practices)

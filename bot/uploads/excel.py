@@ -1,0 +1,138 @@
+"""Read an Excel workbook's sheets as the text that Excel displays."""
+
+import re
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from importlib import import_module
+from io import BytesIO
+from typing import Any
+
+from bot.domain.imports.spreadsheets import markup
+from bot.domain.imports.spreadsheets.detection import (
+    MAX_COLUMNS,
+    MAX_LINES,
+    SheetGrid,
+    too_large,
+)
+
+# Excel escapes characters that XML cannot contain, e.g. _x000D_.
+_ESCAPED = re.compile(r"_x([0-9A-Fa-f]{4})_")
+_HYPERLINK = re.compile(
+    r'=HYPERLINK\(\s*"([^"]+)"(?:\s*[,;]\s*"([^"]*)")?', re.IGNORECASE
+)
+_UNIT = re.compile(r"[€£%]|zł|Kč|\b[A-Z]{3}\b|(?<!\[)\$")
+_MAX_LISTED = 10
+
+
+def sheets(data: bytes) -> Iterator[SheetGrid]:
+    """Yield the sheets; hidden content is skipped and mentioned in the notes."""
+    load = import_module("openpyxl").load_workbook
+    values = load(BytesIO(data), data_only=True, rich_text=True)
+    formulas = load(BytesIO(data))
+    for sheet in values.worksheets:
+        if sheet.sheet_state == "visible":
+            yield _sheet(sheet, formulas[sheet.title])
+        else:
+            yield SheetGrid(
+                rows=[], notes=[f"The hidden sheet “{sheet.title}” was skipped."]
+            )
+
+
+def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
+    # Visit only existing cells: a sheet may be formatted down to its millionth row.
+    cells = formulas._cells  # noqa: SLF001
+    used = [at for at, each in cells.items() if each.value is not None]
+    height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
+    if height > MAX_LINES or width > MAX_COLUMNS:
+        raise too_large(rows=height, columns=width)
+    rows, unknown = [[""] * width for _ in range(height)], []
+    for row, column in used:
+        cell, formula = sheet.cell(row, column), cells[row, column].value
+        link = _HYPERLINK.match(formula) if isinstance(formula, str) else None
+        if link:
+            text = _text(cell) or link[2] or link[1]
+            rows[row - 1][column - 1] = markup.linked(text, link[1])
+        elif cell.data_type == "e" or (cell.value is None and cell.data_type == "n"):
+            unknown.append(cell.coordinate)
+        else:
+            url = cell.hyperlink.target if cell.hyperlink else ""
+            rows[row - 1][column - 1] = markup.linked(_text(cell), url or "")
+    for area in sheet.merged_cells.ranges:  # a merged cell applies to each of its rows
+        for line in rows[area.min_row : area.max_row] if area.min_col <= width else ():
+            line[area.min_col - 1] = rows[area.min_row - 1][area.min_col - 1]
+    hidden = _hidden_columns(sheet, width)
+    skipped = {
+        "Formulas without a result": unknown,
+        "Hidden columns": [
+            f"“{first[:40]}”"
+            for at in sorted(hidden)
+            if (first := next((row[at] for row in rows if row[at]), ""))
+        ],
+        "Cell comments": [e.coordinate for e in cells.values() if e.comment],
+        "Images and charts": [sheet.title] * bool(sheet._images or sheet._charts),  # noqa: SLF001
+    }
+    return SheetGrid(
+        rows=[[e for at, e in enumerate(row) if at not in hidden] for row in rows],
+        name=sheet.title,
+        hidden={at for at, each in sheet.row_dimensions.items() if each.hidden},
+        notes=[
+            f"{what} were skipped: {', '.join(where[:_MAX_LISTED])}"
+            + (f" and {len(where) - _MAX_LISTED} more." if where[_MAX_LISTED:] else ".")
+            for what, where in skipped.items()
+            if where
+        ],
+    )
+
+
+def _hidden_columns(sheet: Any, width: int) -> set[int]:
+    return {
+        at
+        for group in sheet.column_dimensions.values()
+        if group.hidden and group.min
+        for at in range(group.min - 1, min(group.max, width))
+    }
+
+
+def _text(cell: Any) -> str:
+    if cell.value is None:
+        return ""
+    if isinstance(cell.value, list):  # rich text: each run has its own font
+        parts = [
+            (str(each), each.font.strike if hasattr(each, "font") else cell.font.strike)
+            for each in cell.value
+        ]
+    else:
+        parts = [(_display_value(cell.value, cell.number_format), cell.font.strike)]
+    texts = (
+        (_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text), is_struck)
+        for text, is_struck in parts
+    )
+    return "".join(markup.struck(e) if is_struck else e for e, is_struck in texts)
+
+
+def _display_value(value: Any, number_format: str) -> str:
+    """Format a value as Excel displays it: Mar-21 is a month, and 5 may be 5 €."""
+    if isinstance(value, datetime | time):
+        return _moment(
+            value, re.sub(r'"[^"]*"|\[[^\]]*\]', "", number_format[:100]).lower()
+        )
+    if isinstance(value, timedelta):
+        hours, minutes = divmod(round(value.total_seconds() / 60), 60)
+        return f"{hours}:{minutes:02}"
+    if isinstance(value, int | float) and not isinstance(value, bool):
+        unit = _UNIT.search(number_format)
+        number = value * (100 if "%" in number_format else 1)
+        # Only an unformatted date or time needs more than two decimals.
+        is_exact = unit or round(number, 2) == number or number_format != "General"
+        text = f"{number:.2f}".removesuffix(".00") if is_exact else f"{number:.6f}"
+        return f"{text} {unit[0]}" if unit else text
+    return str(value)
+
+
+def _moment(value: datetime | time, number_format: str) -> str:
+    if isinstance(value, time):
+        value, number_format = datetime.combine(date.min, value), "h"
+    value += timedelta(seconds=1)  # time arithmetic can yield 13:59:59.999
+    if "d" in number_format:
+        return f"{value:%Y-%m-%d %H:%M}".removesuffix(" 00:00")
+    return f"{value:%H:%M}" if "h" in number_format else f"{value:%B %Y}"

@@ -1,0 +1,61 @@
+"""`/sig mail`: email subscriptions."""
+
+from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.services.email import subscriptions as subscription_service
+from bot.services.group import members
+from bot.slack.router import Request, Router
+from templates.common.messages import Post
+from templates.email import subscriptions as subscription_views
+
+
+def register(on: Router) -> None:
+    on.subcommand("/sig", "mail", "email", "e-mail", handler=_show)
+    on.action(subscription_views.OWN, subscription_views.OTHER, handler=_open)
+    on.action(subscription_views.STOP, handler=_stop)
+    on.form(subscription_views.OWN, subscription_views.OTHER, on_submit=_submit)
+
+
+def _show(request: Request, _: str) -> None:
+    subscriptions = request.read(subscription_service.subscriptions)
+    if not (subscriptions.own or subscriptions.others):
+        _require_mail(request)
+    request.reply(subscription_views.subscriptions(subscriptions))
+
+
+def _open(request: Request) -> None:
+    request = request.for_group(int(request.value))
+    request.read(subscription_service.subscriptions)
+    _require_mail(request)
+    if request.action_id == subscription_views.OWN:
+        request.open_modal(subscription_views.own_form(request.new_modal_state()))
+    elif clusters := request.read(members.role_form, user_id="").clusters:
+        request.open_modal(
+            subscription_views.other_form(request.new_modal_state(), clusters)
+        )
+    else:
+        raise NotFoundError("Please add their cluster first with `/sig clusters add`.")
+
+
+def _submit(request: Request) -> Post:
+    if request.callback_id == subscription_views.OWN:
+        request.save(subscription_service.subscribe, address=request.text("email"))
+    else:
+        request.save(subscription_service.invite, typed=request.inputs)
+    return subscription_views.CONFIRMATION_SENT
+
+
+def _stop(request: Request) -> None:
+    sig_id, person_id = request.numbers
+    request = request.for_group(sig_id)
+    request.save(subscription_service.stop, person_id=person_id)
+    request.reply(
+        subscription_views.subscriptions(
+            request.read(subscription_service.subscriptions)
+        ),
+        instead=True,
+    )
+
+
+def _require_mail(request: Request) -> None:
+    if not request.deps.has_links:
+        raise UnavailableError(subscription_views.SWITCHED_OFF)

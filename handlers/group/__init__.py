@@ -1,0 +1,1 @@
+"""Slack listeners for the group, its members, clusters and themes."""

@@ -1,0 +1,73 @@
+"""`/sig clusters`: the member clusters and their profiles."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.permissions import Permission
+from bot.domain.group.cluster_profiles import BLANK, ClusterCard
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.registers import EditResult
+from bot.services.group import clusters
+from bot.slack.router import Request, Router
+from handlers.group.registers import RegisterHandlers, save
+from templates.common.forms import RecordModalState
+from templates.group import clusters as cluster_views
+
+
+def register(on: Router) -> None:
+    bound = RegisterHandlers(
+        on=on,
+        noun="cluster",
+        listed=clusters.list_clusters,
+        find=clusters.find,
+        read=clusters.read,
+        own=clusters.own_cluster,
+        listing=cluster_views.listing,
+        card=cluster_views.card,
+        form=_form,
+    )
+    edit = clusters.edit_profile
+    on.form(cluster_views.BASICS, on_submit=_submit_basics, whole=bound.whole)
+    bound.submitted(
+        cluster_views.PROFILE, _profile, edit=edit, add=edit, whole=_expanded_profile
+    )
+    on.action(cluster_views.BACK, handler=_go_back)
+
+
+def _form(request: Request, about: RecordModalState, card: ClusterCard | None) -> View:
+    if card is None or not card.may_manage:
+        request.require(Permission.MANAGE_CLUSTERS)
+    return cluster_views.basics(
+        about, EditResult(stored=card.record if card else BLANK)
+    )
+
+
+def _submit_basics(request: Request) -> View:
+    edited = save(request, edit=clusters.edit_basics, add=clusters.add)
+    about = request.modal_state.of(edited.stored)
+    return (
+        cluster_views.basics(about, edited)
+        if edited.typed
+        else _profile(request, about, edited)
+    )
+
+
+def _expanded_profile(request: Request) -> View:
+    cluster = request.read(clusters.editable, record_id=request.modal_state.record_id)
+    return _profile(request, request.modal_state, EditResult(stored=cluster))
+
+
+def _go_back(request: Request) -> None:
+    edited = save(request, edit=clusters.edit_profile, add=clusters.edit_profile)
+    about = request.modal_state.of(edited.stored)
+    view = (
+        _profile(request, about, edited)
+        if edited.typed
+        else cluster_views.basics(about, edited)
+    )
+    request.update_modal(view)
+
+
+def _profile(
+    request: Request, about: RecordModalState, edited: EditResult[Cluster]
+) -> View:
+    return cluster_views.profile(about, edited, request.read(clusters.networks))

@@ -1,0 +1,218 @@
+"""`/sig members`: the member list, roles and guests."""
+
+from dataclasses import replace
+from datetime import date
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.permissions import Permission, Role
+from bot.domain.group.members import account_in
+from bot.services.group import members
+from bot.services.group.members import SlackAccount
+from bot.slack.callers import account_of
+from bot.slack.router import Request, Router, SelectOptions
+from templates.common.messages import Post, paragraph
+from templates.group import member_modals
+from templates.group import members as messages
+from templates.group.member_modals import MemberModalState
+
+COMMAND = "/sig"
+PRACTICE = "/practice"
+# Maximum length of the search filter, which is carried in a button's value.
+_MAX_FILTER_LENGTH = 100
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "members", handler=_members)
+    on.action(messages.BEFORE, messages.AFTER, handler=_change_page)
+    on.action(messages.REMOVE, handler=_remove)
+    on.action(messages.RESTORE, handler=_restore)
+    on.action(messages.LEAVE, handler=_leave)
+    on.action(messages.CHANGE, handler=lambda request: _change(request, None))
+    on.action(
+        messages.CHANGE_ONE, handler=lambda request: _change(request, request.value)
+    )
+    on.form(
+        member_modals.WHO,
+        on_submit=lambda request: _change_form(request, str(request.inputs["person"])),
+    )
+    on.form(member_modals.CHANGE, on_submit=_submit_change)
+    on.options(member_modals.CLUSTER_FIND, handler=_find_cluster)
+    on.action(messages.INVITE, handler=_invite)
+    on.action(
+        messages.INVITATION,
+        handler=lambda request: _invite(request, person_id=int(request.value)),
+    )
+    on.form(
+        member_modals.INVITE, on_submit=_submit_invitation, whole=_expanded_invitation
+    )
+    on.action(messages.EXTEND, handler=_extend)
+    on.action(messages.LET_END, handler=_let_end)
+    # Button equivalents of commands, for guests: Slack only offers slash commands to
+    # people in the bot's own workspace.
+    on.action(messages.SHARE, handler=lambda request: _practice(request, ""))
+    on.action(messages.MINE, handler=lambda request: _practice(request, "mine"))
+
+
+def _members(request: Request, rest: str) -> None:
+    word = rest.split(maxsplit=1)[0].lower() if rest else ""
+    # Use the raw text: mentions in ``rest`` have already been decoded to names.
+    user = account_in(str(request.args.body.get("text") or ""))
+    match word:
+        case "show" | "remove" if user is None:
+            request.reply(paragraph(messages.MENTION_REQUIRED))
+        case "show" | "remove":
+            request.reply(
+                _show_or_confirm_removal(
+                    request, word, request.read(members.id_of, user_id=str(user))
+                )
+            )
+        case "leave":
+            request.read(members.require_leavable)
+            request.reply(messages.confirm_leaving(request.caller.sig))
+        case "change":
+            _change(request, user)
+        case "invite":
+            _invite(request, user=user)
+        case "cluster":
+            value = str(request.caller.sig.id)
+            choose = {"action_id": messages.CHOOSE_CLUSTER, "value": value}
+            request.redispatch({"actions": [choose]})
+        case _:
+            request.reply(
+                _list(request, "" if word == "list" else rest[:_MAX_FILTER_LENGTH])
+            )
+
+
+def _show_or_confirm_removal(request: Request, word: str, person_id: int) -> Post:
+    """Show a member's card, or ask for confirmation before removing them."""
+    if word == "show":
+        return messages.card(request.read(members.member_card, person_id=person_id))
+    return messages.confirm_removal(
+        request.read(members.to_remove, person_id=person_id)
+    )
+
+
+def _list(request: Request, only: str, offset: int = 0) -> Post:
+    roster = request.read(members.list_members, only=only)
+    return messages.listing(roster, request.caller.sig, offset=offset, only=only)
+
+
+def _change_page(request: Request) -> None:
+    offset, only = messages.read_page(request.value)
+    request.reply(_list(request, only, offset), instead=True)
+
+
+def _remove(request: Request) -> None:
+    member = request.save(members.remove, person_id=int(request.value))
+    request.reply(messages.removed(member), instead=True)
+
+
+def _restore(request: Request) -> None:
+    entry = request.save(members.restore, person_id=int(request.value))
+    request.reply(messages.changed(entry), instead=True)
+
+
+def _leave(request: Request) -> None:
+    of_group = request.for_group(int(request.value))
+    of_group.save(members.leave)
+    request.reply(messages.left(of_group.caller.sig), instead=True)
+
+
+def _change(request: Request, user: str | None) -> None:
+    request.require(Permission.MANAGE_MEMBERS)
+    about = MemberModalState(sig_id=request.caller.sig.id)
+    request.open_modal(
+        _change_form(request, user) if user else member_modals.select_person(about)
+    )
+
+
+def _change_form(request: Request, user: str) -> View:
+    """Return the role form for an account; only unknown ones are looked up in Slack."""
+    form = request.read(members.role_form, user_id=user)
+    account = form.entry.member.person if form.entry else account_of(request.args, user)
+    about = MemberModalState(
+        sig_id=request.caller.sig.id,
+        user=user,
+        team=account.team_id,
+        zone=account.zone,
+        version=form.entry.member.place.version if form.entry else 0,
+    )
+    return member_modals.change(about, entry=form.entry, clusters=form.clusters)
+
+
+def _submit_change(request: Request) -> Post:
+    about, typed = member_modals.read_about(request.view), request.inputs
+    changed = request.save(
+        members.change,
+        account=_account(about),
+        version=about.version,
+        role=Role(typed.get("role") or ""),
+        cluster_id=int(typed.get("cluster") or 0) or None,
+    )
+    return messages.changed(changed)
+
+
+def _find_cluster(request: Request, typed: str) -> SelectOptions:
+    request.require(Permission.MANAGE_MEMBERS)
+    matches = members.search_clusters(request.deps.db, request.origin, typed)
+    return member_modals.options(matches, request.view)
+
+
+def _invite(
+    request: Request, *, user: str | None = None, person_id: int | None = None
+) -> None:
+    form = request.read(members.invitation_form, person_id=person_id)
+    about = MemberModalState(sig_id=request.caller.sig.id, user=user)
+    if form.entry is not None:
+        person, version = form.entry.member.person, form.entry.member.place.version
+        about = replace(
+            about, user=person.user_id, team=person.team_id, version=version
+        )
+    request.open_modal(member_modals.invite(about, form))
+
+
+def _expanded_invitation(request: Request) -> View:
+    about = member_modals.read_about(request.view)
+    user = about.user if about.version else None
+    person_id = request.read(members.id_of, user_id=user) if user else None
+    form = request.read(members.invitation_form, person_id=person_id)
+    return member_modals.invite(about, form)
+
+
+def _submit_invitation(request: Request) -> Post:
+    about, chosen = member_modals.read_about(request.view), request.inputs.get("person")
+    account = account_of(request.args, chosen) if chosen else _account(about)
+    entry = request.save(
+        members.invite, account=account, version=about.version, typed=request.inputs
+    )
+    return messages.invitation_sent(entry)
+
+
+def _extend(request: Request) -> None:
+    sig_id, person_id, seen = messages.read_ids(request.value)
+    last = date.fromisoformat(seen)
+    entry = request.for_group(sig_id).save(
+        members.extend, person_id=person_id, seen=last
+    )
+    request.reply(messages.access_extended(entry, is_longer=True), instead=True)
+
+
+def _let_end(request: Request) -> None:
+    sig_id, person_id, _ = messages.read_ids(request.value)
+    entry = request.for_group(sig_id).save(members.let_end, person_id=person_id)
+    request.reply(messages.access_extended(entry, is_longer=False), instead=True)
+
+
+def _practice(request: Request, text: str) -> None:
+    sig, wanted = (
+        request.for_group(int(request.value)).caller.sig,
+        {"command": PRACTICE, "text": text},
+    )
+    request.redispatch(wanted, channel=sig.channel_id)
+
+
+def _account(about: MemberModalState) -> SlackAccount:
+    return SlackAccount(
+        user_id=str(about.user), team_id=str(about.team), zone=about.zone
+    )

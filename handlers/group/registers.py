@@ -1,0 +1,206 @@
+"""Handlers shared by all registers: subcommands, buttons, paging and the edit form."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any, Generic, TypeVar
+
+from slack_sdk.models.views import View
+
+from bot.domain.group.registers import EditResult, RecordCard
+from bot.services.group import registers
+from bot.services.group.unit_of_work import UseCase
+from bot.slack.router import Request, Router
+from templates.common import expandable
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post, sentence
+from templates.group import registers as register_views
+
+COMMAND = "/sig"
+C = TypeVar("C", bound=RecordCard[Any])
+RecordHandler = Callable[[Request, C], None]
+Save = Callable[..., Any]
+# Builds a record's form, or a blank one, after checking permissions.
+FormBuilder = Callable[[Request, RecordModalState, C | None], View]
+# Rebuilds the form after an edit conflict.
+FormRebuilder = Callable[[Request, RecordModalState, EditResult[Any]], View]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegisterHandlers(Generic[C]):
+    """Binds one register's use cases to its views; ``C`` is the record's card type.
+
+    ``own`` finds the record that `edit` without a name refers to. ``words`` maps
+    subcommands to handlers that take a named record.
+    """
+
+    on: Router
+    noun: str
+    listed: UseCase[..., Any]
+    find: UseCase[..., C]
+    read: UseCase[..., C]
+    listing: Callable[[Any, int], Post]
+    card: Callable[[C, str], Post]
+    form: FormBuilder[C]
+    own: UseCase[..., C] | None = None
+    words: dict[str, RecordHandler[C]] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        many = f"{self.noun}s"
+        self.on.subcommand(COMMAND, many, self.noun, handler=self.typed)
+        self.offer("show", f"{many}_show", self.show)
+        self.offer("edit", f"{many}_edit", self.edit)
+        self.on.action(f"{many}_add", handler=self.edit)
+        self.on.pagination(many, self.listed, self.listing)
+
+    def offer(self, word: str, action_id: str, does: RecordHandler[C]) -> None:
+        """Bind a record handler to both a subcommand and a button."""
+        self.words[word] = does
+        self.on.action(
+            action_id,
+            handler=lambda request: does(
+                request, request.read(self.read, record_id=int(request.value))
+            ),
+        )
+
+    def typed(self, request: Request, text: str) -> None:
+        """Dispatch the text that follows the register's name in the command."""
+        word, _, name = text.partition(" ")
+        if word.lower() in {"", "list"}:
+            request.reply(self.listing(request.read(self.listed), 0))
+        elif word.lower() == "add":
+            self.edit(request)
+        elif self.own and text.lower() == "edit":
+            self.edit(request, request.read(self.own))
+        elif does := self.words.get(word.lower()):
+            does(request, request.read(self.find, name=name.strip()))
+        else:
+            self.show(request, request.read(self.find, name=text))
+
+    def show(self, request: Request, found: C) -> None:
+        request.reply(self.card(found, ""))
+
+    def edit(self, request: Request, found: C | None = None) -> None:
+        """Open a record's form, or a blank one."""
+        about = (
+            request.new_modal_state().of(found.record)
+            if found
+            else request.new_modal_state()
+        )
+        request.open_modal(self.form(request, about, found))
+
+    def whole(self, request: Request) -> View:
+        """Return the current form with all its fields expanded."""
+        record_id = request.modal_state.record_id
+        card = request.read(self.read, record_id=record_id) if record_id else None
+        return expandable.carry_over_state(
+            self.form(request, request.modal_state, card), request.view
+        )
+
+    def submitted(
+        self,
+        form_id: str,
+        again: FormRebuilder,
+        *,
+        edit: Save,
+        add: Save,
+        whole: Callable[[Request], View] | None = None,
+    ) -> None:
+        """Bind a form: save and show the record, or reopen the form on a conflict."""
+
+        def take(request: Request) -> Post | View:
+            edited = save(request, edit=edit, add=add)
+            if edited.typed is not None:
+                return again(request, request.modal_state.of(edited.stored), edited)
+            return self.card(
+                request.read(self.read, record_id=edited.stored.id), "Saved. "
+            )
+
+        self.on.form(form_id, on_submit=take, whole=whole)
+
+
+def save(request: Request, *, edit: Save, add: Save) -> EditResult[Any]:
+    """Save a form as a new record (idempotently) or as an edit."""
+    about, typed = request.modal_state, request.inputs
+    if not about.record_id:
+        return EditResult(stored=request.save(add, nonce=about.nonce, typed=typed))
+    version, record_id = about.version, about.record_id
+    edited: EditResult[Any] = request.save(
+        edit, record_id=record_id, version=version, typed=typed
+    )
+    return edited
+
+
+def bind(
+    on: Router,
+    register: registers.RegisterSpec[Any],
+    *,
+    listing: Callable[[Any, int], Post],
+    card: Callable[[Any, str], Post],
+    form: Callable[[Request, RecordModalState, EditResult[Any], Any], View],
+) -> RegisterHandlers[Any]:
+    """Bind a register that uses the generic register use cases.
+
+    ``form`` receives the record, and its card if one was opened.
+    """
+
+    def opened(
+        request: Request, about: RecordModalState, found: RecordCard[Any] | None
+    ) -> View:
+        request.require(register.manage)
+        record = found.record if found else register.blank
+        return form(request, about, EditResult(stored=record), found)
+
+    return RegisterHandlers(
+        on=on,
+        noun=register.rows.noun,
+        listed=partial(registers.list_records, register=register),
+        find=partial(registers.find, register=register),
+        read=partial(registers.read, register=register),
+        listing=listing,
+        card=card,
+        form=opened,
+    )
+
+
+def bind_details(
+    bound: RegisterHandlers[Any],
+    register: registers.RegisterSpec[Any],
+    again: FormRebuilder,
+) -> None:
+    """Bind the form that adds and edits the register's records."""
+    edit = partial(registers.edit, register=register)
+    add = partial(registers.add, register=register)
+    bound.submitted(
+        f"{bound.noun}_details", again, edit=edit, add=add, whole=bound.whole
+    )
+
+
+def bind_plain(
+    on: Router, register: registers.RegisterSpec[Any]
+) -> RegisterHandlers[Any]:
+    """Bind a register whose views are derived entirely from its record fields."""
+    noun = register.rows.noun
+
+    def form(
+        _: Request,
+        about: RecordModalState,
+        edited: EditResult[Any],
+        _card: object = None,
+    ) -> View:
+        return register_views.form(noun, about, edited)
+
+    def remove(request: Request) -> None:
+        removed = request.save(
+            registers.remove, register=register, record_id=int(request.value)
+        )
+        request.reply(sentence(f"{removed.name} has been removed."), instead=True)
+
+    listing, card = (
+        partial(register_views.generic_listing, noun),
+        partial(register_views.generic_card, noun),
+    )
+    bound = bind(on, register, listing=listing, card=card, form=form)
+    bind_details(bound, register, form)
+    on.action(f"{noun}s_remove", handler=remove)
+    return bound

@@ -1,0 +1,384 @@
+"""`/sig setup` and channel events (archived, left, shared).
+
+Events can be duplicated or arrive out of order, so each one only triggers a lookup: the
+channel's current state in Slack is authoritative
+(https://docs.slack.dev/apis/events-api).
+"""
+
+import logging
+import threading
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.models.views import View
+
+from bot.deps import Deps
+from bot.domain.common.errors import (
+    InvalidInputError,
+    SetupNeededError,
+    UnavailableError,
+)
+from bot.domain.group import settings as group_settings
+from bot.domain.group.models import ChannelState, ChannelStatus, Sig, SigState
+from bot.domain.group.settings import form_values
+from bot.services.group import checklist as checklist_service
+from bot.services.group import members
+from bot.services.group import setup as setup_service
+from bot.services.group.setup import Founder
+from bot.slack.callers import profile_of
+from bot.slack.oauth import OAuthWorkspaces
+from bot.slack.router import AfterAck, Request, Router, SelectOptions
+from bot.slack.scopes import REMOVAL
+from bot.slack.workspaces import Workspace
+from templates.group import checklist
+from templates.group import messages as group_views
+from templates.group import modals as group_modals
+from templates.group.modals import SettingsModalState
+
+COMMAND = "/sig"
+# The state each event implies, as a fallback when the lookup fails.
+_EVENT_STATES: Mapping[str, ChannelState] = {
+    "channel_archive": ChannelState(status=ChannelStatus.ARCHIVED),
+    "channel_unarchive": ChannelState(status=ChannelStatus.OPEN),
+    "channel_deleted": ChannelState(status=ChannelStatus.DELETED),
+    "channel_left": ChannelState(status=ChannelStatus.LEFT),
+    "group_archive": ChannelState(status=ChannelStatus.ARCHIVED),
+    "group_unarchive": ChannelState(status=ChannelStatus.OPEN),
+    "group_deleted": ChannelState(status=ChannelStatus.DELETED),
+    "group_left": ChannelState(status=ChannelStatus.LEFT),
+    "channel_shared": ChannelState(is_shared=True),
+    "channel_unshared": ChannelState(is_shared=False),
+}
+_THERE = ChannelState(status=ChannelStatus.OPEN)
+_NOT_THERE = ChannelState(status=ChannelStatus.LEFT)
+logger = logging.getLogger(__name__)
+_NO_ANSWER = (
+    "I couldn't check the channel in Slack just now. Please try again in a minute."
+)
+# One lookup per channel at a time, so that a stale result cannot overwrite a newer one.
+_LOOKUP_LOCKS: defaultdict[str, threading.Lock] = defaultdict(threading.Lock)
+
+
+def register(on: Router) -> None:
+    on.subcommand(
+        COMMAND, "setup", handler=lambda request, _: _set_up(request), anybody=True
+    )
+    on.form(*group_modals.SETUP, on_submit=_submit_setup, anybody=True)
+    on.action(group_modals.BACK, handler=_go_back, anybody=True)
+    on.action(
+        group_views.CREATE_GROUP, handler=partial(_set_up, is_new=True), anybody=True
+    )
+    on.action(group_views.MOVE, handler=_move, anybody=True)
+    on.action(group_views.TAKE_OVER, handler=_take_over, anybody=True)
+    on.options(group_modals.ZONE, handler=_find_zone)
+    on.action(group_views.CHANGE, handler=_change)
+    on.action(group_modals.OVERVIEW, handler=_show_settings)
+    on.form(*group_modals.SETTINGS, on_submit=_submit_settings)
+    on.event(*_EVENT_STATES, handler=_changed)
+    on.event("channel_id_changed", handler=_channel_id_changed)
+    on.event("member_joined_channel", handler=_joined)
+    # A workspace uninstalled the app or revoked its tokens.
+    if isinstance(hosted := on.deps.workspaces, OAuthWorkspaces):
+        on.event(
+            *REMOVAL,
+            handler=lambda request: hosted.doubt(str(request.args.context.team_id)),
+        )
+
+
+def _set_up(request: Request, *, is_new: bool = False) -> None:
+    """Open the settings or the setup form, first offering groups that can move here."""
+    if here := _channel_group(request):
+        _open_settings(request, here)
+        return
+    channel = _channel(request)
+    place = _require_home(request.args.client, channel)
+    setup_service.require_free(
+        request.deps.db, team_id=request.origin.team_id, channel_id=channel
+    )
+    founder = _founder(request)
+    if not is_new and (
+        offered := setup_service.movable_groups(*request.deps.given, founder=founder)
+    ):
+        request.reply(group_views.offer_move(offered, may_found=founder.is_admin))
+        return
+    setup_service.require_founder(founder)
+    typed = form_values(Sig(name="", zone=founder.zone or Sig().zone))
+    about = SettingsModalState(
+        channel=channel, typed=typed, is_shared=bool(place.is_shared)
+    )
+    request.open_modal(group_modals.setup(about))
+
+
+def _open_settings(request: Request, here: Sig) -> None:
+    """Open the settings of this channel's group."""
+    if here.state is SigState.ARCHIVED:
+        # The channel is in use, so an unarchive event must have been missed.
+        _refresh_channel(request, _channel(request), _THERE)
+    if setup_service.is_leaderless(request.deps.db, here.id):
+        setup_service.require_successor(_founder(request), here)
+        request.reply(group_views.offer_chair(here))
+    else:
+        request.open_modal(_overview(request.read(setup_service.read)))
+
+
+def _move(request: Request) -> None:
+    place = _require_home(request.args.client, _channel(request))
+    sig = setup_service.move(
+        *request.deps.given,
+        founder=_founder(request),
+        sig_id=int(request.value),
+        channel_id=_channel(request),
+        is_shared=bool(place.is_shared),
+    )
+    request.deps.wake()
+    request.reply(group_views.moved(sig), instead=True)
+
+
+def _take_over(request: Request) -> None:
+    founder, channel = _founder(request), _channel(request)
+    sig = setup_service.take_over(
+        *request.deps.given, founder=founder, channel_id=channel
+    )
+    request.reply(group_views.took_over(sig), instead=True)
+
+
+def _find_zone(_: Request, typed: str) -> SelectOptions:
+    return [
+        group_modals.zone_option(each).to_dict()
+        for each in group_settings.find_zones(typed)
+    ]
+
+
+def _submit_setup(request: Request) -> View | AfterAck:
+    about = group_modals.read_form(request.view)
+    _check_chairs_channel(request, about)
+    result = setup_service.create_group(
+        *request.deps.given,
+        founder=_founder(request),
+        channel_id=about.channel,
+        typed=about.typed,
+        is_shared=about.is_shared,
+    )
+    if result.is_theirs:
+        return partial(_confirm, request, result.sig)
+    return group_views.already_set_up(
+        result.sig, about.typed, may_change=result.may_change
+    )
+
+
+def _confirm(request: Request, sig: Sig) -> None:
+    request.deps.wake()
+    steps = request.for_group(sig.id).read(checklist_service.read)
+    request.reply(checklist.setup_confirmation(sig, steps))
+
+
+def _go_back(request: Request) -> None:
+    """Replace a setup step opened by an earlier release with the current form."""
+    request.update_modal(group_modals.setup(group_modals.read_form(request.view)))
+
+
+def _change(request: Request) -> None:
+    sig, step = request.read(setup_service.read).sig, int(request.value)
+    about = SettingsModalState(
+        channel=_channel(request), typed=form_values(sig), version=sig.version
+    )
+    request.update_modal(group_modals.settings(about.at(step)))
+
+
+def _show_settings(request: Request) -> None:
+    request.update_modal(_overview(request.read(setup_service.read)))
+
+
+def _submit_settings(request: Request) -> View:
+    about = group_modals.read_form(request.view)
+    version, typed, fields = about.version or 0, about.typed, about.fields
+    if now := request.read(
+        setup_service.conflict, version=version, typed=typed, fields=fields
+    ):
+        warning = group_views.conflict_warning(now, about.step)
+        return group_modals.settings(
+            replace(about, version=now.version), warning=warning
+        )
+    if "chairs_channel_id" in fields:
+        _check_chairs_channel(request, about)
+    saved = request.save(
+        setup_service.save, version=version, typed=typed, fields=fields
+    )
+    return _overview(saved, note=group_views.SAVED)
+
+
+def _overview(settings: setup_service.GroupSettings, *, note: str = "") -> View:
+    return group_views.overview(
+        settings.sig, objectives_since=settings.objectives_since, note=note
+    )
+
+
+def _check_chairs_channel(request: Request, about: SettingsModalState) -> None:
+    if chosen := about.typed.get("chairs_channel_id"):
+        _require_chairs_channel(request.args.client, str(chosen))
+
+
+def _founder(request: Request) -> Founder:
+    origin = request.origin
+    profile = profile_of(request.args, origin)
+    is_ours = not (profile.is_outside or profile.is_guest or profile.is_bot)
+    return Founder(
+        team_id=origin.team_id,
+        user_id=origin.user_id,
+        is_admin=profile.is_admin and is_ours and not origin.is_outside,
+        zone=profile.zone,
+    )
+
+
+def _channel_group(request: Request) -> Sig | None:
+    return setup_service.group_in_channel(
+        request.deps.db, team_id=request.origin.team_id, channel_id=_channel(request)
+    )
+
+
+def _channel(request: Request) -> str:
+    channel, body = request.channel or "", request.args.body
+    # Looking up a group direct message would need an extra scope.
+    name = body.get("channel_name") or (body.get("channel") or {}).get("name")
+    if not channel or channel.startswith("D") or str(name).startswith("mpdm-"):
+        raise SetupNeededError(group_views.NOT_A_CHANNEL)
+    return channel
+
+
+def refresh_channels(workspace: Workspace, deps: Deps) -> None:
+    """Refresh the state of every group's channels, to catch up on missed events."""
+    client, team_id = workspace.client, workspace.team_id
+    if team_id is None:
+        return
+    for channel_id in setup_service.used_channels(deps.db, team_id):
+        with _LOOKUP_LOCKS[channel_id]:
+            state = _look_up_channel(client, channel_id, hidden=_NOT_THERE)
+            _record_state(deps, team_id, channel_id, state)
+
+
+def _changed(request: Request) -> None:
+    event = request.args.body["event"]
+    _refresh_channel(request, str(event["channel"]), _EVENT_STATES[str(event["type"])])
+
+
+def _channel_id_changed(request: Request) -> None:
+    event = request.args.body["event"]
+    old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
+    setup_service.change_channel_id(
+        *request.deps.given, team_id=request.origin.team_id, old=old, new=new
+    )
+    # Sharing a channel changes its id, and the sharing event may have arrived first.
+    _refresh_channel(request, new, ChannelState())
+
+
+def _joined(request: Request) -> None:
+    """Greet a channel the bot joined, or a new member (guests need an invitation)."""
+    event, team_id = request.args.body["event"], request.origin.team_id
+    channel_id, user = str(event["channel"]), str(event["user"])
+    is_ours = user == request.args.context.bot_user_id
+    is_used = channel_id in setup_service.used_channels(request.deps.db, team_id)
+    if is_ours and is_used:
+        _refresh_channel(request, channel_id, _THERE)
+    elif is_ours:
+        setup_service.greet(*request.deps.given, team_id=team_id, channel_id=channel_id)
+        request.deps.wake()
+    elif is_used:
+        origin = replace(request.origin, user_id=user, channel_id=channel_id)
+        members.require_may_join(profile_of(request.args, origin))
+        setup_service.welcome(*request.deps.given, origin=origin)
+        request.deps.wake()
+
+
+def _refresh_channel(request: Request, channel_id: str, says: ChannelState) -> None:
+    """Refresh a channel's state, falling back on ``says`` if Slack does not answer."""
+    team_id = request.origin.team_id
+    if channel_id not in setup_service.used_channels(request.deps.db, team_id):
+        return
+    with _LOOKUP_LOCKS[channel_id]:
+        state = _look_up_channel(request.args.client, channel_id, hidden=says)
+        is_shared = says.is_shared if state.is_shared is None else state.is_shared
+        state = ChannelState(status=state.status or says.status, is_shared=is_shared)
+        _record_state(request.deps, team_id, channel_id, state)
+
+
+def _record_state(
+    deps: Deps, team_id: str, channel_id: str, state: ChannelState
+) -> None:
+    setup_service.record_state(
+        *deps.given, team_id=team_id, channel_id=channel_id, sighting=state
+    )
+    deps.wake()
+
+
+def _look_up_channel(
+    client: WebClient, channel: str, *, hidden: ChannelState
+) -> ChannelState:
+    """Look up a channel; return ``hidden`` if the bot cannot see it.
+
+    The result is empty if Slack does not answer.
+    """
+    try:
+        info = _info(client, channel)
+    except UnavailableError:
+        return ChannelState()
+    if info is None:
+        return hidden
+    return _parse_channel(info) if info else ChannelState()
+
+
+def _require_home(client: WebClient, channel: str) -> ChannelState:
+    """Check that a channel can be a group's main channel.
+
+    Raises:
+        SetupNeededError: The bot is not in it, or it is a direct message.
+        UnavailableError: Slack did not answer.
+    """
+    info = _info(client, channel)
+    if info and (info.get("is_im") or info.get("is_mpim")):
+        raise SetupNeededError(group_views.NOT_A_CHANNEL)
+    if info is None or not info.get("is_member", True):
+        raise SetupNeededError(group_views.INVITE_ME)
+    return _parse_channel(info)
+
+
+def _require_chairs_channel(client: WebClient, channel: str) -> None:
+    """Check that a channel is suitable as the chairs' private channel.
+
+    Raises:
+        InvalidInputError: The bot is not in it, or it is public, shared or archived.
+        UnavailableError: Slack did not answer.
+    """
+    info, field = _info(client, channel), "chairs_channel_id"
+    if info is None or not info.get("is_member", True):
+        raise InvalidInputError({field: group_views.INVITE_ME_THERE})
+    if not info.get("is_private", True) or info.get("is_ext_shared"):
+        raise InvalidInputError({field: group_views.NOT_PRIVATE})
+    if info.get("is_archived"):
+        raise InvalidInputError({field: group_views.ARCHIVED})
+
+
+def _info(client: WebClient, channel: str) -> dict[str, Any] | None:
+    """Return a channel's details from Slack, or None if the bot cannot see it."""
+    try:
+        return dict(client.conversations_info(channel=channel)["channel"])
+    except SlackApiError as error:
+        code = error.response.get("error")
+    except (SlackClientError, OSError) as error:
+        code = type(error).__name__
+    if code == "channel_not_found":
+        return None
+    logger.warning("Channel lookup failed: %s", code)
+    if code == "unknown_method":
+        return {}  # a server without this method has no such channels
+    raise UnavailableError(_NO_ANSWER)
+
+
+def _parse_channel(info: dict[str, Any]) -> ChannelState:
+    status = ChannelStatus.OPEN if info.get("is_member", True) else ChannelStatus.LEFT
+    status = ChannelStatus.ARCHIVED if info.get("is_archived") else status
+    return ChannelState(status=status, is_shared=bool(info.get("is_ext_shared")))

@@ -1,0 +1,1 @@
+"""Slack listeners for uploaded files and spreadsheets."""

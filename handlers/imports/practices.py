@@ -1,0 +1,37 @@
+"""Turns an uploaded file or a pasted text into a draft practice."""
+
+from bot import sandbox
+from bot.domain.common.content import ContentKind
+from bot.domain.practices.drafts import document_of_message, practice_from
+from bot.domain.practices.extraction import extract_practice
+from bot.services import practices
+from bot.slack.files import SharedFile
+from bot.slack.lookups import MentionResolver
+from bot.slack.router import Request, Router
+from handlers.imports import uploads
+from handlers.practices.short_form import open_draft
+from templates.imports.uploads import reclassify_button
+from templates.practices import short_form
+
+
+def register(on: Router) -> None:
+    on.content(ContentKind.PRACTICE, handler=_received)
+
+
+def _received(request: Request, _: SharedFile, text: str) -> None:
+    """Save a file or message as a draft, and open its form if a modal is waiting."""
+    message = request.args.body.get(uploads.MESSAGE)
+    names = MentionResolver(request.args.client)
+    content = (
+        practice_from(document_of_message(message, names))
+        if message
+        else sandbox.run(extract_practice, text)
+    )
+    draft = request.save(practices.draft_from_text, text=text, content=content).practice
+    if request.args.body.get("waiting_view"):
+        open_draft(request, draft)
+    elif draft.number:
+        request.reply(short_form.already_shared(draft))
+    else:
+        other = reclassify_button(draft.sig_id, uploads.source_of(request))
+        request.reply(short_form.recognised(draft, other))

@@ -1,0 +1,161 @@
+"""Re-import of practices and action items that were edited in a spreadsheet."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+from bot.domain.common.content import ContentKind, require_size
+from bot.domain.common.errors import ConvenorError, NotAllowedError
+from bot.domain.common.file_positions import FilePosition, FileProblem
+from bot.domain.common.reimport import RecordChange, TableReimport
+from bot.domain.practices import PracticeContent
+from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
+from bot.sandbox import run
+from bot.services import exchange, practices
+from bot.services.actions import queries as action_queries
+from bot.services.imports import actions
+from bot.slack import files as slack_files
+from bot.slack.files import SharedFile
+from bot.slack.router import Request, Router
+from handlers.group.names import slack_names
+from templates.actions import files as action_tables
+from templates.common.messages import Post, read_value
+from templates.imports import reimport as reimport_views
+from templates.practices import exports as practice_files
+
+
+def register(on: Router) -> None:
+    """Register the spreadsheet re-import listeners."""
+    on.content(ContentKind.EXPORT, handler=_on_file_shared)
+    on.action(reimport_views.TAKE, handler=_apply)
+
+
+def _on_file_shared(request: Request, file: SharedFile, _: str) -> None:
+    if practice_files.is_markdown_export(file.data):
+        request.reply(practice_files.read_only_notice())
+    else:
+        request.reply(_preview(request, file, request.args.body["file_id"]))
+
+
+def _preview(request: Request, file: SharedFile, file_id: str) -> Post:
+    """Return a preview of a spreadsheet's changes, with its errors and warnings."""
+    reimport = _read(request, file)
+    issues = [
+        each
+        for change in reimport.changes
+        if not reimport.problems
+        for each in _validate(request, change)
+    ]
+    reimport = replace(
+        reimport,
+        problems=[
+            *reimport.problems,
+            *(e for e in issues if isinstance(e, FileProblem)),
+        ],
+        notes=[*reimport.notes, *(each for each in issues if isinstance(each, str))],
+    )
+    return reimport_views.preview(
+        file.name, reimport, file_id=file_id, sig_id=request.caller.sig.id
+    )
+
+
+def _apply(request: Request) -> None:
+    """Save the spreadsheet's changes, each record separately as if edited in Slack."""
+    payload = read_value(request.value)
+    caller = request.for_group(int(payload["g"])).caller  # authorise before downloading
+    request = replace(request, found=caller)
+    file = slack_files.fetch(
+        request.args.client, str(payload["f"]), require=require_size
+    )
+    reimport = _read(request, file)
+    if reimport.problems or not reimport.changes:
+        request.reply(_preview(request, file, str(payload["f"])), instead=True)
+        return
+    results = []
+    for change in reimport.changes:
+        try:
+            results.append(_save(request, change))
+        except ConvenorError as error:
+            results.append(f"{change.title} wasn't updated: {error}")
+    request.reply(reimport_views.saved(results), instead=True)
+
+
+def _read(request: Request, file: SharedFile) -> TableReimport:
+    if file.user != request.caller.person.user_id:
+        raise NotAllowedError(
+            "Someone else shared this spreadsheet. Upload it yourself to import it."
+        )
+    if action_tables.is_export(file.data):
+        export = request.read(action_queries.export)
+        names = request.read(actions.parties)
+        owners = request.read(actions.owner_keys, names=slack_names(request))
+        read = partial(action_tables.read, today=export.today, owners=owners)
+        return run(read, file.data, export.found, names)
+    themes = request.read(practices.choices).themes
+    numbered = request.read(practices.listed)
+    if practice_files.is_json_export(file.data):
+        records = exchange.practices_in(
+            *request.deps.given, caller=request.caller, data=file.data
+        )
+        return practice_files.compare(records, numbered, themes)
+    return run(practice_files.read, file.data, numbered, themes)
+
+
+def _validate(request: Request, change: RecordChange) -> Iterator[FileProblem | str]:
+    """Dry-run a change and yield its errors and warnings."""
+    try:
+        if "content" not in change.values:
+            request.read(actions.check, change=change)
+        elif change.record:
+            checked = request.read(
+                practices.edit_warnings,
+                practice_id=change.record.id,
+                change=lambda _: change.values["content"],
+            )
+            for matches in checked.warned.values():
+                yield (
+                    f"{change.title}: check that “{', '.join(matches)}” isn't "
+                    "someone's personal contact details."
+                )
+    except ConvenorError as error:
+        yield FileProblem(FilePosition(), change.title, str(error))
+
+
+def _save(request: Request, change: RecordChange) -> str:
+    content: PracticeContent | None = change.values.get("content")
+    if content is None:
+        ref = request.save(actions.apply_change, change=change)
+        return f"{ref} has been saved."
+    if change.record is None:
+        new = ParsedForm(
+            digest=change.digest, practices=[ParsedPractice(content=content)]
+        )
+        request.save(practices.import_form, reading=new)
+        return (
+            f"{change.title} has been saved as a draft that only you can see "
+            "(/practice mine)."
+        )
+    before = change.record
+
+    def text(unsent: PracticeContent) -> PracticeContent:
+        if unsent != before.content:
+            message = (
+                "you have unsaved changes to it. Open them with /practice edit "
+                f"{before.ref}."
+            )
+            raise NotAllowedError(message)
+        return content
+
+    edited = request.save(
+        practices.edit,
+        practice_id=before.id,
+        revision=before.revision,
+        change=text,
+        needed=request.deps.reviews,
+    )
+    if edited.is_saved:
+        return f"{before.ref} has been saved."
+    return (
+        f"Someone else has edited {before.ref}. Compare both versions with /practice "
+        f"edit {before.ref}."
+    )

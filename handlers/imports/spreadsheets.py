@@ -1,0 +1,167 @@
+"""Import practices, actions, members or meetings from an uploaded or pasted table.
+
+The preview stores its import plan for the user who sees it; *Save* applies that plan.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from bot.domain.common.content import ContentKind
+from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.text import digest
+from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
+from bot.domain.imports.spreadsheets.plans import ImportPlan
+from bot.jobs.job import Job
+from bot.services.group import form_drafts
+from bot.services.imports.spreadsheets import apply_plan
+from bot.slack import files as slack_files
+from bot.slack.files import SharedFile
+from bot.slack.router import Request, Router
+from bot.uploads import spreadsheets, workbooks
+from handlers.group.names import slack_names
+from templates.common.messages import read_value, sentence
+from templates.imports import spreadsheets as spreadsheet_views
+
+# Button payload keys: f = file, g = group, k = record kind, m = column mapping, p =
+# plan id.
+ButtonPayload = Mapping[str, Any]
+_PASTED_PREFIX = "table:"
+_SLOW_ROW_COUNT = 40  # rows; saving this many takes a few seconds
+
+
+def register(on: Router) -> None:
+    """Register the spreadsheet import listeners."""
+    on.content(ContentKind.TABLE, handler=_handle_table)
+    on.action(spreadsheet_views.SAVE, handler=_save)
+    on.action(spreadsheet_views.FULL, handler=_send_preview)
+    on.action(spreadsheet_views.COLUMNS, handler=_open_columns)
+    on.action(
+        *(f"{spreadsheet_views.READ_AS}{each}" for each in TableKind), handler=_read_as
+    )
+    on.form(spreadsheet_views.COLUMNS, on_submit=_submit_columns)
+
+
+def _handle_table(request: Request, file: SharedFile, _: str) -> None:
+    source = request.args.body.get("file_id")
+    if source is None:  # pasted text has no file, so store it as a form draft
+        text = file.data.decode()
+        source = _PASTED_PREFIX + digest(text)[:16]
+        request.run(
+            form_drafts.save_draft, form=source, view=source, typed={"text": text}
+        )
+    _preview(request, {"f": source, "g": request.caller.sig.id}, file=file)
+
+
+def _read_button(request: Request) -> tuple[Request, ButtonPayload]:
+    payload = read_value(request.value)
+    return replace(request, found=request.for_group(int(payload["g"])).caller), payload
+
+
+def _read_as(request: Request) -> None:
+    request, payload = _read_button(request)
+    request.run_in_background(partial(_preview, request, payload, instead=True))
+
+
+def _open_columns(request: Request) -> None:
+    request, payload = _read_button(request)
+    if plan := _stored_plan(request, payload):
+        request.open_modal(
+            spreadsheet_views.columns_form(plan.tables[0], payload, request.channel)
+        )
+    else:
+        request.run_in_background(partial(_refresh_preview, request, payload))
+
+
+def _submit_columns(request: Request) -> None:
+    request.run_in_background(
+        partial(_preview, request, spreadsheet_views.read_columns(request.view))
+    )
+
+
+def _send_preview(request: Request) -> None:
+    request, payload = _read_button(request)
+    if plan := _stored_plan(request, payload):
+        request.send_files(
+            lambda: [spreadsheet_views.as_file(plan)], spreadsheet_views.SENDING
+        )
+    else:
+        request.run_in_background(partial(_refresh_preview, request, payload))
+
+
+def _save(request: Request) -> None:
+    request, payload = _read_button(request)
+
+    def save(job: Job) -> None:
+        plan = _stored_plan(request, payload)
+        if plan is None:
+            _refresh_preview(request, payload)
+            return
+        if plan.taken > _SLOW_ROW_COUNT:
+            request.reply(spreadsheet_views.WORKING, instead=True)
+        since = job.started_at if job.is_resumed else None
+        result = request.save(apply_plan, plan=plan, since=since)
+        request.reply(
+            sentence(spreadsheet_views.saved_message(plan, result)), instead=True
+        )
+
+    request.run_job(save)
+
+
+def _refresh_preview(request: Request, about: ButtonPayload) -> None:
+    """Replace a superseded or expired preview with a new one."""
+    _preview(request, about, instead=True, is_renewed=True)
+
+
+def _preview(
+    request: Request,
+    about: ButtonPayload,
+    *,
+    file: SharedFile | None = None,
+    instead: bool = False,
+    is_renewed: bool = False,
+) -> None:
+    file = file or _fetch_source(request, str(about["f"]))
+    if file.user != request.caller.person.user_id:
+        raise NotAllowedError(
+            "Someone else shared this table. Please share it again yourself."
+        )
+    mapping = (
+        ColumnMapping(TableKind(about["k"]), about.get("m", ()))
+        if "k" in about
+        else None
+    )
+    has_mail = request.deps.has_links
+    plan = request.read(
+        spreadsheets.plan,
+        file.data,
+        told=mapping,
+        has_mail=has_mail,
+        slack_names=partial(slack_names, request),
+    )
+    plan_id = digest(repr(plan))[:16]
+    stored = {"id": plan_id, "plan": spreadsheets.to_json(plan)}
+    request.run(
+        form_drafts.save_draft, form=f"plan:{about['f']}", view=plan_id, typed=stored
+    )
+    post = spreadsheet_views.preview(
+        plan, {**about, "p": plan_id}, is_renewed=is_renewed
+    )
+    request.reply(post, instead=instead)
+
+
+def _stored_plan(request: Request, about: ButtonPayload) -> ImportPlan | None:
+    stored = request.read(form_drafts.find, form=f"plan:{about['f']}")
+    is_same = stored and stored["id"] == about.get("p")
+    return spreadsheets.from_json(stored["plan"]) if is_same else None
+
+
+def _fetch_source(request: Request, source: str) -> SharedFile:
+    if not source.startswith(_PASTED_PREFIX):
+        return slack_files.fetch(
+            request.args.client, source, require=workbooks.require_size
+        )
+    if text := request.read(form_drafts.find, form=source).get("text"):
+        return SharedFile(name="", user=request.origin.user_id, data=text.encode())
+    raise NotFoundError("This table is no longer available. Please paste it again.")

@@ -1,0 +1,230 @@
+"""The single entry point for files and long texts, which routes them to a feature.
+
+Nothing is stored here. The buttons that ask for the kind or the group carry the
+content's location in Slack, and it is fetched again when one is pressed.
+"""
+
+import logging
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from bot.domain.common.content import ContentKind, ContentSource, require_size
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.group.models import Sig
+from bot.jobs.job import button_request
+from bot.services import practices
+from bot.services.group import callers, members
+from bot.slack import files as slack_files
+from bot.slack import history
+from bot.slack.callers import profile_of
+from bot.slack.files import SharedFile
+from bot.slack.router import Request, Router
+from bot.slack.shortcuts import in_waiting_view
+from bot.uploads.classification import classify, read_as
+from handlers.group.names import plain_text, slack_names
+from templates.group import picker
+from templates.imports import uploads as upload_views
+from templates.whitepaper.documents.export import is_edition_file
+
+logger = logging.getLogger(__name__)
+# The key in the request body that holds a pasted message with its formatting.
+MESSAGE = "pasted_message"
+_NOT_YOURS = "Someone else shared this. Please send it to me yourself."
+_REQUIRED_PERMISSIONS = {
+    ContentKind.PRACTICE: Permission.SUBMIT_PRACTICE,
+    ContentKind.NOTES: Permission.TAKE_NOTES,
+    ContentKind.PAPER: Permission.IMPORT_WHITEPAPER,
+}
+
+
+def register(on: Router) -> None:
+    """Register this feature's listeners."""
+    on.event("file_shared", handler=_file_shared)
+    on.file("/practice import", handler=_classify)
+    on.action(*upload_views.GROUPS, handler=_group_chosen)
+    on.action(*upload_views.KINDS, handler=_kind_chosen)
+    on.action(upload_views.OTHER, handler=_ask_again)
+
+
+def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
+    """Process the request's file or message, asking for the group if necessary."""
+    if message is not None:
+        request.args.body[MESSAGE] = message
+    groups = callers.groups_for(request.deps.db, request.origin)
+    who = members.find(request.deps.db, request.origin) if len(groups) == 1 else None
+    if who is not None and who.has_seen_notice:
+        # After a restart, resume as if the sender had chosen this group.
+        chosen = button_request(
+            upload_views.GROUPS[0],
+            upload_views.value_of(who.sig.id, source_of(request)),
+        )
+        request.run_job(
+            lambda _: _fetch_and_route(request.for_group(who.sig.id)), resume=chosen
+        )
+    elif len(groups) > 1:
+        request.reply(upload_views.group_prompt(groups, source_of(request)))
+    elif joinable := groups or _joinable(request):
+        request.reply(upload_views.join_prompt(joinable, source_of(request)))
+    else:
+        request.reply(picker.NO_GROUP)
+
+
+def source_of(request: Request) -> ContentSource:
+    """Return the location in Slack of the request's file or message."""
+    body = request.args.body
+    message = body.get(MESSAGE) or {}
+    return ContentSource(
+        file_id=body.get("file_id", ""),
+        channel=message.get("channel", ""),
+        ts=message.get("ts", ""),
+        thread_ts=message.get("thread_ts", ""),
+    )
+
+
+def _file_shared(request: Request) -> None:
+    """Process a file sent to the bot; in a channel, only an edited draft.
+
+    In channels only file names are checked, since a draft is returned under the name
+    that the bot gave it.
+    """
+    event = request.args.body["event"]
+    file_id, channel_id = (
+        str(event.get(key) or "") for key in ("file_id", "channel_id")
+    )
+    is_direct = channel_id.startswith("D")
+    if not file_id or event["user_id"] == request.args.context.bot_user_id:
+        return
+    if not is_direct and not is_edition_file(
+        slack_files.name_of(request.args.client, file_id)
+    ):
+        return
+    if not practices.is_first_sight(
+        request.deps.db, request.deps.clock, file_id=file_id
+    ):
+        return
+    body = {"user_id": event["user_id"], "file_id": file_id}
+    if is_direct:
+        sent = request.with_payload(body)
+        sent.run_guarded(partial(receive, sent))
+    else:
+        shared = request.with_payload(body | {"channel_id": channel_id})
+        shared.run_in_background(partial(_import_draft, shared), _log_ignored)
+
+
+def _import_draft(request: Request) -> None:
+    request.require(Permission.IMPORT_WHITEPAPER)
+    file = _fetch(request)
+    classification = classify(file.name, file.data)
+    if classification.kind is ContentKind.PAPER:
+        _dispatch(request, classification.kind, file, classification.text)
+
+
+def _log_ignored(sentence: str) -> None:
+    logger.info("Ignored a file in a channel: %s", sentence)
+
+
+def _joinable(request: Request) -> list[Sig]:
+    """Return the groups whose channel the sender is in."""
+    members.require_may_join(profile_of(request.args, request.origin))
+    client, user = request.args.client, request.origin.user_id
+    return [
+        sig
+        for sig in callers.groups_in(request.deps.db, request.origin.team_id)
+        if user in history.members(client, str(sig.channel_id))
+    ]
+
+
+def _fetch_and_route(request: Request) -> None:
+    who = request.caller  # checked first, so that nothing is fetched for a stranger
+    request.dispatch_file(who, _fetch(request))
+
+
+def _classify(request: Request, file: SharedFile) -> None:
+    if file.user != request.caller.person.user_id:
+        raise NotAllowedError(_NOT_YOURS)
+    classification = classify(file.name, file.data)
+    if classification.kind is not None:
+        _dispatch(request, classification.kind, file, classification.text)
+    elif source_of(request).is_known:
+        request.reply(
+            upload_views.content_kind_prompt(
+                _allowed_kinds(request), request.caller.sig.id, source_of(request)
+            )
+        )
+    else:  # pasted into the form that asks for a table
+        _dispatch(request, ContentKind.TABLE, file, "")
+
+
+def _dispatch(request: Request, kind: ContentKind, file: SharedFile, text: str) -> None:
+    request.listeners.contents[kind](request.args, request.caller, file, text)
+
+
+def _allowed_kinds(request: Request) -> list[ContentKind]:
+    """Return the kinds of content that the sender may upload."""
+    return [
+        kind
+        for kind in upload_views.KINDS.values()
+        if kind not in _REQUIRED_PERMISSIONS
+        or request.caller.may(request.deps.clock, _REQUIRED_PERMISSIONS[kind])
+    ]
+
+
+def _group_chosen(request: Request) -> None:
+    request = _pressed(request)
+    request.run_job(lambda _: _fetch_and_route(request))
+
+
+def _ask_again(request: Request) -> None:
+    request = _pressed(request)
+    request.reply(
+        upload_views.content_kind_prompt(
+            _allowed_kinds(request), request.caller.sig.id, source_of(request)
+        )
+    )
+
+
+def _kind_chosen(request: Request) -> None:
+    request, kind = _pressed(request), upload_views.KINDS[request.action_id]
+
+    def run() -> None:
+        file = _fetch(request)
+        if file.user != request.caller.person.user_id:
+            raise NotAllowedError(_NOT_YOURS)
+        _dispatch(request, kind, file, read_as(kind, file.name, file.data))
+
+    if kind is ContentKind.PRACTICE:  # its form opens without a further click
+        in_waiting_view(
+            request, run, title=upload_views.READING_TITLE, said=upload_views.READING
+        )
+    else:
+        request.run_job(lambda _: run())
+
+
+def _pressed(request: Request) -> Request:
+    """Return the request scoped to the button's group and source."""
+    sig_id, source = upload_views.read_value(request.value)
+    request = request.for_group(sig_id)
+    members.require_access(
+        request.deps.clock, request.caller
+    )  # a newcomer joins at this point
+    if source.file_id:
+        request.args.body["file_id"] = source.file_id
+    else:
+        request.args.body[MESSAGE] = history.message(request.args.client, source)
+    return request
+
+
+def _fetch(request: Request) -> SharedFile:
+    """Fetch the request's file or message; each kind also has its own size limit."""
+    body = request.args.body
+    if MESSAGE not in body:
+        return slack_files.fetch(
+            request.args.client, body["file_id"], require=require_size
+        )
+    mention = f"<@{request.args.context.bot_user_id}>"
+    raw = str(body[MESSAGE].get("text") or "").replace(mention, "")
+    text = plain_text(raw, slack_names(request) if "<@" in raw else {})
+    data = text.strip(" \n").encode(errors="replace")
+    return SharedFile(name="", user=str(body[MESSAGE].get("user")), data=data)

@@ -1,0 +1,1 @@
+"""Slack listeners for meetings."""

@@ -1,0 +1,57 @@
+"""`/meeting attendance`: the chair or secretariat records who attended."""
+
+from dataclasses import replace
+
+from slack_sdk.models.views import View
+
+from bot.domain.meetings.attendance import AttendanceSheet
+from bot.services.meetings import attendance
+from bot.slack.router import Request, Router
+from templates.common.messages import Post
+from templates.meetings import attendance as attendance_views
+
+COMMAND = "/meeting"
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "attendance", "attend", handler=_attendance_command)
+    on.action(
+        attendance_views.MARK,
+        handler=lambda request: _open(request, _editable_sheet(request, request.value)),
+    )
+    on.form(attendance_views.FORM, on_submit=_submit)
+
+
+def _attendance_command(request: Request, text: str) -> None:
+    sheet = request.read(attendance.get_sheet, text=text)
+    if sheet.may_mark and not sheet.is_marked:
+        _open(request, sheet)
+    else:
+        request.reply(attendance_views.card(sheet))
+
+
+def _editable_sheet(request: Request, text: str) -> AttendanceSheet:
+    return request.read(attendance.editable_sheet, text=text)
+
+
+def _open(request: Request, found: AttendanceSheet) -> None:
+    about = replace(
+        request.new_modal_state(found.meeting.number), nonce=found.stored.digest
+    )
+    request.open_modal(attendance_views.form(about, found))
+
+
+def _submit(request: Request) -> Post | View:
+    about = request.modal_state
+    edited = request.save(
+        attendance.record,
+        number=about.record_id,
+        digest=about.nonce,
+        typed=request.inputs,
+    )
+    if edited.typed is None:
+        sheet = request.read(attendance.get_sheet, text=str(about.record_id))
+        return attendance_views.card(sheet, saved=True)
+    sheet = _editable_sheet(request, str(about.record_id))
+    about = replace(about, nonce=sheet.stored.digest)
+    return attendance_views.form(about, sheet, typed=edited.typed)

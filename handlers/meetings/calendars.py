@@ -1,0 +1,101 @@
+"""`/meeting calendar` and `guests`: calendar files, feeds and email invitations."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.meetings.calendars import CalendarFeed
+from bot.services.meetings import calendars, feeds, guests
+from bot.slack.router import Request, Router
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post
+from templates.meetings import calendars as calendar_views
+from templates.meetings import guests as guest_views
+
+COMMAND = "/meeting"
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "calendar", handler=_calendar_command)
+    on.action(calendar_views.ADD_TO_CALENDAR, handler=_send_file)
+    on.action(calendar_views.RENEW, handler=_renew)
+    on.action(calendar_views.SWITCH_OFF, handler=_switch_off)
+    on.subcommand(COMMAND, "guests", handler=_guests)
+    on.action(guest_views.INVITE, handler=_invite)
+    on.action(guest_views.END, handler=_end_invitation)
+    on.form(guest_views.FORM, on_submit=_submit_invitation, whole=_invitation)
+
+
+def _calendar_command(request: Request, text: str) -> None:
+    if text:
+        request.reply(
+            calendar_views.file_requested(
+                request.save(calendars.request_named_file, text=text)
+            )
+        )
+    elif request.deps.public_url is None:
+        request.reply(calendar_views.NO_PUBLIC_URL)
+    else:
+        _show(request, request.save(feeds.open_feed), instead=False)
+
+
+def _send_file(request: Request) -> None:
+    meeting_id = int(request.value)
+    request = request.for_group(calendars.group_of(request.deps.db, meeting_id))
+    request.reply(
+        calendar_views.file_requested(
+            request.save(calendars.request_file, meeting_id=meeting_id)
+        )
+    )
+
+
+def _renew(request: Request) -> None:
+    sig_id, mark = calendar_views.read_feed(request.value)
+    feed = request.for_group(sig_id).save(feeds.renew, mark=mark)
+    _show(request, feed, instead=request.is_private)
+
+
+def _switch_off(request: Request) -> None:
+    sig_id, _ = calendar_views.read_feed(request.value)
+    _show(
+        request,
+        request.for_group(sig_id).save(feeds.switch_off),
+        instead=request.is_private,
+    )
+
+
+def _show(request: Request, found: CalendarFeed, *, instead: bool) -> None:
+    request.reply(
+        calendar_views.feed(found, request.deps.public_url or ""), instead=instead
+    )
+
+
+def _guests(request: Request, _: str) -> None:
+    guest_list = request.read(guests.listed)
+    can_send = request.deps.has_mail or guest_list.guests
+    request.reply(
+        guest_views.listed(guest_list) if can_send else guest_views.EMAIL_DISABLED
+    )
+
+
+def _invite(request: Request) -> None:
+    request = request.for_group(int(request.value))
+    modal = _invitation(request)
+    if request.deps.has_mail:
+        request.open_modal(modal)
+    else:
+        request.reply(guest_views.EMAIL_DISABLED)
+
+
+def _invitation(request: Request) -> View:
+    return guest_views.form(
+        RecordModalState(channel=request.channel), request.read(guests.form)
+    )
+
+
+def _submit_invitation(request: Request) -> Post:
+    return guest_views.invited(request.save(guests.invite, typed=request.inputs))
+
+
+def _end_invitation(request: Request) -> None:
+    sig_id, person_id = request.numbers
+    guest = request.for_group(sig_id).save(guests.end, person_id=person_id)
+    request.reply(guest_views.ended(guest), instead=request.is_private)

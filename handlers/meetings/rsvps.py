@@ -1,0 +1,76 @@
+"""RSVPs: the reply buttons on meeting cards, and `/meeting rsvp`."""
+
+from bot.domain.meetings import Rsvp
+from bot.domain.meetings import rsvps as rules
+from bot.services.meetings import rsvps
+from bot.slack.router import Request, Router
+from templates.common import pagination
+from templates.common.messages import Post
+from templates.meetings import rsvps as rsvp_views
+
+COMMAND = "/meeting"
+_REPLIES = {**{each.value: each for each in Rsvp}, "substitute": Rsvp.REPRESENTED}
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "rsvp", handler=_rsvp_command)
+    on.subcommand(COMMAND, "remind", handler=_remind)
+    on.action(*rsvp_views.ANSWERS, handler=_answer)
+    on.form(rsvp_views.WHO, on_submit=_submit_substitute)
+    on.action(
+        rsvp_views.PEOPLE,
+        *pagination.paging_action_ids(rsvp_views.FEATURE),
+        handler=_show_attendees,
+    )
+
+
+def _rsvp_command(request: Request, text: str) -> None:
+    """Show the replies to an invitation, or save the one that ends the command."""
+    name, _, word = text.rpartition(" ")
+    if reply := _REPLIES.get(word.lower()):
+        _reply(request, reply, request.read(rsvps.get_replies, text=name).meeting.id)
+    else:
+        request.reply(rsvp_views.status(request.read(rsvps.get_replies, text=text)))
+
+
+def _remind(request: Request, text: str) -> None:
+    name = text if any(map(str.isdigit, text)) else ""  # not "the others"
+    request.reply(rsvp_views.reminded(request.save(rsvps.remind, text=name)))
+
+
+def _answer(request: Request) -> None:
+    _reply(request, rsvp_views.ANSWERS[request.action_id], int(request.value))
+
+
+def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
+    if reply is Rsvp.REPRESENTED:
+        view = request.read(rsvps.answerable, meeting_id=meeting_id)
+        request.open_modal(
+            rsvp_views.substitute_modal(request.new_modal_state(meeting_id), view)
+        )
+    else:
+        view = request.save(rsvps.answer, meeting_id=meeting_id, said=reply)
+        request.reply(rsvp_views.answered(view), instead=request.is_private)
+
+
+def _submit_substitute(request: Request) -> Post:
+    typed = request.inputs
+    substitute = rules.parse_substitute(
+        str(typed.get("represented_by") or ""),
+        person=str(typed.get("person") or "") or None,
+        own=request.caller.person.user_id,
+    )
+    view = request.save(
+        rsvps.answer,
+        meeting_id=request.modal_state.record_id,
+        said=Rsvp.REPRESENTED,
+        represented_by=substitute,
+    )
+    return rsvp_views.answered(view)
+
+
+def _show_attendees(request: Request) -> None:
+    meeting_id, offset = pagination.read_page(request.value)
+    attendees = request.read(rsvps.list_replies, meeting_id=meeting_id)
+    post = rsvp_views.reply_list(attendees, offset=offset)
+    request.reply(post, instead=request.action_id != rsvp_views.PEOPLE)

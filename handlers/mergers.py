@@ -1,0 +1,84 @@
+"""`/sig merge`: merging, splitting, renaming and replacing clusters."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.group.successions import SuccessionPlan
+from bot.domain.mergers import SuccessionPreview
+from bot.services import mergers
+from bot.slack.router import Request, Router
+from templates.common.messages import Post, paragraph
+from templates.mergers import messages as merger_views
+from templates.mergers import modals as merger_modals
+
+COMMAND = "/sig"
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "merge", handler=_merge)
+    on.form(merger_modals.STEP_1, on_submit=_preview, whole=_expanded_form)
+    on.form(merger_modals.STEP_2, on_submit=_commit)
+    on.action(merger_modals.BACK, handler=_go_back)
+    on.action(merger_views.UNDO, handler=_undo)
+    on.action(merger_views.BEFORE, merger_views.AFTER, handler=_change_page)
+
+
+def _merge(request: Request, rest: str) -> None:
+    if rest.lower() == "list":
+        request.reply(_list(request))
+    elif rest:
+        request.reply(paragraph(merger_views.USAGE))
+    else:
+        _open(request)
+
+
+def _open(request: Request) -> None:
+    choices = request.read(mergers.choices)
+    if not choices.clusters:
+        request.reply(paragraph(merger_views.NO_CLUSTERS))
+        return
+    plan = SuccessionPlan(effective_on=choices.today)
+    about = merger_modals.MergerModalState(
+        nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id, plan=plan
+    )
+    request.open_modal(merger_modals.step_1(about, choices.clusters))
+
+
+def _preview(request: Request) -> View:
+    about = merger_modals.read(request.view)
+    return merger_modals.step_2(about, request.read(mergers.preview, plan=about.plan))
+
+
+def _commit(request: Request) -> Post | View:
+    about = merger_modals.read(request.view)
+    plan, nonce, digest = about.plan, about.nonce, about.digest
+    result = request.save(mergers.commit, plan=plan, nonce=nonce, digest=digest)
+    if isinstance(result, SuccessionPreview):
+        return merger_modals.step_2(about, result, is_changed=True)
+    return merger_views.confirmation(result, sig_id=request.caller.sig.id)
+
+
+def _go_back(request: Request) -> None:
+    request.update_modal(_expanded_form(request))
+
+
+def _expanded_form(request: Request) -> View:
+    clusters = request.read(mergers.choices).clusters
+    return merger_modals.step_1(merger_modals.read(request.view), clusters)
+
+
+def _undo(request: Request) -> None:
+    sig_id, succession_id = request.numbers
+    undone = request.for_group(sig_id).save(mergers.undo, succession_id=succession_id)
+    request.reply(merger_views.undone(undone), instead=True)
+
+
+def _change_page(request: Request) -> None:
+    sig_id, offset = request.numbers
+    request.reply(_list(request.for_group(sig_id), offset), instead=True)
+
+
+def _list(request: Request, offset: int = 0) -> Post:
+    page = request.read(
+        mergers.list_successions, limit=merger_views.PAGE, offset=offset
+    )
+    return merger_views.listing(page, sig_id=request.caller.sig.id)

@@ -1,0 +1,1 @@
+"""Slack listeners for live meetings, notes and minutes."""

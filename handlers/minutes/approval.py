@@ -1,0 +1,287 @@
+"""`/meeting minutes`: read, edit, circulate, correct, approve and download minutes."""
+
+from functools import partial
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.encodings import decode_unambiguous
+from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.meetings import MinutesStatus
+from bot.domain.minutes import MinutesSource, MinutesVersion, fits_form, spaced
+from bot.sandbox import run
+from bot.services import minutes
+from bot.services.group.setup import channels
+from bot.services.minutes import live
+from bot.services.scheduling import commands as scheduling_commands
+from bot.slack import canvases
+from bot.slack import files as slack_files
+from bot.slack.canvases import CanvasLocation
+from bot.slack.router import AfterAck, Request, Router
+from handlers.group.names import plain_text, slack_names
+from handlers.minutes import notes
+from templates import minutes as cards
+from templates.common import uploads
+from templates.common.messages import Post
+from templates.minutes import document, requests
+from templates.minutes.live import MINUTES
+
+COMMAND = "/meeting"
+_MIN_NOTES_WORDS = 6
+_SAVE_AS = "Please save it as plain text (UTF-8)."
+
+
+def register(on: Router) -> None:
+    notes.register(on)
+    on.subcommand(COMMAND, "minutes", handler=_minutes_command)
+    on.action(MINUTES, handler=_open)
+    on.action(
+        requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
+    )
+    on.action(cards.EDIT, handler=_edit)
+    on.action(cards.UPLOAD, handler=_upload)
+    on.action(cards.CIRCULATE, handler=_circulate)
+    on.action(cards.APPROVE, handler=_approve)
+    on.action(cards.RIGHT, handler=_agree)
+    on.action(cards.CORRECT, handler=_correct)
+    on.action(cards.SETTLE, handler=_resolve_correction)
+    on.action(
+        cards.VERSIONS,
+        handler=lambda request: request.reply(cards.versions(_read(request))),
+    )
+    on.action(cards.RESTORE, handler=_restore)
+    on.action(cards.FILES, handler=lambda request: _send_files(request, _read(request)))
+    on.action(cards.CANVAS, handler=_make_canvas)
+    on.form(cards.TEXT_FORM, on_submit=_submit_text)
+    on.form(cards.CORRECTION_FORM, on_submit=_submit_correction)
+    on.form(cards.FILE_FORM, on_submit=_submit_file)
+
+
+def _minutes_command(request: Request, text: str) -> None:
+    """Show the named meeting's minutes, or parse the notes pasted after the command."""
+    first, rest = (*text.split(maxsplit=1), "", "")[:2]
+    is_named = is_reference(first, RecordKind.MEETING)
+    # A few words, such as "of M-4", are a request for minutes rather than notes.
+    if "\n" not in text and ":" not in text and len(text.split()) < _MIN_NOTES_WORDS:
+        named = (
+            each for each in text.split() if is_reference(each, RecordKind.MEETING)
+        )
+        _show(request, next(named, text))
+        return
+    # Use the raw text: decoding a mention loses its user id.
+    raw = str(request.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]
+    pasted = (
+        plain_text(raw, slack_names(request))
+        if "<@" in raw
+        else rest
+        if is_named
+        else text
+    )
+    notes.receive(
+        request, pasted, held=parse(first, RecordKind.MEETING) if is_named else None
+    )
+
+
+def _show(request: Request, name: str) -> None:
+    """Show the minutes, or take the minute-taker to the next step."""
+    permissions = request.listeners.rights(request.args) or ()
+    may_write = Permission.WRITE_MINUTES in permissions
+    has_form = may_write and bool(request.args.body.get("trigger_id"))
+    try:
+        record = request.read(live.get_record, text=name)
+    except NotFoundError:
+        if name or not has_form:
+            raise
+        notes.open_form(request, None)
+        return
+    number = record.meeting.number
+    if may_write and notes.read_thread(request, number):
+        notes.receive(request, "", held=number)
+        return
+    if has_form and record.is_blank and not record.meeting.began_at:
+        notes.open_form(request, record.meeting)
+        return
+    card = cards.card(
+        record,
+        document.text_of(record),
+        sig_id=request.caller.sig.id,
+        may_write=may_write,
+        may_approve=Permission.APPROVE_MINUTES in permissions,
+    )
+    request.reply(card)
+
+
+def _open(request: Request) -> None:
+    """Show the minutes. In a direct message, the button also carries the group id."""
+    number, *group = request.numbers
+    _show(request.for_group(group[0]) if group else request, str(number))
+
+
+def _answer_request(request: Request) -> None:
+    """Handle the "no minutes", "not held" and undo buttons of a minutes request."""
+    sig_id, number = request.numbers
+    request = request.for_group(sig_id)
+    if request.action_id == requests.WAIVE:
+        post = requests.waived(sig_id, request.save(minutes.waive, number=number))
+    elif request.action_id == requests.NOT_HELD:
+        post = requests.not_held(
+            sig_id, request.save(scheduling_commands.mark_not_held, number=number)
+        )
+    else:
+        post = requests.was_held(
+            sig_id, request.save(scheduling_commands.reopen, text=str(number)).meeting
+        )
+    request.reply(post, instead=True)
+
+
+def _read(request: Request) -> MinutesSource:
+    """Return the record of the meeting that the clicked button refers to."""
+    return request.read(live.get_record, text=str(request.numbers[0]))
+
+
+def _to_edit(request: Request) -> tuple[cards.EditBase, str]:
+    """Return the base revision and the text of the minutes, to edit or circulate."""
+    record = request.read(minutes.to_edit, number=request.numbers[0])
+    base = cards.EditBase(record.meeting.number, record.revision, record.takes_in)
+    return base, document.text_of(record)
+
+
+def _edit(request: Request) -> None:
+    base, text = _to_edit(request)
+    if fits_form(text):
+        request.open_modal(cards.text_form(base, text))
+    else:
+        request.open_modal(cards.file_form(base, cards.TOO_LONG))
+
+
+def _upload(request: Request) -> None:
+    request.open_modal(cards.file_form(_to_edit(request)[0]))
+
+
+def _write(request: Request, body: str, reason: str) -> Post | MinutesVersion:
+    """Save the text and return a confirmation, or the conflicting newer version."""
+    base = cards.read_base(request.view)
+    edited = request.save(
+        minutes.edit,
+        number=base.number,
+        revision=base.revision,
+        body=body,
+        takes_in=base.takes_in,
+        reason=reason,
+    )
+    if edited.typed is not None:
+        return edited.stored
+    return cards.saved(request.read(live.get_record, text=str(base.number)))
+
+
+def _submit_text(request: Request) -> Post | View:
+    body, reason = cards.read_text(request.inputs), request.text("reason")
+    result = _write(request, body, reason)
+    if isinstance(result, Post):
+        return result
+    later = cards.read_base(request.view)._replace(revision=result.revision)
+    return cards.text_form(later, spaced(body), reason=reason, newer=result)
+
+
+def _submit_file(request: Request) -> AfterAck:
+    request.read(minutes.to_edit, number=cards.read_base(request.view).number)
+    if (file := uploads.read_file(request.view, cards.FILE)) is None:
+        raise InvalidInputError({cards.FILE: "Please attach the file."})
+    return partial(_save_upload, request, file.id)
+
+
+def _save_upload(request: Request, file_id: str) -> None:
+    """Download and save the file, outside Slack's time limit for a modal submission."""
+    file = slack_files.fetch(request.args.client, file_id)
+    reason = request.text("reason") or f"Uploaded from {file.name}"
+    result = _write(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
+    request.reply(result if isinstance(result, Post) else cards.upload_conflict(result))
+
+
+def _circulate(request: Request) -> None:
+    if notes.read_thread(
+        request, request.numbers[0]
+    ):  # replies that no one has reviewed yet
+        notes.receive(request, "", held=request.numbers[0])
+        return
+    (number, revision), (base, body) = _button_value(request), _to_edit(request)
+    sent = request.save(
+        minutes.circulate,
+        number=number,
+        revision=revision,
+        body=body,
+        takes_in=base.takes_in,
+    )
+    request.reply(cards.circulated(sent))
+
+
+def _approve(request: Request) -> None:
+    number, revision = _button_value(request)
+    request.reply(
+        cards.approved(request.save(minutes.approve, number=number, revision=revision))
+    )
+
+
+def _agree(request: Request) -> None:
+    request.reply(
+        cards.feedback_received(
+            request.save(minutes.confirm, number=request.numbers[0])
+        )
+    )
+
+
+def _correct(request: Request) -> None:
+    meeting = request.read(minutes.to_correct, number=request.numbers[0])
+    request.open_modal(
+        cards.correction_form(request.new_modal_state(meeting.number), meeting)
+    )
+
+
+def _submit_correction(request: Request) -> Post:
+    about, text = request.modal_state, request.text("text")
+    number, nonce = about.record_id, about.nonce
+    reply = request.save(
+        minutes.suggest_correction, number=number, nonce=nonce, text=text
+    )
+    return cards.feedback_received(reply)
+
+
+def _resolve_correction(request: Request) -> None:
+    request.save(minutes.resolve_correction, answer_id=request.numbers[0])
+    request.reply(cards.RESOLVED)
+
+
+def _restore(request: Request) -> None:
+    number, revision = _button_value(request)
+    request.save(minutes.restore, number=number, revision=revision)
+    request.reply(cards.restored(_read(request)))
+
+
+def _send_files(request: Request, record: MinutesSource) -> None:
+    make = partial(document.files, record, language=request.caller.sig.language)
+    request.send_files(make, cards.sending(record))
+
+
+def _make_canvas(request: Request) -> None:
+    record = _read(request)
+    is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
+    location = canvases.create(
+        request.args.client,
+        user=str(request.caller.person.user_id),
+        title=f"Minutes of {record.meeting.ref}",
+        markdown=document.canvas_text(record),
+        channel=None if is_draft else request.read(channels.free_channel),
+    )
+    if location is not CanvasLocation.NOWHERE:
+        request.reply(
+            cards.canvas_made(record, is_shared=location is CanvasLocation.IN_CHANNEL)
+        )
+        return
+    request.reply(cards.NO_CANVAS)
+    _send_files(request, record)
+
+
+def _button_value(request: Request) -> tuple[int, ...]:
+    """Return the meeting number and revision that a button carries."""
+    return (*request.numbers, 0)[:2]

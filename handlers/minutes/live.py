@@ -1,0 +1,89 @@
+"""`/meeting start`, `note` and `end`: run a live meeting in a Slack thread."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.permissions import Permission
+from bot.services.minutes import live
+from bot.slack.router import Request, Router
+from handlers.minutes import notes
+from templates import decisions
+from templates.common.messages import Post
+from templates.minutes import live as cards
+
+COMMAND = "/meeting"
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "start", handler=_start)
+    on.subcommand(COMMAND, "note", handler=_note)
+    on.subcommand(COMMAND, "end", handler=_end)
+    on.action(cards.NOTE, handler=_open_note)
+    on.action(cards.NOTE_CHANGE, handler=_open_edit)
+    on.action(cards.END, handler=lambda request: _end(request, request.value))
+    on.form(cards.NEW_FORM, on_submit=_submit_note)
+    on.form(cards.CHANGE_FORM, on_submit=_submit_edit)
+
+
+def _start(request: Request, name: str) -> None:
+    request.reply(cards.started(request.save(live.start, text=name)))
+
+
+def _end(request: Request, name: str) -> None:
+    """End a meeting and, if its thread has replies, preview them as notes."""
+    request.require(Permission.RUN_MEETING)
+    number = request.read(live.get_record, text=name).meeting.number
+    has_replies = notes.read_thread(request, number)
+    request.reply(cards.ended(request.save(live.end, text=name)))
+    if has_replies:
+        notes.receive(request, "", held=number)
+
+
+def _note(request: Request, text: str) -> None:
+    if not text:
+        _open_note(request)
+        return
+    source = f"command:{request.args.body['trigger_id']}"
+    request.reply(cards.note_saved(request.save(live.note, text=text, source=source)))
+
+
+def _open_note(request: Request) -> None:
+    meeting = request.read(live.note_form)
+    request.open_modal(
+        cards.note_form(request.new_modal_state(meeting.number, version=0), meeting)
+    )
+
+
+def _submit_note(request: Request) -> Post:
+    noted = request.save(
+        live.note,
+        text=request.text("text"),
+        agenda_item_id=decisions.read_agenda_item(request.inputs),
+        number=request.modal_state.record_id,
+        source=f"form:{request.modal_state.nonce}",
+    )
+    return cards.note_saved(noted)
+
+
+def _open_edit(request: Request) -> None:
+    editable = request.read(live.note_to_change, note_id=int(request.value))
+    request.open_modal(
+        cards.note_form(
+            request.new_modal_state().of(editable.note), editable.meeting, editable.note
+        )
+    )
+
+
+def _submit_edit(request: Request) -> Post | View:
+    about = request.modal_state
+    edited = request.save(
+        live.change_note,
+        note_id=about.record_id,
+        version=about.version,
+        text=request.text("text"),
+        agenda_item_id=decisions.read_agenda_item(request.inputs),
+    )
+    if edited.typed is None:
+        return cards.CHANGED
+    editable = request.read(live.note_to_change, note_id=about.record_id)
+    stored = edited.stored
+    return cards.note_form(about.of(stored), editable.meeting, stored, edited.typed)

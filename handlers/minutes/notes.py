@@ -1,0 +1,294 @@
+"""Meeting notes in Slack: the modal, the editable preview and saving."""
+
+import logging
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from slack_bolt import Respond
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot import documents
+from bot.domain.common.content import ContentKind, require_size
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.rich_text.blocks import from_slack, to_plain_text
+from bot.domain.common.text import MENTION
+from bot.domain.meetings import Meeting
+from bot.domain.minutes.drafts import NotesDraft, NotesPreview
+from bot.services.group.owners import SlackNames
+from bot.services.minutes import live
+from bot.services.minutes.notes import commands as note_commands
+from bot.services.minutes.notes import drafts, threads
+from bot.services.minutes.notes.threads import MeetingThread, ThreadReply
+from bot.slack import files as slack_files
+from bot.slack.files import SharedFile
+from bot.slack.payloads import is_from_home
+from bot.slack.posting import history
+from bot.slack.replies import reply_directly
+from bot.slack.router import AfterAck, Request, Router
+from handlers.group.names import plain_text, slack_names
+from templates.common import uploads
+from templates.minutes import document, notes, preview, requests
+from templates.minutes.notes import NotesState
+from templates.minutes.preview import DraftItemRef
+
+logger = logging.getLogger(__name__)
+
+
+def register(on: Router) -> None:
+    on.content(ContentKind.NOTES, handler=_receive_file)
+    on.action(requests.ADD, handler=_add)
+    on.form(notes.FORM, on_submit=_submit_notes)
+    on.action(preview.TICK, handler=_save_checkboxes)
+    on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
+    on.action(preview.OWNER, handler=_choose_owner)
+    on.action(preview.CORRECT, preview.NEW_ITEM, handler=_correct)
+    on.form(notes.ITEM_FORM, on_submit=_submit_item)
+    on.action(preview.MEETING, handler=_change_meeting)
+    on.form(notes.MEETING_FORM, on_submit=_submit_meeting)
+    on.action(preview.SAVE, handler=_save)
+    on.action(preview.DISCARD, handler=_discard)
+    on.action(notes.FORWARD, handler=_forward)
+
+
+def open_form(request: Request, meeting: Meeting | None) -> None:
+    """Open the notes modal. ``meeting`` is None if it is not known yet."""
+    state = NotesState(
+        sig_id=request.caller.sig.id, number=meeting.number if meeting else 0
+    )
+    request.open_modal(notes.form(state, meeting))
+
+
+def receive(
+    request: Request, text: str, *, file_name: str = "", held: int | date | None = None
+) -> None:
+    """Parse notes and show a preview. ``held`` is the meeting's number or date."""
+    kept = request.run(drafts.keep, draft=_read(request, text, file_name, held))
+    if not kept.may_save:
+        request.reply(notes.not_allowed(kept))
+    elif is_from_home(
+        request.args.body
+    ):  # on Home, the preview would be a modal and easily lost
+        reply_directly(request.args, preview.preview(kept))
+        request.reply(notes.IN_MESSAGES)
+    else:
+        request.reply(preview.preview(kept))
+
+
+def _read(
+    request: Request, text: str, file_name: str, held: int | date | None
+) -> NotesDraft:
+    """Build a draft from the text and the replies in the meeting's thread."""
+    names = slack_names(request)
+
+    def read() -> NotesDraft:
+        return request.read(
+            drafts.read, text=text, names=names, file_name=file_name, held=held
+        )
+
+    if not text.strip() and isinstance(held, int):
+        read_thread(request, held, names)
+        return read()
+    draft = read()
+    return (
+        read()
+        if draft.meeting and read_thread(request, draft.meeting, names)
+        else draft
+    )
+
+
+def read_thread(request: Request, number: int, names: SlackNames | None = None) -> int:
+    """Save the replies in a meeting's threads as notes and return how many are new."""
+    try:
+        replies = [
+            reply
+            for thread in request.read(threads.of_meeting, number=number)
+            for reply in _replies(request, thread)
+        ]
+    except (SlackClientError, OSError) as error:
+        logger.warning("Could not read a meeting's thread: %s", type(error).__name__)
+        request.reply(notes.THREAD_UNREAD)
+        return 0
+    if names is None and any(MENTION.search(each.text) for each in replies):
+        names = slack_names(request)
+    decoded = [
+        replace(each, text=plain_text(each.text, names or {})) for each in replies
+    ]
+    return (
+        request.save(threads.save_replies, number=number, replies=decoded)
+        if replies
+        else 0
+    )
+
+
+def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:
+    oldest = f"{thread.since.timestamp():.6f}" if thread.since else "0"
+    try:
+        messages = list(history(request.args.client, thread.channel, thread.ts, oldest))
+    except SlackApiError as error:
+        if error.response.get("error") != "thread_not_found":  # it was deleted
+            raise
+        return
+    for each in messages:
+        if each["ts"] != thread.ts and each.get("user") and not each.get("bot_id"):
+            source = f"{thread.channel}:{each['ts']}"
+            names = (file.get("name") or "a file" for file in each.get("files") or ())
+            shared = (f"(Shared in the thread: {name})" for name in names)
+            text = "\n".join((each.get("text") or "", *shared))
+            yield ThreadReply(source=source, user_id=each["user"], text=text)
+
+
+def _receive_file(request: Request, file: SharedFile, text: str) -> None:
+    receive(request, text, file_name=file.name)
+
+
+def _add(request: Request) -> None:
+    sig_id, number = request.numbers
+    request = request.for_group(sig_id)
+    request.require(Permission.WRITE_MINUTES)
+    open_form(request, request.read(live.get_record, text=str(number)).meeting)
+
+
+def _submit_notes(request: Request) -> AfterAck:
+    """Close the modal first, because reading a file may exceed Slack's time limit."""
+    typed, file = request.inputs.get("text"), uploads.read_file(request.view, "file")
+    number = NotesState.read(request.view).number or None
+    if not (file or number or (typed and to_plain_text(from_slack(typed)).strip())):
+        raise InvalidInputError(
+            {"text": "Paste the notes here, or attach a file below."}
+        )
+
+    def read_file(added: uploads.AttachedFile) -> str:
+        fetched = slack_files.fetch(request.args.client, added.id, require=require_size)
+        return documents.read_text(fetched.name, fetched.data)
+
+    def work() -> None:
+        names = slack_names(request) if typed else {}
+        parts = [to_plain_text(from_slack(typed, names.get))] if typed else []
+        if file:
+            request.run_guarded(lambda: parts.append(read_file(file)))
+        if parts or not file:
+            receive(
+                request,
+                "\n\n".join(parts),
+                file_name=file.name if file else "",
+                held=number,
+            )
+
+    return partial(request.run_in_background, work)
+
+
+def _locate(request: Request) -> tuple[Request, DraftItemRef]:
+    """Return the request scoped to the draft's group, and the item referred to."""
+    action = request.args.body["actions"][0]
+    place = DraftItemRef.read(action.get("value") or action["block_id"])
+    return request.for_group(place.sig_id), place
+
+
+def _save_checkboxes(request: Request) -> None:
+    _current(*_locate(request))
+
+
+def _current(request: Request, place: DraftItemRef) -> NotesPreview:
+    """Save the state of the message's checkboxes and return the preview."""
+    ticks = preview.read_checkboxes(request.args.body)
+    return request.run(drafts.tick, token=place.token, ticks=ticks)
+
+
+def _turn_page(request: Request) -> None:
+    request, place = _locate(request)
+    request.reply(
+        preview.preview(_current(request, place), at=place.item), instead=True
+    )
+
+
+def _choose_owner(request: Request) -> None:
+    request, place = _locate(request)
+    _current(request, place)
+    updated = request.run(
+        drafts.choose_owner, token=place.token, index=place.item, key=request.value
+    )
+    request.reply(preview.preview(updated, at=place.item), instead=True)
+
+
+def _state(request: Request, place: DraftItemRef) -> NotesState:
+    url = str(request.args.body.get("response_url") or "")
+    return NotesState(
+        sig_id=place.sig_id, token=place.token, index=place.item, response_url=url
+    )
+
+
+def _correct(request: Request) -> None:
+    request, place = _locate(request)
+    current = _current(request, place)
+    if request.action_id == preview.CORRECT:
+        place = place._replace(item=int(request.value))
+    owners = request.read(drafts.owner_choices, names=slack_names(request))
+    request.open_modal(notes.item_form(_state(request, place), current, owners))
+
+
+def _submit_item(request: Request) -> AfterAck:
+    state = NotesState.read(request.view)
+    updated = request.run(
+        drafts.correct, token=state.token, index=state.index, typed=request.inputs
+    )
+    return partial(_redraw, request, state, updated)
+
+
+def _change_meeting(request: Request) -> None:
+    request, place = _locate(request)
+    request.open_modal(
+        notes.meeting_form(_state(request, place), _current(request, place))
+    )
+
+
+def _submit_meeting(request: Request) -> AfterAck:
+    state = NotesState.read(request.view)
+    found, held = request.run(
+        drafts.change_meeting, token=state.token, typed=request.inputs
+    )
+
+    def read_again() -> None:
+        old = found.draft
+        new = _read(request, old.text, old.file_name, held)
+        if old.attendance.present:
+            new = replace(new, attendance=old.attendance)
+        shown = request.run(drafts.keep, draft=new)
+        request.run(drafts.discard, token=old.token)
+        _redraw(request, state, shown)
+
+    return read_again if held else partial(_redraw, request, state, found)
+
+
+def _redraw(request: Request, state: NotesState, found: NotesPreview) -> None:
+    """Replace the preview that the modal was opened from, or send a new one."""
+    again = request.with_payload(
+        request.args.body | {"response_url": state.response_url}
+    )
+    again.args.respond = Respond(response_url=state.response_url)
+    again.reply(preview.preview(found, at=state.index), instead=True)
+
+
+def _save(request: Request) -> None:
+    request, place = _locate(request)
+    ticks = preview.read_checkboxes(request.args.body)
+    done = request.save(
+        note_commands.save, token=place.token, ticks=ticks, compose=document.compose
+    )
+    request.reply(notes.saved(done), instead=True)
+
+
+def _discard(request: Request) -> None:
+    request, place = _locate(request)
+    request.save(drafts.discard, token=place.token)
+    request.reply(notes.DISCARDED, instead=True)
+
+
+def _forward(request: Request) -> None:
+    request, place = _locate(request)
+    request.reply(
+        notes.forward_confirmed(request.save(drafts.forward, token=place.token)),
+        instead=True,
+    )

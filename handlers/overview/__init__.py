@@ -1,0 +1,1 @@
+"""Slack listeners for features that span all the others."""

@@ -1,0 +1,369 @@
+"""Answers mentions, direct messages and sentences typed after a slash command."""
+
+import re
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from functools import partial
+from typing import ParamSpec, TypeVar
+
+from bot.domain.common.content import is_content
+from bot.domain.common.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+    UnavailableError,
+)
+from bot.domain.common.text import MENTION, decode_slack
+from bot.domain.group.models import Sig
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.views import MeetingFilter
+from bot.domain.whitepaper import SectionState
+from bot.intents import (
+    Commands,
+    Recognition,
+    Wish,
+    catalogue,
+    recognise,
+    slots,
+    with_references,
+)
+from bot.intents.context import ClusterName, Context
+from bot.services import decisions, polls, practices, whitepaper
+from bot.services import surveys as survey_service
+from bot.services.actions import queries as action_queries
+from bot.services.group import callers, clusters, members
+from bot.services.group.callers import today
+from bot.services.group.members import Origin
+from bot.services.group.unit_of_work import UseCase
+from bot.services.meetings import queries as meeting_queries
+from bot.services.meetings import rsvps
+from bot.services.overview import home, privacy, search
+from bot.services.whitepaper import comments as comment_service
+from bot.services.whitepaper import outline as outline_service
+from bot.slack.callers import profile_of
+from bot.slack.router import Request, Router
+from handlers.imports import uploads
+from templates.common import buttons
+from templates.common import help as helps
+from templates.common.messages import Post
+from templates.group import picker
+from templates.overview import briefings, conversation
+from templates.overview import search as search_views
+from templates.overview.home import summary
+
+P = ParamSpec("P")
+T = TypeVar("T")
+_MAX_GROUPS = 20
+# These commands have no form of their own to open.
+_OPEN = ("/sig", "/meeting", "/whitepaper")
+# Events with these fields are files, edits, deletions or joins, not requests.
+_IGNORED_FIELDS = ("subtype", "edited", "hidden")
+_RECAP_PERIOD = timedelta(days=35)
+_WHICH_DAY = "I couldn't read that date. Try “15 April” or “2 weeks”."
+
+
+def register(on: Router) -> None:
+    """Bind the listeners of this feature."""
+    on.event("app_mention", handler=_on_message)
+    on.event("message", handler=_on_direct_message)
+    for command in _OPEN:
+        on.subcommand(command, "", handler=_answer, anybody=True)
+        on.fallback(command, handler=partial(_on_sentence, command), anybody=True)
+    on.action(helps.ALL, handler=_every_command, anybody=True)
+    groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
+    on.action(*groups, handler=_group_pressed, anybody=True)
+    on.subcommand("/sig", "recap", handler=_recap)
+    on.subcommand("/sig", "deadlines", handler=_deadlines)
+    on.subcommand("/sig", "pending", handler=_pending)
+    on.subcommand("/sig", "pause", handler=_pause)
+    on.subcommand("/meeting", "join", handler=_join_link)
+
+
+def _on_direct_message(request: Request) -> None:
+    """Answer in direct messages only: in channels people talk to each other."""
+    if request.args.body["event"].get("channel_type") == "im":
+        _on_message(request)
+
+
+def _on_sentence(command: str, request: Request, typed: str) -> None:
+    """Answer a sentence after a command; a single word is a mistyped subcommand."""
+    first, _, more = typed.partition(" ")
+    recognition = recognise(typed, _commands(request))
+    if more and (recognition.intent != catalogue.UNCLEAR or recognition.choices):
+        _answer(request, str(request.args.body["text"]))
+    else:
+        request.reply(helps.unknown(command, first))
+
+
+def _every_command(request: Request) -> None:
+    command = request.listeners.commands[request.value]
+    request.reply(helps.show(command.name, command.rights(request.args)))
+
+
+def _on_message(ask: Request) -> None:
+    """Answer a person's message once; ignore edits, files and bots."""
+    event, team = ask.args.body["event"], ask.args.body.get("team_id")
+    user, text = event.get("user"), str(event.get("text") or "")
+    is_ours = event.get("bot_id") or user in {None, ask.args.context.bot_user_id}
+    if is_ours or any(event.get(name) for name in _IGNORED_FIELDS):
+        return
+    channel = str(event["channel"])
+    if not home.claim_message(*ask.deps.given, key=f"{team}:{channel}:{event['ts']}"):
+        return
+    body = {
+        "user_id": user,
+        "user": {"id": user, "team_id": event.get("user_team") or event.get("team")},
+        "team_id": team,
+        "channel_id": None if channel.startswith("D") else channel,
+        "answer_in": {"channel": channel, "thread_ts": event.get("thread_ts")},
+    }
+    request = ask.with_payload(body)
+    if _is_content(text):
+        request.run_guarded(lambda: uploads.receive(request, event))
+    else:
+        request.run_guarded(lambda: _answer(request, text))
+
+
+def _answer(request: Request, text: str) -> None:
+    """Find the group and answer; a command on its own shows the overview."""
+    request.args.body["text"] = text
+    words = text.replace(f"<@{request.args.context.bot_user_id}>", " ").strip()
+    groups = callers.groups_for(request.deps.db, request.origin)
+    if len(groups) > 1:
+        request.reply(conversation.group_question(groups, words))
+    elif groups:
+        _answer_in(request, groups[0], words)
+    else:
+        _turn_away(request, request.origin)
+
+
+def _group_pressed(request: Request) -> None:
+    sig_id, text = buttons.read(request.value)
+    origin = replace(request.origin, channel_id=None)
+    mine = {sig.id: sig for sig in callers.groups_for(request.deps.db, origin)}
+    if sig_id in mine:
+        _answer_in(request, mine[sig_id], text)
+    else:
+        _turn_away(request, origin)
+
+
+def _answer_in(request: Request, sig: Sig, text: str) -> None:
+    origin = replace(request.origin, sig_id=sig.id)
+    who = members.find(request.deps.db, origin)
+    if who is None or not who.has_seen_notice:
+        _invite(request, origin, sig, _immediate(recognise(text, _commands(request))))
+        return
+    members.require_access(request.deps.clock, who)
+    request = replace(request, found=who)
+    context = _context(request, text) if text else None
+    recognition = recognise(text, _commands(request), context)
+    if wish := _immediate(recognition):
+        try:
+            _run(request, wish)
+        except UnavailableError:
+            if request.args.body.get("trigger_id"):
+                raise
+            # For this user it opens a form, and only a button press can do that.
+            request.reply(conversation.confirmation(sig, recognition.choices[0]))
+    elif not recognition.is_sure or recognition.intent == catalogue.OFF_TOPIC:
+        results = _search(
+            request, text, only_exact=recognition.intent != catalogue.UNCLEAR
+        )
+        request.reply(conversation.not_understood(sig, recognition, results))
+    elif recognition.choices:
+        request.reply(conversation.confirmation(sig, recognition.choices[0]))
+    elif recognition.intent == catalogue.GREETING:
+        request.reply(summary.screen(request.read(home.read, places={})))
+    else:
+        request.reply(conversation.small_talk(sig, recognition.intent))
+
+
+def _run(ask: Request, wish: Wish) -> None:
+    body, sig = ask.args.body, ask.caller.sig
+    place = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
+    if "response_url" in body:  # answer where the button was pressed
+        place = {"response_url": body["response_url"]}
+    request = {"command": wish.command, "text": wish.about, **place}
+    ask.redispatch(request, channel=sig.channel_id)
+
+
+def _immediate(recognition: Recognition) -> Wish | None:
+    """Return the command to run without asking: understood, and read-only."""
+    if not (recognition.is_sure and recognition.choices):
+        return None
+    choice = recognition.choices[0]
+    return None if choice.wish.asks_first or choice.unmatched else choice.wish
+
+
+def _commands(request: Request) -> Commands:
+    return {name: each.words for name, each in request.listeners.commands.items()}
+
+
+def _visible(
+    request: Request, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+) -> T | None:
+    """Run a query; None if its subject doesn't exist or the user may not see it."""
+    try:
+        return request.read(use_case, *args, **kwargs)
+    except (NotAllowedError, NotFoundError):
+        return None
+
+
+def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
+    listed = _visible(request, meeting_queries.listed, which=which)
+    return listed.meetings if listed else ()
+
+
+def _today(request: Request) -> date:
+    return today(request.deps.clock, request.caller.sig)
+
+
+def _context(request: Request, text: str) -> Context:
+    listed, due_dates = _visible(request, clusters.list_clusters), {}
+    for ref in slots.REFERENCE.findall(with_references(text))[:1]:
+        story = (
+            _visible(request, action_queries.show, named=ref) if ref[0] == "A" else None
+        )
+        if story and story.shown.action.due_on:
+            due_dates[ref] = story.shown.action.due_on
+    return Context(
+        today=_today(request),
+        upcoming=_meetings(request, MeetingFilter.COMING),
+        past=_meetings(request, MeetingFilter.PAST),
+        cancelled=_meetings(request, MeetingFilter.CANCELLED),
+        clusters=[
+            ClusterName(each.name, each.country)
+            for each in (listed.clusters if listed else ())
+        ],
+        due_dates=due_dates,
+    )
+
+
+def _search(request: Request, text: str, *, only_exact: bool) -> Post | None:
+    try:
+        results = request.read(search.search, words=decode_slack(MENTION.sub("", text)))
+    except InvalidInputError:  # nothing to search for, or too much
+        return None
+    is_useful = any(hit.is_exact or not only_exact for hit in results.hits)
+    return search_views.results(results) if is_useful else None
+
+
+def _day_in(request: Request, text: str, *, is_past: bool) -> date:
+    day = slots.find_day(text, _today(request), is_past=is_past)
+    if day is None:
+        raise InvalidInputError({"day": _WHICH_DAY})
+    return day
+
+
+def _recap(request: Request, text: str) -> None:
+    since = (
+        _day_in(request, text, is_past=True)
+        if text
+        else _today(request) - _RECAP_PERIOD
+    )
+    start = datetime.combine(
+        since, datetime.min.time(), request.caller.sig.zone_for(None)
+    )
+    held = [
+        each
+        for each in _meetings(request, MeetingFilter.PAST)
+        if each.starts_at >= start
+    ]
+    decided = [
+        each
+        for each in _visible(request, decisions.listed) or ()
+        if (each.decision.decided_on or date.min) >= since
+    ]
+    shared = [
+        each
+        for each in reversed(request.read(practices.listed))
+        if each.submitted_at and each.submitted_at >= start
+    ]
+    overview = request.read(home.read, places={})
+    request.reply(briefings.recap(overview, since, held, decided, shared))
+
+
+def _deadlines(request: Request, _: str) -> None:
+    open_polls = [
+        each for each in _visible(request, polls.listed) or () if each.is_open
+    ]
+    outline = _visible(request, outline_service.outline)
+    sections = [
+        card.kept.section
+        for card in (outline.cards if outline else ())
+        if card.kept.section.state is not SectionState.AGREED
+    ]
+    comments, overview = (
+        _visible(request, comment_service.overview),
+        request.read(home.read, places={}),
+    )
+    periods = [
+        each
+        for each in (comments.windows if comments else ())
+        if each.is_open(overview.as_of)
+    ]
+    request.reply(briefings.deadlines(overview, open_polls, sections, periods))
+
+
+def _pending(request: Request, text: str) -> None:
+    """Show who hasn't replied to whatever is open, or who has shared no practice."""
+    if text.lower().startswith(("practice", "contribution")):
+        everyone = request.read(whitepaper.current_document).contributions
+        names = [each.name for each in everyone if not each.practices]
+        post = briefings.without_practice(
+            request.caller.sig, names, has_clusters=bool(everyone)
+        )
+    else:
+        surveys = [
+            each for each in request.read(survey_service.list_surveys) if each.is_open
+        ]
+        boards = [
+            request.read(polls.get_poll, poll_id=each.id)
+            for each in _visible(request, polls.listed) or ()
+            if each.is_open
+        ]
+        replies = _visible(request, rsvps.get_replies, text="")
+        post = briefings.pending(request.caller.sig, surveys, boards, replies)
+    request.reply(post)
+
+
+def _pause(request: Request, text: str) -> None:
+    person = request.caller.person
+    if text.lower() in {"off", "always"}:
+        person = request.save(privacy.set_reminders, enabled=text.lower() == "off")
+    elif text:
+        until = _day_in(request, text, is_past=False)
+        person = request.save(privacy.set_reminders, enabled=True, paused_until=until)
+    request.reply(briefings.pause(request.caller.sig, person, _today(request)))
+
+
+def _join_link(request: Request, text: str) -> None:
+    view = request.read(meeting_queries.show, text=text)
+    request.reply(
+        briefings.join_link(
+            request.caller.sig, view.meeting, may_change=view.may_change
+        )
+    )
+
+
+def _invite(request: Request, origin: Origin, sig: Sig, asks: Wish | None) -> None:
+    """Invite someone to join; a guest is told why they can't."""
+    arrival = members.arrival(request.deps.db, origin)
+    if arrival.is_new:
+        members.require_may_join(profile_of(request.args, origin))
+    request.reply(
+        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, asks=asks)
+    )
+
+
+def _turn_away(request: Request, origin: Origin) -> None:
+    """Explain how to join a group; a guest is told who can invite them."""
+    members.require_may_join(profile_of(request.args, origin))
+    request.reply(picker.NO_GROUP)
+
+
+def _is_content(text: str) -> bool:
+    """Whether a message is a long text, a link or a pasted table."""
+    plain = decode_slack(MENTION.sub("", text)).strip()
+    rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
+    return is_content(plain) or len(rows) > 1

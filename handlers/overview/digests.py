@@ -1,0 +1,28 @@
+"""`/action reminders` and the buttons that pause or resume the weekly digest."""
+
+from bot.services.overview import digests
+from bot.slack.payloads import is_ephemeral
+from bot.slack.router import Request, Router
+from templates.overview import digests as summary
+
+
+def register(on: Router) -> None:
+    on.subcommand("/action", "reminders", handler=_setting)
+    on.action(summary.PAUSE, summary.STOP, summary.RESUME, handler=_change_digest)
+
+
+def _setting(request: Request, _: str) -> None:
+    request.reply(summary.setting(request.read(digests.setting)))
+
+
+def _change_digest(request: Request) -> None:
+    """Pause, stop or resume the weekly digest, depending on the button."""
+    request = request.for_group(int(request.value))
+    if request.action_id == summary.RESUME:
+        setting = request.save(digests.resume)
+    else:
+        setting = request.save(
+            digests.pause, for_good=request.action_id == summary.STOP
+        )
+    # Reply below the digest, or replace an earlier ephemeral reply.
+    request.reply(summary.setting(setting), instead=is_ephemeral(request.args.body))

@@ -1,0 +1,136 @@
+"""App Home: published when it is opened, and again after each click on it."""
+
+from dataclasses import replace
+
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.services.group import checklist as checklist_service
+from bot.services.group import members
+from bot.services.group.callers import Caller, Origin
+from bot.services.overview import home
+from bot.slack import history
+from bot.slack.callers import profile_of
+from bot.slack.home_tabs import HomeTabs
+from bot.slack.payloads import is_on_home
+from bot.slack.replies import reply_directly
+from bot.slack.router import Request, Router
+from bot.slack.shortcuts import NOT_IN
+from templates.common import buttons
+from templates.common.messages import paragraph
+from templates.group import checklist
+from templates.overview import conversation
+from templates.overview.home import page, summary
+
+# The payload keys that say where the reply to a click belongs.
+_REPLY_KEYS = ("view", "container", "message", "response_url", "type")
+# Each person needs a profile lookup, and Slack allows about a hundred a minute.
+_MAX_INVITATIONS = 100
+
+
+def register(on: Router) -> None:
+    on.event("app_home_opened", handler=_on_home_opened)
+    on.listeners.homes.append(
+        lambda args, notice: _publish_home(on.request(args), notice)
+    )
+    on.action(buttons.GROUP, handler=_select_group)
+    on.action(buttons.BEFORE, buttons.AFTER, handler=_turn_page)
+    on.action(buttons.START, handler=_start)
+    on.action(buttons.HELP, buttons.MORE, handler=_hello)
+    on.action(checklist.INVITE, handler=_invite)
+    on.action(*buttons.COMMANDS, handler=_run_command)
+
+
+def _on_home_opened(request: Request) -> None:
+    event = request.args.body["event"]
+    if event.get("tab") == "home":
+        origin = Origin(team_id=request.origin.team_id, user_id=str(event["user"]))
+        home.record_opened(*request.deps.given, origin=origin)
+        _tabs(request).show(origin, seen=(event.get("view") or {}).get("hash"))
+
+
+def _publish_home(request: Request, notice: str) -> None:
+    """Republish Home after a click; if that fails, send the notice as a message."""
+    view_hash = request.view.get("hash") if is_on_home(request.args.body) else None
+    origin = replace(request.origin, channel_id=None)
+    if not _tabs(request).show(origin, seen=view_hash, notice=notice) and notice:
+        reply_directly(request.args, paragraph(notice))
+
+
+def _select_group(request: Request) -> None:
+    if not home.select_group(
+        *request.deps.given, origin=request.origin, sig_id=int(request.value or 0)
+    ):
+        raise NotAllowedError(NOT_IN)
+
+
+def _turn_page(request: Request) -> None:
+    part, offset = page.read_page(request.value)
+    if not home.turn_page(
+        *request.deps.given, origin=request.origin, part=part, offset=offset
+    ):
+        raise NotAllowedError(NOT_IN)
+
+
+def _start(request: Request) -> None:
+    caller, argument = _caller_and_argument(request)
+    if argument:
+        _run_command(request)
+        return
+    _publish_home(request, "")
+    if not is_on_home(request.args.body):
+        request.reply(summary.screen(home.read(*request.deps.given, caller, places={})))
+
+
+def _invite(request: Request) -> None:
+    """Invite everyone in the group's channel who would be allowed to join."""
+    request = replace(request, found=_caller_and_argument(request)[0])
+    request.require(Permission.MANAGE_MEMBERS)
+    client, sig = request.args.client, request.caller.sig
+    in_channel = history.members(client, str(sig.channel_id))
+    user_ids = [
+        each for each in in_channel[:_MAX_INVITATIONS] if _may_join(request, each)
+    ]
+    request.reply(
+        checklist.invitations_sent(
+            request.save(checklist_service.invite, user_ids=user_ids)
+        )
+    )
+
+
+def _may_join(request: Request, user_id: str) -> bool:
+    try:
+        members.require_may_join(
+            profile_of(request.args, replace(request.origin, user_id=user_id))
+        )
+    except NotAllowedError:
+        return False
+    return True
+
+
+def _hello(request: Request) -> None:
+    caller, _ = _caller_and_argument(request)
+    request.reply(
+        conversation.hello(caller.sig, with_commands=request.action_id == buttons.HELP)
+    )
+
+
+def _run_command(request: Request) -> None:
+    (caller, argument), body = _caller_and_argument(request), request.args.body
+    command, *words = (
+        f"{buttons.COMMANDS.get(request.action_id, '')} {argument}".split()
+    )
+    payload = {name: body[name] for name in _REPLY_KEYS if name in body}
+    payload |= {"command": command, "text": " ".join(words)}
+    request.redispatch(payload, channel=caller.sig.channel_id)
+
+
+def _caller_and_argument(request: Request) -> tuple[Caller, str]:
+    """Return the caller and the button's argument; onboard a new user first."""
+    sig_id, about = buttons.read(request.value)
+    return request.found or request.for_group(sig_id).caller, about
+
+
+def _tabs(request: Request) -> HomeTabs:
+    return HomeTabs(
+        db=request.deps.db, clock=request.deps.clock, client=request.args.client
+    )

@@ -1,0 +1,47 @@
+"""`/practice show`: a practice with its offers, recommendations and actions."""
+
+from bot.domain.common.references import RecordKind
+from bot.services import matching, practices, recommendations
+from bot.services.actions import queries as action_queries
+from bot.services.practices import reviews
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import find, pressed
+from templates import recommendations as recommendation_views
+from templates.actions.cards import with_actions
+from templates.matching import messages as matching_messages
+from templates.practices import buttons, cards
+
+
+def register(on: Router) -> None:
+    on.subcommand("/practice", "show", handler=show)
+    on.action(buttons.READ, handler=_open)
+
+
+def _open(request: Request) -> None:
+    request, target = pressed(request)
+    practice = request.read(practices.read, practice_id=target.practice_id)
+    offers = request.read(matching.of_practice, practice_id=practice.id)
+    related = matching_messages.on_practice(offers) if offers else ""
+    request.open_modal(cards.reading_view(practice, related=related))
+
+
+def show(request: Request, name: str) -> None:
+    """Show the card of a practice."""
+    practice = find(request, name)
+    offers = request.read(matching.of_practice, practice_id=practice.id)
+    advice = request.read(recommendations.citing_practice, practice=practice.number)
+    card = cards.card(
+        practice,
+        possible=practices.possible(request.deps.clock, request.caller, practice),
+        related=[
+            matching_messages.on_practice(offers) if offers else "",
+            recommendation_views.on_practice(advice) if advice else "",
+        ],
+        has_reviewers=request.read(reviews.has_reviewers),
+    )
+    if practice.number is not None:
+        around = request.read(
+            action_queries.related_to, kind=RecordKind.PRACTICE, number=practice.number
+        )
+        card = with_actions(card, around)
+    request.reply(card)

@@ -1,0 +1,150 @@
+"""`/sig privacy`: available to everyone, including non-members and former members."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Permission
+from bot.domain.group.models import Person
+from bot.jobs.job import Job
+from bot.services.group import members
+from bot.services.group.callers import Caller
+from bot.services.overview import privacy
+from bot.slack.lookups import names_of
+from bot.slack.router import Request, Router
+from templates.common.messages import Post, as_view, read_value, sentence
+from templates.group import privacy_notice
+from templates.overview import privacy as privacy_views
+from templates.overview import privacy_texts
+
+
+def register(on: Router) -> None:
+
+    def pressed(then: Callable[[Request], None], request: Request) -> None:
+        is_erasing = request.action_id == privacy_views.ERASE
+        request = request.for_group(
+            int(read_value(request.value)["g"] if is_erasing else request.value)
+        )
+        is_open = request.action_id in {privacy_notice.READ, privacy_views.MINE}
+        then(request if is_open else replace(request, found=_subject(request)))
+
+    on.subcommand(
+        "/sig", "privacy", handler=lambda request, _: _notice(request), anybody=True
+    )
+    for action_id, then in {
+        privacy_notice.READ: _notice,
+        privacy_views.MINE: _notice,
+        privacy_views.SHOW: _show,
+        privacy_views.SEND: _send,
+        privacy_views.CHOOSE: _open_choices,
+        privacy_views.PREVIEW: lambda request: _preview(request, request.who.person),
+        privacy_views.OTHER: _open_other,
+        privacy_views.ERASE: _erase,
+    }.items():
+        on.action(action_id, handler=partial(pressed, then), anybody=True)
+    on.form(privacy_views.CHOOSE, on_submit=_choose, who=_subject)
+    on.form(privacy_views.OTHER, on_submit=_take_other)
+
+
+def _subject(request: Request) -> Caller:
+    origin = replace(request.origin, sig_id=request.sig_id or request.origin.sig_id)
+    return privacy.subject(request.deps.db, origin)
+
+
+def _notice(request: Request) -> None:
+    origin = replace(request.origin, sig_id=request.sig_id)
+    arrival, who = (
+        members.arrival(request.deps.db, origin),
+        members.find(request.deps.db, origin),
+    )
+    parts = privacy_texts.notice(arrival.sig.name, privacy.uses(), request.deps.keeping)
+    if (
+        request.sig_id and request.action_id == privacy_notice.READ
+    ):  # pushed on top of the welcome modal
+        request.open_modal(as_view(privacy_views.notice(parts, arrival.chairs), ""))
+        return
+    may_manage = who is not None and who.may(
+        request.deps.clock, Permission.MANAGE_MEMBERS
+    )
+    request.reply(
+        privacy_views.notice(
+            parts,
+            arrival.chairs,
+            *privacy_views.rights_buttons(arrival.sig.id, leads=may_manage),
+        )
+    )
+
+
+def _show(request: Request) -> None:
+    request.reply(
+        privacy_views.data_summary(request.read(privacy.copy), request.caller.sig.id)
+    )
+
+
+def _send(request: Request) -> None:
+    request.send_files(
+        lambda: privacy_views.files(
+            request.caller.sig.name, request.read(privacy.copy)
+        ),
+        privacy_views.SENDING,
+    )
+
+
+def _open_choices(request: Request) -> None:
+    request.open_modal(
+        privacy_views.choices_form(
+            request.new_modal_state(request.caller.sig.id),
+            request.read(privacy.choices),
+        )
+    )
+
+
+def _choose(request: Request) -> Post:
+    name = request.text("name")
+    request.save(
+        privacy.choose, name=name, said=privacy_views.read_choices(request.view)
+    )
+    return sentence(privacy_texts.CHOICES_SAVED)
+
+
+def _open_other(request: Request) -> None:
+    request.open_modal(
+        privacy_views.other_form(
+            request.new_modal_state(request.caller.sig.id), request.read(privacy.people)
+        )
+    )
+
+
+def _take_other(request: Request) -> None:
+    account, listed = request.inputs.get("account"), request.inputs.get("person")
+    matches = [
+        each
+        for each in request.read(privacy.people)
+        if (account and each.user_id == account) or str(each.id) == listed
+    ]
+    if len(matches) != 1:
+        message = "Please select one person whose data is stored by this group."
+        raise InvalidInputError({"account": message})
+    names = request.text("names").split(",")
+    request.run_in_background(lambda: _preview(request, matches[0], names))
+
+
+def _preview(request: Request, person: Person, names: Sequence[str] = ()) -> None:
+    names = [*names, *names_of(request.args.client, person.user_id)]
+    erasure = request.read(privacy.preview, person_id=person.id, names=names)
+    parts = privacy_texts.preview(erasure, request.deps.keeping)
+    request.reply(
+        privacy_views.preview(parts, request.caller.sig.id, person, erasure.names)
+    )
+
+
+def _erase(request: Request) -> None:
+    payload = read_value(request.value)
+    person_id, names = int(payload["p"]), [*map(str, payload["n"])]
+
+    def run(_: Job) -> None:
+        request.save(privacy.erase, person_id=person_id, names=names)
+        request.reply(sentence(privacy_texts.DELETED), instead=True)
+
+    request.run_job(run)

@@ -1,0 +1,60 @@
+"""Search from a command, the field on Home or a button."""
+
+from bot.domain.overview.search import RecordKind
+from bot.services.overview.search import search
+from bot.slack.router import Request, Router
+from templates.common.messages import Post
+from templates.overview import search as overview_views
+from templates.practices import lists as practice_lists
+
+_IN_PRACTICES = f"in:{RecordKind.PRACTICE}"
+
+
+def register(on: Router) -> None:
+    on.subcommand("/sig", "search", "find", handler=_search)
+    on.subcommand("/practice", "search", "find", handler=_search_practices)
+    on.action(overview_views.FIELD, handler=_on_enter)
+    on.action(
+        overview_views.BEFORE,
+        overview_views.AFTER,
+        overview_views.EVERYTHING,
+        handler=_turn_page,
+    )
+    # "Search" below free text, and the paging buttons of earlier releases.
+    practice_buttons = (
+        practice_lists.WORDS,
+        practice_lists.FOUND_BEFORE,
+        practice_lists.FOUND_AFTER,
+    )
+    on.action(
+        *practice_buttons, handler=lambda request: _turn_page(request, _IN_PRACTICES)
+    )
+
+
+def _search(request: Request, text: str) -> None:
+    if text.strip():
+        request.reply(overview_views.results(request.read(search, words=text)))
+    else:
+        request.reply(
+            Post.of(
+                "What are you looking for?", overview_views.field(request.caller.sig.id)
+            )
+        )
+
+
+def _search_practices(request: Request, text: str) -> None:
+    _search(request, f"{_IN_PRACTICES} {text}")
+
+
+def _on_enter(request: Request) -> None:
+    sig_id = overview_views.group_of_field(request.args.body["actions"][0]["block_id"])
+    request = request.for_group(sig_id)
+    request.reply(overview_views.results(request.read(search, words=request.value)))
+
+
+def _turn_page(request: Request, prefix: str = "") -> None:
+    sig_id, text, offset = overview_views.read_button(request.value)
+    page = request.for_group(sig_id).read(
+        search, words=f"{prefix} {text}", offset=offset
+    )
+    request.reply(overview_views.results(page), instead=True)

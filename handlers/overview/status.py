@@ -1,0 +1,51 @@
+"""`/sig status`, `/sig report` and `/sig page`: status, annual report, group canvas."""
+
+from dataclasses import replace
+
+from bot.jobs import group_pages
+from bot.services.email import outlook
+from bot.services.overview import reports, status
+from bot.slack.router import Request, Router
+from templates.email import outlook as page_views
+from templates.overview import reports as report_views
+from templates.overview import status as status_views
+
+COMMAND = "/sig"
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "status", handler=_screen)
+    on.action(status_views.BUTTON, handler=_log)
+    on.subcommand(COMMAND, "report", handler=_report)
+    on.subcommand(COMMAND, "page", handler=_make_page)
+
+
+def _screen(request: Request, _: str) -> None:
+    request.reply(status_views.screen(request.read(status.read)))
+
+
+def _log(request: Request) -> None:
+    request.reply(status_views.log(*request.read(status.delivery_log)))
+
+
+def _report(request: Request, year: str) -> None:
+    """Show a year's figures immediately, then send the files by direct message."""
+    report = request.read(reports.read, year=year)
+    request.reply(report_views.summary(report))
+    if not report.is_empty:
+        request.send_files(
+            lambda: report_views.files(report), report_views.sending(report)
+        )
+
+
+def _make_page(request: Request, _: str) -> None:
+    """Create the group's canvas in its channel."""
+    db, client = request.deps.db, request.args.client
+    # Writing to the existing canvas reveals whether it has been deleted.
+    if own := request.read(outlook.own_page):
+        page, upcoming = own
+        group_pages.write(db, client, replace(page, fingerprint=""), upcoming)
+    new = request.save(outlook.begin_page)
+    request.reply(
+        page_views.canvas_created(group_pages.write(db, client, *new) if new else "")
+    )

@@ -1,0 +1,102 @@
+"""`/practice accept`, `reject`, `withdraw` and `supersede`."""
+
+from functools import partial
+
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.practices.models import Practice, PracticeEvent
+from bot.domain.practices.reviews import parse_label
+from bot.services import practices
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import COMMAND, find, handle_stale_button, pressed
+from templates.common.messages import Post
+from templates.practices import buttons
+from templates.practices import modals as practice_modals
+from templates.practices import notifications as practice_notifications
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    on.subcommand(COMMAND, "accept", handler=_accept_named)
+    on.subcommand(COMMAND, "withdraw", handler=_ask_to_withdraw)
+    on.action(buttons.ACCEPT, handler=_accept_pressed)
+    on.action(buttons.WITHDRAW, handler=_withdraw)
+    for word, button, event in (
+        ("reject", buttons.REJECT, PracticeEvent.REJECT),
+        ("supersede", buttons.SUPERSEDE, PracticeEvent.SUPERSEDE),
+    ):
+        on.subcommand(COMMAND, word, handler=partial(_ask_named, event))
+        on.action(button, handler=partial(_ask_pressed, event))
+    on.form(practice_modals.REJECT_FORM, on_submit=_submit_rejection)
+    on.form(practice_modals.SUPERSEDE_FORM, on_submit=_submit_successor)
+
+
+def _accept_named(request: Request, typed: str) -> None:
+    name, _, label_text = typed.partition(" ")
+    practice_id, label = find(request, name).id, parse_label(label_text)
+    practice = request.save(practices.accept, practice_id=practice_id, label=label)
+    request.reply(practice_notifications.accepted_for_actor(practice, asked=label))
+
+
+def _accept_pressed(request: Request) -> None:
+    request, target = pressed(request)
+    if not handle_stale_button(request, target, PracticeEvent.RULE):
+        practice_id, revision = target.practice_id, target.revision
+        practice = request.save(
+            practices.accept, practice_id=practice_id, revision=revision
+        )
+        request.reply(practice_notifications.accepted_for_actor(practice))
+
+
+def _ask_named(event: PracticeEvent, request: Request, typed: str) -> None:
+    name, _, more = typed.partition(" ")
+    _open_decision_modal(request, find(request, name), event, more)
+
+
+def _ask_pressed(event: PracticeEvent, request: Request) -> None:
+    request, target = pressed(request)
+    if not handle_stale_button(request, target, event):
+        _open_decision_modal(
+            request, request.read(practices.read, practice_id=target.practice_id), event
+        )
+
+
+def _open_decision_modal(
+    request: Request, practice: Practice, event: PracticeEvent, typed: str = ""
+) -> None:
+    """Open the modal that asks for a rejection's reason, or for the successor."""
+    practices.require_possible(request.deps.clock, request.caller, practice, event)
+    if event is PracticeEvent.REJECT:
+        request.open_modal(practice_modals.reject_form(practice, reason=typed))
+    else:
+        newer = typed.removeprefix("by ").strip()
+        request.open_modal(practice_modals.supersede_form(practice, newer=newer))
+
+
+def _submit_rejection(request: Request) -> Post:
+    reason = request.text("reason")
+    practice = request.save(
+        practices.reject, practice_id=request.modal_state.record_id, reason=reason
+    )
+    return practice_notifications.rejected_for_actor(practice)
+
+
+def _ask_to_withdraw(request: Request, name: str) -> None:
+    practice = find(request, name)
+    practices.require_event_permission(
+        request.deps.clock, request.caller, practice, PracticeEvent.WITHDRAW
+    )
+    request.reply(practice_notifications.ask_to_withdraw(practice))
+
+
+def _withdraw(request: Request) -> None:
+    request, target = pressed(request)
+    practice = request.save(practices.withdraw, practice_id=target.practice_id)
+    request.reply(practice_notifications.withdrawn(practice), instead=True)
+
+
+def _submit_successor(request: Request) -> Post:
+    newer = parse(request.text("newer"), RecordKind.PRACTICE)
+    old = request.save(
+        practices.supersede, practice_id=request.modal_state.record_id, newer=newer
+    )
+    return practice_notifications.superseded_for_actor(old)

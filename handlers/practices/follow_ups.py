@@ -1,0 +1,52 @@
+"""Follow-up questions about a practice: answer, postpone or skip."""
+
+from bot.domain.common.permissions import Permission
+from bot.services import practices
+from bot.slack.router import Request, Router
+from handlers.practices.long_form import base_context, read_submission, with_options
+from templates.common.messages import Post
+from templates.practices import follow_ups, form
+from templates.practices.form import PracticeModalState
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    on.action(follow_ups.ANSWER, handler=_open)
+    on.action(follow_ups.LATER, handler=_postpone)
+    on.action(follow_ups.UNKNOWN, handler=_skip)
+    on.form(form.QUESTION, on_submit=_submit_answer)
+
+
+def _open(request: Request) -> None:
+    practice_id, sig_id, name = follow_ups.read_value(request.value)
+    request = request.for_group(sig_id)
+    practice = request.read(practices.read, practice_id=practice_id)
+    about = PracticeModalState(
+        sig_id=sig_id, practice_id=practice.id, number=practice.number
+    )
+    choices = with_options(request, base_context(request, practice, about))
+    request.open_modal(follow_ups.one_question(about, name, practice.content, choices))
+
+
+def _submit_answer(request: Request) -> Post:
+    about, answers = read_submission(request)
+    question = request.save(
+        practices.answer,
+        practice_id=about.practice_id or 0,
+        change=answers.onto,
+        needed=request.deps.reviews,
+    )
+    return follow_ups.answered(question)
+
+
+def _postpone(request: Request) -> None:
+    _, sig_id, _ = follow_ups.read_value(request.value)
+    request.for_group(sig_id).require(Permission.SUBMIT_PRACTICE)
+    request.reply(follow_ups.later(), instead=True)
+
+
+def _skip(request: Request) -> None:
+    practice_id, sig_id, name = follow_ups.read_value(request.value)
+    request = request.for_group(sig_id)
+    question = request.save(practices.leave_open, practice_id=practice_id, field=name)
+    request.reply(follow_ups.answered(question), instead=True)

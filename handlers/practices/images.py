@@ -1,0 +1,63 @@
+"""`/practice picture P-7` and `/whitepaper logo`."""
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.references import RecordKind, parse
+from bot.domain.practices.images import ALT_LIMIT, require_size
+from bot.services.practices import images
+from bot.slack import files as slack_files
+from bot.slack.router import Request, Router
+from templates.common import uploads
+from templates.practices import images as image_views
+from templates.practices.photos import shrink_image
+
+
+def register(on: Router) -> None:
+    """Register this feature's listeners."""
+    on.subcommand(
+        "/practice",
+        "picture",
+        handler=lambda request, name: _open(request, parse(name, RecordKind.PRACTICE)),
+    )
+    on.subcommand("/whitepaper", "logo", handler=lambda request, _: _open(request, 0))
+    on.form(image_views.FORM, on_submit=_submit)
+    on.action(image_views.REMOVE, handler=_remove)
+
+
+def _open(request: Request, number: int) -> None:
+    request.open_modal(
+        image_views.form(
+            request.new_modal_state(number), request.read(images.current, number=number)
+        )
+    )
+
+
+def _submit(request: Request) -> None:
+    number, typed = request.modal_state.record_id, FormReader(request.inputs)
+    request.read(images.current, number=number)
+    alt = (
+        typed.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")
+        or ""
+    )
+    typed.raise_errors()
+    added = uploads.read_file(request.view, image_views.FILE)
+    if added is None:
+        raise InvalidInputError({image_views.FILE: "Please upload an image."})
+    require_size(added.size)
+
+    def keep() -> None:
+        file = slack_files.fetch(request.args.client, added.id, require=require_size)
+        request.save(
+            images.save, number=number, alt=alt, content=shrink_image(file.data)
+        )
+        request.reply(image_views.saved(number))
+
+    def failed(why: str) -> None:
+        request.reply(image_views.upload_failed(why, alt))
+
+    request.run_job(lambda _: request.run_guarded(keep, failed))
+
+
+def _remove(request: Request) -> None:
+    request.save(images.remove, number=int(request.value))
+    request.update_modal(image_views.form(request.modal_state, None))

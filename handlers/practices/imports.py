@@ -1,0 +1,180 @@
+"""Imports practices from offline forms, messages and shortcuts."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from slack_sdk.models.views import View
+
+from bot import sandbox
+from bot.domain.common.content import ContentKind, require_size
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.common.rich_text import RichDocument, to_plain_text
+from bot.domain.common.rich_text.blocks import NameLookup
+from bot.domain.group.models import Sig
+from bot.domain.practices import offline_form
+from bot.domain.practices.drafts import document_of_message, mentioned, practice_from
+from bot.domain.practices.offline_form import ParsedForm
+from bot.services import practices
+from bot.slack import files as slack_files
+from bot.slack import shortcuts as chosen
+from bot.slack.files import SharedFile
+from bot.slack.replies import in_same_modal
+from bot.slack.router import AfterAck, Request, Router
+from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
+from bot.uploads import workbooks
+from handlers.practices.helpers import COMMAND
+from handlers.practices.short_form import open_draft
+from templates.common import uploads
+from templates.practices import imports
+from templates.practices import offline_form as offline_form_views
+from templates.practices.imports import ImportTarget
+
+_NOT_YOURS = (
+    "Someone else shared this file. Please upload it yourself with /practice import."
+)
+_NEW = {"command": "/practice", "text": "new"}
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    on.subcommand(COMMAND, "import", handler=_open)
+    on.form(imports.IMPORT, on_submit=_submit_file)
+    on.action(imports.SEND_FORM, handler=_send_form)
+    on.action(imports.CONFIRM_IMPORT, handler=_import)
+    on.action(*(f"{imports.READ_AS}{place}" for place in range(2)), handler=_read_as)
+    on.content(ContentKind.FORM, handler=_preview)
+    on.shortcut(SAVE_SHORTCUT, handler=_save_message)
+    on.shortcut(PROPOSE_SHORTCUT, handler=_propose)
+    # The caller can only be identified once the group has been chosen.
+    on.form(imports.WHICH, on_submit=_submit_group, anybody=True)
+
+
+def _open(request: Request, _: str) -> None:
+    request.require(Permission.SUBMIT_PRACTICE)
+    request.open_modal(imports.import_modal(request.caller.sig.id))
+
+
+def _submit_file(request: Request) -> AfterAck:
+    request.require(Permission.SUBMIT_PRACTICE)
+    added = uploads.read_file(request.view, imports.FILE)
+    if added is None and not _pasted(request):
+        raise InvalidInputError(
+            {imports.FILE: "Please upload a file or paste a table."}
+        )
+    if _pasted(request) and (added or not workbooks.is_table(_pasted(request))):
+        message = "Please either paste a table with its headings or upload a file."
+        raise InvalidInputError({imports.PASTED: message})
+    if added:
+        require_size(added.size)
+    return partial(_route_file, request, added.id if added else "")
+
+
+def _pasted(request: Request) -> bytes:
+    return request.text(imports.PASTED).encode(errors="replace")
+
+
+def _route_file(request: Request, file_id: str) -> None:
+    """Fetch the file after the modal has closed, and route it by its kind."""
+    if file_id:
+        request.args.body["file_id"] = file_id
+        file = slack_files.fetch(request.args.client, file_id, require=require_size)
+    else:
+        file = SharedFile(name="", user=request.origin.user_id, data=_pasted(request))
+    request.dispatch_file(request.caller, file)
+
+
+def _preview(request: Request, file: SharedFile, _: str) -> None:
+    """Preview a completed offline form."""
+    about = ImportTarget(request.args.body["file_id"], request.caller.sig.id)
+    request.reply(imports.preview(file.name, _read(request, file), about))
+
+
+def _read(request: Request, file: SharedFile, page: str | None = None) -> ParsedForm:
+    if file.user != request.caller.person.user_id:
+        raise NotAllowedError(_NOT_YOURS)
+    questions = offline_form_views.questions(request.read(practices.choices).themes)
+    return sandbox.run(offline_form.read, file.name, file.data, questions, page=page)
+
+
+def _read_as(request: Request) -> None:
+    """Preview the form again in the chosen code page."""
+    _, file, reading, about = _pressed(request)
+    request.reply(imports.preview(file.name, reading, about), instead=True)
+
+
+def _pressed(request: Request) -> tuple[Request, SharedFile, ParsedForm, ImportTarget]:
+    about = imports.read_file(request.value)
+    request = request.for_group(about.sig_id)
+    request.require(Permission.SUBMIT_PRACTICE)
+    file = slack_files.fetch(request.args.client, about.file_id, require=require_size)
+    return request, file, _read(request, file, about.page), about
+
+
+def _import(request: Request) -> None:
+    request, file, reading, about = _pressed(request)
+    if not reading.is_valid:  # a theme may have been removed since the preview
+        request.reply(imports.preview(file.name, reading, about), instead=True)
+        return
+    stored = request.save(practices.import_form, reading=reading)
+    were_there = not any(each.is_new for each in stored)
+    drafts = [each.practice for each in stored]
+    request.reply(imports.imported(drafts, were_there=were_there), instead=True)
+
+
+def _send_form(request: Request) -> None:
+    questions = offline_form_views.questions(request.read(practices.choices).themes)
+    files = offline_form_views.files(questions, group=request.caller.sig.name)
+    request.send_files(lambda: files, imports.SENDING)
+
+
+def _propose(request: Request) -> None:
+    groups = chosen.groups_of(request)
+    if len(groups) > 1:
+        request.open_modal(imports.which_group(groups))
+    else:
+        request.redispatch(_NEW, channel=groups[0].channel_id)
+
+
+def _save_message(request: Request) -> None:
+    groups = chosen.groups_of(request)
+    if len(groups) == 1:
+        # Resolve the caller first: a newcomer's welcome modal needs the unused trigger.
+        request = replace(request, found=request.for_group(groups[0].id).caller)
+    work = partial(_save, request, groups)
+    chosen.in_waiting_view(request, work, title=imports.SAVE_AS, said=imports.SAVING)
+
+
+def _save(request: Request, groups: tuple[Sig, ...]) -> None:
+    """Save a message as a draft, or ask which of the user's groups it is for."""
+    document, permalink = chosen.read(request, _with_permalink, mentioned)
+    if len(groups) > 1:
+        request.open_modal(
+            imports.which_group(groups, document=document, permalink=permalink)
+        )
+    else:
+        _open_draft(request, document, permalink)
+
+
+def _with_permalink(
+    message: Mapping[str, Any], *, names: NameLookup, permalink: str
+) -> tuple[RichDocument, str]:
+    return document_of_message(message, names), permalink
+
+
+def _open_draft(request: Request, document: RichDocument, permalink: str) -> None:
+    content, text = practice_from(document, permalink), to_plain_text(document)
+    kept = request.save(practices.draft_from_text, text=text, content=content)
+    open_draft(request, kept.practice)
+
+
+def _submit_group(request: Request) -> View | None:
+    choice = imports.read_group_choice(request.view)
+    request = chosen.in_group(request, choice.sig_id)
+    if choice.document:
+        work = partial(_open_draft, request, choice.document, choice.permalink)
+    else:
+        work = partial(request.redispatch, _NEW, channel=request.caller.sig.channel_id)
+    return in_same_modal(request.args, work)

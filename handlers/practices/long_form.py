@@ -1,0 +1,368 @@
+"""The long practice form: opening it, saving between steps, and submitting it."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from slack_sdk.models.views import View
+
+from bot import sandbox
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.permissions import Permission
+from bot.domain.practices import Declaration, Practice, PracticeContent
+from bot.domain.practices import validation as practice_validation
+from bot.domain.practices.content import STEP_1_FIELDS
+from bot.domain.practices.drafts import read_text_file, require_text_file
+from bot.services import practices
+from bot.services.practices import ContentCheck, PracticeEditResult, reviews
+from bot.slack.files import fetch
+from bot.slack.lookups import MentionResolver
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import COMMAND, find, pressed
+from templates.common import uploads
+from templates.common.messages import Post
+from templates.practices import buttons, form
+from templates.practices import modals as practice_modals
+from templates.practices import notifications as practice_notifications
+from templates.practices.fields import PracticeFormContext
+from templates.practices.form import PracticeFormValues, PracticeModalState
+
+# Slack requires a response to a modal submission within three seconds.
+_SECONDS_FOR_A_FILE = 1
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    on.subcommand(
+        COMMAND,
+        "edit",
+        handler=lambda request, name: open_long_form(request, find(request, name)),
+    )
+    on.action(buttons.EDIT, handler=_edit_pressed)
+    on.action(form.RESUME, handler=_resume)
+    on.form(
+        form.STEP_1,
+        on_submit=lambda request: _second_step(_save_current(request, _step_1)),
+    )
+    on.form(
+        form.DETAILS,
+        on_submit=lambda request: _second_step(
+            _save_current(request, practice_validation.check_details)
+        ),
+    )
+    on.form(practice_modals.FROM_FILE, on_submit=_submit_file)
+    on.action(form.BACK, handler=_back)
+    on.action(form.MORE, handler=_details)
+    on.action(form.UPLOAD, handler=_ask_for_file)
+    on.action(practice_modals.TO_FIRST, handler=_to_first)
+    on.action(form.DISCARD, handler=_discard)
+    on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
+    on.form(form.STEP_2, on_submit=_submit_step_2)
+    on.form(practice_modals.ALIKE, on_submit=_submit_duplicate_choice)
+
+
+class SavedForm(NamedTuple):
+    """The saved state of a form, with what is needed to render its next view."""
+
+    about: PracticeModalState
+    content: PracticeContent
+    choices: PracticeFormContext
+    practice: Practice
+
+
+def read_submission(request: Request) -> tuple[PracticeModalState, PracticeFormValues]:
+    """Return the modal's state and its submitted values."""
+    answers = form.read_answers(request.view, MentionResolver(request.args.client))
+    about = form.read_form(request.view)
+    return replace(about, declared=answers.declared or about.declared), answers
+
+
+def save_step(
+    request: Request,
+    about: PracticeModalState,
+    answers: PracticeFormValues,
+    check: ContentCheck = practice_validation.check_lengths,
+) -> SavedForm:
+    """Save one step's values to the draft, or to the caller's working copy."""
+    if about.practice_id:
+        written = request.save(
+            practices.keep_edit,
+            practice_id=about.practice_id,
+            revision=about.revision,
+            change=answers.onto,
+            strict=check,
+        )
+        return _edited(request, about, written)
+    draft = request.save(
+        practices.save_draft,
+        nonce=about.nonce,
+        change=answers.onto,
+        cluster_id=answers.cluster_id,
+        call_id=about.call_id,
+        strict=check,
+    )
+    return _of_draft(request, about, draft)
+
+
+def _of_draft(
+    request: Request, about: PracticeModalState, draft: Practice
+) -> SavedForm:
+    return SavedForm(about, draft.content, base_context(request, draft, about), draft)
+
+
+def _edited(
+    request: Request, about: PracticeModalState, written: PracticeEditResult
+) -> SavedForm:
+    """Return the form's state for an edit, with review remarks and conflicts."""
+    practice = written.practice
+    offered = replace(
+        base_context(request, practice, about),
+        remarks=request.read(reviews.remarks, practice=practice),
+        others=written.others,
+        since=written.since,
+    )
+    about = replace(about, revision=practice.revision)
+    return SavedForm(about, written.content, offered, practice)
+
+
+def base_context(
+    request: Request, practice: Practice | None, about: PracticeModalState
+) -> PracticeFormContext:
+    """Return the form's context that needs no query; ``practice`` is None if new."""
+    consent, author = practice.consent if practice else None, request.caller.person
+    declared = about.declared or Declaration(
+        has_rights=consent is not None,
+        may_publish=consent is not None and consent.publish,
+        names_no_patient=consent is not None and consent.names_no_patient,
+        printed_name=author.display_name,
+    )
+    is_author = practice is None or practice.author_id == author.id
+    return PracticeFormContext(
+        licence=request.caller.sig.licence,
+        declared=declared if is_author else None,
+        is_kept=practice is not None,
+    )
+
+
+def with_options(request: Request, choices: PracticeFormContext) -> PracticeFormContext:
+    """Add the group's options, which only the first step needs."""
+    offered = request.read(practices.choices)
+    return replace(
+        choices,
+        themes=offered.themes,
+        clusters=offered.clusters,
+        drafts=offered.drafts,
+        beginning=offered.beginning,
+    )
+
+
+def first_step(request: Request, kept: SavedForm, *, note: str = "") -> View:
+    """Return the first step, prefilled with the saved content."""
+    choices = replace(with_options(request, kept.choices), note=note)
+    return form.step_1(kept.about, kept.content, choices)
+
+
+def _second_step(kept: SavedForm) -> View:
+    return form.step_2(kept.about, kept.content, kept.choices)
+
+
+def _edit_pressed(request: Request) -> None:
+    request, target = pressed(request)
+    open_long_form(
+        request, request.read(practices.read, practice_id=target.practice_id)
+    )
+
+
+def open_long_form(request: Request, practice: Practice) -> None:
+    """Open a draft, or the caller's working copy of a shared practice."""
+    about = PracticeModalState(
+        nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
+    )
+    if not practice.number:
+        about = replace(about, nonce=practice.nonce or about.nonce)
+        request.open_modal(first_step(request, _of_draft(request, about, practice)))
+        return
+    written = request.save(practices.resume, practice_id=practice.id)
+    about = replace(about, practice_id=practice.id, number=practice.number)
+    kept = _edited(request, about, written)
+    request.open_modal(
+        form.initial_step(kept.about, kept.content, with_options(request, kept.choices))
+    )
+
+
+def _resume(request: Request) -> None:
+    """Load another draft into this form, first saving anything entered so far.
+
+    The input ids change, so that Slack does not carry typed text over to it.
+    """
+    about, answers = read_submission(request)
+    defaults = request.read(practices.choices).beginning
+    typed = practice_validation.tidy(answers.onto(defaults))
+    draft = request.read(practices.read, practice_id=int(request.value))
+    if typed != practice_validation.tidy(defaults) and draft.nonce != about.nonce:
+        save_step(request, about, answers)
+    about = replace(about, nonce=draft.nonce or "", turn=about.turn + 1)
+    request.update_modal(first_step(request, _of_draft(request, about, draft)))
+
+
+def _save_current(
+    request: Request, check: ContentCheck = practice_validation.check_lengths
+) -> SavedForm:
+    return save_step(request, *read_submission(request), check)
+
+
+def _back(request: Request) -> None:
+    request.update_modal(first_step(request, _save_current(request)))
+
+
+def _ask_for_file(request: Request) -> None:
+    request.update_modal(practice_modals.upload_modal(_save_current(request).about))
+
+
+def _details(request: Request) -> None:
+    kept = _save_current(request)
+    request.update_modal(form.details_view(kept.about, kept.content))
+
+
+def _to_first(request: Request) -> None:
+    """Return to step 1 from a secondary modal, which has no values to save."""
+    request.update_modal(
+        first_step(
+            request,
+            save_step(request, form.read_form(request.view), PracticeFormValues()),
+        )
+    )
+
+
+def _submit_file(request: Request) -> View:
+    """Load the description from a file before responding to the submission.
+
+    This way, errors are shown next to the file input.
+    """
+    added = uploads.read_file(request.view, practice_modals.FILE)
+    if added is None:
+        raise InvalidInputError({"file": "Please select a file."})
+    require_text_file(added.name, added.size)
+    file = fetch(request.args.client, added.id, seconds=_SECONDS_FOR_A_FILE)
+    if file.user not in {"", request.args.body["user"]["id"]}:
+        raise NotAllowedError("This file belongs to someone else.")
+    document = sandbox.run(read_text_file, file.name, file.data)
+    answers = PracticeFormValues(documents={"description": document})
+    kept = save_step(request, form.read_form(request.view), answers)
+    return first_step(
+        request, kept, note=practice_modals.upload_note(file.name, document)
+    )
+
+
+def _save_for_later(request: Request) -> None:
+    kept = _save_current(request)
+    if not request.update_modal(
+        practice_modals.saved(kept.content.title, kept.about.number)
+    ):
+        request.reply(
+            practice_notifications.saved_for_author(
+                replace(kept.practice, content=kept.content)
+            )
+        )
+
+
+def _discard(request: Request) -> None:
+    request.save(practices.discard, nonce=form.read_form(request.view).nonce)
+    request.update_modal(practice_modals.discarded())
+
+
+def _step_1(content: PracticeContent) -> dict[str, str]:
+    """Validate only the fields of the first step."""
+    problems = practice_validation.check_submission(content)
+    return {
+        name: message for name, message in problems.items() if name in STEP_1_FIELDS
+    }
+
+
+def _submit_step_2(request: Request) -> Post | View:
+    about, answers = read_submission(request)
+    if about.practice_id:
+        warnings = request.read(
+            practices.edit_warnings,
+            practice_id=about.practice_id,
+            change=answers.onto,
+            confirmed=about.confirmed,
+        )
+    else:
+        warnings = request.read(
+            practices.submission_warnings,
+            nonce=about.nonce,
+            change=answers.onto,
+            declaration=about.declared or Declaration(),
+            confirmed=about.confirmed,
+        )
+    if not warnings:
+        return (_edit if about.practice_id else _submit)(request, about, answers)
+    # Save before warning, so that closing the modal loses nothing.
+    kept = save_step(request, replace(about, confirmed=warnings.confirmed), answers)
+    if warnings.warned:
+        choices = replace(kept.choices, warned=warnings.warned)
+        return form.step_2(kept.about, kept.content, choices)
+    return practice_modals.duplicate_modal(
+        kept.about, warnings.alike, warnings.editable
+    )
+
+
+def _submit_duplicate_choice(request: Request) -> Post | View:
+    about, choice = (
+        form.read_form(request.view),
+        practice_modals.read_choice(request.view),
+    )
+    if choice.is_discarded:
+        request.save(practices.discard, nonce=about.nonce)
+        return practice_modals.discarded()
+    if choice.version_of is None:
+        return _submit(request, about, PracticeFormValues())
+    practice = request.save(
+        practices.become_version,
+        nonce=about.nonce,
+        practice_id=choice.version_of,
+        declaration=about.declared or Declaration(),
+        needed=request.deps.reviews,
+    )
+    return practice_notifications.edited_for_author(practice)
+
+
+def _submit(
+    request: Request, about: PracticeModalState, answers: PracticeFormValues
+) -> Post:
+    practice = request.save(
+        practices.submit,
+        nonce=about.nonce,
+        change=answers.onto,
+        declaration=about.declared or Declaration(),
+        needed=request.deps.reviews,
+    )
+    return submitted(request, practice)
+
+
+def submitted(request: Request, practice: Practice) -> Post:
+    """Return the confirmation of a submission for its author."""
+    reviewers = reviews.asked(request.deps.db, practice)
+    return practice_notifications.submitted_for_author(
+        practice,
+        is_reviewed=bool(reviewers),
+        may_accept=request.caller.may(request.deps.clock, Permission.REJECT_PRACTICE),
+    )
+
+
+def _edit(
+    request: Request, about: PracticeModalState, answers: PracticeFormValues
+) -> Post | View:
+    written = request.save(
+        practices.edit,
+        practice_id=about.practice_id or 0,
+        revision=about.revision,
+        change=answers.onto,
+        declaration=answers.declared,
+        needed=request.deps.reviews,
+    )
+    if written.is_submitted:
+        return submitted(request, written.practice)
+    if written.is_saved:
+        return practice_notifications.edited_for_author(written.practice)
+    return _second_step(_edited(request, about, written))

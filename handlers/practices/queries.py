@@ -1,0 +1,128 @@
+"""Shows, lists, exports and compares practices."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from slack_sdk.models.views import View
+
+from bot.services import practices
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import COMMAND, find, pressed
+from templates.common.files import OutgoingFile
+from templates.common.messages import Post
+from templates.practices import buttons, cards, exports
+from templates.practices import comparison as comparison_views
+from templates.practices import lists as practice_lists
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    on.subcommand(COMMAND, "mine", handler=_mine)
+    on.subcommand(
+        COMMAND,
+        "list",
+        handler=lambda request, filters: request.reply(_list(request, filters)),
+    )
+    on.subcommand(COMMAND, "export", handler=_export)
+    on.subcommand(COMMAND, "suggest", handler=_suggest)
+    on.action(practice_lists.BEFORE, practice_lists.AFTER, handler=_change_page)
+    on.subcommand(COMMAND, "compare", handler=_compare)
+    on.action(buttons.COMPARE, handler=_compare_pressed)
+    on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_version)
+    on.action(
+        comparison_views.BEFORE, comparison_views.AFTER, handler=_change_comparison_page
+    )
+
+
+def _mine(request: Request, _: str) -> None:
+    request.reply(cards.own_practices(request.read(practices.mine)))
+
+
+def _change_page(request: Request) -> None:
+    request.reply(
+        _list(request, *practice_lists.read_place(request.value)), instead=True
+    )
+
+
+def _list(request: Request, filters: str, offset: int = 0) -> Post:
+    selection = request.read(practices.chosen, filters=filters)
+    return practice_lists.listing(
+        selection.practices,
+        selection.filters,
+        total=selection.total,
+        themes=selection.themes,
+        offset=offset,
+    )
+
+
+def _suggest(request: Request, _: str) -> None:
+    suggestion = request.read(practices.suggested)
+    request.reply(
+        practice_lists.suggestion(suggestion.practice, waiting=suggestion.waiting)
+    )
+
+
+def _export(request: Request, asked: str) -> None:
+    typed, _, filters = asked.partition(" ")
+    kind, sig = exports.read_format(typed), request.caller.sig
+    if kind is None:
+        request.reply(exports.format_prompt(typed))
+        return
+    selection = request.run(practices.export, filters=filters)
+
+    def make() -> Iterable[OutgoingFile]:
+        yield exports.export_file(
+            kind,
+            selection.practices,
+            group=sig.name,
+            filters=selection.filters,
+            themes=selection.themes,
+            referred=practices.referred(request.deps.db, sig.id, selection.practices),
+        )
+
+    request.send_files(make, exports.sending(kind, len(selection.practices)))
+
+
+def _compare(request: Request, typed: str) -> None:
+    name, version = comparison_views.parse_arguments(typed)
+    request.open_modal(_comparison_view(request, find(request, name).id, version))
+
+
+def _compare_pressed(request: Request) -> None:
+    request, target = pressed(request)
+    request.open_modal(_comparison_view(request, target.practice_id, target.revision))
+
+
+def _version(request: Request) -> None:
+    request, target = pressed(request)
+    practice_id, number = target.practice_id, target.revision or 1
+    practice, content = request.read(
+        practices.version, practice_id=practice_id, number=number
+    )
+    request.open_modal(
+        cards.reading_view(replace(practice, content=content), version=number)
+    )
+
+
+def _change_comparison_page(request: Request) -> None:
+    request.update_modal(
+        _comparison_view(
+            request,
+            *comparison_views.read_comparison(request.view),
+            offset=int(request.value),
+        )
+    )
+
+
+def _comparison_view(
+    request: Request, which: int, version: int | None, *, offset: int = 0
+) -> View:
+    comparison = request.read(practices.compare, practice_id=which, version=version)
+    return comparison_views.compare_view(
+        comparison.practice,
+        comparison.before,
+        first=comparison.first,
+        fields=comparison.fields,
+        themes=comparison.themes,
+        offset=offset,
+    )

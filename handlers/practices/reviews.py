@@ -1,0 +1,68 @@
+"""`/practice review`: the inbox, the review form and the results of reviews."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.practices import Verdict
+from bot.domain.practices.models import PracticeEvent
+from bot.services.practices import reviews
+from bot.services.practices.reviews import ReviewSubmission
+from bot.slack.router import Request, Router
+from handlers.practices.helpers import handle_stale_button, pressed
+from templates.common.messages import Post
+from templates.practices import buttons
+from templates.practices import reviews as review_views
+from templates.practices.buttons import PracticeTarget
+
+
+def register(on: Router) -> None:
+    """Register this feature's listeners."""
+    on.action(buttons.REVIEW, handler=_open_pressed)
+    on.action(buttons.REVIEWS, handler=_show_reviews)
+    on.form(review_views.STEP_1, on_submit=_submit_step_1)
+    on.form(review_views.STEP_2, on_submit=_submit)
+
+
+def _open_pressed(request: Request) -> None:
+    request, target = pressed(request)
+    any_revision = PracticeTarget(practice_id=target.practice_id)
+    if not handle_stale_button(request, any_revision, PracticeEvent.TAKE_UP):
+        open_review(request, target.practice_id)
+
+
+def open_review(request: Request, practice_id: int) -> None:
+    task = request.save(reviews.take_up, practice_id=practice_id)
+    request.open_modal(review_views.step_1(task.practice, task.review))
+
+
+def _show_reviews(request: Request) -> None:
+    request, target = pressed(request)
+    summary = request.read(reviews.of_practice, practice_id=target.practice_id)
+    request.open_modal(
+        review_views.reviews_modal(summary.practice, summary.reviews, summary.clusters)
+    )
+
+
+def _submit_step_1(request: Request) -> Post | View:
+    review_id, answers = (
+        review_views.read_id(request.view),
+        review_views.read_answers(request.view),
+    )
+    if answers.values["verdict"] is not Verdict.CHANGES:
+        return _submit(request)
+    task = request.save(reviews.keep, review_id=review_id, change=answers.onto)
+    return review_views.step_2(task.practice, task.review)
+
+
+def _submit(request: Request) -> Post | View:
+    task = request.save(
+        reviews.give,
+        review_id=review_views.read_id(request.view),
+        change=review_views.read_answers(request.view).onto,
+        needed=request.deps.reviews,
+    )
+    practice, review = task.practice, task.review
+    if task.sent is ReviewSubmission.GIVEN:
+        return review_views.thanks(practice, review)
+    if task.sent is ReviewSubmission.OVER:
+        return review_views.not_needed(practice, review.opinion)
+    return review_views.step_1(practice, review, is_changed=True)

@@ -1,0 +1,289 @@
+"""The short practice form, blank or prefilled from a text, including for newcomers."""
+
+from dataclasses import replace
+from functools import partial
+
+from slack_sdk.models.views import View
+
+from bot import sandbox
+from bot.domain.common.content import is_description
+from bot.domain.common.permissions import Permission
+from bot.domain.common.references import RecordKind, is_reference
+from bot.domain.group.members import can_represent_cluster
+from bot.domain.practices import (
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    ShortFormAnswers,
+    tidy,
+)
+from bot.domain.practices.drafts import (
+    is_from_text,
+    with_defaults,
+)
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.short_form import full_consent
+from bot.domain.practices.validation import missing_fields
+from bot.services import practices
+from bot.services.group import members
+from bot.services.group.callers import Caller, require_permission
+from bot.slack.callers import NewcomerError, newcomer_origin
+from bot.slack.router import Request, Router
+from handlers.practices import long_form
+from handlers.practices.helpers import COMMAND, pressed
+from templates.common.forms import pack_metadata
+from templates.common.messages import Post, as_view
+from templates.group import member_modals as member_forms
+from templates.practices import buttons, form, short_form
+from templates.practices import lists as practice_lists
+from templates.practices.form import PracticeModalState
+
+
+def register(on: Router) -> None:
+    """Register this module's listeners."""
+    # A newcomer joins the group by submitting the form, not before.
+    on.subcommand(COMMAND, "", "new", handler=_start, anybody=True)
+    on.fallback(COMMAND, handler=_free_text, anybody=True)
+    on.listeners.command(COMMAND).takes_pasted_text = True
+    on.action(practice_lists.BEGIN, handler=_start_with_title)
+    on.action(buttons.CONTINUE, buttons.COMPLETE, handler=_continue)
+    on.action(buttons.CONFIRM, handler=_allow_printing)
+    on.action(short_form.MORE, handler=_more)
+    on.form(form.IDEA, on_submit=_submit)
+    on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, who=_join)
+
+
+def _free_text(request: Request, text: str) -> None:
+    if is_description(text):
+        _start(request, text)
+    elif is_reference(text, RecordKind.PRACTICE):
+        request.redispatch({"command": COMMAND, "text": f"show {text}"})
+    else:
+        request.reply(practice_lists.offer(text))
+
+
+def _start(request: Request, text: str) -> None:
+    try:
+        if is_description(text):
+            content = sandbox.run_on_text(extract_practice, text)
+            kept = request.save(practices.draft_from_text, text=text, content=content)
+            open_draft(request, kept.practice)
+        else:
+            open_new(request, PracticeContent(title=text))
+    except NewcomerError as error:
+        _open_for_newcomer(request, error, text)
+
+
+def _start_with_title(request: Request) -> None:
+    content = practice_lists.read_beginning(request.value)
+    open_new(
+        request, replace(content, description=content.description or content.title)
+    )
+
+
+def open_new(
+    request: Request, content: PracticeContent, *, call_id: int | None = None
+) -> None:
+    sig, choices = request.caller.sig, request.read(practices.choices)
+    about = PracticeModalState(
+        nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
+    )
+    idea = ShortFormAnswers.of(with_defaults(content, choices.beginning))
+    request.open_modal(
+        short_form.view(about, idea, licence=sig.licence, drafts=choices.drafts)
+    )
+
+
+def open_draft(request: Request, draft: Practice) -> None:
+    """Open the short form of a draft, or say that it has been shared already."""
+    if draft.number:
+        meta = pack_metadata({"g": draft.sig_id})
+        request.open_modal(as_view(short_form.already_shared(draft), meta))
+    else:
+        _open(
+            request,
+            PracticeModalState(nonce=draft.nonce or "", sig_id=draft.sig_id),
+            draft.content,
+        )
+
+
+def _open(
+    request: Request, about: PracticeModalState, content: PracticeContent
+) -> None:
+    licence = request.caller.sig.licence
+    request.open_modal(
+        short_form.view(
+            about, ShortFormAnswers.of(content), licence=licence, details=content
+        )
+    )
+
+
+def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> None:
+    """Open the form with the whole text, as nothing can be stored for a newcomer."""
+    if who := members.find(request.deps.db, error.origin):
+        require_permission(request.deps.clock, who, Permission.SUBMIT_PRACTICE)
+    arrival = members.arrival(request.deps.db, error.origin)
+    about = PracticeModalState(
+        nonce=request.new_modal_state().nonce,
+        sig_id=arrival.sig.id,
+        team=error.origin.user_team_id,
+        zone=error.zone,
+    )
+    country = arrival.cluster.country if arrival.cluster else None
+    content = with_defaults(
+        sandbox.run_on_text(extract_practice, text), PracticeContent(country=country)
+    )
+    idea = ShortFormAnswers.of(content)
+    what = text.removeprefix(idea.title).strip() if "\n" in text else text
+    view = short_form.first_view(
+        about,
+        replace(idea, what=what, document=None),
+        licence=arrival.sig.licence,
+        group=arrival.sig.name if arrival.is_new else None,
+        clusters=arrival.clusters if arrival.asks_cluster else None,
+    )
+    request.open_modal(view)
+
+
+def _continue(request: Request) -> None:
+    """Open a draft in the form it was started in, or the short form of an idea."""
+    request, target = pressed(request)
+    practice = request.read(practices.read, practice_id=target.practice_id)
+    is_own = practice.author_id == request.caller.person.id
+    if practice.status is PracticeStatus.IDEA and is_own:
+        _open_idea(request, practice)
+    elif practice.status is PracticeStatus.DRAFT and is_from_text(practice):
+        open_draft(request, practice)
+    else:
+        long_form.open_long_form(request, practice)
+
+
+def _open_idea(request: Request, idea: Practice) -> None:
+    about = PracticeModalState(
+        sig_id=idea.sig_id,
+        practice_id=idea.id,
+        number=idea.number,
+        revision=idea.revision,
+    )
+    _open(request, about, idea.content)
+
+
+def _allow_printing(request: Request) -> None:
+    request, target = pressed(request)
+    practice = request.read(practices.read, practice_id=target.practice_id)
+    is_changed = practice.revision != target.revision
+    is_idea = practice.status is PracticeStatus.IDEA
+    is_own = practice.author_id == request.caller.person.id
+    if is_idea and is_own and (is_changed or missing_fields(practice.content)):
+        _open_idea(request, practice)
+        return
+    practice = request.save(
+        practices.confirm,
+        practice_id=practice.id,
+        revision=target.revision or 0,
+        needed=request.deps.reviews,
+    )
+    request.reply(long_form.submitted(request, practice), instead=True)
+
+
+def _more(request: Request) -> None:
+    """Switch to the long form, keeping the values entered so far."""
+    about, answers = long_form.read_submission(request)
+    if answers.idea and answers.idea.may_print:
+        about = replace(
+            about, declared=full_consent(request.caller.person.display_name)
+        )
+    offered = long_form.with_options(
+        request, long_form.base_context(request, None, about)
+    )
+    is_stored = about.practice_id or about.nonce in {e.nonce for e in offered.drafts}
+    if is_stored or tidy(answers.onto(offered.beginning)) != tidy(offered.beginning):
+        view = long_form.first_step(
+            request, long_form.save_step(request, about, answers)
+        )
+    else:
+        view = form.step_1(about, offered.beginning, offered)
+    if not request.update_modal(view):
+        request.open_modal(view)
+
+
+def _share(request: Request) -> Practice | View:
+    """Share the form's content, warning first if it contains contact details."""
+    about, answers = long_form.read_submission(request)
+    idea, needed = answers.idea or ShortFormAnswers(), request.deps.reviews
+    warnings = request.read(
+        practices.idea_warnings,
+        idea=idea,
+        nonce=about.nonce,
+        confirmed=about.confirmed,
+    )
+    if warnings:
+        about, licence = (
+            replace(about, confirmed=warnings.confirmed),
+            request.caller.sig.licence,
+        )
+        return short_form.view(about, idea, licence=licence, warned=warnings.warned)
+    if about.practice_id:
+        return request.save(
+            practices.complete,
+            practice_id=about.practice_id,
+            revision=about.revision,
+            idea=idea,
+            needed=needed,
+        )
+    return request.save(
+        practices.share,
+        nonce=about.nonce,
+        idea=idea,
+        call_id=about.call_id,
+        needed=needed,
+    )
+
+
+def _confirmation(request: Request, practice: Practice) -> Post:
+    if practice.status is PracticeStatus.IDEA:
+        return short_form.shared_as_idea(practice, request.caller.sig.licence)
+    return long_form.submitted(request, practice)
+
+
+def _submit(request: Request) -> Post | View:
+    outcome = _share(request)
+    if isinstance(outcome, View):
+        return outcome
+    post = _confirmation(request, outcome)
+    if outcome.cluster_id is None and can_represent_cluster(request.caller.actor.role):
+        return short_form.with_cluster_request(post, outcome.sig_id)
+    return post
+
+
+def _submit_as_newcomer(request: Request) -> Post | View:
+    """Confirm a newcomer's practice, and ask for their cluster if it is not listed."""
+    outcome, joined = _share(request), request.args.context["joined"]
+    if isinstance(outcome, View):
+        return outcome
+    post = _confirmation(request, outcome)
+    if member_forms.read_chosen(request.view).is_unlisted and joined.cluster is None:
+        request.run_in_background(partial(request.reply, post))
+        about = member_forms.MemberModalState(
+            sig_id=outcome.sig_id, team=request.caller.person.team_id
+        )
+        return member_forms.not_listed(about)
+    if not joined.has_changed:
+        return post
+    voter = joined.voice.user_id if joined.voice else None
+    greeting = member_forms.greeting(joined.cluster, voter=voter, is_added=False)
+    return Post.of(greeting, post.blocks, text=f"{greeting}\n{post.text}")
+
+
+def _join(request: Request) -> Caller:
+    """Add a newcomer to the group; the greeting is sent with the confirmation."""
+    about, _ = long_form.read_submission(request)
+    joined = members.join(
+        *request.deps.given,
+        newcomer_origin(request.args, request.deps, team=about.team),
+        nonce=request.view["id"],
+        zone=about.zone,
+        cluster_id=member_forms.read_chosen(request.view).cluster_id,
+    )
+    request.args.context["joined"] = joined
+    return joined.caller

@@ -1,0 +1,1 @@
+"""Slack listeners for scheduling meetings and preparing their agendas."""

@@ -1,0 +1,143 @@
+"""`/meeting agenda`: members propose agenda items and the chair orders them."""
+
+import re
+from dataclasses import replace
+
+from slack_sdk.models.views import View
+
+from bot.domain.meetings.agendas import split
+from bot.domain.scheduling import Agenda, AgendaItemOptions
+from bot.services.scheduling import agendas
+from bot.slack.router import Request, Router
+from templates.common import pagination
+from templates.common.messages import Post
+from templates.meetings.buttons import AGENDA
+from templates.scheduling import agendas as agenda_views
+
+COMMAND = "/meeting"
+# A topic with a trailing duration: "Our project, 10 min".
+_TIMED = re.compile(r"(.+?),? \(?(\d{1,3}) ?min(?:utes?|s)?\)?", re.IGNORECASE)
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "agenda", handler=_agenda_command)
+    on.action(agenda_views.PROPOSE, agenda_views.SUGGESTED, handler=_propose)
+    on.form(agenda_views.NEW_FORM, on_submit=_submit_new, whole=_expanded_new_form)
+    on.action(agenda_views.EDIT, handler=_open_edit)
+    on.form(agenda_views.EDIT_FORM, on_submit=_submit_edit, whole=_expanded_edit_form)
+    on.action(
+        agenda_views.ACCEPT, agenda_views.FINISH, *agenda_views.MOVES, handler=_change
+    )
+    on.action(
+        AGENDA,
+        handler=lambda request: request.reply(
+            agenda_views.listing(_load_agenda(request))
+        ),
+    )
+    on.action(
+        *pagination.paging_action_ids(agenda_views.FEATURE),
+        handler=lambda request: _redraw(request, _load_agenda(request)),
+    )
+
+
+def _agenda_command(request: Request, text: str) -> None:
+    meeting, words = split(text)
+    if words:
+        _open_new(request, request.read(agendas.choices, text=meeting), text=words)
+    else:
+        request.reply(
+            agenda_views.listing(request.read(agendas.get_agenda, text=meeting))
+        )
+
+
+def _propose(request: Request) -> None:
+    number, suggested = (
+        str(request.numbers[0]),
+        request.action_id == agenda_views.SUGGESTED,
+    )
+    _open_new(request, request.read(agendas.choices, text=number, suggested=suggested))
+
+
+def _open_new(request: Request, found: AgendaItemOptions, *, text: str = "") -> None:
+    if timed := _TIMED.fullmatch(text):
+        item = replace(found.item, minutes=int(timed[2]))
+        text, found = timed[1], replace(found, item=item)
+    request.open_modal(
+        agenda_views.new_item_modal(
+            request.new_modal_state(found.meeting.number), found, text=text
+        )
+    )
+
+
+def _expanded_new_form(request: Request) -> View:
+    number = request.modal_state.record_id
+    return agenda_views.new_item_modal(
+        request.modal_state, request.read(agendas.choices, text=str(number))
+    )
+
+
+def _submit_new(request: Request) -> Post:
+    number, nonce = request.modal_state.record_id, request.modal_state.nonce
+    agenda = request.save(
+        agendas.propose, number=number, nonce=nonce, typed=request.inputs
+    )
+    return agenda_views.saved(agenda)
+
+
+def _open_edit(request: Request) -> None:
+    choices = request.read(agendas.editable, item_id=request.numbers[0])
+    about = replace(
+        request.new_modal_state().of(choices.item), nonce=choices.meeting.ref
+    )
+    request.open_modal(agenda_views.edit_item_modal(about, choices))
+
+
+def _expanded_edit_form(request: Request) -> View:
+    choices = request.read(agendas.editable, item_id=request.modal_state.record_id)
+    return agenda_views.edit_item_modal(request.modal_state, choices)
+
+
+def _submit_edit(request: Request) -> Post | View:
+    about, typed = request.modal_state, request.inputs
+    edited = request.save(
+        agendas.edit, item_id=about.record_id, version=about.version, typed=typed
+    )
+    if edited.typed is None:
+        agenda = request.read(agendas.get_agenda, text=about.nonce)
+        return agenda_views.listing(agenda, said="Saved.")
+    choices = request.read(agendas.editable, item_id=about.record_id)
+    choices = replace(choices, item=edited.stored, person=typed.get("person") or None)
+    return agenda_views.edit_item_modal(about.of(edited.stored), choices, edited.typed)
+
+
+def _change(request: Request) -> None:
+    """Accept, complete or move an agenda item, depending on the button."""
+    item_id, version, _ = _button_value(request)
+    if request.action_id in agenda_views.MOVES:
+        to = agenda_views.MOVES[request.action_id]
+        agenda = request.save(agendas.move, item_id=item_id, version=version, to=to)
+    else:
+        use_case = (
+            agendas.accept
+            if request.action_id == agenda_views.ACCEPT
+            else agendas.finish
+        )
+        agenda = request.save(use_case, item_id=item_id, version=version)
+    _redraw(request, agenda)
+
+
+def _load_agenda(request: Request) -> Agenda:
+    return request.read(agendas.get_agenda, text=str(request.numbers[0]))
+
+
+def _redraw(request: Request, found: Agenda) -> None:
+    """Redraw the agenda on the page that held the clicked button."""
+    *_, offset = _button_value(request)
+    request.reply(
+        agenda_views.listing(found, offset=offset), instead=request.is_private
+    )
+
+
+def _button_value(request: Request) -> tuple[int, ...]:
+    """Return the button's agenda item id, expected version and page offset."""
+    return (*request.numbers, 1, 0)[:3]

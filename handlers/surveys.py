@@ -1,0 +1,117 @@
+"""`/sig ask`: surveys of all clusters, their answers and results."""
+
+from dataclasses import replace
+
+from slack_sdk.models.views import View
+
+from bot.domain.practices import PracticeContent
+from bot.services import surveys
+from bot.slack.router import Request, Router
+from handlers.practices.short_form import open_new
+from templates.common.messages import Post
+from templates.surveys import messages as cards
+from templates.surveys import modals as survey_modals
+from templates.surveys.modals import SurveyModalState
+
+COMMAND = "/sig"
+_CHAIR_ACTIONS = {cards.END: surveys.end, cards.WITHDRAW: surveys.withdraw}
+
+
+def register(on: Router) -> None:
+    on.subcommand(COMMAND, "ask", handler=_handle_command)
+    on.form(survey_modals.NEW, on_submit=_submit_survey, above=True)
+    on.form(survey_modals.SEND, on_submit=_send, closes_all=True)
+    on.form(survey_modals.SAY, on_submit=_submit_answer)
+    on.form(survey_modals.MORE_TIME, on_submit=_submit_deadline)
+    on.action(cards.SHARE, handler=_start_for_call)
+    on.action(cards.ANSWER, handler=_open_answer)
+    on.action(cards.NOTHING, handler=_say_nothing)
+    on.action(cards.SHOW, handler=_show)
+    on.action(*_CHAIR_ACTIONS, handler=_handle_chair_action)
+    on.action(cards.EXTEND, handler=_open_deadline)
+    on.pagination(cards.FEATURE, surveys.list_surveys, cards.listing)
+
+
+def _handle_command(request: Request, text: str) -> None:
+    if text.lower() == "list":
+        request.reply(cards.listing(request.read(surveys.list_surveys)))
+        return
+    about = SurveyModalState(
+        sig_id=request.caller.sig.id, nonce=request.new_modal_state().nonce
+    )
+    request.open_modal(
+        survey_modals.new(about, request.read(surveys.form_defaults, text=text))
+    )
+
+
+def _submit_survey(request: Request) -> View:
+    """Push the preview on top of the form, so that Back preserves the input."""
+    draft = request.read(surveys.draft, values=request.inputs)
+    return survey_modals.preview(
+        replace(SurveyModalState.read(request.view), **request.inputs), draft
+    )
+
+
+def _send(request: Request) -> Post:
+    about = SurveyModalState.read(request.view)
+    return cards.sent(request.save(surveys.ask, nonce=about.nonce, values=about.values))
+
+
+def _open_answer(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).read(surveys.answerable, call_id=call_id)
+    request.open_modal(
+        survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=call_id), survey)
+    )
+
+
+def _submit_answer(request: Request) -> Post:
+    call_id = SurveyModalState.read(request.view).call_id
+    return cards.answer_saved(
+        request.save(surveys.answer, call_id=call_id, values=request.inputs)
+    )
+
+
+def _say_nothing(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).save(surveys.answer, call_id=call_id, values={})
+    request.reply(cards.answer_saved(survey), instead=request.is_private)
+
+
+def _show(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    request.reply(
+        cards.card(request.for_group(sig_id).read(surveys.get_survey, call_id=call_id))
+    )
+
+
+def _handle_chair_action(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).save(
+        _CHAIR_ACTIONS[request.action_id], call_id=call_id
+    )
+    request.reply(cards.card(survey), instead=request.is_private)
+
+
+def _open_deadline(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).read(surveys.get_survey, call_id=call_id)
+    request.open_modal(
+        survey_modals.extend_deadline(
+            SurveyModalState(sig_id=sig_id, call_id=call_id), survey
+        )
+    )
+
+
+def _submit_deadline(request: Request) -> Post:
+    call_id = SurveyModalState.read(request.view).call_id
+    return cards.card(
+        request.save(surveys.extend, call_id=call_id, values=request.inputs)
+    )
+
+
+def _start_for_call(request: Request) -> None:
+    call_id, sig_id = request.numbers
+    request = request.for_group(sig_id)
+    request.read(surveys.answerable, call_id=call_id)
+    open_new(request, PracticeContent(), call_id=call_id)

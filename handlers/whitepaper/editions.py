@@ -1,0 +1,308 @@
+"""Commands that draft, publish, compare and export editions, and show progress."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+
+from slack_sdk.errors import SlackApiError
+from slack_sdk.models.views import View
+
+from bot.domain.common.errors import UnavailableError
+from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper import Snapshot
+from bot.domain.whitepaper.editions import (
+    ExportFormat,
+    PublicationKind,
+    parse_export_request,
+    parse_publication,
+)
+from bot.jobs.job import Job
+from bot.services import inbox, whitepaper
+from bot.services.group.setup import channels
+from bot.services.practices import images as brought
+from bot.services.whitepaper import credit, outline, publishing
+from bot.slack import canvases, errors
+from bot.slack.canvases import CanvasLocation
+from bot.slack.files import FileUpload
+from bot.slack.router import Request, Router
+from handlers.whitepaper.delivery import upload_publication
+from templates import inbox as inbox_views
+from templates.common import messages, notices
+from templates.common.messages import Post, paragraph
+from templates.whitepaper import checks, coverage, documents, editions
+from templates.whitepaper import drafts as draft_views
+from templates.whitepaper.documents import PaperDraft, figures
+from templates.whitepaper.documents.canvas import canvas_text
+from templates.whitepaper.documents.export import citation_file, export, pdf_and_word
+
+COMMAND = "/whitepaper"
+
+
+def register(on: Router) -> None:
+    """Register the listeners for editions, status and coverage."""
+    on.subcommand(COMMAND, "draft", handler=_draft)
+    on.subcommand(COMMAND, "check", handler=lambda request, _: _check(request))
+    on.subcommand(COMMAND, "title", handler=_open_title)
+    on.form(checks.TITLE, on_submit=_submit_title)
+    on.subcommand(COMMAND, "publish", handler=_confirm_publish)
+    on.action(editions.PUBLISH, handler=_publish)
+    on.subcommand(COMMAND, "withdraw", handler=_open_withdrawal)
+    on.form(editions.WITHDRAW, on_submit=_withdraw)
+    on.subcommand(COMMAND, "history", handler=_history)
+    on.pagination(editions.FEATURE, whitepaper.list_editions, editions.history)
+    on.subcommand(COMMAND, "diff", handler=_compare)
+    on.subcommand(COMMAND, "export", handler=_export)
+    on.subcommand(COMMAND, "status", handler=_status)
+    on.subcommand(COMMAND, "coverage", handler=_show_coverage)
+    on.subcommand(COMMAND, "credit", handler=_open_roles)
+    on.form(coverage.CREDIT, on_submit=_submit_roles)
+
+
+def _draft(request: Request, text: str) -> None:
+    # Check permission before posting anything, so that a refusal stays private.
+    snapshot, as_of = request.read(whitepaper.load_snapshot)
+    kind, numbers = parse_publication(text)
+
+    def excerpt(draft: PaperDraft, parcel: FileUpload) -> None:
+        from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
+
+        printed = (box.number for box in draft.document.register)
+        images = brought.for_publication(
+            request.deps.db, request.caller.sig.id, printed
+        )
+        forms = publications.formats()
+        files = publications.files(draft, kind, images, forms=forms, numbers=numbers)
+        # The excerpt cites its source edition, so that edition must be saved.
+        request.save(
+            whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
+        )
+        upload = upload_publication(parcel, files, comment=kind.word)
+        parcel.show(draft_views.publication_ready(kind, draft, upload))
+
+    def keep(draft: PaperDraft, parcel: FileUpload) -> None:
+        edition = request.save(
+            whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
+        )
+        files, error = pdf_and_word(edition, draft.pictures)
+        comment = draft_views.file_comment(edition)
+        upload = upload_publication(parcel, files | draft.files(), comment=comment)
+        is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
+        changes = "" if is_first else edition.summary
+        parcel.show(draft_views.draft_ready(draft, upload, changes, error))
+        if pending := inbox_views.waiting_for_draft(request.read(inbox.read)):
+            request.reply(pending)
+        _check(request, most=checks.PREVIEW)
+
+    then = keep if kind is PublicationKind.REPORT else excerpt
+    _build_in_background(
+        request, snapshot, as_of, draft_views.draft_started(snapshot), then=then
+    )
+
+
+def _check(request: Request, *, most: int = checks.FULL_REPORT) -> None:
+    request.reply(checks.check_report(request.read(publishing.status), most=most))
+
+
+def _open_title(request: Request, _: str) -> None:
+    request.require(Permission.OUTLINE_WHITEPAPER)
+    request.open_modal(
+        checks.title_form(
+            request.new_modal_state(), request.read(whitepaper.current_document)
+        )
+    )
+
+
+def _submit_title(request: Request) -> Post:
+    return checks.title_saved(
+        request.save(outline.update_title, typed=request.inputs), request.caller.sig.id
+    )
+
+
+def _confirm_publish(request: Request, _: str) -> None:
+    readiness = request.read(publishing.prepare_publication)[2]
+    # Pending clusters do not affect the paper.
+    pending = inbox_views.blocks(replace(request.read(inbox.read), clusters=()))
+    request.reply(
+        editions.publish_confirmation(readiness, request.caller.sig.id, pending)
+    )
+
+
+def _publish(request: Request) -> None:
+    request = request.for_group(int(messages.read_value(request.value).get("g", 0)))
+    snapshot, as_of, _ = request.read(publishing.prepare_publication)
+
+    def keep(draft: PaperDraft, parcel: FileUpload) -> None:
+        printed = {box.number for box in draft.document.register}
+        publication = publishing.PublishRequest(
+            edition=draft.edition, practices=printed, pictures=draft.pictures
+        )
+        edition = request.save(publishing.publish, publication=publication)
+        files, error = pdf_and_word(edition, draft.pictures)
+        files |= draft.files() | citation_file(edition, draft.document)
+        upload = upload_publication(
+            parcel, files, comment=draft_views.file_comment(edition)
+        )
+        parcel.show(draft_views.published(draft, upload, error))
+
+    progress = editions.publishing_started(snapshot.paper.version)
+    _build_in_background(request, snapshot, as_of, progress, then=keep)
+
+
+def _build_in_background(
+    request: Request,
+    snapshot: Snapshot,
+    as_of: date,
+    progress: Post,
+    *,
+    then: Callable[[PaperDraft, FileUpload], None],
+) -> None:
+    """Build the paper in a background job that reports progress in one message."""
+
+    def draft(parcel: FileUpload) -> None:
+        custom = request.deps.custom
+        result = documents.build_draft(
+            snapshot, as_of=as_of, custom=custom, draw=figures.render_for_readers
+        )
+        then(result, parcel)
+
+    def run(job: Job) -> None:
+        parcel = job.file_upload(str(request.caller.sig.channel_id))
+        _post_progress(request, parcel, progress)
+        request.run_guarded(
+            lambda: draft(parcel),
+            lambda why: parcel.show(draft_views.draft_failed(why)),
+        )
+
+    request.run_job(run)
+
+
+def _post_progress(request: Request, parcel: FileUpload, post: Post) -> None:
+    """Post in the group's channel, wherever the command was typed.
+
+    In another channel, people outside the group could read the paper.
+
+    Raises:
+        UnavailableError: The bot cannot post there.
+    """
+    try:
+        parcel.start(post)
+    except SlackApiError as error:
+        refusal = errors.classify(error)
+        if refusal.passes:
+            raise
+        raise UnavailableError(notices.paper_upload_failed(refusal.code)) from None
+    if request.channel != parcel.to:
+        request.reply(draft_views.posting_in_channel(parcel.to))
+
+
+def _open_withdrawal(request: Request, text: str) -> None:
+    edition = request.read(publishing.get_withdrawable, version=text.strip())
+    request.open_modal(editions.withdraw_form(edition, channel=request.channel))
+
+
+def _withdraw(request: Request) -> Post:
+    reason = request.text("reason")
+    edition = request.save(
+        publishing.withdraw, version=request.modal_state.nonce, reason=reason
+    )
+    return editions.withdrawal_confirmation(edition)
+
+
+def _history(request: Request, _: str) -> None:
+    request.reply(editions.history(request.read(whitepaper.list_editions)))
+
+
+def _status(request: Request, _: str) -> None:
+    request.reply(editions.status(request.read(publishing.status)))
+
+
+def _compare(request: Request, text: str) -> None:
+    """Show the changes between two editions, and send the full comparison by DM."""
+    changes, newer = request.read(whitepaper.compare, text=text)
+
+    def run(job: Job) -> None:
+        request.reply(editions.comparison(changes, has_file=bool(changes.changes)))
+        parcel = job.file_upload(str(request.caller.person.user_id))
+        progress = editions.comparison_progress(changes)
+        if changes.changes and parcel.open(paragraph(progress.making)):
+            file = editions.comparison_file(changes, f"Edition {newer.version}")
+            parcel.show(progress.delivered(parcel.upload([file])))
+
+    request.run_job(run)
+
+
+def _show_coverage(request: Request, _: str) -> None:
+    """Summarise the paper's coverage, and send the charts by DM."""
+    document = request.read(whitepaper.current_document)
+    request.reply(coverage.coverage(document))
+    if figures.alt_texts_by_name(document):
+        request.send_files(
+            lambda: coverage.files(figures.render_charts(document)), coverage.SENDING
+        )
+
+
+def _export(request: Request, text: str) -> None:
+    """Send a stored edition to the user as a file or canvas."""
+    requested, version = parse_export_request(text)
+    edition, images = request.read(whitepaper.edition, version=version)
+
+    def send(parcel: FileUpload, form: ExportFormat) -> None:
+        written = export(edition, form, pictures=images)
+        parcel.show(draft_views.export_uploading(edition, form))
+        upload = parcel.upload([draft_views.file_of(edition, form, written)])
+        parcel.show(
+            draft_views.export_result(edition, form, upload=upload, written=written)
+        )
+
+    def make(parcel: FileUpload) -> None:
+        if requested is not ExportFormat.CANVAS:
+            send(parcel, requested)
+            return
+        outcome = canvases.create(
+            request.args.client,
+            user=parcel.to,
+            title=f"White paper, edition {edition.version}",
+            markdown=canvas_text(edition.markdown, pictures=images),
+            channel=request.read(channels.free_channel),
+        )
+        if outcome is CanvasLocation.NOWHERE:
+            parcel.show(draft_views.no_canvas(edition))
+            send(parcel, ExportFormat.HTML)
+        else:
+            is_shared = outcome is CanvasLocation.IN_CHANNEL
+            parcel.show(draft_views.canvas_ready(edition, is_shared=is_shared))
+
+    def run(job: Job) -> None:
+        parcel = job.file_upload(str(request.caller.person.user_id))
+        if not parcel.open(draft_views.export_started(edition, requested)):
+            request.reply(draft_views.no_direct_message())
+            return
+        if not (request.channel or "").startswith("D"):
+            request.reply(draft_views.sending_by_dm(edition, requested))
+        request.run_guarded(
+            lambda: make(parcel),
+            lambda why: parcel.show(draft_views.export_failed(edition, requested, why)),
+        )
+
+    request.run_job(run)
+
+
+def _open_roles(request: Request, text: str) -> None:
+    contributor = request.read(credit.roles_form_data, text=text)
+    request.open_modal(
+        coverage.roles_modal(
+            request.new_modal_state(contributor.person_id), contributor
+        )
+    )
+
+
+def _submit_roles(request: Request) -> Post | View:
+    contributor = request.save(
+        credit.save_roles,
+        person_id=request.modal_state.record_id,
+        version=request.modal_state.version - 1,  # modal versions start at 1
+        chosen=request.inputs.get(coverage.ROLES) or (),
+    )
+    if contributor.refused is None:
+        return coverage.roles_saved(contributor)
+    return coverage.roles_modal(request.modal_state, contributor)

@@ -1,0 +1,396 @@
+"""Listeners for the outline, the text of its sections, and comments on them."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+
+from slack_sdk.models.views import View
+
+from bot.domain.whitepaper import Section, SectionState
+from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.outline import OutlineTemplate
+from bot.domain.whitepaper.sections import StoredSection
+from bot.services import whitepaper
+from bot.services.actions import queries as action_queries
+from bot.services.group.callers import today
+from bot.services.whitepaper import comment_periods
+from bot.services.whitepaper import comments as comment_service
+from bot.services.whitepaper import outline as outline_service
+from bot.services.whitepaper import sections as section_service
+from bot.slack.router import Request, Router
+from templates.actions.cards import with_actions
+from templates.common import pagination
+from templates.common.messages import Post
+from templates.whitepaper import comments, outline
+from templates.whitepaper import sections as texts
+from templates.whitepaper.documents import summaries
+
+COMMAND = "/whitepaper"
+_DEFAULT_COMMENT_PERIOD = timedelta(days=14)
+
+
+def register(on: Router) -> None:
+    """Register the outline, section and comment listeners."""
+    _register_outline(on)
+    # A command identifies a section by name, a button by id.
+    for words, action_id, then in (
+        (["edit", "write"], outline.WRITE, _edit),
+        (["section"], outline.HISTORY, _show_text),
+        (["comment"], comments.ADD_COMMENT, _open_comment),
+        (["comments"], outline.COMMENTS, _show_comments),
+        (["position"], comments.POSITION, _open_position),
+    ):
+        on.subcommand(COMMAND, *words, handler=then)
+        on.action(action_id, handler=partial(_with_section_id, then))
+    on.form(texts.EDIT, on_submit=_submit_text)
+    on.action(*pagination.paging_action_ids(texts.FEATURE), handler=_page_revisions)
+    on.action(texts.DIFF, handler=_show_difference)
+    on.action(texts.RESTORE, handler=_restore)
+    on.action(texts.FILE, handler=_send_file)
+    on.action(texts.DISCARD, handler=_discard)
+    on.form(comments.NEW, on_submit=_submit_comment)
+    on.action(*pagination.paging_action_ids(comments.FEATURE), handler=_page_comments)
+    on.form(comments.POSITION_MODAL, on_submit=_submit_position)
+    on.action(comments.ANSWER, handler=_open_answer)
+    on.form(comments.REPLY, on_submit=_submit_answer)
+    on.action(comments.OPEN, handler=_open_window)
+    on.form(comments.WINDOW, on_submit=_submit_window)
+    on.action(comments.END, handler=_end_window)
+
+
+def _with_section_id(then: Callable[[Request, int], None], request: Request) -> None:
+    then(request, int(request.value))
+
+
+# --- The outline ---
+
+
+def _register_outline(on: Router) -> None:
+    on.subcommand(COMMAND, "outline", handler=lambda request, _: _list(request))
+    on.action(outline.LIST, handler=_list)
+    on.pagination(outline.FEATURE, outline_service.outline, outline.outline_list)
+    on.action(
+        outline.SHOW,
+        handler=lambda request: request.reply(_card(request, int(request.value))),
+    )
+    on.action(outline.REMOVED, handler=_show_removed)
+    for template, action_id in outline.START.items():
+        on.action(action_id, handler=partial(_apply_template, template))
+    on.action(outline.ADD, handler=_open_new)
+    on.form(outline.NEW, on_submit=_submit_new)
+    on.action(outline.SETTINGS, handler=_open_settings)
+    on.form(outline.CHANGE, on_submit=_submit_settings)
+    on.action(outline.UP, outline.DOWN, handler=_move)
+    on.action(outline.LOCK, outline.UNLOCK, handler=_lock)
+    on.action(outline.REMOVE, handler=_remove)
+    on.action(outline.RESTORE, handler=_restore_section)
+    for state, action_id in outline.STEP.items():
+        on.action(action_id, handler=partial(_change_state, state))
+
+
+def _list(request: Request) -> None:
+    request.reply(outline.outline_list(request.read(outline_service.outline)))
+
+
+def _card(request: Request, section_id: int, *, said: str = "") -> Post:
+    card = request.read(outline_service.card, section_id=section_id)
+    full_outline = request.read(outline_service.outline)
+    open_comments = request.read(
+        comment_service.count_unanswered, section_id=section_id
+    )
+    actions = request.read(action_queries.related_to_section, key=card.kept.section.key)
+    return with_actions(
+        outline.section_card(card, full_outline, said=said, waiting=open_comments),
+        actions,
+    )
+
+
+def _show_removed(request: Request) -> None:
+    request.reply(outline.removed_sections(request.read(outline_service.outline)))
+
+
+def _apply_template(template: OutlineTemplate, request: Request) -> None:
+    updated = request.save(outline_service.apply_template, template=template)
+    request.reply(outline.outline_list(updated), instead=True)
+
+
+def _open_new(request: Request) -> None:
+    additions = request.read(outline_service.new_section_options)
+    request.open_modal(
+        outline.new_section_modal(
+            request.new_modal_state(), additions, request.deps.custom.names
+        )
+    )
+
+
+def _submit_new(request: Request) -> Post:
+    stored = request.save(
+        outline_service.add, nonce=request.modal_state.nonce, typed=request.inputs
+    )
+    return _card(request, stored.id, said="Saved.")
+
+
+def _open_settings(request: Request) -> None:
+    settings = request.read(outline_service.settings, section_id=int(request.value))
+    request.open_modal(
+        outline.settings_modal(request.new_modal_state().of(settings.kept), settings)
+    )
+
+
+def _submit_settings(request: Request) -> Post:
+    section_id, version = request.modal_state.record_id, request.modal_state.version
+    request.save(
+        outline_service.update_settings,
+        section_id=section_id,
+        version=version,
+        typed=request.inputs,
+    )
+    return _card(request, section_id, said="Saved.")
+
+
+def _move(request: Request) -> None:
+    (section_id, place), step = (
+        request.numbers,
+        -1 if request.action_id == outline.UP else 1,
+    )
+    request.save(outline_service.move, section_id=section_id, place=place, step=step)
+    request.reply(_card(request, section_id), instead=True)
+
+
+def _lock(request: Request) -> None:
+    locked = request.action_id == outline.LOCK
+    stored = request.save(
+        outline_service.lock, section_id=int(request.value), locked=locked
+    )
+    request.reply(_card(request, stored.id), instead=True)
+
+
+def _remove(request: Request) -> None:
+    stored = request.save(outline_service.remove, section_id=int(request.value))
+    request.reply(outline.section_removed(stored), instead=True)
+
+
+def _restore_section(request: Request) -> None:
+    stored = request.save(
+        outline_service.restore_section, section_id=int(request.value)
+    )
+    request.reply(
+        _card(request, stored.id, said="The section and its text have been restored."),
+        instead=True,
+    )
+
+
+def _change_state(state: SectionState, request: Request) -> None:
+    section_id, revision = request.numbers
+    request.save(
+        outline_service.change_state,
+        section_id=section_id,
+        revision=revision,
+        state=state,
+    )
+    request.reply(_card(request, section_id), instead=True)
+
+
+# --- The text of a section ---
+
+
+def _edit(request: Request, name: str | int) -> None:
+    editing = request.read(section_service.section_for_editing, name=name)
+    stored, unsaved = editing.kept, editing.unsaved
+    if texts.fits(editing):
+        about = request.new_modal_state(stored.id, stored.section.revision)
+        composed = _default_text(request, stored.section)
+        request.open_modal(
+            texts.edit_modal(
+                about, stored, unsaved=unsaved, is_stale=False, composed=composed
+            )
+        )
+    else:
+        request.reply(texts.too_long(stored))
+        _send(request, stored)
+
+
+def _default_text(request: Request, section: Section) -> str:
+    """Return the automatic text that is printed until someone writes this section."""
+    if section.has_words or not (section.is_opening or section.key == SUMMARY):
+        return ""
+    return summaries.default_texts(request.read(whitepaper.current_document)).get(
+        section.key, ""
+    )
+
+
+def _submit_text(request: Request) -> Post | View:
+    about, typed = request.modal_state, request.inputs
+    saved = request.save(
+        section_service.save,
+        section_id=about.record_id,
+        base_revision=about.version,
+        body=str(typed.get("body") or ""),
+        reason=str(typed.get("reason") or ""),
+    )
+    if saved.refused is None:
+        return texts.saved(saved)
+    newest = replace(about, version=saved.kept.section.revision)
+    return texts.edit_modal(newest, saved.kept, unsaved=saved.refused, is_stale=True)
+
+
+def _show_text(request: Request, name: str | int) -> None:
+    request.reply(texts.history(request.read(section_service.history, name=name)))
+
+
+def _page_revisions(request: Request) -> None:
+    section_id, offset = pagination.read_page(request.value)
+    history = request.read(section_service.history, name=section_id)
+    request.reply(texts.history(history, offset=offset), instead=True)
+
+
+def _show_difference(request: Request) -> None:
+    section_id, number = request.numbers
+    diff = request.read(
+        section_service.difference, section_id=section_id, number=number
+    )
+    request.reply(texts.difference(diff))
+
+
+def _restore(request: Request) -> None:
+    section_id, number, base = request.numbers
+    saved = request.save(
+        section_service.restore,
+        section_id=section_id,
+        number=number,
+        base_revision=base,
+    )
+    request.reply(texts.restored(saved, number))
+
+
+def _discard(request: Request) -> None:
+    request.reply(
+        texts.discarded(
+            request.save(section_service.discard, section_id=int(request.value))
+        )
+    )
+
+
+def _send_file(request: Request) -> None:
+    _send(
+        request,
+        request.read(section_service.get_section, section_id=int(request.value)),
+    )
+
+
+def _send(request: Request, stored: StoredSection) -> None:
+    request.send_files(lambda: [texts.file_of(stored)], texts.file_progress(stored))
+
+
+# --- Comments ---
+
+
+def _show_comments(request: Request, name: str | int) -> None:
+    if name == "":
+        request.reply(comments.overview(request.read(comment_service.overview)))
+    else:
+        request.reply(
+            comments.section_comments(
+                request.read(comment_service.section_comments, name=name)
+            )
+        )
+
+
+def _page_comments(request: Request) -> None:
+    section_id, offset = pagination.read_page(request.value)
+    board = request.read(comment_service.section_comments, name=section_id)
+    request.reply(comments.section_comments(board, offset=offset), instead=True)
+
+
+def _open_comment(request: Request, name: str | int) -> None:
+    board = request.read(comment_service.comment_form_data, name=name)
+    request.open_modal(
+        comments.form(
+            request.new_modal_state(board.kept.id), board.kept, is_late=board.is_late
+        )
+    )
+
+
+def _submit_comment(request: Request) -> Post:
+    section_id, nonce = request.modal_state.record_id, request.modal_state.nonce
+    comment = request.save(
+        comment_service.add_comment,
+        section_id=section_id,
+        nonce=nonce,
+        typed=request.inputs,
+    )
+    return comments.comment_saved(
+        comment,
+        request.read(section_service.get_section, section_id=comment.section_id),
+    )
+
+
+def _open_position(request: Request, name: str | int) -> None:
+    position = request.read(comment_service.position, name=name)
+    request.open_modal(
+        comments.position(
+            request.new_modal_state(position.kept.id, position.comment.version),
+            position,
+        )
+    )
+
+
+def _submit_position(request: Request) -> Post | View:
+    section_id, version = request.modal_state.record_id, request.modal_state.version
+    position = request.save(
+        comment_service.save_position,
+        section_id=section_id,
+        version=version,
+        typed=request.inputs,
+    )
+    if position.refused is None:
+        return comments.position_saved(position)
+    return comments.position(
+        replace(request.modal_state, version=position.comment.version), position
+    )
+
+
+def _open_answer(request: Request) -> None:
+    stored, entry = request.read(
+        comment_service.reply_form_data, comment_id=int(request.value)
+    )
+    request.open_modal(
+        comments.answer(request.new_modal_state().of(entry.comment), stored, entry)
+    )
+
+
+def _submit_answer(request: Request) -> Post:
+    comment_id, version = request.modal_state.record_id, request.modal_state.version
+    comment = request.save(
+        comment_service.answer,
+        comment_id=comment_id,
+        version=version,
+        typed=request.inputs,
+    )
+    return comments.reply_saved(comment)
+
+
+def _open_window(request: Request) -> None:
+    sections = request.read(comment_periods.commentable_sections)
+    until = today(request.deps.clock, request.caller.sig) + _DEFAULT_COMMENT_PERIOD
+    request.open_modal(
+        comments.window(request.new_modal_state(), sections, until=until)
+    )
+
+
+def _submit_window(request: Request) -> Post:
+    opened = request.save(
+        comment_periods.open_period,
+        nonce=request.modal_state.nonce,
+        typed=request.inputs,
+    )
+    return comments.period_opened(opened)
+
+
+def _end_window(request: Request) -> None:
+    request.reply(
+        comments.period_ended(
+            request.save(comment_periods.end_period, window_id=int(request.value))
+        )
+    )

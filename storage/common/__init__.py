@@ -1,0 +1,1 @@
+"""The database connection, query helpers, the outbox and the job queue."""

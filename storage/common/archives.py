@@ -1,0 +1,240 @@
+"""Portable archives: a ZIP file with one JSON Lines file per table.
+
+Tables are reflected from the database, so an archive of any schema version can be
+loaded into SQLite or PostgreSQL and migrated there.
+"""
+
+import base64
+import csv
+import io
+import json
+import re
+import secrets
+import zlib
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import UTC, date, datetime, time
+from itertools import islice
+from pathlib import Path
+from typing import IO, Any, NamedTuple
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.tables import cell
+from storage import migrate
+from storage.common import personal_data
+from storage.tables import metadata
+from storage.tables.personal import DataClass
+
+_ABOUT = "about.json"
+_FOREIGN = "{} isn't a Convenor archive, or it's damaged. Nothing was changed."
+_BATCH_SIZE = 500
+# Rebuilt after a restore, or only meaningful to the processes that are running now.
+_NOT_ARCHIVED = {"practice_search", "pulse", "job"}
+_LONGEST_ABOUT = 100_000
+_LONGEST_ROW = 200_000_000
+# RuntimeError is what zipfile raises for a password or an unknown compression.
+_DAMAGED = (
+    *(BadZipFile, zlib.error, EOFError, RuntimeError),
+    *(LookupError, TypeError, ValueError, AttributeError, OverflowError),
+)
+
+
+class ArchiveManifest(NamedTuple):
+    """An archive's manifest; an export has no timestamp, so that it is reproducible."""
+
+    schema: str
+    rows: Mapping[str, int]
+    made_at: str = ""
+
+
+def write(
+    session: Session, file: IO[bytes], *, sig_id: int | None = None, made_at: str = ""
+) -> None:
+    """Write the whole database, or one group without secrets and as CSV too."""
+    connection, counts = session.connection(), {}
+    of_groups = {each.name for each in (personal_data.PERSON, *personal_data.tables())}
+    with ZipFile(file, "w") as archive:
+        for table in sorted(_tables(connection), key=lambda each: each.name):
+            if sig_id is None or table.name in of_groups:
+                rows = _rows(connection, table, sig_id)
+                counts[table.name] = _write_json(archive, table.name, rows)
+                if sig_id is not None and counts[table.name]:
+                    _write_csv(archive, table.name, _rows(connection, table, sig_id))
+        with _part(archive, _ABOUT) as part:
+            manifest = ArchiveManifest(
+                migrate.revision_of(connection) or "", counts, made_at
+            )
+            json.dump(manifest._asdict(), part, indent=2)
+
+
+def read_manifest(path: Path) -> ArchiveManifest:
+    """Return an archive's manifest, or raise ``ConvenorError``."""
+    with _opened(path) as archive, archive.open(_ABOUT) as part:
+        manifest = ArchiveManifest(**json.loads(part.read(_LONGEST_ABOUT)))
+        counts = manifest.rows.values()
+        if not re.fullmatch(r"\d{4}", manifest.schema) or {*map(type, counts)} != {int}:
+            raise BadZipFile
+        if manifest.made_at != "":
+            datetime.fromisoformat(manifest.made_at)
+        return manifest
+
+
+def load(url: str, path: Path) -> None:
+    """Replace the database's contents with an archive, atomically."""
+    manifest = read_manifest(path)
+
+    def fill(connection: sa.Connection) -> None:
+        with _opened(path) as archive:
+            for table in _tables(connection):
+                if (
+                    table.name in manifest.rows
+                    or f"{table.name}.jsonl" in archive.namelist()
+                ):
+                    declared = manifest.rows.get(table.name, 0)
+                    _fill(connection, table, _read_rows(archive, table.name, declared))
+
+    migrate.replace(url, manifest.schema, fill)
+
+
+def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
+    """Yield the rows of a table; raise ``ConvenorError`` if some are missing."""
+    count = 0
+    with archive.open(f"{name}.jsonl") as lines:
+        while line := lines.readline(_LONGEST_ROW):
+            count += 1
+            yield json.loads(line)
+    if count != declared:
+        raise ConvenorError(
+            f"{archive.filename} is damaged: it should have {declared} rows of {name} "
+            f"but has {count}. Nothing was changed."
+        )
+
+
+@contextmanager
+def _opened(path: Path) -> Iterator[ZipFile]:
+    try:
+        with ZipFile(path) as archive:
+            yield archive
+    except OSError as error:
+        raise ConvenorError(f"Can't read {path}: {error.strerror}.") from None
+    except _DAMAGED:
+        raise ConvenorError(_FOREIGN.format(path)) from None
+    except sa.exc.StatementError as error:
+        if isinstance(error, sa.exc.DBAPIError):
+            raise
+        raise ConvenorError(_FOREIGN.format(path)) from None  # a value of a wrong type
+
+
+def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
+    """Reflect our tables, except those that are not archived."""
+    reflected, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
+    reflected.reflect(connection, only=lambda name, _: name in ours)
+    return reflected.sorted_tables
+
+
+def _rows(
+    connection: sa.Connection, table: sa.Table, sig_id: int | None
+) -> Iterator[dict[str, Any]]:
+    names, by_bytes = set(table.c.keys()), connection.dialect.name == "postgresql"
+    where: personal_data.Condition = sa.true()
+    if sig_id is not None:
+        names -= {
+            each.name for each in personal_data.columns_holding(table, DataClass.SECRET)
+        }
+        where = personal_data.of_group(table, sig_id)
+    order = (
+        each.collate("C") if by_bytes and isinstance(each.type, sa.String) else each
+        for each in table.primary_key
+    )
+    query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
+    query = query.order_by(*order).execution_options(yield_per=_BATCH_SIZE)
+    for row in connection.execute(query).mappings():
+        yield {name: _to_json(value) for name, value in row.items()}
+
+
+def _to_json(value: Any) -> Any:
+    if isinstance(value, datetime) and value.tzinfo:
+        value = value.astimezone(UTC).replace(tzinfo=None)  # as SQLite stores it
+    if isinstance(value, date | time):
+        return value.isoformat()
+    return base64.b64encode(value).decode() if isinstance(value, bytes) else value
+
+
+def _from_json(column: personal_data.Column, row: Mapping[str, Any]) -> Any:
+    if column.name not in row and DataClass.SECRET in personal_data.annotations_of(
+        column
+    ):
+        return secrets.token_hex()
+    value, kind = row[column.name], column.type
+    if value is None:
+        return None
+    if isinstance(kind, sa.DateTime):
+        return datetime.fromisoformat(value).replace(
+            tzinfo=UTC if kind.timezone else None
+        )
+    if isinstance(kind, sa.Date | sa.Time):
+        return kind.python_type.fromisoformat(value)
+    return base64.b64decode(value) if isinstance(kind, sa.LargeBinary) else value
+
+
+def _fill(
+    connection: sa.Connection, table: sa.Table, rows: Iterator[Mapping[str, Any]]
+) -> None:
+    for column in table.c:
+        if isinstance(column.type, sa.JSON):
+            column.type = sa.JSON(none_as_null=bool(column.nullable))
+    # A row may refer to a later row of the same table, so set those links last.
+    self_references = [
+        key.parent.name for key in table.foreign_keys if key.column.table is table
+    ]
+    links = []
+    while batch := list(islice(rows, _BATCH_SIZE)):
+        links += [
+            (e["id"], {name: e[name]})
+            for e in batch
+            for name in self_references
+            if e[name]
+        ]
+        values = [
+            {
+                e.name: _from_json(e, row)
+                for e in table.c
+                if e.name not in self_references
+            }
+            for row in batch
+        ]
+        connection.execute(sa.insert(table), values)
+    for row_id, link in links:
+        connection.execute(sa.update(table).filter_by(id=row_id).values(link))
+    if connection.dialect.name == "postgresql" and "id" in table.c:
+        counter = sa.func.pg_get_serial_sequence(table.name, "id")
+        connection.execute(sa.select(sa.func.setval(counter, sa.func.max(table.c.id))))
+
+
+def _part(archive: ZipFile, name: str, encoding: str = "utf-8") -> IO[str]:
+    entry = ZipInfo(name)
+    entry.compress_type = ZIP_DEFLATED
+    opened = archive.open(entry, "w", force_zip64=True)
+    return io.TextIOWrapper(opened, encoding=encoding, newline="")
+
+
+def _write_json(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> int:
+    count = 0
+    with _part(archive, f"{name}.jsonl") as part:
+        for row in rows:
+            part.write(json.dumps(row, ensure_ascii=False) + "\n")
+            count += 1
+    return count
+
+
+def _write_csv(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> None:
+    with _part(archive, f"{name}.csv", "utf-8-sig") as part:
+        table = csv.writer(part)
+        for place, row in enumerate(rows):
+            row.pop("content" if name.endswith("picture") else "", None)
+            table.writerows([row.keys()] if not place else [])
+            table.writerow(map(cell, row.values()))

@@ -1,0 +1,38 @@
+"""The audit log, which holds no text, and the idempotency keys of Slack requests."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from storage.common.conditions import Before
+from storage.common.statements import delete_rows, insert_new, insert_row
+from storage.tables import AuditEventRow, InboundRow
+
+
+def record(
+    session: Session,
+    sig_id: int,
+    actor_id: int | None,
+    *,
+    verb: str,
+    object_kind: str,
+    object_id: int,
+    now: datetime,
+) -> None:
+    """Add an audit event; ``actor_id`` is a person's id, or None for the system."""
+    what = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
+    insert_row(session, AuditEventRow, sig_id=sig_id, at=now, actor_id=actor_id, **what)
+
+
+def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:
+    """Claim an idempotency key; return whether it is new.
+
+    Call this in the same transaction as the effect, so that a rollback releases the key
+    for Slack's retry.
+    """
+    return insert_new(session, InboundRow, key=key, received_at=now)
+
+
+def delete_keys_before(session: Session, moment: datetime) -> int:
+    """Delete old keys and return how many; Slack retries for about an hour."""
+    return delete_rows(session, InboundRow, received_at=Before(moment))

@@ -1,0 +1,39 @@
+"""Autosaved input from forms that have not been submitted."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from sqlmodel import Session
+
+from storage.common.conditions import Before
+from storage.common.statements import delete_rows, update_rows, upsert
+from storage.tables import UnsentFormRow
+
+DraftValues = Mapping[str, Any]
+
+
+def find(
+    session: Session, person_id: int, sig_id: int, form: str
+) -> tuple[str, DraftValues]:
+    """Return the view id and input of a draft; the input is empty once submitted."""
+    row = session.get(UnsentFormRow, (person_id, sig_id, form), populate_existing=True)
+    return (row.view, row.typed) if row else ("", {})
+
+
+def save(
+    session: Session, person_id: int, sig_id: int, form: str, **values: Any
+) -> None:
+    """Create or replace a form's draft."""
+    key = {"person_id": person_id, "sig_id": sig_id, "form": form}
+    upsert(session, UnsentFormRow, key, values)
+
+
+def clear(session: Session, person_id: int, view: str) -> None:
+    """Clear the draft of a modal that has been submitted."""
+    update_rows(session, UnsentFormRow, {"typed": {}}, person_id=person_id, view=view)
+
+
+def delete_before(session: Session, moment: datetime) -> None:
+    """Delete the drafts last updated before ``moment``."""
+    delete_rows(session, UnsentFormRow, updated_at=Before(moment))

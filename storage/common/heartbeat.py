@@ -1,0 +1,54 @@
+"""The heartbeat, the messages delayed by downtime, and the backup status."""
+
+from datetime import datetime
+from typing import NamedTuple
+
+from sqlmodel import Session, col, select
+
+from bot.domain.common.outbox import LATE, MessageState
+from storage.common.statements import insert_new, update_rows
+from storage.tables import OutboxRow, PulseRow
+
+
+class BackupStatus(NamedTuple):
+    """The last good nightly backup, and why a later one failed."""
+
+    last_good: datetime | None = None
+    error: str | None = None
+
+
+def backup_status(session: Session) -> BackupStatus:
+    row = session.get(PulseRow, 1, populate_existing=True)
+    return BackupStatus(row.backup_at, row.backup_error) if row else BackupStatus()
+
+
+def note_backup(
+    session: Session,
+    now: datetime,
+    *,
+    backup_at: datetime | None = None,
+    error: str | None = None,
+) -> None:
+    """Record a good backup or a failure."""
+    insert_new(session, PulseRow, id=1, ready_at=now)
+    good = {"backup_at": backup_at} if backup_at else {}
+    update_rows(session, PulseRow, {"backup_error": error, **good}, id=1)
+
+
+def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:
+    """Write the heartbeat; return when a process was last ready before it."""
+    insert_new(session, PulseRow, id=1, ready_at=now)
+    row = session.get_one(PulseRow, 1, with_for_update=True)
+    before = row.ready_at
+    row.updated_at, row.ready_at = now, now if is_ready else before
+    return before
+
+
+def late_and_missed(
+    session: Session, sig_id: int, since: datetime, until: datetime
+) -> tuple[int, int]:
+    """Count the messages due in a period that were sent late, and those missed."""
+    was_due = col(OutboxRow.due_at).between(since, until)
+    rows = session.exec(select(OutboxRow).filter_by(sig_id=sig_id).where(was_due)).all()
+    late = sum(each.sent_at - each.due_at > LATE for each in rows if each.sent_at)
+    return late, sum(each.state is MessageState.MISSED for each in rows)

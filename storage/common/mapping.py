@@ -1,0 +1,105 @@
+"""Map record fields to table columns, by name or by declared column.
+
+A reference field may map to a foreign key column. Resolving it needs the group's
+identifiers, so that is left to the caller or to ``exchange/rows.py``.
+"""
+
+from collections.abc import Collection
+from dataclasses import Field, asdict, fields
+from typing import Any, NamedTuple, TypeVar
+
+from sqlalchemy import JSON
+
+from bot.domain.common.records import (
+    DbColumn,
+    NestedRecord,
+    NestedRecords,
+    ReferenceField,
+    annotations_of,
+    cache_by_type,
+)
+
+T = TypeVar("T")
+# Columns that the row manages itself.
+_MANAGED_COLUMNS = {"id", "version"}
+
+
+class ColumnBinding(NamedTuple):
+    """A field with its column and, if declared, its kind.
+
+    ``is_link`` marks a foreign key. In JSON columns, tuples are stored as lists and
+    records as objects.
+    """
+
+    field: str
+    column: str
+    kind: Any
+    is_link: bool
+    is_json: bool
+
+
+@cache_by_type
+def column_bindings(record: type[Any], table: type[Any]) -> tuple[ColumnBinding, ...]:
+    """Return how a record's fields map to a table or another record type."""
+    return tuple(filter(None, (_binding(each, table) for each in fields(record))))
+
+
+def _binding(each: Field[Any], table: Any) -> ColumnBinding | None:
+    notes = annotations_of(each)
+    names = [note.name for note in notes if isinstance(note, DbColumn)]
+    kind = next((note for note in notes if not isinstance(note, DbColumn)), None)
+    names += [f"{each.name}_id"] if isinstance(kind, ReferenceField) else []
+    own = table.__table__.c if hasattr(table, "__table__") else None
+    if own is not None and each.name not in own and hasattr(table, "_fields"):
+        names.insert(0, each.name)  # the query may already have resolved the reference
+    column = next((n for n in (*names, each.name) if hasattr(table, n)), None)
+    if column is None:
+        return None
+    stored = None if own is None else own.get(column)
+    is_id = column != each.name or (stored is not None and bool(stored.foreign_keys))
+    is_json = stored is not None and isinstance(stored.type, JSON)
+    return ColumnBinding(
+        each.name, column, kind, isinstance(kind, ReferenceField) and is_id, is_json
+    )
+
+
+def record_of(kind: type[T], /, *rows: Any, **others: Any) -> T:
+    """Build a record from one or more rows; earlier rows take precedence.
+
+    ``others`` supplies or overrides fields.
+    """
+    values: dict[str, Any] = {}
+    for row in reversed(rows):
+        for field, column, field_kind, is_link, is_json in column_bindings(
+            kind, type(row)
+        ):
+            if not is_link:
+                value = getattr(row, column)
+                values[field] = read(value, field_kind) if is_json else value
+    return kind(**values | others)
+
+
+def values_of(
+    record: Any, table: type[Any], *, leave: Collection[str] = ()
+) -> dict[str, Any]:
+    """Convert a record to column values, except for the fields in ``leave``."""
+    return {
+        each.column: _stored(getattr(record, each.field))
+        for each in column_bindings(type(record), table)
+        if not (each.is_link or each.column in _MANAGED_COLUMNS or each.field in leave)
+    }
+
+
+def read(value: Any, kind: Any) -> Any:
+    """Convert a JSON column's value to the record's field type."""
+    if isinstance(value, list):
+        is_plain = not isinstance(kind, NestedRecords)
+        return tuple(value if is_plain else (kind.of(**each) for each in value))
+    is_json = isinstance(kind, NestedRecord) and isinstance(value, dict)
+    return kind.of(**value) if is_json else value
+
+
+def _stored(value: Any) -> Any:
+    if isinstance(value, tuple):
+        return [_stored(each) for each in value]
+    return asdict(value) if hasattr(value, "__dataclass_fields__") else value

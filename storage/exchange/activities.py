@@ -1,0 +1,220 @@
+"""Load and save a document's practices, recommendations and surveys."""
+
+from collections.abc import Collection
+from dataclasses import asdict, replace
+
+from sqlmodel import Session
+
+from bot.domain.common.references import RecordKind
+from bot.domain.exchange.activities import (
+    PositionRecord,
+    RecommendationRecord,
+    RoundRecord,
+    SurveyAnswerRecord,
+    SurveyRecord,
+)
+from bot.domain.exchange.documents import ExchangeDocument
+from bot.domain.exchange.practices import PracticeRecord
+from bot.domain.exchange.rules import sorted_by
+from bot.domain.practices import PracticeContent, PracticeStatus
+from bot.domain.recommendations import Recommendation
+from storage import practices, recommendations
+from storage.common.conditions import Not
+from storage.common.mapping import values_of
+from storage.common.statements import add_links
+from storage.exchange.rows import GroupRows
+from storage.group.registers import ids_of
+from storage.practices import survey_links
+from storage.practices.queries import load
+from storage.tables import (
+    CallAnswerRow,
+    CallPracticeRow,
+    CallRow,
+    ConsentRow,
+    PracticeNetworkRow,
+    PracticeRevisionRow,
+    PracticeRow,
+    PracticeThemeRow,
+    RecommendationPositionRow,
+    RecommendationRoundRow,
+    RecommendationRow,
+)
+
+_PRINTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
+
+
+def load_practices(rows: GroupRows) -> list[PracticeRecord]:
+    """Load the group's numbered practices."""
+    numbered = load(rows.session, sig_id=rows.sig_id, number=Not(None))
+    revised = {
+        e.id: e.revision
+        for e in numbered
+        if e.accepted_revision not in {None, e.revision}
+    }
+    printed = load(rows.session, printable=True, id=[*revised])
+    accepted = {e.id: e.content for e in printed if e.revision != revised[e.id]}
+    return [
+        rows.record(PracticeRecord, e, accepted=accepted.get(e.id)) for e in numbered
+    ]
+
+
+def save_practices(rows: GroupRows, document: ExchangeDocument) -> None:
+    """Store practices; changed content becomes a new revision.
+
+    Raises:
+        InvalidInputError: A theme or network does not exist in the group.
+    """
+    listed = document.all(PracticeRecord)
+    stored = rows.by(PracticeRow, "number") if listed else {}
+    _add_practices(rows, [each for each in listed if each.number not in stored])
+    for each in listed:
+        if each.number in stored:
+            _update_practice(rows, stored[each.number], each)
+
+
+def _add_practices(rows: GroupRows, listed: Collection[PracticeRecord]) -> None:
+    session = rows.session
+    stored = [(_row(rows, each), each) for each in listed]
+    session.add_all(row for row, _ in stored)
+    session.flush()
+    texts = []
+    for row, each in stored:
+        contents = filter(None, (each.accepted, each.content))
+        for revision, content in enumerate(contents, start=1):
+            values = values_of(content, PracticeRevisionRow)
+            text = PracticeRevisionRow(practice_id=row.id, revision=revision, **values)
+            texts.append((text, content))
+    session.add_all(text for text, _ in texts)
+    session.flush()
+    for text, content in texts:
+        owner = {"revision_id": text.id}
+        themes = ids_of("theme", content.themes, known=rows.ids("theme"))
+        networks = ids_of("network", content.networks, known=rows.ids("network"))
+        add_links(session, PracticeThemeRow, owner, "theme_id", themes)
+        add_links(session, PracticeNetworkRow, owner, "network_id", networks)
+    session.add_all(
+        ConsentRow(practice_id=row.id, person_id=row.author_id, **asdict(each.consent))
+        for row, each in stored
+        if each.consent
+    )
+    session.flush()
+
+
+def _row(rows: GroupRows, practice: PracticeRecord) -> PracticeRow:
+    revision = 2 if practice.accepted else 1
+    accepted = revision if practice.status in _PRINTED else None
+    return PracticeRow(
+        sig_id=rows.sig_id,
+        number=practice.number,
+        key=practice.key,
+        revision=revision,
+        accepted_revision=1 if practice.accepted else accepted,
+        cluster_id=rows.ids("cluster").get(practice.cluster_key),
+        author_id=rows.ids("person").get(practice.author),
+        **{name: getattr(practice, name) for name in practices.WORKFLOW},
+    )
+
+
+def _accepted_text(session: Session, practice_id: int) -> PracticeContent | None:
+    printable = load(session, printable=True, id=practice_id)
+    return (
+        printable[0].content if printable[0].status is PracticeStatus.ACCEPTED else None
+    )
+
+
+def _update_practice(rows: GroupRows, row: PracticeRow, record: PracticeRecord) -> None:
+    session = rows.session
+    before = practices.by_id(session, row.id)
+    after = replace(record, id=row.id, sig_id=row.sig_id, revision=before.revision)
+    if record.accepted and record.accepted != _accepted_text(session, row.id):
+        accepted = replace(after, content=record.accepted)
+        before = practices.revise(session, before, accepted)
+        row.accepted_revision = before.revision
+    if after.content == before.content:
+        practices.change_status(session, before, after)
+    else:
+        practices.revise(session, before, after)
+    session.flush()
+    session.refresh(row)
+    if after.status in _PRINTED:
+        row.accepted_revision = row.revision
+    # Exports omit authors who have left, so keep the stored author in that case.
+    if after.cluster_key:
+        row.cluster_id = rows.ids("cluster").get(after.cluster_key)
+    if record.author:
+        row.author_id = rows.ids("person").get(record.author)
+    session.flush()
+    if after.consent:
+        practices.set_consent(session, row.id, row.author_id, after.consent)
+
+
+def load_recommendations(rows: GroupRows) -> list[RecommendationRecord]:
+    """Load the group's recommendations with their rounds and positions."""
+    rounds = rows.by_parent(RecommendationRoundRow.recommendation_id, "number")
+    positions = rows.by_parent(RecommendationPositionRow.recommendation_id)
+
+    def one(row: RecommendationRoundRow) -> RoundRecord:
+        listed = (e for e in positions[row.recommendation_id] if e.number == row.number)
+        records = [rows.record(PositionRecord, each) for each in listed]
+        return rows.record(
+            RoundRecord, row, positions=sorted_by(records, "said_at", "cluster")
+        )
+
+    return [
+        rows.record(
+            RecommendationRecord, each, row, rounds=(*map(one, rounds[row.id]),)
+        )
+        for row, each in recommendations.with_rows(rows.session, sig_id=rows.sig_id)
+    ]
+
+
+def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
+    """Store recommendations; each cluster's latest position in a round wins."""
+    listed = document.all(RecommendationRecord)
+    recommendations.save(rows.session, rows.sig_id, listed)
+    stored = rows.by(RecommendationRow, "number") if listed else {}
+    for each in listed:
+        rows.update(
+            stored[each.number], each, leave=Recommendation.__dataclass_fields__
+        )
+        for round_ in each.rounds:
+            round_key = {
+                "recommendation_id": stored[each.number].id,
+                "number": round_.number,
+            }
+            row = rows.row(RecommendationRoundRow, round_, **round_key)
+            row.ended_at = row.ended_at or round_.ended_at
+            for position in round_.positions:
+                row = rows.row(RecommendationPositionRow, position, **round_key)
+                if row.said_at < position.said_at:  # exports omit people who have left
+                    row.sqlmodel_update(
+                        rows.values(position, RecommendationPositionRow)
+                    )
+
+
+def load_surveys(rows: GroupRows) -> list[SurveyRecord]:
+    """Load the group's surveys with their answers and shared practices."""
+    answers = rows.parts(SurveyAnswerRecord, CallAnswerRow.call_id, "said_at")
+    links, numbers = (
+        rows.by_parent(CallPracticeRow.call_id),
+        rows.names(RecordKind.PRACTICE),
+    )
+
+    def one(row: CallRow) -> SurveyRecord:
+        shared = filter(None, (numbers[each.practice_id] for each in links[row.id]))
+        return rows.record(
+            SurveyRecord, row, answers=answers[row.id], shared=(*shared,)
+        )
+
+    return list(map(one, rows.all(CallRow)))
+
+
+def save_surveys(rows: GroupRows, document: ExchangeDocument) -> None:
+    """Store surveys with their answers and shared practices."""
+    stored = rows.save("calls", document, "answers")
+    for row, call in zip(stored, document.all(SurveyRecord), strict=True):
+        for each in call.answers:
+            rows.update(rows.row(CallAnswerRow, each, call_id=row.id), each)
+        for number in call.shared:
+            practice_id = rows.ids(RecordKind.PRACTICE)[number]
+            survey_links.link_practice(rows.session, rows.sig_id, row.id, practice_id)

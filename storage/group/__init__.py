@@ -1,0 +1,1 @@
+"""Database access for the group, its members, clusters and themes."""

@@ -1,0 +1,56 @@
+"""Clusters that newcomers proposed: one per person and group."""
+
+from sqlmodel import Session
+
+from bot.domain.group.members import ClusterProposal, ProposedCluster
+from bot.domain.group.models import ProposalState
+from storage.common.mapping import record_of, values_of
+from storage.common.queries import Repository, TableQuery
+from storage.common.statements import revise_rows, upsert
+from storage.tables import ClusterProposalRow
+
+_NONE = "There is no such proposal in this group."
+_PROPOSALS = TableQuery(
+    lambda row: record_of(
+        ClusterProposal, row, cluster=record_of(ProposedCluster, row)
+    ),
+    ClusterProposalRow,
+)
+_KEPT = Repository(ClusterProposalRow, _PROPOSALS.all, _NONE)
+get, first = _KEPT.get, _KEPT.first
+
+
+def store(
+    session: Session,
+    sig_id: int,
+    person_id: int,
+    *,
+    proposed: ProposedCluster,
+    added: int | None = None,
+) -> ClusterProposal:
+    """Store a person's proposal, replacing an earlier one; ``added`` is the cluster."""
+    theirs = {"sig_id": sig_id, "person_id": person_id}
+    undecided = {"state": ProposalState.OPEN, "cluster_id": added, "decided_by": None}
+    values = values_of(proposed, ClusterProposalRow) | undecided
+    upsert(session, ClusterProposalRow, theirs, values, is_revised=True)
+    return _PROPOSALS.one(session, _NONE, **theirs)
+
+
+def undecided(session: Session, sig_id: int) -> tuple[ClusterProposal, ...]:
+    """Return the pending proposals."""
+    return _KEPT.all(session, sig_id, state=ProposalState.OPEN)
+
+
+def without_vote(session: Session, sig_id: int) -> set[int]:
+    """Return the ids of the clusters whose vote has not been confirmed yet."""
+    return {each.cluster_id for each in undecided(session, sig_id) if each.cluster_id}
+
+
+def decide(
+    session: Session, proposal: ClusterProposal, *, by: int, cluster_id: int | None
+) -> ClusterProposal:
+    """Store the decision on a proposal; no cluster means that it was declined."""
+    state = ProposalState.ACCEPTED if cluster_id else ProposalState.DECLINED
+    values = {"state": state, "decided_by": by, "cluster_id": cluster_id}
+    revise_rows(session, ClusterProposalRow, values, id=proposal.id)
+    return get(session, proposal.sig_id, proposal.id)

@@ -1,0 +1,1 @@
+"""Database access for uploaded files and spreadsheets."""

@@ -1,0 +1,5 @@
+"""Cluster successions: their history, the rows they moved, and undo."""
+
+from storage.group.successions import all_successions, lineage
+from storage.mergers.commands import add, move, restore
+from storage.mergers.queries import dependents, first, get, is_made_here, stock

@@ -1,0 +1,177 @@
+"""DDL helpers for migrations, on SQLite and PostgreSQL.
+
+Every released migration uses these, so they may be extended but their behaviour must
+not change. They never import the current table definitions.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+import sqlalchemy as sa
+from alembic import op
+
+ColumnType = sa.types.TypeEngine[Any]
+Column = sa.Column[Any]
+TableElement = Column | sa.CheckConstraint
+
+TIMESTAMP = sa.DateTime(timezone=True)
+
+
+class TableBuilder:
+    """Collects a table's columns, constraints and indexes, in order."""
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self.parts: list[TableElement] = []
+        self.uniques: list[tuple[str, ...]] = []
+        self.indexes: list[tuple[str, ...]] = []
+        self.is_stamped = False
+
+    def needed(self, kind: ColumnType, *names: str) -> None:
+        """Add NOT NULL columns."""
+        self.parts += [sa.Column(name, kind, nullable=False) for name in names]
+
+    def empty(self, kind: ColumnType, *names: str) -> None:
+        """Add nullable columns."""
+        self.parts += empty(kind, *names)
+
+    def filled(self, kind: ColumnType, *names: str, default: str) -> None:
+        """Add NOT NULL columns; existing rows get ``default``."""
+        self.parts += [
+            sa.Column(name, kind, nullable=False, server_default=sa.text(default))
+            for name in names
+        ]
+
+    def choice(
+        self, name: str, values: str, *, nullable: bool = False, default: str = ""
+    ) -> None:
+        """Add a string column with a CHECK constraint for its allowed values."""
+        kind = sa.String(length=30)
+        if default:
+            self.filled(kind, name, default=f"'{default}'")
+        else:
+            self.parts.append(sa.Column(name, kind, nullable=nullable))
+        self.check(name, one_of(name, values))
+
+    def part_of(self, target: str, *names: str, nullable: bool = False) -> None:
+        """Add foreign keys (by default ``<target>_id``) with ON DELETE CASCADE."""
+        self.refers(target, *names, ondelete="CASCADE", nullable=nullable)
+
+    def mentions(self, target: str, *names: str) -> None:
+        """Add nullable foreign keys with ON DELETE SET NULL."""
+        self.refers(target, *names, ondelete="SET NULL", nullable=True)
+
+    def refers(
+        self,
+        target: str,
+        *names: str,
+        ondelete: str | None = None,
+        nullable: bool = False,
+    ) -> None:
+        """Add foreign keys; without ``ondelete``, the target cannot be deleted."""
+        for name in names or [f"{target}_id"]:
+            constraint = self.called("fk", name)
+            key = sa.ForeignKey(f"{target}.id", name=constraint, ondelete=ondelete)
+            self.parts.append(sa.Column(name, sa.Integer(), key, nullable=nullable))
+
+    def stamps(self) -> None:
+        """Add ``created_at`` and ``updated_at`` here; by default they come last."""
+        self.needed(TIMESTAMP, "created_at", "updated_at")
+        self.is_stamped = True
+
+    def check(self, name: str, condition: str) -> None:
+        self.parts.append(sa.CheckConstraint(condition, name=self.called("ck", name)))
+
+    def unique(self, *names: str) -> None:
+        self.uniques.append(names)
+
+    def index(self, *names: str) -> None:
+        self.indexes.append(names)
+
+    def called(self, kind: str, *names: str) -> str:
+        """Return the name of a constraint or an index."""
+        return op.f("_".join((kind, self.name, *names)))
+
+    def create_indexes(self) -> None:
+        """Create the indexes; the columns must exist."""
+        for names in self.indexes:
+            op.create_index(self.called("ix", *names), self.name, names)
+
+
+@contextmanager
+def create_table(name: str, *key: str) -> Iterator[TableBuilder]:
+    """Create a table; without ``key``, its primary key is a leading ``id`` column."""
+    table = TableBuilder(name)
+    if not key:
+        table.needed(sa.Integer(), "id")
+    yield table
+    if not table.is_stamped:
+        table.stamps()
+    primary = sa.PrimaryKeyConstraint(*key or ["id"], name=table.called("pk"))
+    uniques = [
+        sa.UniqueConstraint(*names, name=table.called("uq", *names))
+        for names in table.uniques
+    ]
+    op.create_table(name, *table.parts, primary, *uniques)
+    table.create_indexes()
+
+
+@contextmanager
+def alter_table(name: str, *, once: bool = False) -> Iterator[TableBuilder]:
+    """Add columns to an existing table.
+
+    Defaults are kept, because the previous release still inserts rows. With ``once``, a
+    default only fills the existing rows, as in schemas up to 0016.
+    """
+    table = TableBuilder(name)
+    yield table
+    add(name, table.parts)
+    with op.batch_alter_table(name) as batch:
+        for names in table.uniques:
+            batch.create_unique_constraint(table.called("uq", *names), list(names))
+        for part in table.parts:
+            if once and isinstance(part, sa.Column) and part.server_default is not None:
+                batch.alter_column(part.name, server_default=None)
+    table.create_indexes()
+
+
+def add(table: str, parts: Sequence[TableElement]) -> None:
+    """Add columns and CHECK constraints."""
+    with op.batch_alter_table(table) as batch:
+        for part in parts:
+            if isinstance(part, sa.Column):
+                batch.add_column(part)
+            elif isinstance(part, sa.CheckConstraint):
+                batch.create_check_constraint(part.name, part.sqltext)  # type: ignore[arg-type]
+
+
+def empty(kind: ColumnType, *names: str) -> list[Column]:
+    """Return nullable columns."""
+    return [sa.Column(name, kind, nullable=True) for name in names]
+
+
+def one_of(name: str, values: str) -> str:
+    """Return the condition that a column has one of these values."""
+    allowed = ", ".join(f"'{value}'" for value in values.split())
+    return f"{name} IN ({allowed})"
+
+
+def drop(table: str, *names: str) -> None:
+    """Drop columns and their constraints."""
+    inspector = sa.inspect(op.get_bind())
+    with op.batch_alter_table(table) as batch:
+        for check in inspector.get_check_constraints(table):
+            if (constraint := str(check["name"])).removeprefix(f"ck_{table}_") in names:
+                batch.drop_constraint(op.f(constraint), type_="check")
+        for unique in inspector.get_unique_constraints(table):
+            if set(unique["column_names"]) & set(names):
+                batch.drop_constraint(op.f(str(unique["name"])), type_="unique")
+        for name in names:
+            batch.drop_column(name)
+
+
+def drop_tables(*names: str) -> None:
+    """Drop tables; list each before the tables that it refers to."""
+    for name in names:
+        op.drop_table(name)

@@ -1,0 +1,1 @@
+"""Database access for features that span all the others."""

@@ -1,0 +1,299 @@
+"""Queries for the lists on App Home, and the stored state of each user's tab."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from typing import Any, TypeVar
+
+import sqlalchemy as sa
+from sqlalchemy.orm import Mapped
+from sqlmodel import Session, col, select
+
+from bot.domain.actions import FINISHED
+from bot.domain.group.models import PersonState
+from bot.domain.meetings import MeetingStatus, MinutesStatus
+from bot.domain.meetings.reminders import ASKED_FOR, MINUTES_DUE
+from bot.domain.overview.home import (
+    SIZES,
+    ActionInvolvement,
+    HomeList,
+    HomePage,
+    HomeTabState,
+    OpenAction,
+    OwnSection,
+    PageOffsets,
+    ReviewTask,
+    page_start,
+)
+from bot.domain.polls import Poll, PollState
+from bot.domain.practices import (
+    IN_REVIEW,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    ReviewState,
+)
+from storage.common.conditions import After, Not
+from storage.common.mapping import column_bindings, record_of
+from storage.common.queries import TableQuery, through
+from storage.common.statements import lock_rows, upsert
+from storage.tables import (
+    ActionCoOwnerRow,
+    ActionItemRow,
+    AuditEventRow,
+    HomeTabRow,
+    MeetingRow,
+    PersonRow,
+    PollAnswerRow,
+    PollRow,
+    PollSlotRow,
+    PracticeRevisionRow,
+    PracticeRow,
+    ReviewRow,
+    SectionRow,
+    WhitePaperRow,
+)
+
+T = TypeVar("T")
+_UPCOMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
+# No meeting lasts longer, so one that started before that is over.
+_LONGEST = timedelta(days=1)
+_MEETINGS = TableQuery(
+    lambda row: (row.number, row.starts_at + timedelta(minutes=row.duration_minutes)),
+    MeetingRow,
+    "starts_at number",
+)
+_WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
+# Practices that need their author's attention come first.
+_PRACTICE_ORDER = (
+    PracticeStatus.CHANGES_REQUESTED,
+    PracticeStatus.DRAFT,
+    PracticeStatus.IDEA,
+    PracticeStatus.SUBMITTED,
+    PracticeStatus.UNDER_REVIEW,
+    PracticeStatus.ACCEPTED,
+    PracticeStatus.PUBLISHED,
+    PracticeStatus.REJECTED,
+)
+_TABS = TableQuery(
+    lambda row: record_of(
+        HomeTabState, row, places={HomeList(k): v for k, v in row.places.items()}
+    ),
+    HomeTabRow,
+    "read_at",
+    **through(
+        HomeTabRow.person_id, PersonRow.team_id, PersonRow.user_id, PersonRow.state
+    ),
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnerFilter:
+    """Selects the records of a person and of the cluster that they represent."""
+
+    sig_id: int
+    person_id: int
+    cluster_id: int | None
+    places: PageOffsets
+
+    def owns(
+        self, person: Mapped[int | None], cluster: Mapped[int | None]
+    ) -> sa.ColumnElement[bool]:
+        """Return the condition that either owner column refers to them."""
+        theirs: sa.ColumnElement[bool] = person == self.person_id
+        if self.cluster_id is None:
+            return theirs
+        return sa.or_(theirs, cluster == self.cluster_id)
+
+    def share(self) -> sa.Case[str]:
+        """Return the SQL expression for why an action appears on their Home."""
+        conditions = [
+            (
+                col(ActionItemRow.owner_person_id) == self.person_id,
+                ActionInvolvement.OWN,
+            )
+        ]
+        if self.cluster_id is not None:
+            cluster = col(ActionItemRow.owner_cluster_id) == self.cluster_id
+            conditions.append((cluster, ActionInvolvement.CLUSTER))
+        cases = ((which, sa.literal(share.value)) for which, share in conditions)
+        return sa.case(*cases, else_=sa.literal(ActionInvolvement.HELPS.value))
+
+
+def upcoming_meetings(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
+    """Return the numbers of the current and upcoming meetings, earliest first."""
+    where = {"sig_id": sig_id, "status": _UPCOMING, "starts_at": After(now - _LONGEST)}
+    return tuple(number for number, end in _MEETINGS.all(session, **where) if end > now)
+
+
+def actions(session: Session, whose: OwnerFilter, today: date) -> HomePage[OpenAction]:
+    """Return the user's open actions by due date, with snoozed ones last."""
+    row, helper = ActionItemRow, ActionCoOwnerRow
+    helps = select(helper.action_id).where(
+        whose.owns(col(helper.person_id), col(helper.cluster_id))
+    )
+    is_owner = whose.owns(col(row.owner_person_id), col(row.owner_cluster_id))
+    query = (
+        _fields(OpenAction, row)
+        .add_columns(whose.share().label("share"))
+        .where(
+            row.sig_id == whose.sig_id,
+            col(row.status).not_in(FINISHED),
+            is_owner | col(row.id).in_(helps),
+        )
+    )
+    is_snoozed = sa.case((col(row.snoozed_until) > today, 1), else_=0)
+    query = query.order_by(is_snoozed, col(row.due_on).nulls_last(), row.number)
+    return _page(session, query, HomeList.ACTIONS, whose, OpenAction)
+
+
+def practices(session: Session, whose: OwnerFilter) -> HomePage[Practice]:
+    """Return the user's practices, first those that need their attention."""
+    row, status = PracticeRow, col(PracticeRow.status)
+    query = _practices().where(
+        row.sig_id == whose.sig_id,
+        row.author_id == whose.person_id,
+        status.in_(_PRACTICE_ORDER),
+    )
+    rank = sa.case({each: at for at, each in enumerate(_PRACTICE_ORDER)}, value=status)
+    query = query.order_by(rank, col(row.number).desc(), col(row.id).desc())
+    return _page(session, query, HomeList.PRACTICES, whose, _practice)
+
+
+def reviews(session: Session, whose: OwnerFilter) -> HomePage[ReviewTask]:
+    """Return the user's pending reviews, oldest first."""
+    query = (
+        _practices()
+        .add_columns(ReviewRow.asked_at)
+        .where(
+            ReviewRow.practice_id == PracticeRow.id,
+            ReviewRow.sig_id == whose.sig_id,
+            ReviewRow.reviewer_id == whose.person_id,
+            ReviewRow.state == ReviewState.OPEN,
+            ReviewRow.revision == PracticeRow.revision,
+            col(PracticeRow.status).in_(IN_REVIEW),
+        )
+    )
+    query = query.order_by(ReviewRow.asked_at, ReviewRow.id)
+    return _page(session, query, HomeList.REVIEWS, whose, _task)
+
+
+def polls(session: Session, whose: OwnerFilter, now: datetime) -> HomePage[Poll]:
+    """Return the open polls that the user has not answered, by deadline."""
+    answered = select(PollSlotRow.poll_id).where(
+        PollAnswerRow.slot_id == PollSlotRow.id,
+        PollAnswerRow.person_id == whose.person_id,
+    )
+    query = _fields(Poll, PollRow).where(
+        PollRow.sig_id == whose.sig_id,
+        PollRow.state == PollState.OPEN,
+        PollRow.deadline_at > now,
+        col(PollRow.id).not_in(answered),
+    )
+    query = query.order_by(PollRow.deadline_at, PollRow.id)
+    return _page(session, query, HomeList.POLLS, whose, Poll)
+
+
+def sections(session: Session, whose: OwnerFilter) -> HomePage[OwnSection]:
+    """Return the sections assigned to the user, in the paper's order."""
+    query = _fields(OwnSection, SectionRow).where(
+        WhitePaperRow.id == SectionRow.paper_id,
+        WhitePaperRow.sig_id == whose.sig_id,
+        col(SectionRow.removed_at).is_(None),
+        whose.owns(col(SectionRow.owner_person_id), col(SectionRow.owner_cluster_id)),
+    )
+    query = query.order_by(SectionRow.position, SectionRow.id)
+    return _page(session, query, HomeList.SECTIONS, whose, OwnSection)
+
+
+def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
+    """Return the numbers of the meetings whose minutes are due, latest first."""
+    held = {"status": Not(MeetingStatus.CANCELLED), "starts_at": After(now - ASKED_FOR)}
+    ends = _MEETINGS.all(
+        session,
+        sig_id=sig_id,
+        minutes_status=_WITHOUT_MINUTES,
+        minutes_waived=False,
+        **held,
+    )
+    return tuple(
+        sorted((e for e, end in ends if end + MINUTES_DUE <= now), reverse=True)
+    )
+
+
+def find(session: Session, person_id: int) -> HomeTabState | None:
+    return _TABS.first(session, person_id=person_id)
+
+
+def lock(session: Session, person_id: int) -> HomeTabState | None:
+    """Return the user's tab, locked until the transaction ends."""
+    lock_rows(session, HomeTabRow, person_id=person_id)
+    return find(session, person_id)
+
+
+def save_tab(session: Session, person_id: int, now: datetime, **values: Any) -> None:
+    """Update the state of the user's tab, creating the row if necessary."""
+    first = {"places": {}, "opened_at": now, "seen_event": 0}
+    upsert(session, HomeTabRow, {"person_id": person_id}, values, first=first)
+
+
+def tabs(session: Session, since: datetime) -> list[tuple[HomeTabState, str, str]]:
+    """Return recently opened tabs with team and user ids, stalest first."""
+    reachable = {"user_id": Not(None), "state": PersonState.ACTIVE}
+    rows = _TABS.rows(session, opened_at=After(since), **reachable)
+    return [(_TABS.of(row), str(row.team_id), row.user_id) for row in rows]
+
+
+def last_event(session: Session) -> int:
+    """Return the id of the latest audit log event."""
+    return session.exec(select(sa.func.max(AuditEventRow.id))).one() or 0
+
+
+def last_events(session: Session, after: int) -> Mapping[int, int]:
+    """Return each group's latest event id, counting only events after ``after``."""
+    query = (
+        select(AuditEventRow.sig_id, sa.func.max(AuditEventRow.id))
+        .where(col(AuditEventRow.id) > after)
+        .group_by(col(AuditEventRow.sig_id))
+    )
+    return dict(session.exec(query).all())
+
+
+def _page(
+    session: Session,
+    query: Any,
+    part: HomeList,
+    whose: OwnerFilter,
+    make: Callable[..., T],
+) -> HomePage[T]:
+    """Return the user's current page of a list, always in two queries."""
+    run = session.connection().execute
+    counted = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
+    total = run(counted).scalar_one()
+    offset = page_start(part, whose.places.get(part, 0), total)
+    rows = run(query.limit(SIZES[part]).offset(offset)).mappings()
+    items = tuple(make(**row) for row in rows)
+    return HomePage(part=part, total=total, offset=offset, items=items)
+
+
+def _fields(record: type[Any], table: type[Any]) -> Any:
+    """Select only the table's columns that the record has."""
+    mapped = (each for each in column_bindings(record, table) if not each.is_link)
+    return sa.select(*(getattr(table, e.column).label(e.field) for e in mapped))
+
+
+def _practices() -> Any:
+    names = ("id", "sig_id", "number", "status", "label", "revision")
+    own, text = (getattr(PracticeRow, each) for each in names), PracticeRevisionRow
+    return sa.select(*own, col(text.title)).where(
+        col(text.practice_id) == PracticeRow.id,
+        col(text.revision) == PracticeRow.revision,
+    )
+
+
+def _practice(title: str, **own: Any) -> Practice:
+    return Practice(content=PracticeContent(title=title), **own)
+
+
+def _task(asked_at: datetime, **own: Any) -> ReviewTask:
+    return ReviewTask(practice=_practice(**own), asked_at=asked_at)

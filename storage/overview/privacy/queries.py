@@ -1,0 +1,228 @@
+"""Finds the data that a group holds about a person, and their consents."""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cache, partial
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.common.privacy import Consent, PersonalData
+from bot.domain.group.models import Person, PersonState
+from bot.domain.practices import Attribution, Practice, PracticeStatus
+from storage import practices
+from storage.common import personal_data as personal_data_rows
+from storage.common.mapping import record_of
+from storage.common.personal_data import PERSON, Condition, retention_policy
+from storage.tables import (
+    CallAnswerRow,
+    CallRow,
+    MembershipRow,
+    PersonRow,
+    PracticeRow,
+    metadata,
+)
+from storage.tables.personal import DataClass
+
+OUTBOX, TEXTS = metadata.tables["outbox"], metadata.tables["practice_revision"]
+_OF_THE_ROW = {"id", "sig_id", "version", "position", "updated_at"}
+_NAMING = ("title", "name", "label", "starts_local", "number", "text")
+_UNNAMED, _NAMED = Attribution.ORGANISATION, Attribution.NAME_AND_ORGANISATION
+
+
+def people(session: Session, sig_id: int) -> Sequence[Person]:
+    """Return everyone about whom the group holds data, including former members."""
+    query = select(PersonRow).where(
+        personal_data_rows.of_group(PERSON, sig_id),
+        PersonRow.state != PersonState.ERASED,
+    )
+    rows = session.exec(query.order_by(col(PersonRow.id)))
+    return [record_of(Person, row) for row in rows]
+
+
+def address(session: Session, sig_id: int, person_id: int) -> str:
+    """Return a person's email address, if the group has it."""
+    place = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
+    return place.email if place else ""
+
+
+def sent_to(sig_id: int, person: Person) -> Condition:
+    """Return the condition that an outbox row has this person among its recipients."""
+    listed = "," + sa.func.replace(OUTBOX.c.recipient, ":", ",", type_=sa.String) + ","
+    is_theirs = OUTBOX.c.recipient == f"mail:{person.id}"
+    if person.user_id:
+        is_theirs |= listed.contains(f",{person.user_id},", autoescape=True)
+    return is_theirs & (OUTBOX.c.sig_id == sig_id)
+
+
+def texts_of(sig_id: int, person_id: int) -> Condition:
+    """Return the condition that a practice revision belongs to this author."""
+    theirs = select(PracticeRow.id).filter_by(sig_id=sig_id, author_id=person_id)
+    return TEXTS.c.practice_id.in_(theirs)
+
+
+def count(session: Session, table: sa.Table, *where: Any) -> int:
+    query = sa.select(sa.func.count()).select_from(table).where(*where)
+    return session.connection().execute(query).scalar_one()
+
+
+def erasure_counts(
+    session: Session, sig_id: int, person: Person
+) -> tuple[Mapping[str, int], Mapping[str, int]]:
+    """Count the rows that an erasure would delete, and those it would anonymise."""
+    deleted, anonymised = Counter({retention_policy(PERSON).what: 1}), Counter[str]()
+    deleted[retention_policy(OUTBOX).what] = count(
+        session, OUTBOX, sent_to(sig_id, person)
+    )
+    for table in personal_data_rows.tables():
+        if links := [
+            each
+            for each in personal_data_rows.person_references()
+            if each.column.table is table
+        ]:
+            named = sa.or_(*(each.of(sig_id, person.id) for each in links))
+            is_deleted = sa.or_(
+                *(each.of(sig_id, person.id) & each.goes for each in links)
+            )
+            deleted_rows = count(session, table, is_deleted)
+            deleted[retention_policy(table).what] += deleted_rows
+            anonymised[retention_policy(table).what] += (
+                count(session, table, named) - deleted_rows
+            )
+    return +deleted, +anonymised
+
+
+def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
+    """Whether another group holds data about this person."""
+    return any(
+        count(session, column.table, column == person_id, ~link.of(sig_id, person_id))
+        for link in personal_data_rows.person_references()
+        for column in [link.column]
+    )
+
+
+def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData:
+    """Return all of a person's data; of other people's rows, only the mention."""
+    names = cache(partial(_names, session, sig_id))
+    records = defaultdict[str, list[Mapping[str, Any]]](list)
+
+    def add(columns: Sequence[Any], where: Condition, **more: str) -> None:
+        rows = session.connection().execute(sa.select(*columns).where(where))
+        category = retention_policy(columns[0].table).what
+        records[category] += (dict(_plain(columns, row, names), **more) for row in rows)
+
+    add(_exported_columns(PERSON), PERSON.c.id == person.id)
+    for link in personal_data_rows.person_references():
+        table, where = link.column.table, link.of(sig_id, person.id)
+        if link.is_theirs:
+            add(_exported_columns(table), where)
+        else:
+            summary_columns = [
+                e for e in table.c if e.name in {"number", "title", "created_at"}
+            ]
+            role = link.column.name.removesuffix("_id").removesuffix("_person")
+            add(summary_columns, where, named_as=role.replace("_", " "))
+    add(_exported_columns(TEXTS), texts_of(sig_id, person.id))
+    add([OUTBOX.c.kind, OUTBOX.c.due_at, OUTBOX.c.state], sent_to(sig_id, person))
+    return {category: rows for category, rows in records.items() if rows}
+
+
+def _exported_columns(table: sa.Table) -> Sequence[personal_data_rows.Column]:
+    hidden = {*personal_data_rows.columns_holding(table, DataClass.SECRET)}
+    hidden |= {each.column for each in personal_data_rows.person_references()}
+    return [e for e in table.c if e not in hidden and e.name not in _OF_THE_ROW]
+
+
+def _plain(
+    columns: Sequence[personal_data_rows.Column],
+    row: Sequence[Any],
+    names: Callable[[sa.Table], Mapping[int, Any]],
+) -> Iterator[tuple[str, Any]]:
+    """Yield a row's non-empty values, with foreign keys replaced by names."""
+    for column, value in zip(columns, row, strict=True):
+        if value in (None, "", [], {}):
+            continue
+        if key := next(iter(column.foreign_keys), None):
+            yield column.name.removesuffix("_id"), names(key.column.table).get(value)
+        else:
+            yield column.name, value
+
+
+def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
+    source: sa.FromClause = table
+    named = table
+    if table.name == "cluster":
+        named = metadata.tables["organisation"]
+        source = table.join(named)
+    columns = [named.c[each] for each in _NAMING if each in named.c][:2]
+    query = sa.select(table.c.id, *columns).select_from(source)
+    rows = session.connection().execute(
+        query.where(personal_data_rows.of_group(table, sig_id))
+    )
+    return {key: ", ".join(str(e) for e in values if e) or key for key, *values in rows}
+
+
+def consents_of(
+    session: Session, sig_id: int, person_id: int
+) -> Mapping[Consent, bool]:
+    """Return the person's current choice for each consent that applies to them."""
+    own_practices = _practices(session, sig_id, person_id)
+    consents = [e.consent for e in own_practices if e.consent and _is_offered(e)]
+    named = select(CallAnswerRow.is_named).where(_answers(sig_id, person_id))
+    choices = {
+        Consent.PRINT: [each.withdrawn_on is None for each in consents],
+        Consent.NAME: [
+            each.content.attribution is _NAMED
+            for each in own_practices
+            if each.consent and each.content.attribution in {_NAMED, _UNNAMED}
+        ],
+        Consent.ANSWERS: [*session.exec(named)],
+    }
+    return {consent: any(each) for consent, each in choices.items() if each}
+
+
+def withdraw(session: Session, sig_id: int, person_id: int, on: date | None) -> None:
+    """Withdraw consent to print a person's practices; with no date, restore it."""
+    for each in _practices(session, sig_id, person_id):
+        if each.consent and _is_offered(each):
+            changed = replace(each.consent, withdrawn_on=on)
+            practices.set_consent(session, each.id, person_id, changed)
+
+
+def set_named_in_print(
+    session: Session, sig_id: int, person_id: int, *, is_printed: bool
+) -> None:
+    """Set whether a person is named with their practices, except anonymous ones."""
+    old, new = (_UNNAMED, _NAMED) if is_printed else (_NAMED, _UNNAMED)
+    for each in _practices(session, sig_id, person_id):
+        if each.consent and each.consent.attribution is old:
+            changed = replace(each.consent, attribution=new)
+            practices.set_consent(session, each.id, person_id, changed)
+    texts = sa.update(TEXTS).where(texts_of(sig_id, person_id))
+    session.exec(texts.filter_by(attribution=old).values(attribution=new))
+
+
+def set_named_in_answers(
+    session: Session, sig_id: int, person_id: int, *, is_shown: bool
+) -> None:
+    """Set whether a person is named beside their survey answers."""
+    answers = sa.update(CallAnswerRow).where(_answers(sig_id, person_id))
+    session.exec(answers.values(is_named=is_shown))
+
+
+def _practices(session: Session, sig_id: int, person_id: int) -> Sequence[Practice]:
+    return [e for e in practices.numbered(session, sig_id) if e.author_id == person_id]
+
+
+def _is_offered(practice: Practice) -> bool:
+    is_there = practice.status is not PracticeStatus.WITHDRAWN
+    return is_there and practice.consent is not None and practice.consent.publish
+
+
+def _answers(sig_id: int, person_id: int) -> Condition:
+    calls = select(CallRow.id).filter_by(sig_id=sig_id)
+    is_theirs = col(CallAnswerRow.person_id) == person_id
+    return is_theirs & col(CallAnswerRow.call_id).in_(calls)

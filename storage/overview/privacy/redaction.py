@@ -1,0 +1,142 @@
+"""Removes a person's name from all texts, in batches for short transactions."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.text import digest
+from bot.domain.whitepaper import EditionState
+from storage.common import personal_data
+from storage.common.personal_data import Condition
+from storage.common.statements import delete_rows
+from storage.overview.search import indexing
+from storage.tables import PracticeSearchRow
+from storage.tables.personal import DataClass
+
+# Columns whose hash is stored in a ``sha256`` column of the same row.
+_HASHED = {"body", "markdown"}
+_ROWS_PER_BATCH = 100
+_WHOLE_PAPERS = {"edition", "paper_import"}  # one row is a batch
+
+
+class RowVersion(NamedTuple):
+    """Identifies a row at one point in time; redaction does not change this."""
+
+    table: str
+    key: tuple[Any, ...]
+    updated_at: Any
+
+
+class RedactionBatch(NamedTuple):
+    table: sa.Table
+    rows: Sequence[RowVersion]
+
+
+def batches(
+    session: Session, sig_id: int, *, without: Collection[RowVersion] = ()
+) -> Iterator[RedactionBatch]:
+    """Yield the group's rows that contain user-written text."""
+    for table in (
+        e
+        for e in personal_data.tables()
+        if personal_data.columns_holding(e, DataClass.SAID)
+    ):
+        query = sa.select(table.c.updated_at, *table.primary_key.columns)
+        result = session.connection().execute(query.where(_editable(table, sig_id)))
+        versions = (RowVersion(table.name, (*key,), at) for at, *key in result.all())
+        rows = [each for each in versions if each not in without]
+        size = 1 if table.name in _WHOLE_PAPERS else _ROWS_PER_BATCH
+        for start in range(0, len(rows), size):
+            yield RedactionBatch(table, rows[start : start + size])
+
+
+def has_traces(
+    session: Session, batch: RedactionBatch, signs: PersonIdentifiers
+) -> bool:
+    """Whether any text of the batch names the person."""
+    query = sa.select(
+        *personal_data.columns_holding(batch.table, DataClass.SAID)
+    ).where(_within(batch))
+    rows = session.connection().execute(query).all()
+    return any(signs.taken_out([*row]) != [*row] for row in rows)
+
+
+def redact(
+    session: Session, sig_id: int, batch: RedactionBatch, signs: PersonIdentifiers
+) -> None:
+    """Remove the person from the batch's texts and from the search index."""
+    table = batch.table
+    where = _within(batch) & _editable(table, sig_id)
+    changed = _replace(session, table, DataClass.SAID, where, signs.taken_out)
+    if changed and table.name == "practice_revision":
+        # The previous release may have indexed them during a rolling update.
+        practices = {row["practice_id"] for row in changed}
+        delete_rows(session, PracticeSearchRow, practice_id=practices)
+    if changed:
+        indexing.refresh(session)
+
+
+def replace_account(session: Session, sig_id: int, account: str, by: str) -> None:
+    """Replace a Slack id in system-written text by a pseudonym, keeping keys unique."""
+    signs = PersonIdentifiers(account=account)
+    for table in personal_data.tables():
+        if conditions := [
+            sa.cast(each, sa.Text).icontains(account, autoescape=True)
+            for each in personal_data.columns_holding(table, DataClass.MADE)
+            if not isinstance(each.type, sa.LargeBinary)
+        ]:
+            where = _editable(table, sig_id) & sa.or_(*conditions)
+            _replace(
+                session, table, DataClass.MADE, where, lambda e: signs.taken_out(e, by)
+            )
+
+
+def update_untouched(
+    session: Session, table: sa.Table, where: Condition, /, **new: Any
+) -> None:
+    """Update rows but not ``updated_at``, which decides whose vote came last."""
+    statement = (
+        sa.update(table).where(where).values(updated_at=table.c.updated_at, **new)
+    )
+    session.connection().execute(statement)
+
+
+def _replace(
+    session: Session,
+    table: sa.Table,
+    kind: DataClass,
+    where: Condition,
+    edit: Callable[[Any], Any],
+) -> list[sa.RowMapping]:
+    """Edit all columns of one kind; return the changed rows with their old values."""
+    columns, key = personal_data.columns_holding(table, kind), table.primary_key.columns
+    owner = [each for each in table.c if each.name == "practice_id"]
+    query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
+    changed = []
+    for row in session.connection().execute(query).mappings().all():
+        after = {each.name: edit(row[each]) for each in columns}
+        if new := {name: each for name, each in after.items() if each != row[name]}:
+            for name in _HASHED & new.keys() if "sha256" in table.c else ():
+                new["sha256"] = digest(new[name])
+            update_untouched(
+                session, table, sa.and_(*(e == row[e] for e in key)), **new
+            )
+            changed.append(row)
+    return changed
+
+
+def _within(batch: RedactionBatch) -> Condition:
+    key = batch.table.primary_key.columns
+    if len(key) == 1:
+        return key[0].in_([each.key[0] for each in batch.rows])
+    return sa.tuple_(*key).in_([each.key for each in batch.rows])
+
+
+def _editable(table: sa.Table, sig_id: int) -> Condition:
+    of_group = personal_data.of_group(table, sig_id)
+    if table.name == "edition":  # a published edition cannot be recalled
+        return of_group & (table.c.state != EditionState.PUBLISHED)
+    return of_group

@@ -1,0 +1,82 @@
+"""Loads the data for the annual report."""
+
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col
+
+from bot.domain.actions import ActionStatus
+from bot.domain.group.models import Sig
+from bot.domain.overview.reports import ClosedAction, ReportData, SharedPractice
+from storage import recommendations
+from storage.common.conditions import Not
+from storage.common.queries import TableQuery, columns
+from storage.group import clusters
+from storage.meetings import MEETINGS
+from storage.overview import status
+from storage.practices.summaries import outlines
+from storage.tables import (
+    ActionItemRow,
+    AttendanceRow,
+    DecisionRow,
+    MeetingRow,
+    MembershipRow,
+)
+
+_PRESENT = TableQuery(
+    lambda row: row.cluster_id,
+    AttendanceRow,
+    sig_id=(AttendanceRow.meeting_id, MeetingRow.sig_id),
+)
+
+
+def records(session: Session, sig: Sig) -> ReportData:
+    """Return all the data needed to compute any year's report."""
+    present = {"state": "present", "cluster_id": Not(None)}
+    wanted = DecisionRow.number, DecisionRow.meeting_id, DecisionRow.decided_on
+    decisions = columns(session, *wanted, sig_id=sig.id)
+    return ReportData(
+        group=sig.name,
+        zone=sig.zone,
+        clusters=clusters.clusters(session, sig.id),
+        meetings=MEETINGS.all(session, sig_id=sig.id),
+        present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **present),
+        practices=tuple(
+            SharedPractice(
+                practice=each.practice,
+                given_on=each.first_consent.given_on if each.first_consent else None,
+            )
+            for each in outlines(session, sig.id)
+        ),
+        actions=_closed(session, sig.id),
+        recommendations=recommendations.all_recommendations(session, sig.id),
+        decided_in={number: meeting_id for number, meeting_id, _ in decisions},
+        decided_on={number: day for number, _, day in decisions},
+        heirs=status.heirs(session, sig.id),
+    )
+
+
+def _closed(session: Session, sig_id: int) -> tuple[ClosedAction, ...]:
+    """Return the completed actions, crediting a person's to their cluster."""
+    of_owner = (col(MembershipRow.person_id) == ActionItemRow.owner_person_id) & (
+        col(MembershipRow.sig_id) == ActionItemRow.sig_id
+    )
+    cluster = sa.func.coalesce(
+        col(ActionItemRow.owner_cluster_id), col(MembershipRow.cluster_id)
+    )
+    query: Any = (
+        sa.select(
+            col(ActionItemRow.done_on),
+            col(ActionItemRow.due_on),
+            cluster.label("cluster_id"),
+        )
+        .outerjoin(MembershipRow, of_owner)
+        .where(
+            col(ActionItemRow.sig_id) == sig_id,
+            col(ActionItemRow.status) == ActionStatus.DONE,
+        )
+        .order_by(col(ActionItemRow.number))
+    )
+    return tuple(
+        ClosedAction(**row._asdict()) for row in session.connection().execute(query)
+    )

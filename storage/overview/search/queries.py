@@ -1,0 +1,234 @@
+"""Queries of the search index, ranked the same way on both databases.
+
+Neither ``bm25`` nor ``ts_rank`` is used: they rank differently, and they unpack every
+matching document. Ranking here needs only the lists of documents that have each token.
+
+Values are bound, and tokens contain only ASCII letters and digits (``words.fold``).
+"""
+# ruff: noqa: S608 - the statements are built from constants
+
+import json
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
+from itertools import pairwise, product
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.common.words import SearchQuery
+from bot.domain.overview.search import RecordKind, Scope, Zone
+from bot.domain.overview.search.similarity import Variant
+from storage.overview.search.indexing import state_name
+
+_ZONE_WEIGHTS = {Zone.TITLE: 1.0, Zone.SUMMARY: 0.75, Zone.FACTS: 0.7, Zone.BODY: 0.5}
+# How many index entries a search for nearest matches may read. In a large group the
+# commonest words are left out, which carry the least weight anyway.
+_MAX_POSTINGS = 4000
+# The best-scoring documents are checked for permissions this many at a time.
+_CANDIDATES = 150
+_RETIRED_WEIGHT = 0.6
+# A record with this many distinct words scores half as much as a very short one.
+_HALVING_SIZE = 1500
+_MIN_SHARE_OF_BEST = 0.3
+# PostgreSQL underestimates the cost of unpacking a tsvector, and would scan the table.
+_USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off"
+_COLUMNS = "d.kind, d.record_id, d.revision"
+_NEWEST_FIRST = "d.day DESC, d.kind, d.record_id DESC"
+_text = lru_cache(maxsize=256)(sa.text)
+
+
+class Match(NamedTuple):
+    """Identifies a matching document."""
+
+    kind: str
+    record_id: int
+    revision: int
+
+
+class Searcher:
+    """Runs the queries of one search, within what the user may read."""
+
+    def __init__(self, session: Session, scope: Scope) -> None:
+        self._connection, self._scope = session.connection(), scope
+        self._is_sqlite = self._connection.dialect.name == "sqlite"
+        self._in_scope = _condition(scope)
+        if not self._is_sqlite:
+            self._connection.exec_driver_sql(_USE_INDEXES)
+
+    def exact(self, query: SearchQuery, limit: int) -> set[Match]:
+        """Return up to ``limit`` records that have every word, in no order."""
+        return set(self._matches(self._within(query, Zone.BODY), "", limit))
+
+    def ranked(self, query: SearchQuery, limit: int) -> list[Match]:
+        """Return the best records that have every word.
+
+        First come those with all words in the title, then within title and summary, and
+        so on, newest first in each tier; retired records come last. Each tier is read
+        only if the earlier ones did not fill the page.
+        """
+        tiers = [self._within(query, zone) for zone in Zone]
+        but_not = "NOT" if self._is_sqlite else "& !"
+        tiers[1:] = [f"({b}) {but_not} ({a})" for a, b in pairwise(tiers)]
+        matches: list[Match] = []
+        for retired, tier in product(("NOT", ""), tiers):
+            if len(matches) < limit:
+                rest = f"AND {retired} d.is_retired ORDER BY {_NEWEST_FIRST}"
+                matches += self._matches(tier, rest, limit - len(matches))
+        return matches
+
+    def vocabulary(
+        self, fragments: Collection[str], words: Collection[str]
+    ) -> tuple[Mapping[str, int], int]:
+        """Return document counts for these words and for those with these fragments.
+
+        The second value is the number of documents in the group.
+        """
+        similar = self._matching("search_word", ":query")
+        rows = self._run(
+            f"SELECT d.word, d.documents FROM {similar} "
+            "WHERE d.sig_id = :sig_id UNION ALL "
+            f"SELECT d.word, d.documents FROM {self._list('words')} "
+            "CROSS JOIN search_word d WHERE d.word = l.value AND d.sig_id = :sig_id "
+            "UNION ALL SELECT '', count(*) FROM search_document WHERE sig_id = :sig_id",
+            query=self._any(map(self._token, sorted(fragments))),
+            words=json.dumps(sorted(words)),
+        )
+        counts = {row[0]: row[1] for row in rows}
+        return counts, counts.pop("")
+
+    def nearest(self, variants: Sequence[Variant], limit: int) -> list[Match]:
+        """Return the records that score highest, summing each term's best match."""
+        scores = self._scores(variants)
+        candidates = sorted(scores, key=lambda each: (scores[each], each), reverse=True)
+        ranking: list[tuple[float, Match]] = []
+        for start in range(0, len(candidates), _CANDIDATES):
+            rows = self._run(
+                f"SELECT d.id, d.size, d.is_retired, {_COLUMNS} "
+                f"FROM {self._list('ids')} CROSS JOIN search_document d "
+                f"WHERE d.id = CAST(l.value AS bigint) AND {self._in_scope} "
+                f"ORDER BY {_NEWEST_FIRST}",
+                ids=json.dumps(candidates[start : start + _CANDIDATES]),
+            )
+            for document_id, size, is_retired, *match in rows:
+                score = scores[document_id] / (_HALVING_SIZE + size)
+                score *= _RETIRED_WEIGHT if is_retired else 1
+                ranking.append((score, Match(*match)))
+            if len(ranking) >= limit:
+                break
+        ranking.sort(key=lambda each: -each[0])
+        return [
+            match
+            for score, match in ranking[:limit]
+            if score >= _MIN_SHARE_OF_BEST * ranking[0][0]
+        ]
+
+    def _scores(self, variants: Sequence[Variant]) -> Mapping[int, float]:
+        """Score documents by id from the index alone, before any permission check."""
+        probes = sorted(
+            (each.weight * weight, each.term, self._token(f"{zone}{each.word}"))
+            for each in _affordable(variants)
+            for zone, weight in _ZONE_WEIGHTS.items()
+        )
+        # One string per token, because fetching thousands of rows takes far longer.
+        if self._is_sqlite:
+            ids = "SELECT group_concat(rowid, ' ') FROM search_document_fts(l.value)"
+        else:
+            matching = self._matching("search_document", "l.value")
+            ids = f"SELECT string_agg(CAST(d.id AS text), ' ') FROM {matching}"
+        rows = self._run(
+            f"SELECT l.value, ({ids}) FROM {self._list('tokens')}",
+            tokens=json.dumps(sorted({token for _, _, token in probes})),
+        )
+        postings = {token: (ids or "").split() for token, ids in rows}
+        terms: defaultdict[int, dict[int, float]] = defaultdict(dict)
+        for weight, term, token in probes:  # a heavier match overwrites a lighter one
+            terms[term].update(dict.fromkeys(map(int, postings[token]), weight))
+        scores: defaultdict[int, float] = defaultdict(float)
+        for weights in terms.values():
+            for document_id, weight in weights.items():
+                scores[document_id] += weight
+        return scores
+
+    def _list(self, parameter: str) -> str:
+        """Return a FROM clause with the items of a JSON array as ``l.value``."""
+        if self._is_sqlite:
+            return f"json_each(:{parameter}) l"
+        return f"json_array_elements_text(CAST(:{parameter} AS json)) l"
+
+    def _matches(self, query: str, rest: str, limit: int) -> list[Match]:
+        rows = self._run(
+            f"SELECT {_COLUMNS} FROM {self._matching('search_document', ':query')} "
+            f"WHERE {self._in_scope} {rest} LIMIT :limit",
+            query=query,
+            limit=limit,
+        )
+        return list(map(Match._make, rows))
+
+    def _matching(self, table: str, query: str) -> str:
+        """Return a FROM clause of the matching rows as ``d``, read from the index."""
+        if self._is_sqlite:  # CROSS JOIN fixes the order of the tables
+            return f"{table}_fts({query}) f CROSS JOIN {table} d ON d.id = f.rowid"
+        # OFFSET stops the planner from choosing another index.
+        condition = f"tokens @@ CAST({query} AS tsquery)"
+        return f"(SELECT * FROM {table} WHERE {condition} OFFSET 0) d"
+
+    def _within(self, query: SearchQuery, last: Zone) -> str:
+        """Return the query for all words, in any zone up to ``last``."""
+        zones = [zone for zone in Zone if zone <= last]
+        return (" AND " if self._is_sqlite else " & ").join(
+            self._any(
+                self._token(f"{zone}{word}", is_prefix=word == query.prefix)
+                for zone in zones
+            )
+            for word in query.words
+        )
+
+    def _token(self, token: str, *, is_prefix: bool = False) -> str:
+        if self._is_sqlite:
+            return f'"{token}"' + " *" * is_prefix
+        return f"'{token}'" + ":*" * is_prefix
+
+    def _any(self, tokens: Iterable[str]) -> str:
+        return f"({(' OR ' if self._is_sqlite else ' | ').join(tokens)})"
+
+    def _run(self, statement: str, **values: Any) -> Sequence[Any]:
+        scope = self._scope
+        values |= {"sig_id": scope.sig_id, "person_id": scope.reach.person_id}
+        return self._connection.execute(_text(statement), values).all()
+
+
+def _affordable(variants: Sequence[Variant]) -> Iterator[Variant]:
+    """Yield the heaviest variant, and as many others as ``_MAX_POSTINGS`` allows."""
+    spent = 0
+    for each in variants:
+        if not spent or spent + each.documents <= _MAX_POSTINGS:
+            spent += each.documents
+            yield each
+
+
+def _condition(scope: Scope) -> str:
+    """Return the SQL condition that the user may read document ``d``."""
+    states = _literals(sorted(map(state_name, scope.reach.others)))
+    # Of a practice, the newest version that they may read.
+    is_own = "d.record_id IN (SELECT id FROM practice WHERE author_id = :person_id)"
+    readable = (
+        f"CASE WHEN d.newer_state = '' THEN d.state IN ({states}) OR {is_own} "
+        f"ELSE d.state IN ({states}) AND d.newer_state NOT IN ({states}) "
+        f"AND NOT {is_own} END"
+    )
+    kinds = ["false"]
+    for kind in sorted(scope.kinds):
+        condition = f"d.kind = '{kind}'"
+        if kind in scope.only:
+            ids = ", ".join(f"{each:d}" for each in (0, *scope.only[kind]))
+            condition += f" AND d.record_id IN ({ids})"
+        if kind is RecordKind.PRACTICE:
+            condition += f" AND {readable}"
+        kinds.append(condition)
+    return f"d.sig_id = :sig_id AND ({' OR '.join(kinds)})"
+
+
+def _literals(values: Iterable[str]) -> str:
+    return ", ".join(f"'{each}'" for each in values)

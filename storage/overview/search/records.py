@@ -1,0 +1,239 @@
+"""Loads records of every searchable kind, for indexing and for showing hits."""
+
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import cache
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.common.references import RecordKind as Kind
+from bot.domain.common.references import label
+from bot.domain.overview.search import (
+    Passage,
+    RecordKind,
+    SearchRecord,
+    practice_record,
+)
+from bot.domain.practices.search import PracticeLabels
+from storage.common.queries import columns
+from storage.practices.queries import texts
+from storage.tables import (
+    ActionCoOwnerRow,
+    ActionItemRow,
+    MeetingRow,
+    NetworkRow,
+    PracticeRow,
+    ThemeRow,
+    metadata,
+)
+
+Ids = Collection[int]
+_RETIRED = frozenset({"cancelled", "merged", "rejected", "superseded"})
+_LINK = re.compile(r"!?\[([^\[\]]*)\]\([^()]*\)")
+_MARKUP = re.compile(r"^[ \t]*(?:#+|[-+>]) |\\(?=\W)|[*`|]", re.MULTILINE)
+
+
+def load(session: Session, kind: RecordKind, ids: Ids) -> list[SearchRecord]:
+    """Return the searchable records among these ids.
+
+    A practice is returned twice while its accepted text is being revised.
+    """
+    return list(_LOADERS[kind](session, ids)) if ids else []
+
+
+def meeting_ids(session: Session, sig_id: int, numbers: Ids) -> list[int]:
+    """Return the ids of the meetings with these numbers."""
+    rows = columns(session, MeetingRow.id, sig_id=sig_id, number=list(numbers))
+    return [row[0] for row in rows]
+
+
+def action_ids(session: Session, person_id: int) -> list[int]:
+    """Return the ids of the actions that a person owns or helps with."""
+    owned = columns(session, ActionItemRow.id, owner_person_id=person_id)
+    shared = columns(session, ActionCoOwnerRow.action_id, person_id=person_id)
+    return [row[0] for row in (*owned, *shared)]
+
+
+def _rows(session: Session, table: str, ids: Ids, by: str = "id") -> Sequence[Any]:
+    return session.connection().execute(_select(table, by), {"ids": [*ids]}).all()
+
+
+@cache
+def _select(name: str, by: str) -> Any:
+    table = metadata.tables[name]
+    query = table.select().where(table.c[by].in_(sa.bindparam("ids", expanding=True)))
+    if name in {"minutes", "section_revision"}:
+        other = table.alias()
+        newest = sa.select(sa.func.max(other.c.revision))
+        newest = newest.where(other.c[by] == table.c[by])
+        query = query.where(table.c.revision == newest.scalar_subquery())
+    return query.order_by(*table.primary_key)
+
+
+def _children(
+    session: Session, table: str, ids: Ids, by: str
+) -> Mapping[int, list[Any]]:
+    """Return rows by their parent's id; of revisions only the newest."""
+    children: dict[int, list[Any]] = {each: [] for each in ids}
+    for row in _rows(session, table, ids, by):
+        children[getattr(row, by)].append(row)
+    return children
+
+
+def _paragraphs(name: str, markdown: str) -> list[Passage]:
+    plain = _MARKUP.sub("", _LINK.sub(r"\1", markdown))
+    return [Passage(name, each) for each in plain.split("\n\n") if each.strip()]
+
+
+def _record(kind: RecordKind, row: Any, **values: Any) -> SearchRecord:
+    values["passages"] = [Passage(*each) for each in values["passages"] if each[1]]
+    return SearchRecord(kind=kind, id=row.id, **values)
+
+
+def _numbered(
+    kind: RecordKind, prefix: Kind, row: Any, *names: str, **values: Any
+) -> SearchRecord:
+    return _record(
+        kind,
+        row,
+        sig_id=row.sig_id,
+        ref=label(prefix, row.number),
+        passages=[(name, getattr(row, name)) for name in names],
+        status=row.status.replace("_", " "),
+        is_retired=row.status in _RETIRED,
+        **values,
+    )
+
+
+def _practices(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    dates = PracticeRow.id, PracticeRow.created_at
+    created = {row[0]: row[1] for row in columns(session, *dates, id=list(ids))}
+    labels: dict[int, PracticeLabels] = {}
+    for practice in texts(session, list(created)).values():
+        if (sig_id := practice.sig_id) not in labels:
+            themes = columns(session, ThemeRow.slug, ThemeRow.label, sig_id=sig_id)
+            networks = columns(session, NetworkRow.slug, NetworkRow.name, sig_id=sig_id)
+            labels[sig_id] = PracticeLabels(
+                dict(map(tuple, themes)), dict(map(tuple, networks))
+            )
+        when = practice.submitted_at or created[practice.id]
+        yield practice_record(practice, labels[sig_id], when)
+
+
+def _minutes(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    """Yield meetings with what their minutes show: the newest text and later notes."""
+    agendas, notes, minutes = (
+        _children(session, table, ids, "meeting_id")
+        for table in ("agenda_item", "meeting_note", "minutes")
+    )
+    for row in _rows(session, "meeting", ids):
+        passages, last_note = [], 0
+        for version in minutes[row.id]:
+            passages += _paragraphs("minutes", version.body)
+            last_note = version.takes_in.get("note", 0)
+        passages += [Passage("note", e.text) for e in notes[row.id] if e.id > last_note]
+        has_minutes = bool(passages)
+        if has_minutes or row.status in {"in_progress", "held"}:
+            agenda = [Passage("agenda", each.title) for each in agendas[row.id]]
+            yield _record(
+                RecordKind.MINUTES,
+                row,
+                sig_id=row.sig_id,
+                ref=label(Kind.MEETING, row.number),
+                title=row.title,
+                when=row.starts_at,
+                passages=[*passages, *agenda, ("note", row.note)],
+                status="" if has_minutes else "no minutes",
+            )
+
+
+def _meeting_dates(session: Session, rows: Sequence[Any]) -> Mapping[int, Any]:
+    ids = [row.meeting_id for row in rows if row.meeting_id]
+    return dict(
+        map(tuple, columns(session, MeetingRow.id, MeetingRow.starts_at, id=ids))
+    )
+
+
+def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    rows = _rows(session, "decision", ids)
+    dates = _meeting_dates(session, rows)
+    for row in rows:
+        when = row.decided_on or dates.get(row.meeting_id, row.created_at)
+        yield _numbered(
+            RecordKind.DECISION,
+            Kind.DECISION,
+            row,
+            "dissent",
+            title=row.text,
+            when=when,
+        )
+
+
+def _actions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    rows = _rows(session, "action_item", ids)
+    dates = _meeting_dates(session, rows)
+    names = "detail", "note", "evidence", "reason"
+    for row in rows:
+        when = dates.get(row.meeting_id, row.created_at)
+        yield _numbered(
+            RecordKind.ACTION, Kind.ACTION, row, *names, title=row.title, when=when
+        )
+
+
+def _recommendations(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    kinds = RecordKind.RECOMMENDATION, Kind.RECOMMENDATION
+    names = "statement", "rationale", "dissent"
+    for row in _rows(session, "recommendation", ids):
+        yield _numbered(*kinds, row, *names, title=row.title, when=row.created_at)
+
+
+def _surveys(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    """Yield surveys with their answers, but never who gave them."""
+    answers = _children(session, "call_answer", ids, "call_id")
+    for row in _rows(session, "call", ids):
+        shown = () if row.is_for_practices else answers[row.id]
+        yield _record(
+            RecordKind.SURVEY,
+            row,
+            sig_id=row.sig_id,
+            ref="Survey",
+            title=row.text,
+            when=row.opened_at,
+            passages=[("answer", each.text) for each in shown],
+            status="withdrawn" if row.is_withdrawn else "",
+            is_retired=row.is_withdrawn,
+        )
+
+
+def _sections(session: Session, ids: Ids) -> Iterator[SearchRecord]:
+    revisions = _children(session, "section_revision", ids, "section_id")
+    paper_ids = {row.paper_id for row in _rows(session, "section", ids)}
+    outlines = _rows(session, "section", paper_ids, "paper_id")
+    for paper in _rows(session, "white_paper", paper_ids):
+        outline = [e for e in outlines if e.paper_id == paper.id and not e.removed_at]
+        for number, row in enumerate(sorted(outline, key=lambda e: e.position), 1):
+            if row.id in revisions:
+                newest = next(iter(revisions[row.id]), None)
+                yield _record(
+                    RecordKind.SECTION,
+                    row,
+                    sig_id=paper.sig_id,
+                    ref=f"Section {number}",
+                    key=row.key,
+                    title=row.title,
+                    when=(newest or row).created_at,
+                    passages=_paragraphs("text", newest.body) if newest else (),
+                )
+
+
+_LOADERS: Mapping[RecordKind, Callable[[Session, Ids], Iterator[SearchRecord]]] = {
+    RecordKind.PRACTICE: _practices,
+    RecordKind.MINUTES: _minutes,
+    RecordKind.DECISION: _decisions,
+    RecordKind.ACTION: _actions,
+    RecordKind.RECOMMENDATION: _recommendations,
+    RecordKind.SURVEY: _surveys,
+    RecordKind.SECTION: _sections,
+}

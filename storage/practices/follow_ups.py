@@ -1,0 +1,79 @@
+"""Which practices get follow-up questions, and how many of these went unanswered."""
+
+from datetime import datetime
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlmodel import Session, col
+
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.group.models import PersonState
+from bot.domain.practices.models import Practice, PracticeStatus
+from storage.practices.queries import load
+from storage.tables import (
+    AuditEventRow,
+    OutboxRow,
+    PersonRow,
+    PracticeRevisionRow,
+    PracticeRow,
+)
+
+_ASKED_ABOUT = (PracticeStatus.IDEA, PracticeStatus.ACCEPTED)
+
+
+class Incomplete(NamedTuple):
+    """An idea or a short practice, with an author who can be reached."""
+
+    id: int
+    sig_id: int
+    status: PracticeStatus
+    shared_at: datetime
+    person_id: int
+    user_id: str
+    zone: str | None
+
+
+def incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
+    """Return all ideas, and the short practices that were shared since then."""
+    practice, text, person = _columns(PracticeRow, PracticeRevisionRow, PersonRow)
+    is_short = sa.or_(text.problem == "", text.transfer == "", text.summary == "")
+    is_recent = (practice.submitted_at >= since) & is_short
+    query = sa.select(
+        *(practice[name] for name in ("id", "sig_id", "status", "submitted_at")),
+        *(person[name] for name in ("id", "user_id", "zone")),
+    ).where(
+        practice.status.in_(_ASKED_ABOUT),
+        practice.submitted_at.is_not(None),
+        (practice.status == PracticeStatus.IDEA) | is_recent,
+        (text.practice_id == practice.id) & (text.revision == practice.revision),
+        person.id == practice.author_id,
+        person.user_id.is_not(None),
+        person.state == PersonState.ACTIVE,
+    )
+    return [Incomplete(*row) for row in session.connection().execute(query)]
+
+
+def of_author(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
+    """Return a person's ideas and accepted practices, oldest first."""
+    return load(session, sig_id=sig_id, author_id=person_id, status=_ASKED_ABOUT)
+
+
+def unanswered(session: Session, sig_id: int, person_id: int) -> int:
+    """Count the questions sent to a person since they last worked on a practice."""
+    last_active = (
+        sa.select(sa.func.max(col(AuditEventRow.at)))
+        .filter_by(sig_id=sig_id, actor_id=person_id, object_kind="practice")
+        .scalar_subquery()
+    )
+    sent = {"kind": MessageKind.PRACTICE_QUESTION, "state": MessageState.SENT}
+    query = (
+        sa.select(sa.func.count())
+        .select_from(OutboxRow)
+        .filter_by(sig_id=sig_id, object_id=person_id, **sent)
+        .where(last_active.is_(None) | (col(OutboxRow.due_at) > last_active))
+    )
+    return session.connection().execute(query).scalar_one()
+
+
+def _columns(*tables: Any) -> list[Any]:
+    return [sa.inspect(each).local_table.c for each in tables]

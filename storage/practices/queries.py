@@ -1,0 +1,197 @@
+"""Loads practices with their content, links and consent in a single query."""
+
+from collections.abc import Collection, Mapping, Sequence
+from enum import Enum, auto
+from functools import cache
+from itertools import chain
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.orm import aliased
+from sqlmodel import Session, col
+
+from bot.domain.common.records import NestedRecord
+from bot.domain.practices.content import FIELDS, PracticeContent
+from bot.domain.practices.models import (
+    BEING_REVISED,
+    Practice,
+    PracticeStatus,
+    PublicationConsent,
+)
+from storage import tables
+from storage.common.conditions import FilterShape, conditions, one_of, split_filters
+from storage.common.mapping import read
+from storage.common.queries import first_or_raise
+from storage.tables import ConsentRow, PersonRow, PracticeRevisionRow, PracticeRow
+
+# Columns that map to attributes of ``Practice`` with the same name.
+_RECORD = (
+    *("id", "sig_id", "number", "key", "nonce", "version", "accepted_revision"),
+    *("cluster_id", "author_id", "submitted_at", "accepted_at", "label", "is_ruling"),
+    *("reason", "superseded_by", "unknown"),
+)
+_CONSENT = tuple(PublicationConsent.__dataclass_fields__)
+_LINKS = {
+    "themes": (tables.PracticeThemeRow.theme_id, tables.ThemeRow.slug),
+    "networks": (tables.PracticeNetworkRow.network_id, tables.NetworkRow.slug),
+}
+_JSON = {
+    name: each.kind
+    for name, each in FIELDS.items()
+    if name not in _LINKS
+    and (each.default == () or isinstance(each.kind, NestedRecord))
+}
+_TEXT_AT = len(_RECORD)
+_CONSENT_AT = _TEXT_AT + len(FIELDS)
+_REST_AT = _CONSENT_AT + len(_CONSENT)
+
+
+class _Revisions(Enum):
+    """Which revisions to load: the latest, the publishable one, both, or all."""
+
+    NEWEST = auto()
+    PRINTABLE = auto()
+    BOTH = auto()
+    ALL = auto()
+
+
+def load(
+    session: Session, *, printable: bool = False, **where: Any
+) -> tuple[Practice, ...]:
+    """Return practices, ordered by number and then by id.
+
+    With ``printable``, an accepted revision is preferred to a newer one. ``where``
+    filters by column, or by the nonce of the ``form`` that created or submitted it.
+    """
+    return _load(
+        session, _Revisions.PRINTABLE if printable else _Revisions.NEWEST, where
+    )
+
+
+def texts(session: Session, ids: Collection[int]) -> Mapping[tuple[int, int], Practice]:
+    """Return the latest and accepted revisions of practices, by id and revision."""
+    practices = _load(session, _Revisions.BOTH, {"id": ids}) if ids else ()
+    return {(each.id, each.revision): each for each in practices}
+
+
+def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
+    """Return the content of one revision.
+
+    Raises:
+        NotFoundError: There is no such revision.
+    """
+    practices = _load(session, _Revisions.ALL, {"id": practice.id, "text": revision})
+    newest = f"the latest is {practice.revision}"
+    return first_or_raise(
+        practices, f"{practice.ref} has no version {revision}; {newest}."
+    ).content
+
+
+def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:
+    """Return the SQL expression for the latest or the publishable revision."""
+    newest = col(PracticeRow.revision)
+    if not printable:
+        return sa.cast(newest, sa.Integer)
+    revised = one_of(PracticeRow.status, sorted(BEING_REVISED))
+    accepted = sa.func.coalesce(col(PracticeRow.accepted_revision), newest)
+    return sa.case((revised, accepted), else_=newest)
+
+
+SHOWN = shown_revision(printable=False), shown_revision(printable=True)
+
+
+def _load(
+    session: Session, shown: _Revisions, where: dict[str, Any]
+) -> tuple[Practice, ...]:
+    form = where.pop("form", None)
+    shape, values = split_filters(where)
+    statement = _statement(shape, shown, by_form=form is not None)
+    session.flush()  # as the ORM's autoflush would
+    rows = session.connection().execute(statement, values | {"form": form}).all()
+    return tuple(map(_practice, rows))
+
+
+@cache
+def _statement(shape: FilterShape, shown: _Revisions, *, by_form: bool) -> Any:
+    # Building the statement takes longer than running it, and the write lock may be
+    # held meanwhile, so statements are cached.
+    text, consent = PracticeRevisionRow, aliased(ConsentRow)
+    own, revision = sa.inspect(PracticeRow).local_table.c, col(text.revision)
+    wanted = [*conditions({**own, "text": revision}, shape)]
+    if by_form:
+        form: Any = sa.bindparam("form")
+        wanted.append((own.nonce == form) | (own.submission_nonce == form))
+    is_shown = {
+        _Revisions.NEWEST: revision == SHOWN[0],
+        _Revisions.PRINTABLE: revision == SHOWN[1],
+        _Revisions.BOTH: revision.in_(SHOWN),
+    }.get(shown, sa.true())
+    newest_consent = (
+        sa.select(sa.func.max(col(ConsentRow.id)))
+        .where(col(ConsentRow.practice_id) == PracticeRow.id)
+        .correlate(PracticeRow)
+        .scalar_subquery()
+    )
+    cluster, organisation = tables.ClusterRow, tables.OrganisationRow
+    # Select plain columns: ORM entities take three times as long.
+    columns = chain(
+        (own[name] for name in _RECORD),
+        (_linked(*_LINKS[e]) if e in _LINKS else getattr(text, e) for e in FIELDS),
+        (getattr(consent, name) for name in _CONSENT),
+        (revision, own.revision, own.status),
+        (organisation.key, organisation.name),
+        (PersonRow.display_name, PersonRow.user_id),
+    )
+    return (
+        sa.select(*columns)
+        .select_from(PracticeRow)
+        .join(text, sa.and_(col(text.practice_id) == own.id, is_shown))
+        .outerjoin(cluster, col(cluster.id) == own.cluster_id)
+        .outerjoin(organisation, col(organisation.id) == cluster.organisation_id)
+        .outerjoin(PersonRow, col(PersonRow.id) == own.author_id)
+        .outerjoin(consent, col(consent.id) == newest_consent)
+        .where(*wanted)
+        .order_by(own.number, own.id)
+    )
+
+
+def _linked(link: Any, slug: Any) -> Any:
+    """Return a subquery of a revision's links, as unordered "position slug" lines."""
+    links = link.class_
+    line = sa.cast(links.position, sa.Text) + " " + slug
+    return (
+        sa.select(sa.func.aggregate_strings(line, "\n"))
+        .where(links.revision_id == PracticeRevisionRow.id, slug.class_.id == link)
+        .correlate(PracticeRevisionRow)
+        .scalar_subquery()
+    )
+
+
+def _slugs(lines: str) -> tuple[str, ...]:
+    placed = [line.split(" ", 1) for line in lines.split("\n")]
+    return tuple(slug for _, slug in sorted(placed, key=lambda each: int(each[0])))
+
+
+def _practice(row: Sequence[Any]) -> Practice:
+    record = dict(zip(_RECORD, row[:_TEXT_AT], strict=True))
+    content = dict(zip(FIELDS, row[_TEXT_AT:_CONSENT_AT], strict=True))
+    for name in _LINKS:
+        content[name] = _slugs(content[name]) if content[name] else ()
+    for name, kind in _JSON.items():
+        content[name] = (
+            read(content[name], kind) if content[name] else FIELDS[name].default
+        )
+    consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
+    revision, newest, status, key, cluster, author, user_id = row[_REST_AT:]
+    return Practice(
+        **record | {"unknown": tuple(record["unknown"])},
+        # An earlier revision is only loaded because it is the accepted one.
+        status=status if revision == newest else PracticeStatus.ACCEPTED,
+        revision=revision,
+        content=PracticeContent(**content),
+        cluster_key=key,
+        cluster_name=cluster,
+        author_name=author or None,
+        author_user_id=user_id,
+        consent=PublicationConsent(**consent) if consent["given_on"] else None,
+    )

@@ -1,0 +1,125 @@
+"""Surveys, their answers and the practices shared in response."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.practices import PracticeStatus
+from bot.domain.surveys import Survey, SurveyAnswer, SurveyPractice
+from storage.common.conditions import After
+from storage.common.mapping import values_of
+from storage.common.queries import Repository, TableQuery
+from storage.common.statements import (
+    insert_record,
+    update_versioned,
+    upsert,
+)
+from storage.group.directory import KEY
+from storage.tables import (
+    CallAnswerRow,
+    CallPracticeRow,
+    CallRow,
+    ClusterRow,
+    OrganisationRow,
+    PracticeRevisionRow,
+    PracticeRow,
+)
+
+# Practices in these statuses no longer count as answers.
+_GONE = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
+_STALE = "Someone else has just changed this survey. See /sig ask list."
+_NOT_FOUND = "I can't find that survey in this group. See /sig ask list."
+_CALLS = TableQuery(Survey, CallRow, "-id")
+_ANSWERS = TableQuery(
+    SurveyAnswer, CallAnswerRow, "said_at", cluster=(CallAnswerRow.cluster_id, *KEY)
+)
+
+
+def add(session: Session, sig_id: int, call: Survey) -> Survey:
+    """Store a new survey; the caller must hold the group's lock."""
+    return get(session, sig_id, insert_record(session, CallRow, call, sig_id=sig_id))
+
+
+def calls(session: Session, sig_id: int, **where: Any) -> tuple[Survey, ...]:
+    """Return a group's surveys, optionally filtered, newest first."""
+    surveys = _CALLS.all(session, sig_id=sig_id, **where)
+    ids = [each.id for each in surveys]
+    answers = _ANSWERS.by(session, "call_id", call_id=ids)
+    shared = _practices(session, ids) if ids else {}
+    return tuple(
+        replace(each, answers=answers[each.id], practices=tuple(shared[each.id]))
+        for each in surveys
+    )
+
+
+def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Survey, ...]:
+    """Return the open surveys, newest first."""
+    return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
+
+
+_RECORDS = Repository(CallRow, calls, _NOT_FOUND)
+get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
+
+
+def save(session: Session, call: Survey) -> Survey:
+    """Update a survey and return it with its new version.
+
+    Raises:
+        StaleVersionError: It has been modified since it was read.
+    """
+    update_versioned(session, CallRow, call, stale=_STALE, **values_of(call, CallRow))
+    return replace(call, version=call.version + 1)
+
+
+def save_answer(
+    session: Session, call_id: int, answer: SurveyAnswer, *, cluster_id: int
+) -> None:
+    """Store a cluster's answer, replacing any earlier one."""
+    key = {"call_id": call_id, "cluster_id": cluster_id}
+    upsert(session, CallAnswerRow, key, values_of(answer, CallAnswerRow))
+
+
+def _practices(
+    session: Session, call_ids: Collection[int]
+) -> defaultdict[int, list[SurveyPractice]]:
+    """Return the practices shared for each survey, excluding drafts."""
+    is_newest = sa.and_(
+        col(PracticeRevisionRow.practice_id) == PracticeRow.id,
+        col(PracticeRevisionRow.revision) == PracticeRow.revision,
+    )
+    query = (
+        select(
+            CallPracticeRow.call_id,
+            PracticeRow,
+            PracticeRevisionRow.title,
+            OrganisationRow.key,
+        )
+        .join(PracticeRow, col(PracticeRow.id) == CallPracticeRow.practice_id)
+        .join(PracticeRevisionRow, is_newest)
+        .outerjoin(ClusterRow, col(ClusterRow.id) == PracticeRow.cluster_id)
+        .outerjoin(
+            OrganisationRow, col(OrganisationRow.id) == ClusterRow.organisation_id
+        )
+        .where(
+            col(CallPracticeRow.call_id).in_(call_ids),
+            col(PracticeRow.number).is_not(None),
+            col(PracticeRow.status).not_in(_GONE),
+        )
+        .order_by(col(PracticeRow.number))
+    )
+    by_survey: defaultdict[int, list[SurveyPractice]] = defaultdict(list)
+    for call_id, row, title, key in session.exec(query):
+        by_survey[call_id].append(
+            SurveyPractice(
+                number=row.number or 0,
+                title=title,
+                cluster=key or "",
+                said_at=row.submitted_at or row.created_at,
+            )
+        )
+    return by_survey

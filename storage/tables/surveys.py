@@ -1,0 +1,58 @@
+"""Tables of surveys and the clusters' answers."""
+
+from datetime import datetime
+
+import sqlalchemy as sa
+
+from bot.domain.common.privacy import DataPurpose
+from storage.tables.columns import (
+    Json,
+    OfGroup,
+    Table,
+    Versioned,
+    json_field,
+    mention,
+    parent,
+)
+from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
+
+
+class CallRow(Table, OfGroup, Versioned, table=True):
+    """A survey: a question to all clusters, or a request for practices on a theme.
+
+    ``nonce`` makes a repeated form submission idempotent.
+    """
+
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "work for the group")
+    __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
+
+    nonce: SystemText[str]
+    text: UserText[str]
+    opened_at: datetime
+    closes_at: datetime
+    is_for_practices: bool = False
+    is_withdrawn: bool = False
+    author_id: Author = mention("person.id")
+    extra: UserText[Json | None] = json_field()
+
+
+class CallAnswerRow(Table, table=True):
+    """A cluster's latest answer, and who gave it."""
+
+    __kept__ = RetentionPolicy(DataPurpose.GROUP, "answers for the cluster")
+
+    call_id: int = parent("call.id", primary_key=True)
+    cluster_id: int = parent("cluster.id", primary_key=True, index=True)
+    person_id: Author = mention("person.id")
+    text: UserText[str] = ""
+    is_named: bool = False
+    said_at: datetime
+
+
+class CallPracticeRow(Table, table=True):
+    """A practice that was shared in response to a survey."""
+
+    __kept__ = RetentionPolicy(DataPurpose.GROUP)
+
+    call_id: int = parent("call.id", primary_key=True)
+    practice_id: int = parent("practice.id", primary_key=True, index=True)

@@ -1,0 +1,184 @@
+"""The modal for creating an action item, and its confirmations."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from slack_sdk.models.blocks import InputBlock, UserMultiSelectElement
+from slack_sdk.models.views import View
+
+from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions.drafts import (
+    MAX_CO_OWNERS,
+    MAX_DETAIL,
+    MAX_TITLE,
+    ActionDraft,
+    ActionFormOptions,
+    SavedAction,
+)
+from bot.domain.meetings import Meeting
+from templates.actions import formatting
+from templates.actions.edit_modals import cluster_menu, read_day
+from templates.common import forms
+from templates.common.expandable import ExpandableModal
+from templates.common.messages import Post, paragraph
+from templates.common.text import mrkdwn, split_for_sections, truncate
+from templates.common.words import long_date
+from templates.meetings import day
+
+FORM = "action_new"
+NO_MEETING = "none"
+# Fields that have no input and travel in the modal's metadata.
+_LINKS = ("decision", "practice", "section", "agenda_item", "permalink", "said_by")
+_SHORT = 300
+_MOST_PIECES = 40
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingAction:
+    """An unsaved action item, carried by a modal or a preview button.
+
+    ``source`` is its idempotency key; ``words`` is a date phrase that did not resolve
+    to a single day.
+    """
+
+    draft: ActionDraft
+    source: str
+    group: int = 0
+    words: str = ""
+
+
+def form(
+    offered: ActionFormOptions,
+    *,
+    source: str,
+    group: int,
+    problem: str = "",
+    remark: str = "",
+) -> View:
+    """Return the new action item modal, pre-filled from the draft.
+
+    ``problem`` (something to fix) and ``remark`` (a hint) are escaped mrkdwn, shown at
+    the top.
+    """
+    draft = offered.draft
+    links = {name: value for name in _LINKS if (value := getattr(draft, name))}
+    meta = {"n": source, "g": group, "l": links}
+    linked = "A link to the original message will be saved with the action."
+    content = (
+        problem and f":warning: {problem}",
+        remark and forms.note(remark),
+        draft.permalink and forms.note(linked),
+        _inputs(offered),
+    )
+    view = forms.modal(FORM, meta, content, title="New action item", submit="Create")
+    return ExpandableModal(view, ActionItem)
+
+
+def _inputs(offered: ActionFormOptions) -> list[InputBlock]:
+    draft, title = offered.draft, truncate(offered.draft.title, MAX_TITLE)
+    hint = "Select one person, or assign it to a cluster instead."
+    helpers = UserMultiSelectElement(
+        action_id=forms.VALUE,
+        initial_users=list(draft.co_owners) or None,
+        max_selected_items=MAX_CO_OWNERS,
+    )
+    return [
+        forms.text("title", "Action", title, limit=MAX_TITLE, required=True),
+        forms.user_select("owner", "Owner", draft.owner or None, hint=hint),
+        *cluster_menu(offered.clusters, draft.cluster, offers_all=True),
+        forms.field("co_owners", "Co-owners", helpers),
+        forms.date_picker("due_on", "Due date", draft.due_on),
+        *_meeting(offered.meetings, draft),
+        forms.text("detail", "Details", draft.detail, limit=MAX_DETAIL, lines=True),
+    ]
+
+
+def read(view: Mapping[str, Any]) -> PendingAction:
+    """Parse the submitted modal."""
+    meta, typed = forms.unpack_metadata(view), forms.read_values(view)
+    meeting = typed.get("meeting")
+    draft = ActionDraft(
+        title=str(typed.get("title") or ""),
+        detail=str(typed.get("detail") or ""),
+        owner=str(typed.get("owner") or ""),
+        co_owners=tuple(typed.get("co_owners") or ()),
+        cluster=str(typed["cluster"]) if typed.get("cluster") else None,
+        due_on=read_day(typed.get("due_on")),
+        meeting=int(str(meeting)) if meeting and meeting != NO_MEETING else None,
+        **(meta.get("l") or {}),
+    )
+    return PendingAction(draft=draft, source=str(meta.get("n") or ""))
+
+
+def _meeting(meetings: Sequence[Meeting], draft: ActionDraft) -> list[InputBlock]:
+    if not meetings:
+        return []
+    options = {NO_MEETING: "No meeting"} | {
+        str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
+        for m in meetings
+    }
+    chosen = str(draft.meeting) if draft.meeting is not None else NO_MEETING
+    return [forms.menu("meeting", "Related meeting", options, chosen)]
+
+
+def problem_of(title: str, *, helpers: int) -> str:
+    """Explain why a typed action could not be saved as it is."""
+    if not title:
+        return "Please describe what needs to be done."
+    if helpers > MAX_CO_OWNERS:
+        return (
+            f"An action can have up to {MAX_CO_OWNERS} co-owners, so I've kept the "
+            f"first {MAX_CO_OWNERS}."
+        )
+    return (
+        f"Please shorten the title to {MAX_TITLE} characters or fewer. Your full text "
+        "is under “Details”."
+    )
+
+
+def announcement(shown: ActionView) -> Post:
+    """Render the public announcement of a new action item."""
+    text = f":pushpin: {_summary(shown)}"
+    names = [formatting.SHOW]
+    if shown.action.is_open and not shown.copies:
+        names = [formatting.DONE, formatting.SNOOZE, *names]
+        names += [] if shown.owner else [formatting.TAKE]
+    return paragraph(text, *(formatting.button(each, shown) for each in names))
+
+
+def confirmation(recorded: SavedAction) -> Post:
+    """Confirm a new action item to its creator and point out a missing owner."""
+    shown = recorded.shown
+    if not recorded.is_new:
+        return paragraph(f"That's already been saved as {_summary(shown)}")
+    text = f"Saved as {_summary(shown)}"
+    if not shown.owner:
+        text += "\nAnyone can volunteer for it, or the chair can assign it."
+    if recorded.told:
+        text += "\nI've notified the cluster that invited this guest."
+    offers = () if shown.owner else (formatting.TAKE, formatting.ASSIGN)
+    return paragraph(text, *(formatting.button(each, shown) for each in offers))
+
+
+def too_long(typed: str) -> Post:
+    """Return an over-long text to its author so that it is not lost."""
+    text = (
+        "That's too long for an action item, so I haven't saved it. Please describe "
+        "the task in one sentence and keep the rest in a document. Here's what you "
+        "wrote:"
+    )
+    return Post.of(text, map(mrkdwn, split_for_sections(typed)[:_MOST_PIECES]))
+
+
+def _summary(shown: ActionView) -> str:
+    action = shown.action
+    who = formatting.owner(shown)
+    owned = f"Owner: {who}." if who else ":warning: It needs an owner."
+    helped = formatting.co_owners(shown)
+    helping = f" With {helped}." if helped else ""
+    due = f" Due {day(action.due_on)}." if action.due_on else ""
+    is_new = action.status is ActionStatus.OPEN or shown.copies
+    state = "" if is_new else f" Status: {formatting.state(action)}."
+    title = mrkdwn(truncate(action.title, _SHORT))
+    return f"*{formatting.ref(shown)}* {title}\n{owned}{helping}{due}{state}"

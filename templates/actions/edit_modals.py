@@ -1,0 +1,202 @@
+"""Modals that edit one action item: due date, reason, owner, result and links."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from slack_sdk.models.blocks import Block, InputBlock
+from slack_sdk.models.views import View
+
+from bot.domain.actions import ALL_CLUSTERS, NUMBERED, ActionView
+from bot.domain.actions.rules import MAX_REASON_LENGTH, ActionDetails
+from bot.domain.group.clusters import Cluster
+from templates.actions import formatting
+from templates.common import forms
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import sentence_case
+
+SNOOZE = "action_snooze_form"
+BLOCK = "action_block_form"
+CANCEL = "action_cancel_form"
+ASSIGN = "action_assign_form"
+DUE = "action_due_form"
+EVIDENCE = "action_evidence_form"
+LINK = "action_link_form"
+MOVES = "moves"
+_TITLE = 200
+
+
+def read_number(view: Mapping[str, Any]) -> int:
+    """Return the number of the action item that the modal edits."""
+    return int(forms.unpack_metadata(view).get("a") or 0)
+
+
+def _opened_version(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the version that the action had when the modal was opened."""
+    return {"version": forms.unpack_metadata(view).get("v") or 0}
+
+
+def read_text(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the modal's text inputs by name."""
+    return {name: str(text or "") for name, text in forms.read_values(view).items()}
+
+
+def read_due(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the selected due date, which may be None."""
+    return {
+        "due_on": read_day(forms.read_values(view).get("due_on")),
+        **_opened_version(view),
+    }
+
+
+def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the snooze date and whether the due date moves with it."""
+    typed = forms.read_values(view)
+    moves_due = MOVES in (typed.get("due") or ())
+    return {"until": read_day(typed.get("until")), "moves_due": moves_due}
+
+
+def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the entered links."""
+    return {"typed": read_text(view), **_opened_version(view)}
+
+
+def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the new owner: the person or the cluster, whichever was changed."""
+    typed, before = forms.read_values(view), forms.unpack_metadata(view).get("o")
+    user, cluster = typed.get("owner"), typed.get("cluster")
+    if cluster and (not user or user == before):
+        return {"cluster": cluster, **_opened_version(view)}
+    return {"user_id": user, **_opened_version(view)}
+
+
+def read_day(chosen: object) -> date | None:
+    """Parse the value of a date picker."""
+    return date.fromisoformat(str(chosen)) if chosen else None
+
+
+def _modal(
+    callback_id: str, shown: ActionView, *asked: Block, title: str, submit: str = "Save"
+) -> View:
+    """Return a modal whose metadata holds the action's number, version and owner."""
+    action, owner = shown.action, shown.owner_user_id
+    meta = {"g": shown.sig_id, "a": action.number, "v": action.version, "o": owner}
+    head = f"*{action.ref}* {mrkdwn(truncate(action.title, _TITLE))}"
+    return forms.modal(
+        callback_id, meta, head, asked, title=title, submit=submit, close="Close"
+    )
+
+
+def snooze(told: ActionDetails) -> View:
+    action = told.shown.action
+    due = formatting.due(action, told.today) if action.due_on else "No due date"
+    until = forms.date_picker(
+        "until", "Snooze until", action.snoozed_until, required=True
+    )
+    moves = forms.checkboxes(
+        "due",
+        "Due date",
+        {MOVES: "Extend the due date to this day if needed"},
+        (),
+        hint=f"{sentence_case(due)}. Reminders can't be snoozed past the due date.",
+    )
+    return _modal(SNOOZE, told.shown, until, moves, title="Snooze", submit="Snooze")
+
+
+def block(told: ActionDetails) -> View:
+    """Ask why the action is blocked."""
+    reason = _reason(
+        "What's blocking it?",
+        "The chair and secretariat will see this, so that they can help.",
+    )
+    return _modal(BLOCK, told.shown, reason, title="Mark as blocked", submit="Save")
+
+
+def cancel(told: ActionDetails) -> View:
+    """Ask why the action is being cancelled."""
+    reason = _reason(
+        "Why is it no longer needed?",
+        "Everyone working on it and the person who created it will see this.",
+    )
+    return _modal(
+        CANCEL, told.shown, reason, title="Cancel action", submit="Cancel action"
+    )
+
+
+def _reason(label: str, hint: str) -> InputBlock:
+    return forms.text(
+        "reason",
+        label,
+        None,
+        limit=MAX_REASON_LENGTH,
+        lines=True,
+        required=True,
+        hint=hint,
+    )
+
+
+def assign(shown: ActionView, clusters: Sequence[Cluster]) -> View:
+    """Ask for the new owner: a person or a cluster."""
+    person = forms.user_select("owner", "Person", shown.owner_user_id)
+    others = cluster_menu(
+        clusters, shown.action.owner, hint="Select either a person or a cluster."
+    )
+    return _modal(
+        ASSIGN, shown, person, *others, title="Assign action", submit="Assign"
+    )
+
+
+def cluster_menu(
+    clusters: Sequence[Cluster],
+    chosen: str | None,
+    *,
+    hint: str | None = None,
+    offers_all: bool = False,
+) -> list[InputBlock]:
+    """Return the menu of clusters that can own an action, if there are any."""
+    names = {each.key: each.name for each in clusters}
+    if names and offers_all:
+        names = {ALL_CLUSTERS: "All clusters"} | names
+    selected = chosen if chosen in names else None
+    menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
+    return [menu(names, selected)] if names else []
+
+
+def due(told: ActionDetails) -> View:
+    """Ask for the due date."""
+    picker = forms.date_picker("due_on", "Due date", told.shown.action.due_on)
+    return _modal(DUE, told.shown, picker, title="Due date")
+
+
+def evidence(told: ActionDetails) -> View:
+    """Ask for evidence that the action is done."""
+    field = forms.text(
+        "evidence",
+        "Result",
+        told.shown.action.evidence,
+        limit=MAX_REASON_LENGTH,
+        lines=True,
+        hint="Add a link or describe the outcome in a sentence.",
+    )
+    return _modal(EVIDENCE, told.shown, field, title="Result")
+
+
+def link(told: ActionDetails) -> View:
+    """Ask for the action's links, including an agenda item if its meeting has any."""
+    action, fields = told.shown.action, []
+    for name, kind in NUMBERED.items():
+        current, hint = (
+            action.links.get(name),
+            f"For example, {kind}-7. Leave empty for none.",
+        )
+        fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
+    if action.meeting and told.meeting and told.meeting.agenda:
+        titles = {str(each.id): each.title for each in told.meeting.agenda}
+        chosen = str(told.point.id) if told.point else None
+        fields.insert(1, forms.menu("point", "Agenda item", titles, chosen))
+    hint = "Enter its short name, as shown by /whitepaper."
+    paper = forms.text(
+        "section", "White paper section", action.section, limit=100, hint=hint
+    )
+    return _modal(LINK, told.shown, *fields, paper, title="Edit links")

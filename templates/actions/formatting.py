@@ -1,0 +1,167 @@
+"""Shared wording and buttons for action items.
+
+Buttons carry the group id, so they work in channels, direct messages and the Home tab.
+"""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+
+from slack_sdk.models.blocks import Block, ButtonElement
+
+from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from templates.common import messages
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import long_date
+
+_SHORT = 150
+_NAMES = 600
+_TIMES = {1: "once", 2: "twice"}
+NEEDS_OWNER = ":warning: needs an owner"
+NEEDS_DATE = ":warning: needs a due date"
+STATES = {each: each.replace("_", " ") for each in ActionStatus}
+
+
+def line(shown: ActionView, today: date, *, with_owner: bool = True) -> str:
+    """Return a short mrkdwn summary of an action item, flagging anything missing."""
+    action = shown.action
+    facts = [owner(shown)] if with_owner and shown.owner else []
+    facts += _open_facts(shown, today) if action.is_open else [state(action)]
+    if shown.copies:
+        left = [each for each in shown.copies if each.action.is_open]
+        facts[1:] = [due(left[0].action, today)] if left else []
+        if len(left) < len(shown.copies) and left:
+            names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
+            facts.append(f"still open: {truncate(names, _NAMES)}")
+    title = truncate(mrkdwn(truncate(action.title, _SHORT)), 2 * _SHORT)
+    return f"*{ref(shown)}* {title}\n{' · '.join(facts)}"
+
+
+def ref(shown: ActionView) -> str:
+    """Return its number, or the range of numbers of its copies."""
+    first, *rest = shown.copies or (shown,)
+    return f"{first.action.ref} to {rest[-1].action.ref}" if rest else first.action.ref
+
+
+def _open_facts(shown: ActionView, today: date) -> Iterator[str]:
+    """Yield an open action's due date, status and warnings."""
+    action = shown.action
+    if action.due_on is not None:
+        yield due(action, today)
+    if action.status is not ActionStatus.OPEN:
+        yield STATES[action.status]
+    if action.snoozed_until is not None and action.snoozed_until > today:
+        yield f"snoozed until {long_date(action.snoozed_until)}"
+    if not shown.owner:
+        yield NEEDS_OWNER
+    if action.due_on is None:
+        yield NEEDS_DATE
+
+
+def owner(shown: ActionView) -> str:
+    """Return the owner as a mention if possible, otherwise as a job title or name."""
+    if shown.copies:
+        done = sum(not each.action.is_open for each in shown.copies)
+        return f"{len(shown.copies)} clusters, {done} done"
+    user = shown.owner_user_id
+    return f"<@{user}>" if user else mrkdwn(shown.owner)
+
+
+def co_owners(shown: ActionView) -> str:
+    """Return the co-owners as mentions if possible, otherwise as titles or names."""
+    users = shown.helper_user_ids or (None,) * len(shown.helpers)
+    named = zip(users, shown.helpers, strict=True)
+    return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in named)
+
+
+def state(action: ActionItem) -> str:
+    """Return the status in lower case."""
+    status = STATES[action.status]
+    if action.status is ActionStatus.DONE and action.done_on:
+        return f"{status} on {long_date(action.done_on)}"
+    return status
+
+
+def due(action: ActionItem, today: date) -> str:
+    """Return the due date, in the past tense if it is overdue."""
+    if action.due_on is None:
+        return "no due date"
+    if action.due_on == today:
+        return "due today"
+    was = "was " if action.is_overdue(today) else ""
+    return f"{was}due {long_date(action.due_on)}"
+
+
+def carried(action: ActionItem) -> str:
+    """Return how often an open action was carried over, or an empty string."""
+    if action.carried == 0 or not action.is_open:
+        return ""
+    return f"carried over {_TIMES.get(action.carried, f'{action.carried} times')}"
+
+
+DONE = "action_done"
+SNOOZE = "action_snooze"
+SHOW = "action_show"
+START = "action_start"
+BLOCK = "action_block"
+UNBLOCK = "action_unblock"
+CANCEL = "action_cancel"
+REOPEN = "action_reopen"
+ASSIGN = "action_assign"
+DUE = "action_due"
+EVIDENCE = "action_evidence"
+LINK = "action_link"
+TAKE = "action_take"
+_BUTTON_LABELS = {
+    DONE: "Done",
+    SNOOZE: "Snooze",
+    SHOW: "View",
+    START: "Start",
+    BLOCK: "Mark as blocked",
+    UNBLOCK: "Unblock",
+    CANCEL: "Cancel action",
+    REOPEN: "Reopen",
+    ASSIGN: "Assign",
+    DUE: "Change due date",
+    EVIDENCE: "Add result",
+    LINK: "Edit links",
+    TAKE: "Assign to me",
+}
+# Secondary buttons on the detail card, by status.
+SECONDARY_BUTTONS = {
+    ActionStatus.OPEN: (START, BLOCK, ASSIGN, DUE, LINK, CANCEL),
+    ActionStatus.IN_PROGRESS: (BLOCK, ASSIGN, DUE, LINK, CANCEL),
+    ActionStatus.BLOCKED: (UNBLOCK, ASSIGN, DUE, LINK, CANCEL),
+    ActionStatus.DONE: (REOPEN, EVIDENCE, LINK),
+    ActionStatus.CANCELLED: (REOPEN, LINK),
+}
+
+
+def button(action_id: str, shown: ActionView, *, text: str = "") -> ButtonElement:
+    """Return a button whose value is the action item's group id and number."""
+    label = text or _BUTTON_LABELS[action_id]
+    return messages.button(label, action_id, shown.sig_id, shown.action.number)
+
+
+def row(shown: ActionView, *action_ids: str) -> list[Block]:
+    """Return a row of the given buttons."""
+    return messages.row(*(button(each, shown) for each in action_ids))
+
+
+def buttons(shown: ActionView) -> list[Block]:
+    """Return the standard buttons shown with an action item everywhere."""
+    return (
+        row(shown, DONE, SNOOZE, SHOW)
+        if shown.action.is_open and not shown.copies
+        else row(shown, SHOW)
+    )
+
+
+def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
+    """Return each distinct task once, with a suffix that counts its owners."""
+    groups: dict[object, list[ActionItem]] = {}
+    for each in actions:
+        groups.setdefault((each.title, each.meeting), []).append(each)
+    return [
+        (first, f" ({len(rest) + 1} owners)" if rest else "")
+        for first, *rest in groups.values()
+    ]

@@ -1,0 +1,1 @@
+"""Building blocks for messages, modals and files."""

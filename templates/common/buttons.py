@@ -1,0 +1,89 @@
+"""Buttons and menus on Home and in replies to mentions and direct messages."""
+
+import json
+from collections.abc import Mapping
+
+from slack_sdk.models.blocks import ButtonElement
+
+from templates.common import messages
+
+GROUP = "home_group"
+BEFORE = "home_before"
+AFTER = "home_after"
+START = "home_start"
+# Each of these runs a command (see ``COMMANDS``).
+NEW_ACTION = "home_new_action"
+PROPOSE = "home_propose"
+MEETING = "home_meeting"
+HELP = "home_help"
+MORE = "home_more"
+ACTIONS = "home_actions"
+PRACTICES = "home_practices"
+ALL_ACTIONS = "home_all_actions"
+MINUTES = "home_minutes"
+RSVPS = "home_rsvps"
+STATUS = "home_status"
+DRAFT = "home_draft"
+INBOX = "home_inbox"
+SCHEDULE = "home_schedule"
+ASK_FOR_PRACTICES = "home_ask_for_practices"
+# Runs the command recognised in a plain-language request, once it is confirmed.
+INTENT_ACTIONS = ("home_wish", "home_other_wish")
+# Opens a search result; the button carries the whole command.
+OPEN = "search_open"
+COMMANDS: Mapping[str, str] = {
+    NEW_ACTION: "/action",
+    PROPOSE: "/practice new",
+    MEETING: "/meeting next",
+    ACTIONS: "/action mine",
+    PRACTICES: "/practice mine",
+    ALL_ACTIONS: "/action list open",
+    MINUTES: "/meeting minutes",
+    RSVPS: "/meeting rsvp",
+    STATUS: "/sig status",
+    DRAFT: "/whitepaper draft",
+    INBOX: "/practice review",
+    SCHEDULE: "/meeting schedule",
+    ASK_FOR_PRACTICES: "/sig ask practices about what works well in your region",
+    **dict.fromkeys((*INTENT_ACTIONS, OPEN), ""),
+}
+
+
+def button(
+    text: str,
+    action_id: str,
+    sig_id: int,
+    *,
+    about: str = "",
+    style: str | None = None,
+) -> ButtonElement:
+    """Return a button that runs a command with the argument ``about`` (``M-4``).
+
+    The value includes the group, because Home has no channel to derive it from.
+    """
+    value = json.dumps({"g": sig_id, "a": about}, separators=(",", ":"))
+    return messages.button(text, action_id, value, style=style)
+
+
+def start(sig_id: int, about: str = "") -> ButtonElement:
+    """Return the button with which a new user joins the group."""
+    return button("Start", START, sig_id, about=about, style="primary")
+
+
+def read(value: str) -> tuple[int, str]:
+    """Return the group id and the argument in a button's value.
+
+    Raises:
+        ValueError: The value was not written by ``button``.
+    """
+    fields = messages.read_value(value)
+    if not isinstance(fields.get("g"), int):
+        raise ValueError("no group")  # noqa: TRY004 - wrong content, not a wrong type
+    return fields["g"], str(fields.get("a") or "")
+
+
+def start_hint(*, asks_cluster: bool) -> str:
+    """Explain what the *Start* button does."""
+    if asks_cluster:
+        return "Select *Start* to join, and I'll ask which cluster you represent."
+    return "Select *Start* to join."

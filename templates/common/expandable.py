@@ -1,0 +1,277 @@
+"""Expandable modals: a few inputs first, the rest under *More options*.
+
+The record's declaration (``FormOptions``) says which inputs come first. The values of
+hidden inputs are stored in the modal's metadata, so they are read on submission and
+survive when the modal is expanded.
+"""
+
+import copy
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from itertools import dropwhile, starmap, takewhile
+from typing import Any
+
+from slack_sdk.models.blocks import InputBlock, PlainTextInputElement
+from slack_sdk.models.blocks.basic_components import DispatchActionConfig
+from slack_sdk.models.views import View
+
+from bot.domain.common.records import FormOptions, form_options
+from templates.common import forms
+from templates.common.messages import button, row, section
+from templates.common.text import mrkdwn, truncate, utf16_length
+from templates.common.words import long_date
+
+MORE = "form_more"
+RESTORE = "form_again"
+RESTORED_VALUE = f"{forms.VALUE}_again"
+# Block id prefix for notices that disappear when the modal is next rendered.
+_TRANSIENT_PREFIX = "once_"
+_DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
+# Of the 3,000 characters of metadata; the rest is reserved for the modal's origin.
+_METADATA_LIMIT = 2700
+_VALUE_LIMIT = 80
+_SUMMARY_LIMIT = 400
+_EMAIL_FIELD = "email"
+_ON_KEYSTROKE = DispatchActionConfig(trigger_actions_on=["on_character_entered"])
+_MULTI_VALUE_TYPES = {"multi_static_select", "checkboxes"}
+_INITIAL = {
+    "datepicker": "initial_date",
+    "timepicker": "initial_time",
+    "users_select": "initial_user",
+    "multi_users_select": "initial_users",
+}
+
+
+class ExpandableModal(View):
+    """A full modal whose record declarations say which inputs are shown first."""
+
+    def __init__(self, view: View, *records: type[Any]) -> None:
+        """Wrap a view and make its inputs report each change.
+
+        Slack does not send input values when a modal is closed, so drafts must be
+        captured during typing.
+        """
+        vars(self).update(vars(view))
+        for block in self.blocks or ():
+            if isinstance(block, InputBlock) and _reports_changes(
+                block.to_dict()["element"]
+            ):
+                block.dispatch_action = True
+                if isinstance(block.element, PlainTextInputElement):
+                    block.element.dispatch_action_config = _ON_KEYSTROKE
+        self.asks = {
+            name: each
+            for record in records
+            for name, each in form_options(record).items()
+        }
+
+
+def draft_key(view: Mapping[str, Any]) -> str:
+    """Return the draft key of a modal, which includes the record being edited."""
+    meta = forms.unpack_metadata(view)
+    return f"{view['callback_id']}:{meta.get('i') or meta.get('o') or ''}"
+
+
+def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the state of the inputs that the user has changed.
+
+    Email addresses are left out: they are stored only on submission.
+    """
+    values, changed = view["state"]["values"], {}
+    for block in view["blocks"]:
+        state = values.get(block.get("block_id"))
+        if state and not _is_no_input(block) and block["block_id"] != _EMAIL_FIELD:
+            value = forms.read_state(next(iter(state.values())))
+            if (value or None) != (_initial_value(block) or None):
+                changed[block["block_id"]] = state
+    return changed
+
+
+def with_draft_banner(view: View, typed: Mapping[str, Any]) -> View:
+    """Add a banner that offers to restore an unsent draft."""
+    states = [next(iter(state.values())) for state in typed.values()]
+    values = [
+        (state.get("selected_option") or {}).get("text", {}).get("text")
+        or forms.read_state(state)
+        for state in states
+    ]
+    summary = ", ".join(
+        mrkdwn(truncate(each, _VALUE_LIMIT)) for each in values if isinstance(each, str)
+    )
+    text = f"You have an unsaved draft: {truncate(summary, _SUMMARY_LIMIT)}"
+    restore = button("Restore draft", f"{RESTORE}:{view.callback_id}")
+    result = copy.copy(view)
+    result.blocks = [
+        section(text, restore, block_id=_DRAFT_BANNER),
+        *(view.blocks or ()),
+    ]
+    return result
+
+
+def collapse(view: View) -> View:
+    """Return the collapsed modal, or the view itself if nothing can be hidden."""
+    if not isinstance(view, ExpandableModal):
+        return view
+    blocks: list[dict[str, Any]] = view.to_dict()["blocks"]
+    hidden = [each for each in blocks if _can_hide(each, view.asks)]
+    filled = {each["block_id"]: _initial_value(each) for each in hidden}
+    meta_values = forms.unpack_metadata({"private_metadata": view.private_metadata})
+    meta_values[forms.FILLED] = filled
+    meta = forms.pack_metadata(meta_values)
+    if not hidden or utf16_length(meta) > _METADATA_LIMIT:
+        return view
+    summaries = [
+        f"{prefix}: {', '.join(values)}."
+        for prefix, again in (("Details", True), ("Other settings", False))
+        if (values := [*_summaries(hidden, view.asks, again=again)])
+    ]
+    collapsed = copy.copy(view)
+    collapsed.private_metadata = meta
+    pairs = zip(view.blocks or (), blocks, strict=True)
+    collapsed.blocks = [block for block, each in pairs if each not in hidden]
+    collapsed.blocks += [forms.note(" ".join(summaries))] if summaries else []
+    collapsed.blocks += row(button("More options", f"{MORE}:{view.callback_id}"))
+    return collapsed
+
+
+def expand(
+    view: View, before: Mapping[str, Any], problems: Mapping[str, str] | None = None
+) -> dict[str, Any]:
+    """Return the expanded modal with the entered values and any errors.
+
+    Slack only attaches errors to inputs that are already visible, so errors are
+    rendered as notes above their inputs. Blocks above the first input, such as text too
+    long to prefill, are preserved.
+    """
+    typed = (
+        forms.unpack_metadata(before).get(forms.FILLED, {}) | before["state"]["values"]
+    )
+    errors, expanded = dict(problems or {}), view.to_dict()
+    blocks: list[dict[str, Any]] = []
+    for block in dropwhile(_is_no_input, expanded["blocks"]):
+        name = str(block.get("block_id"))
+        if name in typed and not _is_no_input(block):
+            _set_initial(block["element"], typed[name])
+        if name in errors:
+            blocks.append(_error_block(name, errors.pop(name)))
+        blocks.append(block)
+    head = [
+        each
+        for each in takewhile(_is_no_input, before["blocks"])
+        if not str(each.get("block_id")).startswith(_TRANSIENT_PREFIX)
+    ]
+    return expanded | {
+        "blocks": [*head, *starmap(_error_block, errors.items()), *blocks]
+    }
+
+
+def restore_draft(
+    view: View, before: Mapping[str, Any], typed: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return the expanded modal with a saved draft restored."""
+    values = {**before["state"]["values"], **typed}
+    expanded = expand(view, {**before, "state": {"values": values}})
+    for block in expanded["blocks"]:
+        # Slack preserves an input's contents unless its ids change.
+        if block.get("block_id") in typed and _reports_changes(block["element"]):
+            block["element"]["action_id"] = RESTORED_VALUE
+    return expanded
+
+
+def carry_over_state(view: View, before: Mapping[str, Any]) -> View:
+    """Copy the previous view's metadata to a rebuilt modal.
+
+    This preserves the version that was opened, even if the record has changed since.
+    """
+    meta = forms.unpack_metadata(before)
+    meta.pop(forms.FILLED, None)
+    view.private_metadata = forms.pack_metadata(meta)
+    return view
+
+
+def needs_rerender(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
+    """Return whether showing these errors requires re-rendering the modal."""
+    names = {str(each.get("block_id")) for each in view["blocks"]}
+    is_small = forms.FILLED in forms.unpack_metadata(view)
+    has_older = any(
+        name.startswith(_TRANSIENT_PREFIX) for name in names - {_DRAFT_BANNER}
+    )
+    return has_older or (is_small and not problems.keys() <= names)
+
+
+def _error_block(name: str, message: str) -> dict[str, Any]:
+    note = forms.note(f":warning: *{mrkdwn(message)}*")
+    return note.to_dict() | {"block_id": f"{_TRANSIENT_PREFIX}{name}"}
+
+
+def _can_hide(block: Mapping[str, Any], asks: Mapping[str, FormOptions]) -> bool:
+    """Return whether an input can be hidden under *More options*.
+
+    Empty required inputs and filled multi-line inputs always stay visible.
+    """
+    name = str(block.get("block_id"))
+    if _is_no_input(block) or name not in asks or asks[name].first:
+        return False
+    if _initial_value(block):
+        return not block["element"].get("multiline")
+    return bool(block.get("optional"))
+
+
+def _initial_value(block: Mapping[str, Any]) -> Any:
+    """Return an input's initial value in the format of ``forms.read_typed``."""
+    element = block["element"]
+    if element["type"] in _MULTI_VALUE_TYPES:
+        return [each["value"] for each in element.get("initial_options", ())]
+    if option := element.get("initial_option"):
+        return option["value"]
+    return element.get(_INITIAL.get(element["type"], "initial_value"))
+
+
+def _summaries(
+    later: Iterable[Mapping[str, Any]], asks: Mapping[str, FormOptions], *, again: bool
+) -> Iterator[str]:
+    """Yield summaries of hidden values; ``again`` selects the reused ones."""
+    for block in later:
+        ask, element, value = (
+            asks[block["block_id"]],
+            block["element"],
+            _initial_value(block),
+        )
+        if not (ask.says and value and ask.again is again):
+            continue
+        chosen = element.get("initial_options") or [element.get("initial_option")]
+        words = ", ".join(each["text"]["text"] for each in chosen if each)
+        if element["type"] == "datepicker":
+            words = long_date(date.fromisoformat(value))
+        yield ask.says.format(mrkdwn(truncate(words or str(value), _VALUE_LIMIT)))
+
+
+def _reports_changes(element: Mapping[str, Any]) -> bool:
+    """Return whether the input reports changes; external selects have their own id."""
+    return element.get("action_id") == forms.VALUE
+
+
+def _is_no_input(block: Mapping[str, Any]) -> bool:
+    return str(block["type"]) != "input"
+
+
+def _set_initial(element: dict[str, Any], value: Any) -> None:
+    """Set an element's initial value, ignoring options that it does not offer."""
+    state = next(iter(value.values())) if isinstance(value, dict) else {}
+    if element["type"] == "external_select":
+        if chosen := state.get("selected_option"):
+            element["initial_option"] = chosen
+        return
+    value = forms.read_state(state) if state else value
+    for name in [each for each in element if each.startswith("initial_")]:
+        del element[name]
+    groups = element.get("option_groups") or [element]
+    offered = [each for group in groups for each in group.get("options") or ()]
+    if not offered:
+        if value:
+            element[_INITIAL.get(element["type"], "initial_value")] = value
+    elif isinstance(value, list):
+        if chosen := [each for each in offered if each["value"] in value]:
+            element["initial_options"] = chosen
+    elif chosen := [each for each in offered if each["value"] == value]:
+        element["initial_option"] = chosen[0]

@@ -1,0 +1,95 @@
+"""Render a declared record field as a form input or as display text."""
+
+from typing import Any, Unpack
+
+from slack_sdk.models.blocks import InputBlock
+
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.form_input import ADDRESS_LIMIT
+from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.records import (
+    LANGUAGE,
+    Amount,
+    Country,
+    Day,
+    FieldSpec,
+    IntegerField,
+    LongText,
+    NestedRecords,
+    ShortText,
+    TextList,
+)
+from templates.common import forms, options
+from templates.common.forms import InputOptions
+
+_NUMBER, _AMOUNT, _DATE = 7, 10, 10
+_MAX_INPUT_LENGTH = 3000  # Slack's limit for a text input
+
+
+def input_for(
+    field: FieldSpec,
+    value: Any,
+    *,
+    words: options.OptionLabels = options.NO_LABELS,
+    limit: int = 0,
+    placeholder: str | None = forms.SEARCH_PLACEHOLDER,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a prefilled input for a field; arguments override its declaration."""
+    name, kind, label = field.attribute, field.kind, field.label
+    prompt = label.asks or label.text
+    settings: InputOptions = {"hint": label.hint, "required": field.is_needed}
+    settings |= more
+    if choices := words or field.words:
+        chosen = None if value is None else str(value)
+        return forms.menu(
+            name, prompt, choices, chosen, placeholder=placeholder, **settings
+        )
+    if isinstance(kind, Country):
+        return forms.country(value, placeholder=placeholder, **settings)
+    if kind == LANGUAGE:
+        return forms.language(name, prompt, value)
+    if isinstance(kind, Day):
+        return forms.date_picker(name, prompt, value, **settings)
+    is_multiline = isinstance(kind, LongText | TextList | NestedRecords)
+    max_length = limit or _max_length(kind)
+    return forms.text(
+        name,
+        prompt,
+        input_text(value),
+        limit=max_length,
+        lines=is_multiline,
+        **settings,
+    )
+
+
+def _max_length(kind: Any) -> int:
+    match kind:
+        case IntegerField():
+            return _NUMBER
+        case Amount():
+            return _AMOUNT
+        case ShortText(when=True):
+            return _DATE
+        case ShortText(link=False) | LongText():
+            return kind.limit
+        case TextList() | NestedRecords():
+            return _MAX_INPUT_LENGTH
+    return ADDRESS_LIMIT
+
+
+def input_text(value: Any) -> str:
+    """Format a value as it would be typed into an input."""
+    if isinstance(value, tuple):
+        return "\n".join(map(str, value))
+    if isinstance(value, float):
+        return f"{value:g}"
+    return "" if value is None else str(value)
+
+
+def display_text(field: FieldSpec, value: Any) -> str:
+    """Format a value for display on one line."""
+    labels = COUNTRIES if isinstance(field.kind, Country) else field.words
+    labels = LANGUAGES if field.kind == LANGUAGE else labels
+    text = input_text(value).replace("\n", "; ")
+    return labels.get(text, text)

@@ -1,0 +1,401 @@
+"""Build modals and prefilled inputs, and read submitted values.
+
+An input's block id is its field name, so validation errors appear beside the right
+input.
+"""
+
+import json
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, fields, replace
+from datetime import date
+from typing import Annotated, Any, NamedTuple, Self, TypedDict, Unpack, get_args
+
+from slack_sdk.models.blocks import (
+    CheckboxesElement,
+    ContextBlock,
+    DatePickerElement,
+    ExternalDataSelectElement,
+    InputBlock,
+    InputInteractiveElement,
+    MarkdownTextObject,
+    NumberInputElement,
+    Option,
+    PlainTextInputElement,
+    RadioButtonsElement,
+    StaticMultiSelectElement,
+    StaticSelectElement,
+    TimePickerElement,
+    UserSelectElement,
+)
+from slack_sdk.models.views import View
+
+from bot.domain.common.countries import COUNTRIES
+from templates.common.messages import Content, blocks_of
+from templates.common.options import (
+    COUNTRIES_BY_CONTINENT,
+    LANGUAGES_BY_REGION,
+    NO_LABELS,
+    OptionGroups,
+    OptionLabels,
+    grouped,
+    option,
+    option_arguments,
+    selected_option,
+)
+from templates.common.text import plain, prefilled
+
+VALUE = "value"
+SEARCH_PLACEHOLDER = "Select or type to search"
+_VALUE_KEYS = (
+    *("selected_date", "selected_time", "selected_user", "selected_users"),
+    *("selected_conversation", "rich_text_value", "files", "value"),
+)
+# Metadata key for the values of inputs hidden under *More options*.
+FILLED = "filled"
+
+
+class InputOptions(TypedDict, total=False):
+    """Optional settings shared by all inputs."""
+
+    hint: str | None
+    required: bool
+
+
+class StateKey(NamedTuple):
+    """A field's short key in ``private_metadata``, which holds 3,000 characters."""
+
+    letter: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ModalState:
+    """Base class for state carried in a modal's ``private_metadata``."""
+
+    @classmethod
+    def read(cls, view: Mapping[str, Any]) -> Self:
+        """Read the state from a view, using defaults for missing fields."""
+        meta = unpack_metadata(view)
+        values = {name: meta.get(letter) for name, letter in cls._letters().items()}
+        return cls(
+            **{name: value for name, value in values.items() if value is not None}
+        )
+
+    def meta(self) -> dict[str, Any]:
+        """Return the state as a dictionary with short keys."""
+        return to_short_keys(self, self._letters())
+
+    @classmethod
+    def _letters(cls) -> dict[str, str]:
+        return {
+            each.name: annotation.letter
+            for each in fields(cls)
+            for annotation in get_args(each.type)
+            if isinstance(annotation, StateKey)
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordModalState(ModalState):
+    """The state of a modal that edits one record.
+
+    ``nonce`` makes repeated submissions idempotent. ``version`` is the version that was
+    opened, and ``record_id`` is 0 for a new record.
+    """
+
+    nonce: Annotated[str, StateKey("n")] = ""
+    channel: Annotated[str | None, StateKey("c")] = None
+    record_id: Annotated[int, StateKey("i")] = 0
+    version: Annotated[int, StateKey("v")] = 1
+
+    def of(self, record: Any) -> "RecordModalState":
+        """Return a copy that refers to the record's current version."""
+        return replace(self, record_id=record.id, version=record.version)
+
+
+def modal(
+    callback_id: str,
+    about: ModalState | Mapping[str, Any],
+    *content: Content,
+    title: str,
+    submit: str = "Save",
+    close: str = "Cancel",
+) -> View:
+    """Return a modal form that carries ``about`` in its metadata."""
+    meta = about.meta() if isinstance(about, ModalState) else about
+    return View(
+        type="modal",
+        callback_id=callback_id,
+        title=plain(title, 24),
+        submit=submit,
+        close=close,
+        private_metadata=pack_metadata(meta),
+        blocks=blocks_of(content),
+    )
+
+
+def pack_metadata(meta: Mapping[str, Any]) -> str:
+    """Serialise modal metadata compactly; Slack allows 3,000 characters."""
+    return json.dumps(meta, separators=(",", ":"), ensure_ascii=False)
+
+
+def unpack_metadata(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Parse a view's ``private_metadata``."""
+    meta: dict[str, Any] = json.loads(view.get("private_metadata") or "{}")
+    return meta
+
+
+def to_short_keys(about: Any, letters: Mapping[str, str]) -> dict[str, Any]:
+    """Return an object's attributes under their short metadata keys."""
+    return {letter: getattr(about, name) for name, letter in letters.items()}
+
+
+def read_values(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the form's values by field name, including hidden prefilled ones."""
+    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
+    typed: dict[str, Any] = {
+        name: next(iter(state.values()), {}) for name, state in values.items()
+    }
+    filled: dict[str, Any] = unpack_metadata(view).get(FILLED) or {}
+    return filled | {name: read_state(state) for name, state in typed.items()}
+
+
+def read_selected_label(view: Mapping[str, Any], name: str) -> str:
+    """Return the label of the option selected in a menu."""
+    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
+    state: Mapping[str, Any] = next(iter(values.get(name, {}).values()), {})
+    chosen = state.get("selected_option")
+    return str(chosen["text"]["text"]) if chosen else ""
+
+
+def field(
+    name: str,
+    label: str,
+    element: InputInteractiveElement,
+    *,
+    hint: str | None = None,
+    required: bool = False,
+) -> InputBlock:
+    """Wrap an element in an input block whose id is the field name."""
+    return InputBlock(
+        block_id=name, label=label, element=element, hint=hint, optional=not required
+    )
+
+
+def text(
+    name: str,
+    label: str,
+    value: str | None,
+    *,
+    limit: int,
+    lines: bool = False,
+    placeholder: str | None = None,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a single-line or multi-line text input."""
+    element = PlainTextInputElement(
+        action_id=VALUE,
+        multiline=lines,
+        placeholder=placeholder,
+        **prefilled(value or "", limit),
+    )
+    return field(name, label, element, **more)
+
+
+def menu(
+    name: str,
+    label: str,
+    words: OptionLabels | OptionGroups,
+    chosen: str | None,
+    *,
+    placeholder: str | None = SEARCH_PLACEHOLDER,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a select menu; the current value is offered even if it is unlisted."""
+    groups = grouped(words, [chosen] if chosen else [])
+    element = StaticSelectElement(
+        action_id=VALUE,
+        placeholder=placeholder,
+        **option_arguments(groups),
+        initial_option=selected_option(groups, chosen),
+    )
+    return field(name, label, element, **more)
+
+
+def multi_select(
+    name: str,
+    label: str,
+    words: OptionLabels | OptionGroups,
+    chosen: Iterable[str],
+    *,
+    placeholder: str | None = SEARCH_PLACEHOLDER,
+    most: int | None = None,
+    **more: Unpack[InputOptions],
+) -> list[InputBlock]:
+    """Return a multi-select menu, or no blocks if there are no options."""
+    chosen = tuple(chosen)
+    if not words and not chosen:
+        return []  # Slack rejects a menu without options
+    groups = grouped(words, chosen)
+    options = [selected_option(groups, each) for each in chosen]
+    element = StaticMultiSelectElement(
+        action_id=VALUE,
+        placeholder=placeholder,
+        **option_arguments(groups),
+        initial_options=[option for option in options if option] or None,
+        max_selected_items=most,
+    )
+    return [field(name, label, element, **more)]
+
+
+def radios(
+    name: str,
+    label: str,
+    words: OptionLabels,
+    chosen: str | None,
+    *,
+    meaning: OptionLabels = NO_LABELS,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return radio buttons, with descriptions from ``meaning``."""
+    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
+    element = RadioButtonsElement(
+        action_id=VALUE,
+        options=list(options.values()),
+        initial_option=options.get(chosen or ""),
+    )
+    return field(name, label, element, **more)
+
+
+def checkboxes(
+    name: str,
+    label: str,
+    words: OptionLabels,
+    ticked: Collection[str],
+    *,
+    meaning: OptionLabels = NO_LABELS,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a group of checkboxes."""
+    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
+    element = CheckboxesElement(
+        action_id=VALUE,
+        options=list(options.values()),
+        initial_options=[options[slug] for slug in words if slug in ticked] or None,
+    )
+    return field(name, label, element, **more)
+
+
+def external_select(
+    name: str,
+    label: str,
+    action_id: str,
+    chosen: Option | None,
+    *,
+    placeholder: str,
+    least: int = 0,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return an external select that loads options after ``least`` characters."""
+    element = ExternalDataSelectElement(
+        action_id=action_id,
+        placeholder=placeholder,
+        min_query_length=least,
+        initial_option=chosen,
+    )
+    return field(name, label, element, **more)
+
+
+def country(
+    chosen: str | None,
+    *,
+    placeholder: str | None = SEARCH_PLACEHOLDER,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a menu of all countries, European ones first."""
+    code = chosen if chosen in COUNTRIES else None
+    groups = COUNTRIES_BY_CONTINENT
+    return menu("country", "Country", groups, code, placeholder=placeholder, **more)
+
+
+def language(name: str, label: str, chosen: str | None) -> InputBlock:
+    """Return a menu of all languages, European ones first."""
+    return menu(name, label, LANGUAGES_BY_REGION, chosen)
+
+
+def user_select(
+    name: str,
+    label: str,
+    chosen: str | None,
+    *,
+    placeholder: str | None = None,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a user picker."""
+    element = UserSelectElement(
+        action_id=VALUE, initial_user=chosen, placeholder=placeholder
+    )
+    return field(name, label, element, **more)
+
+
+def date_picker(
+    name: str,
+    label: str,
+    chosen: date | str | None,
+    *,
+    action_id: str = VALUE,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a date picker."""
+    initial = str(chosen) if chosen else None
+    element = DatePickerElement(action_id=action_id, initial_date=initial)
+    return field(name, label, element, **more)
+
+
+def time_picker(
+    name: str,
+    label: str,
+    chosen: str | None,
+    *,
+    action_id: str = VALUE,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return a time picker."""
+    element = TimePickerElement(action_id=action_id, initial_time=chosen or None)
+    return field(name, label, element, **more)
+
+
+def number(
+    name: str,
+    label: str,
+    chosen: str,
+    *,
+    low: int,
+    high: int,
+    **more: Unpack[InputOptions],
+) -> InputBlock:
+    """Return an integer input."""
+    element = NumberInputElement(
+        action_id=VALUE,
+        is_decimal_allowed=False,
+        min_value=str(low),
+        max_value=str(high),
+        initial_value=chosen if chosen.isdecimal() else None,
+    )
+    return field(name, label, element, **more)
+
+
+def note(said: str) -> ContextBlock:
+    """Return a context block for escaped mrkdwn."""
+    return ContextBlock(elements=[MarkdownTextObject(text=said, verbatim=True)])
+
+
+def read_state(state: Mapping[str, Any]) -> Any:
+    """Extract the value from an element's state, whatever the element type."""
+    if options := state.get("selected_options"):
+        return [str(option["value"]) for option in options]
+    if option := state.get("selected_option"):
+        return str(option["value"])
+    for key in _VALUE_KEYS:
+        if state.get(key):
+            return state[key]
+    return [] if "selected_options" in state else state.get("value")

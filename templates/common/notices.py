@@ -1,0 +1,199 @@
+"""Operational notices: delivery failures, outages and backups."""
+
+from collections import Counter
+from datetime import datetime
+
+from bot.domain.common.outbox import Downtime, OutboxMessage
+from templates.common.messages import Post, blocks_of, paragraph, sentence
+from templates.common.text import mrkdwn
+from templates.common.times import reader_time
+from templates.common.words import count
+
+_INVITE = "Type /invite @Convenor in that channel."
+_OPERATOR = "Please ask your Convenor administrator to run: convenor doctor."
+_ADMIN = "A workspace admin can allow Convenor to post there."
+_SEE_LOG = (
+    "Please tell your Convenor administrator, who can find the message in the log."
+)
+_TAKE_OVER = "Check /sig members to see who it was; someone else may need to take over."
+_BY_HAND = "If it's important, please pass it on yourself."
+_GUESTS = "Check the address with /meeting guests, or contact them yourself."
+_BY_MAIL = "a guest by email"
+_NO_FILES = (
+    "the workspace doesn't allow this type of file",
+    "A workspace admin can allow it. You can also find the dates with /meeting.",
+)
+_ARCHIVED = (
+    "the channel is archived",
+    "Unarchive it, or choose another channel with /sig setup.",
+)
+_UNCHANGEABLE = (
+    "Slack won't let me update the original message",
+    "It may be out of date, so use the commands to see the latest information.",
+)
+_TROUBLE = ("Slack had problems for almost a day", _BY_HAND)
+# Slack error code -> (explanation, remedy). See
+# https://docs.slack.dev/reference/methods/chat.postMessage#errors
+_REASONS = {
+    "channel_not_found": ("I can no longer see the channel", _INVITE),
+    "not_in_channel": ("I'm not in the channel", _INVITE),
+    "is_archived": _ARCHIVED,
+    "is_inactive": _ARCHIVED,
+    "restricted_action": ("posting in the channel is restricted", _ADMIN),
+    "restricted_action_read_only_channel": ("the channel is read-only", _ADMIN),
+    "restricted_action_thread_only_channel": (
+        "the channel only allows replies in threads",
+        _ADMIN,
+    ),
+    "restricted_action_non_threadable_channel": (
+        "the channel doesn't allow threads",
+        _ADMIN,
+    ),
+    "restricted_action_thread_locked": ("an admin has locked the thread", _BY_HAND),
+    "posting_to_channel_denied": ("I'm not allowed to post in the channel", _ADMIN),
+    "ekm_access_denied": (
+        "the workspace admins have suspended messages there",
+        "They can tell you when messages will resume.",
+    ),
+    "message_limit_exceeded": (
+        "this workspace has reached its plan's message limit",
+        "A workspace admin can check the limit.",
+    ),
+    "thread_not_found": ("the message it replies to has been deleted", _BY_HAND),
+    "cannot_reply_to_message": (
+        "Slack doesn't allow replies to that message",
+        _BY_HAND,
+    ),
+    "user_disabled": ("the account has been deactivated", _TAKE_OVER),
+    "user_not_found": ("the Slack account no longer exists", _TAKE_OVER),
+    "user_not_visible": ("I can't see the account", _TAKE_OVER),
+    "messages_tab_disabled": (
+        "direct messages with me are turned off",
+        "A workspace admin can turn on Convenor's Messages tab.",
+    ),
+    "cannot_dm_bot": ("the recipient is a bot", "You don't need to do anything."),
+    "missing_scope": ("a permission is missing", _OPERATOR),
+    "msg_too_long": ("it's too long for Slack", _SEE_LOG),
+    "msg_blocks_too_long": ("it's too long for Slack", _SEE_LOG),
+    "invalid_blocks": ("Slack rejected its format", _SEE_LOG),
+    "invalid_blocks_format": ("Slack rejected its format", _SEE_LOG),
+    "block_mismatch": _UNCHANGEABLE,
+    "cant_update_message": _UNCHANGEABLE,
+    "edit_window_closed": _UNCHANGEABLE,
+    "file_type_not_allowed": _NO_FILES,
+    "file_uploads_disabled": _NO_FILES,
+    "file_uploads_except_images_disabled": _NO_FILES,
+    "storage_limit_reached": (
+        "the workspace has run out of file storage",
+        "Delete some old files, or ask a workspace admin.",
+    ),
+    "internal_error": _TROUBLE,
+    "fatal_error": _TROUBLE,
+    "service_unavailable": _TROUBLE,
+    "request_timeout": _TROUBLE,
+    "ratelimited": _TROUBLE,
+    "rate_limited": _TROUBLE,
+}
+_TOPICS = {
+    "practice": "about a practice",
+    "review": "about a review",
+    "cluster": "about a cluster",
+    "clusters": "about clusters",
+    "external": "about a guest",
+    "introduction": "introducing two people",
+    "meeting": "about a meeting",
+    "series": "about a meeting series",
+    "agenda": "about an agenda",
+    "minutes": "about minutes",
+    "decision": "about a decision",
+    "action": "about an action item",
+    "poll": "about a date poll",
+}
+_MOST_LINES = 5
+
+
+def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -> Post:
+    """Notify the chair of undelivered messages, with the reason and a remedy."""
+    why, remedy = _explain(reason, to=_describe_recipient(message.recipient))
+    if not more:
+        return sentence(
+            f"A {_describe_message(message)} couldn't be delivered: {why}. {remedy}"
+        )
+    counted = Counter(_describe_message(each) for each in (message, *more))
+    lines = [
+        f"{count} {what.removeprefix('message ')}"
+        for what, count in counted.most_common(_MOST_LINES)
+    ]
+    if len(counted) > _MOST_LINES:
+        lines.append("and others; /sig status lists the most recent")
+    summary = f"{len(more) + 1} messages couldn't be delivered: {why}. {remedy}"
+    return sentence("\n• ".join([summary, *lines]))
+
+
+def outage(away: Downtime) -> Post:
+    """Notify a chair of an outage and its effect on messages."""
+    since, until = reader_time(away.since), reader_time(away.until)
+    lines = [
+        f"Sorry, I was unavailable to {mrkdwn(away.group)}",
+        (
+            f"from {since} until {until}. Anyone who got an error during that time "
+            "can try again now."
+        ),
+    ]
+    if away.late:
+        lines.append(f"I sent {count(away.late, 'message')} late.")
+    if away.missed:
+        lines.append(f"I skipped {count(away.missed, 'out-of-date message')}.")
+    lines.append("If this happens often, please tell your Convenor administrator.")
+    return paragraph(" ".join(lines))
+
+
+def backup_failed(last_good: datetime | None) -> Post:
+    """Tell a chair that backups have stopped, and who can fix it."""
+    last = (
+        f"The last successful backup was {reader_time(last_good)}. "
+        if last_good
+        else ""
+    )
+    return paragraph(
+        f"Convenor's nightly backup has failed. {last}Nothing is lost and you can keep "
+        "working. Please ask your Convenor administrator to run `convenor doctor`."
+    )
+
+
+def paper_upload_failed(reason: str) -> str:
+    """Explain why the paper could not be uploaded, and how to fix it."""
+    why, remedy = _explain(reason)
+    return f"I can't post the white paper in the group's channel: {why}. {remedy}"
+
+
+def _describe_message(message: OutboxMessage) -> str:
+    topic = _TOPICS.get(message.kind.partition("_")[0])
+    about = f"message {topic}" if topic else "message"
+    return f"{about} to {_describe_recipient(message.recipient)}"
+
+
+def _explain(reason: str, *, to: str = "") -> tuple[str, str]:
+    """Return (explanation, remedy); a reason with spaces is our own, not a code."""
+    if reason in _REASONS:
+        return _REASONS[reason]
+    if " " in reason:
+        return reason, _GUESTS if to == _BY_MAIL else _SEE_LOG
+    error = reason.replace("_", " ")
+    return f"Slack rejected it with the error “{error}”", _SEE_LOG
+
+
+def _describe_recipient(recipient: str) -> str:
+    """Describe a recipient; file and email recipients have a scheme prefix."""
+    scheme, _, place = recipient.rpartition(":")
+    if scheme == "mail":
+        return _BY_MAIL
+    return "the channel" if place[0] in "CG" else "a member"
+
+
+def marked_late(post: Post, *, late: bool) -> Post:
+    """Append a "posted late" note if ``late`` is set."""
+    if not late:
+        return post
+    blocks = blocks_of(post.blocks, "_(posted late)_")
+    return Post(text=f"{post.text} (posted late)", blocks=blocks)

@@ -1,0 +1,85 @@
+"""Pagination for lists in Slack messages."""
+
+from collections.abc import Callable, Sequence
+from typing import Generic, TypeVar
+
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
+
+from templates.common.messages import button, section
+
+T = TypeVar("T")
+PAGE_SIZE = 10
+_BUTTON_LABELS = ("Previous", "Next")
+# Builds a button's value from the offset that it leads to.
+PageValue = Callable[[int], str]
+
+
+class ListPage(Generic[T]):
+    """The page that starts at ``offset``, or the last page if the list has shrunk."""
+
+    def __init__(
+        self, entries: Sequence[T], offset: int, size: int = PAGE_SIZE
+    ) -> None:
+        self.total, self.size = len(entries), size
+        self.first = min(max(0, offset), max(0, self.total - 1) // size * size)
+        self.entries = entries[self.first : self.first + size]
+
+    @property
+    def shown(self) -> str:
+        """The range of entries on this page, or "" if there is only one page."""
+        span = f", {self.first + 1} to {self.first + len(self.entries)}"
+        return span if self.total > self.size else ""
+
+    def buttons(
+        self,
+        feature: str,
+        value: PageValue = str,
+        names: tuple[str, str] = _BUTTON_LABELS,
+    ) -> list[ButtonElement]:
+        """Return the previous and next buttons for a feature's list."""
+        return paging_buttons(
+            paging_action_ids(feature),
+            self.first,
+            self.total,
+            value,
+            size=self.size,
+            names=names,
+        )
+
+
+def paging_buttons(
+    actions: tuple[str, str],
+    first: int,
+    total: int,
+    value: PageValue = str,
+    *,
+    size: int = PAGE_SIZE,
+    names: tuple[str, str] = _BUTTON_LABELS,
+) -> list[ButtonElement]:
+    """Return the previous and next buttons for the page starting at ``first``."""
+    (before, after), targets = actions, []
+    if first > 0:
+        targets.append((names[0], before, max(0, first - size)))
+    if first + size < total:
+        targets.append((names[1], after, first + size))
+    return [button(text, action, value(at)) for text, action, at in targets]
+
+
+def paging_action_ids(feature: str) -> tuple[str, str]:
+    """Return the action ids of a feature's previous and next buttons."""
+    return f"{feature}_page_before", f"{feature}_page_after"
+
+
+def read_page(value: str) -> tuple[int, int]:
+    """Parse a paging button's value into a record id and an offset.
+
+    Raises:
+        ValueError: The value is malformed.
+    """
+    record_id, _, offset = value.partition(":")
+    return int(record_id), max(0, int(offset or 0))
+
+
+def row(text: str, action_id: str, record_id: int) -> SectionBlock:
+    """Return a list row of escaped text with a button that opens the record."""
+    return section(text, button("View", action_id, record_id))

@@ -1,0 +1,137 @@
+"""Render rich text (lists, bold, links) as Markdown or Slack blocks."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+
+from slack_sdk.models.blocks import RichTextBlock
+
+from bot.domain.common import rich_text
+from bot.domain.common.rich_text import (
+    BlockKind,
+    RichBlock,
+    RichDocument,
+    TextSpan,
+    from_markdown,
+)
+from templates.common.text import HARD_BREAK, Markdown, markdown_inline, safe_url
+
+_INDENT = 4
+# Characters per block; Slack documents no limit for rich text.
+_BLOCK_LIMIT = 2900
+# Markdown parsers agree on emphasis markers only at word boundaries.
+_OPENS = re.compile(r"(?:^|[\s(])$")
+_CLOSES = re.compile(r"^(?:$|[\s).,;:!?])")
+_WORD_EDGES = re.compile(r"\w(?:.*\w)?", re.DOTALL)
+
+
+def markdown_rich(text: str) -> Markdown:
+    """Render rich text (``bot.domain.common.rich_text``) as Markdown for the paper.
+
+    User text is escaped as usual; only the formatting becomes markup. Code is rendered
+    as plain text. Text that opens with a list or quotation starts on a new line, so it
+    can follow a label.
+    """
+    document = from_markdown(text)
+    gaps = _separators(document)
+    parts = [gap + _block(block) for gap, block in zip(gaps, document, strict=True)]
+    first_kind = document[0].kind if document else BlockKind.PARAGRAPH
+    lead = "\n\n" if first_kind in {BlockKind.ITEM, BlockKind.QUOTE} else ""
+    return Markdown(lead + "".join(parts))
+
+
+def rich_blocks(text: str) -> list[RichTextBlock]:
+    """Render rich text as Slack blocks.
+
+    Slack does not parse these, so anything that looks like a mention stays text.
+    """
+    blocks: list[RichTextBlock] = []
+    elements: list[dict[str, Any]] = []
+    remaining = _BLOCK_LIMIT
+    for element in rich_text.to_slack(from_markdown(text))["elements"]:
+        length = sum(len(each) for each in _texts(element))
+        if elements and length > remaining:
+            blocks.append(RichTextBlock(elements=elements))
+            elements, remaining = [], _BLOCK_LIMIT
+        elements.append(element)
+        remaining -= length
+    return [*blocks, RichTextBlock(elements=elements)] if elements else blocks
+
+
+def _texts(element: Any) -> Iterator[str]:
+    if isinstance(element, dict):
+        yield str(element.get("text") or "")
+        yield from _texts(element.get("elements"))
+    elif isinstance(element, list):
+        for each in element:
+            yield from _texts(each)
+
+
+def _separators(document: RichDocument) -> Iterator[str]:
+    """Yield the separator before each block: a blank line, except within a list."""
+    above: dict[int, RichBlock] = {}
+    for index, block in enumerate(document):
+        if block.kind is not BlockKind.ITEM:
+            above = {}
+            yield "\n\n" if index else ""
+            continue
+        sibling = above.get(block.level)
+        opens_sublist = (
+            sibling is None and block.level > 0 and block.number in {None, 1}
+        )
+        continues_list = sibling and (sibling.number is None) == (block.number is None)
+        yield "\n" if opens_sublist or continues_list else "\n\n" if index else ""
+        above = {level: it for level, it in above.items() if level < block.level}
+        above[block.level] = block
+
+
+def _block(block: RichBlock) -> str:
+    lines = _lines(block)
+    if block.kind is BlockKind.QUOTE:
+        return "\n".join(f"> {line}" for line in HARD_BREAK.join(lines).split("\n"))
+    if block.kind is BlockKind.ITEM:
+        margin = " " * (_INDENT * block.level)
+        marker = "-" if block.number is None else f"{block.number}."
+        inside = f"{HARD_BREAK}{margin}{' ' * _INDENT}"
+        return f"{margin}{marker} {inside.join(lines)}"
+    return HARD_BREAK.join(lines)
+
+
+def _lines(block: RichBlock) -> list[str]:
+    """Return a block's escaped lines; a span may cover several."""
+    lines: list[list[TextSpan]] = [[]]
+    for span in block.spans:
+        first, *rest = span.text.split("\n")
+        lines[-1].append(replace(span, text=first))
+        lines.extend([replace(span, text=text)] for text in rest)
+    return [_line(line) for line in lines]
+
+
+def _line(spans: list[TextSpan]) -> str:
+    texts = ["", *(span.text for span in spans), ""]
+    rendered = ""
+    for index, span in enumerate(spans, start=1):
+        before, after = texts[index - 1][-1:], texts[index + 1][:1]
+        is_apart = _OPENS.search(before) and _CLOSES.match(after)
+        if span.url is not None and rendered.endswith("!"):
+            rendered = (
+                f"{rendered[:-1]}&#33;"  # otherwise the link would become an image
+            )
+        rendered += _span(span, is_apart=bool(is_apart))
+    return rendered.strip()
+
+
+def _span(span: TextSpan, *, is_apart: bool) -> str:
+    core = span.text.strip()
+    if not core:
+        return span.text
+    head, _, tail = span.text.partition(core)
+    rendered: str = markdown_inline(core)
+    if span.url is not None:
+        address = safe_url(span.url)
+        rendered = f"[{rendered}](<{address}>)" if address else rendered
+    if is_apart and _WORD_EDGES.fullmatch(span.text):
+        markers = "*" * (2 * span.bold + span.italic)
+        rendered = f"{markers}{rendered}{markers}"
+    return f"{head}{rendered}{tail}"

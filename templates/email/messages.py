@@ -1,0 +1,181 @@
+"""Plain-text emails; invitations also carry a calendar part (RFC 6047).
+
+The standard library builds headers from single-line values and rejects line breaks, so
+user input cannot inject a header.
+"""
+
+from datetime import datetime
+from email.headerregistry import Address
+from email.message import EmailMessage
+from email.policy import SMTP
+from email.utils import format_datetime
+from typing import NamedTuple, TypedDict, Unpack
+
+from bot.domain.common.text import normalise, normalise_line
+from bot.domain.email.outlook import EmailContent, Outlook
+from bot.domain.group.mailboxes import EmailRequest, LinkPurpose, Mailbox
+from bot.domain.group.models import Sig
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.calendars import CalendarMethod, Invitation
+from templates.common.text import safe_url, truncate
+from templates.common.words import long_date
+from templates.email import outlook
+from templates.meetings.invitations import ics_file
+
+_SUBJECT = 150
+_NAME = 60
+_SUBJECTS = {
+    LinkPurpose.AGREE: "Would you like to take part by email?",
+    LinkPurpose.MEETING: "Will you attend?",
+    LinkPurpose.POLL: "Which dates suit you?",
+    LinkPurpose.CALL: "A question for your cluster:",
+    LinkPurpose.PRACTICE: "More details needed for the white paper:",
+    LinkPurpose.WEEK: "Your weekly digest",
+    LinkPurpose.SETTINGS: "Your new links",
+    LinkPurpose.DATA: "View, download or delete your data",
+}
+
+
+class EmailHeaders(TypedDict):
+    """Email headers other than the subject."""
+
+    to: str
+    mail_from: str
+    message_id: str
+    date: datetime
+
+
+class EmailLinks(NamedTuple):
+    """The bot's public URL and the mailbox that links are signed for."""
+
+    url: str
+    box: Mailbox
+
+    def to(self, token: str) -> str:
+        """Return the URL for a signed token."""
+        return f"{self.url}/answer/{token}"
+
+
+def invitation_email(
+    invitation: Invitation,
+    *,
+    links: EmailLinks | None = None,
+    **head: Unpack[EmailHeaders],
+) -> EmailMessage:
+    """Return an invitation email; use one ``message_id`` per meeting revision."""
+    body = _invitation_body(invitation, links)
+    message = _build_email(invitation.sig, _subject(invitation), body, links, **head)
+    message.add_alternative(
+        ics_file(invitation, mail_from=head["mail_from"]),
+        maintype="text",
+        subtype="calendar",
+        params={
+            "charset": "utf-8",
+            "method": invitation.method.value,
+            "component": "VEVENT",
+        },
+    )
+    return message
+
+
+def request_email(
+    found: EmailContent, links: EmailLinks, **head: Unpack[EmailHeaders]
+) -> EmailMessage:
+    """Return a request or digest email, with a link for each item."""
+    lines, zone = [normalise_line(found.sig.name)], found.sig.zone_for(None)
+    for each in found.matters:
+        until = outlook.when(each.until.astimezone(zone), zone.key)
+        asks = normalise_line(f"{_SUBJECTS[each.purpose]} {each.title}")
+        lines += [
+            "",
+            asks,
+            f"Please respond by {until}:",
+            links.to(found.to.link(each)),
+        ]
+    for heading, listed in outlook.parts(found.outlook or Outlook()).items():
+        lines += ["", heading, *(f"- {each}" for each in listed)] if listed else []
+    if found.purpose is LinkPurpose.AGREE:
+        lines += ["", "If you ignore this email, you won't receive any more."]
+    about = "" if found.outlook else found.matters[0].title
+    subject = normalise_line(f"{_SUBJECTS[found.purpose]} {about}")
+    return _build_email(found.sig, subject, "\n".join(lines) + "\n", links, **head)
+
+
+def _build_email(
+    sig: Sig,
+    subject: str,
+    body: str,
+    links: EmailLinks | None,
+    **head: Unpack[EmailHeaders],
+) -> EmailMessage:
+    message = EmailMessage(policy=SMTP.clone(refold_source="none"))
+    message["Subject"] = _as_text(truncate(subject, _SUBJECT))
+    local, _, domain = head["mail_from"].rpartition("@")
+    name = _as_text(truncate(normalise_line(sig.name), _NAME))
+    message["From"] = Address(display_name=name, username=local, domain=domain)
+    local, _, domain = head["to"].rpartition("@")
+    message["To"] = Address(username=local, domain=domain)
+    message["Date"] = format_datetime(head["date"])
+    message["Message-ID"] = head["message_id"]
+    # Suppresses automatic replies (RFC 3834, section 5).
+    message["Auto-Submitted"] = "auto-generated"
+    if links:
+        body += (
+            "\nThese links let anyone reply in your name, so please don't forward "
+            "this email.\n"
+        )
+        unsubscribe_url = links.to(links.box.unsubscribe_token(head["date"]))
+        body += f"Unsubscribe or view your data:\n{unsubscribe_url}\n"
+        # One-click unsubscribe (RFC 8058). Set raw so that the long URL is not encoded.
+        message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")
+        message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
+    message.set_content(body, cte="quoted-printable")
+    return message
+
+
+def _as_text(words: str) -> str:
+    """Prevent text from being decoded as an RFC 2047 encoded word."""
+    return words.replace("=?", "= ?")
+
+
+def _subject(invitation: Invitation) -> str:
+    meeting = invitation.meeting
+    what = "Invitation"
+    if invitation.method is CalendarMethod.CANCEL:
+        what = "Cancelled"
+    elif meeting.sequence:
+        what = "Updated"
+    return normalise_line(f"{what}: {meeting.title}, {_moment(meeting)}")
+
+
+def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
+    meeting, group = invitation.meeting, normalise_line(invitation.sig.name)
+    lines = [f"{normalise_line(meeting.title)} ({meeting.ref}, {group})", ""]
+    if meeting.status is MeetingStatus.CANCELLED:
+        lines.append(f"The meeting on {_when(meeting)} has been cancelled.")
+        lines.append(normalise(meeting.cancelled_reason))
+    else:
+        lines.append(f"When: {_when(meeting)}, {meeting.duration_minutes} minutes")
+        if meeting.place:
+            lines.append(f"Where: {normalise_line(meeting.place)}")
+        if address := safe_url(meeting.join_url):
+            lines.append(f"Join: {address}")
+        if links:
+            asked = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
+            lines += ["", _SUBJECTS[asked.purpose], links.to(links.box.link(asked))]
+    why = (
+        f"You're receiving this because {group} invited you as a guest. To stop these "
+        "emails, ask the person who invited you to end your invitation."
+    )
+    lines += [] if links else ["", why]
+    return "\n".join(lines) + "\n"
+
+
+def _when(meeting: Meeting) -> str:
+    return f"{_moment(meeting)} ({meeting.starts_at:%H:%M} UTC)"
+
+
+def _moment(meeting: Meeting) -> str:
+    city = meeting.zone.rpartition("/")[2].replace("_", " ")
+    local = meeting.starts_local
+    return f"{long_date(local.date())}, {local:%H:%M} {normalise_line(city)} time"

@@ -1,0 +1,81 @@
+"""Upcoming meetings and open work, for the group canvas and the email digest."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+
+from bot.domain.actions import ActionView
+from bot.domain.common import zones
+from bot.domain.email.outlook import Outlook
+from templates.common.messages import Post, paragraph, truncate_list
+from templates.common.text import markdown_inline
+from templates.common.words import long_date
+from templates.whitepaper.documents.canvas import canvas_text
+
+_MOST = 20
+_TAKING_PART = (
+    "## How to take part\n\n- Type `/sig` to see what needs your attention.\n- Type "
+    "`/practice` to share what works in your region. It takes three short answers.\n- "
+    "Type `/whitepaper export pdf` to read the white paper.\n\n*Convenor keeps this "
+    "page up to date and will overwrite any edits.*\n"
+)
+_CANVAS_ERRORS = {
+    "free_team_canvas_tab_already_exists": (
+        "Free workspaces allow one canvas per channel. This channel already has one, "
+        "so I've left it unchanged."
+    ),
+    "missing_scope": (
+        "Ask your Convenor administrator to add the `canvases:write` permission."
+    ),
+}
+
+
+def parts(found: Outlook) -> Mapping[str, Sequence[str]]:
+    """Return plain-text lines by heading, without naming people or flagging delays."""
+    actions = truncate_list([*map(_action, found.actions)], _MOST)
+    paper = []
+    if edition := found.edition:
+        state = "published" if edition.is_published else "draft"
+        paper = [f"Edition {edition.version}, {long_date(edition.as_of)} ({state})"]
+    dates = [f"{when(m.starts_local, m.zone)}: {m.title}" for m in found.meetings]
+    return {
+        "Upcoming meetings": dates,
+        "Open action items": actions,
+        "White paper": paper,
+    }
+
+
+def when(wall: datetime, zone: str) -> str:
+    """Format a time with its zone, for readers whose own time zone is unknown."""
+    return f"{wall:%A} {long_date(wall.date())}, {wall:%H:%M} {zones.zone_label(zone)}"
+
+
+def page(found: Outlook) -> str:
+    """Return the canvas as Markdown."""
+    sections = []
+    for heading, lines in parts(found).items():
+        listed = "\n".join(f"- {markdown_inline(each)}" for each in lines)
+        sections += [f"## {heading}", listed or "Nothing at the moment."]
+    return canvas_text("\n\n".join([*sections, _TAKING_PART]))
+
+
+def canvas_created(refusal: str = "") -> Post:
+    """Say where to find the canvas, or why it could not be created."""
+    if refusal:
+        other = (
+            "Please try again later, and check that canvases are enabled in this "
+            "workspace."
+        )
+        return paragraph(
+            f"Slack couldn't create the page. {_CANVAS_ERRORS.get(refusal, other)}"
+        )
+    return paragraph(
+        "You'll find the group's page in a tab at the top of its channel. I'll keep "
+        "it up to date unless it's deleted."
+    )
+
+
+def _action(shown: ActionView) -> str:
+    action = shown.action
+    cluster = f" ({shown.owner})" if shown.owner and not shown.people else ""
+    until = f", due {long_date(action.due_on)}" if action.due_on else ""
+    return f"{action.ref} {action.title}{cluster}{until}"

@@ -1,0 +1,76 @@
+"""`/sig mail`: the subscriber list and email address modals."""
+
+from collections.abc import Sequence
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.mailboxes import Mailbox, Subscriptions
+from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
+from templates.common import forms
+from templates.common.forms import RecordModalState
+from templates.common.messages import Confirm, Post, button, paragraph, section
+from templates.common.text import mrkdwn
+
+OWN, OTHER, STOP = "mail_own", "mail_other", "mail_stop"
+SWITCHED_OFF = (
+    "Email hasn't been set up. Ask your Convenor administrator to add a mail server "
+    "and a public URL."
+)
+_INTRO = "You can receive invitations, polls, surveys and the weekly digest by email."
+CONFIRMATION_SENT = paragraph(
+    "I'll send a confirmation email. Nothing else will be sent until the address is "
+    "confirmed."
+)
+_MAX_ROWS = 40
+_CONFIRM_REMOVE = Confirm(
+    "Remove this person?", "They'll be removed from the group.", "Remove", "Cancel"
+)
+
+
+def subscriptions(found: Subscriptions) -> Post:
+    """List the email subscribers, with buttons to manage them."""
+    group, rows = found.sig_id, []
+    for each in filter(None, (found.own, *(found.others or ())[:_MAX_ROWS])):
+        is_own, person = each is found.own, each.member.person
+        stop = button(
+            "Stop emails",
+            STOP,
+            group,
+            person.id,
+            sure=None if is_own else _CONFIRM_REMOVE,
+        )
+        rows.append(
+            section(_line(each, "You" if is_own else person.display_name), stop)
+        )
+    own = button("Change address" if found.own else "Subscribe", OWN, group)
+    other = button("Add someone without Slack", OTHER, group)
+    return Post.of(_INTRO, rows, own, None if found.others is None else other)
+
+
+def own_form(about: RecordModalState) -> View:
+    """Return the modal for one's own address."""
+    return forms.modal(
+        OWN, about, _address(), title="Take part by email", submit="Send"
+    )
+
+
+def other_form(about: RecordModalState, clusters: Sequence[Cluster]) -> View:
+    """Return the modal for adding a cluster representative who uses email."""
+    names = {each.key: each.name for each in clusters}
+    blocks = (
+        forms.text("name", "Name or role", None, limit=NAME_LIMIT, required=True),
+        forms.menu("cluster", "Cluster", names, None, required=True),
+        _address(),
+    )
+    return forms.modal(OTHER, about, blocks, title="Take part by email", submit="Send")
+
+
+def _address() -> Block:
+    return forms.text("email", "Email address", None, limit=EMAIL_LIMIT, required=True)
+
+
+def _line(box: Mailbox, name: str) -> str:
+    pending = "" if box.agreed_at else " (not confirmed yet)"
+    return f"*{mrkdwn(name)}*: {mrkdwn(box.address)}{pending}"

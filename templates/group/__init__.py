@@ -1,0 +1,1 @@
+"""Messages and modals for the group, its members, clusters and themes."""

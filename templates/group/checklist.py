@@ -1,0 +1,61 @@
+"""The checklist for a new group, shown after setup and on Home."""
+
+from slack_sdk.models.blocks import Block, ButtonElement
+
+from bot.domain.group.models import Sig
+from bot.domain.group.settings import FirstSteps
+from templates.common import buttons
+from templates.common.messages import Post, button, paragraph, section
+from templates.common.text import mrkdwn
+from templates.common.words import count
+from templates.group import members
+
+INVITE = "home_invite_channel"
+
+
+def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
+    """Return the steps, with a button for each open one; empty once all are done."""
+    if steps.is_done:
+        return []
+    schedule = buttons.button("Schedule", buttons.SCHEDULE, sig_id)
+    invite = buttons.button("Invite", INVITE, sig_id)
+    ask = buttons.button("Ask", buttons.ASK_FOR_PRACTICES, sig_id)
+    cluster = button("Add", members.CHOOSE_CLUSTER, sig_id)
+    return [
+        section("*Get started*"),
+        _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
+        _step("Invite the people in the channel", invite, is_done=steps.has_invited),
+        _step(
+            "Ask clusters to share their first practices", ask, is_done=steps.has_asked
+        ),
+        _step("Add your own cluster (optional)", cluster, is_done=steps.has_cluster),
+    ]
+
+
+def setup_confirmation(sig: Sig, steps: FirstSteps) -> Post:
+    """Confirm the setup to the new chair and show the checklist."""
+    text = (
+        f"*{mrkdwn(sig.name)}* has been set up, and you're its chair. Its time zone "
+        f"is {mrkdwn(sig.zone)}. You can change this and other settings with `/sig "
+        "setup`."
+    )
+    return Post.of(text, checklist(steps, sig.id))
+
+
+def invitations_sent(number: int) -> Post:
+    """Say how many people were invited."""
+    if not number:
+        return paragraph(
+            "There's no one in the channel to invite. Add people to it, and I'll "
+            "invite them as they join."
+        )
+    return paragraph(
+        f"I've sent {count(number, 'invitation')} by direct message. Anyone you add to "
+        "the channel later will get one too."
+    )
+
+
+def _step(text: str, action: ButtonElement, *, is_done: bool) -> Block:
+    if is_done:
+        return section(f":white_check_mark: {text}")
+    return section(f"⬜ {text}", action)

@@ -1,0 +1,194 @@
+"""Clusters in Slack: list, card, form."""
+
+from collections.abc import Iterable, Sequence
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.common import nuts
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.records import form_fields
+from bot.domain.group import cluster_profiles as rules
+from bot.domain.group.cluster_profiles import ClusterCard, ClusterList, is_former
+from bot.domain.group.clusters import (
+    Cluster,
+    ClusterScope,
+    ExcellenceLabel,
+    Network,
+    OrganisationKind,
+)
+from bot.domain.group.registers import EditResult
+from templates.common import fields, forms, pagination
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post, button, row
+from templates.common.options import NO_LABELS, OptionLabels
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
+from templates.group import registers
+from templates.group.registers import address, name_with_acronym
+
+BASICS = "cluster_basics"
+PROFILE = "cluster_profile"
+BACK = "cluster_back"
+_ADD_NOTE = (
+    "*Step 1 of 2.* Only the name, country and type are required. You can add the "
+    "rest later."
+)
+_EDIT_NOTE = "*Step 1 of 2.* Each step is saved when you move on."
+_PROFILE_NOTE = (
+    "*Step 2 of 2.* {name} has been saved. These details help others get to know it."
+)
+# Input lengths that differ from the stored field's limit.
+_INPUT_LIMITS = {"nuts": 106, "zone": 60, "established": 4, "strategy_period": 20}
+_EDITIONS = {edition: f"NUTS {edition}" for edition in nuts.EDITIONS}
+_NAME = 160
+_PART = 1200
+_KIND_COUNTS = (
+    ("members_companies", "companies"),
+    ("members_research", "research and education"),
+    ("members_care", "care providers"),
+    ("members_public", "public bodies"),
+)
+
+
+def basics(about: RecordModalState, edited: EditResult[Cluster]) -> View:
+    """Return step 1 of the cluster form."""
+    is_new = not about.record_id
+    blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
+    title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
+    view = forms.modal(BASICS, about, blocks, title=title, submit=submit)
+    return ExpandableModal(view, Cluster)
+
+
+def profile(
+    about: RecordModalState, edited: EditResult[Cluster], networks: Sequence[Network]
+) -> View:
+    """Return step 2 of the cluster form."""
+    named = {network.slug: network.name for network in networks}
+    note = _PROFILE_NOTE.format(name=mrkdwn(edited.shown.name))
+    back = row(button("Back", BACK), block_id="profile_actions")
+    asks = _inputs(edited, rules.PROFILE, note, named)
+    return ExpandableModal(
+        forms.modal(PROFILE, about, asks, back, title="Profile"), Cluster
+    )
+
+
+def _inputs(
+    edited: EditResult[Cluster],
+    names: Sequence[str],
+    note: str,
+    networks: OptionLabels = NO_LABELS,
+) -> Iterable[Block]:
+    cluster = edited.shown
+    yield from registers.conflict_notice("cluster", edited, names=names)
+    yield forms.note(note)
+    for each in form_fields(Cluster, names):
+        name, value = each.attribute, getattr(cluster, each.attribute)
+        if name == "networks":
+            label = each.label
+            yield from forms.multi_select(
+                name, label.text, networks, value, hint=label.hint
+            )
+        elif name == "nuts_version":
+            yield fields.input_for(each, value, words=_EDITIONS)
+        else:
+            shown = cluster.region if name == "nuts" else value
+            required = each.is_needed or name == "kind"
+            yield fields.input_for(
+                each, shown, limit=_INPUT_LIMITS.get(name, 0), required=required
+            )
+
+
+def listing(found: ClusterList, offset: int = 0) -> Post:
+    """Return one page of the cluster list, with former clusters last."""
+    clusters = found.clusters
+    active = sum(not is_former(each) for each in clusters)
+    head = f"*{count(active, 'cluster')}*{pagination.ListPage(clusters, offset).shown}"
+    if active < len(clusters):
+        head += f", followed by {count(len(clusters) - active, 'former cluster')}"
+    if found.note:
+        head += f"\n:information_source: {found.note}"
+    rows = [(each.id, _line(each)) for each in clusters]
+    return registers.listing(
+        "cluster", head, rows, offset=offset, may_add=found.may_add
+    )
+
+
+def card(shown: ClusterCard, said: str = "") -> Post:
+    """Return a cluster's profile card, with its activity figures."""
+    cluster = shown.record
+    head = f"{said}*{name_with_acronym(cluster)}*"
+    if cluster.name_original:
+        original = LANGUAGES.get(cluster.language or "", "")
+        original_name = mrkdwn(cluster.name_original)
+        head += f"\n{original_name} ({original})" if original else f"\n{original_name}"
+    return registers.card(
+        head,
+        truncate(_meta(cluster), _PART),
+        [(name, truncate(value, _PART)) for name, value in _parts(shown)],
+        [button("Edit", "clusters_edit", cluster.id)] if shown.may_manage else [],
+        [f":bulb: {mrkdwn(remark)}" for remark in shown.advice],
+    )
+
+
+def _line(cluster: Cluster) -> str:
+    country = COUNTRIES.get(cluster.country, cluster.country)
+    facts = [country, OrganisationKind.said(cluster.kind)]
+    if cluster.members_total is not None:
+        facts.append(count(cluster.members_total, "member"))
+    if is_former(cluster):
+        facts.append(f"former: {cluster.status.word}")
+    return (
+        f"*{truncate(name_with_acronym(cluster), _NAME)}* — {mrkdwn(', '.join(facts))}"
+    )
+
+
+def _meta(cluster: Cluster) -> str:
+    region = cluster.region
+    if region and cluster.nuts_version:
+        region += f" (NUTS {cluster.nuts_version})"
+    facts = (
+        cluster.status.word,
+        OrganisationKind.said(cluster.kind),
+        COUNTRIES.get(cluster.country, cluster.country),
+        region,
+        cluster.city,
+        cluster.zone,
+        ClusterScope.said(cluster.scope),
+        f"ID: {cluster.key}",
+    )
+    return mrkdwn(" · ".join(fact for fact in facts if fact))
+
+
+def _parts(shown: ClusterCard) -> Iterable[tuple[str, str]]:
+    """Yield the escaped profile fields; the caller omits empty ones."""
+    cluster = shown.record
+    people = count(shown.people, "person", "people")
+    yield "In this group", f"{people}, {count(shown.practices, 'practice')}"
+    yield "Members", _members(cluster)
+    if cluster.staff_fte is not None:
+        yield "Staff", f"{cluster.staff_fte:g} full-time equivalents"
+    yield "Founded", str(cluster.established or "")
+    yield "Website", address(cluster.website)
+    yield "Networks", mrkdwn(", ".join(each.name for each in shown.networks))
+    yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
+    yield "Membership criteria", mrkdwn(cluster.membership_criteria or "")
+    strategy = (mrkdwn(cluster.strategy_period or ""), address(cluster.strategy_url))
+    yield "Strategy", " ".join(filter(None, strategy))
+    yield "Excellence label", ExcellenceLabel.said(cluster.excellence_label)
+    yield "Hubs", mrkdwn("; ".join(map(str, cluster.hubs)))
+
+
+def _members(cluster: Cluster) -> str:
+    kinds = [
+        f"{number} {what}"
+        for name, what in _KIND_COUNTS
+        if (number := getattr(cluster, name)) is not None
+    ]
+    total = cluster.members_total
+    parts = [] if total is None else [count(total, "member")]
+    parts += [", ".join(kinds)] if kinds else []
+    as_of = f" (as of {cluster.members_as_of})" if cluster.members_as_of else ""
+    return f"{': '.join(parts)}{as_of}" if parts else ""

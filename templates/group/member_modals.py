@@ -1,0 +1,349 @@
+"""Member modals: welcome, role changes and guest invitations."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Annotated, Any
+
+from slack_sdk.models.blocks import Block, InputBlock
+from slack_sdk.models.views import View
+
+from bot.domain.common.form_input import ADDRESS_LIMIT
+from bot.domain.common.permissions import Role
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.guests import (
+    MEETINGS_LIMIT,
+    ORGANISATION_LIMIT,
+    PURPOSE_LIMIT,
+    InvitationForm,
+    InvitationTerms,
+)
+from bot.domain.group.members import NAME_LIMIT, MemberEntry
+from bot.domain.group.models import Person
+from templates.common import buttons as home_buttons
+from templates.common import forms
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import InputOptions, ModalState, StateKey
+from templates.common.messages import Content, Post, paragraph, section
+from templates.common.options import MAX_OPTIONS, NO_LABELS, OptionLabels, option
+from templates.common.text import mrkdwn, utf16_length
+from templates.common.words import long_date
+from templates.group import labels as group_labels
+from templates.group import privacy_notice
+from templates.group.members import meetings_of
+
+WHO = "members_change_who"
+CHANGE = "members_change_form"
+INVITE = "members_invite_form"
+CLUSTER_FIND = "members_cluster_find"
+_SEARCH_PLACEHOLDER = "Start typing the cluster's name"
+_NONE = {"0": "No cluster"}
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberModalState(ModalState):
+    """State of a member modal.
+
+    ``user`` and ``team`` identify the selected account. ``version`` is the membership's
+    version when the modal opened, or 0 if there was none. ``asked`` is the request to
+    resume after a newcomer joins: None if there is none, empty if it was too long to
+    store.
+    """
+
+    sig_id: Annotated[int, StateKey("g")]
+    user: Annotated[str | None, StateKey("u")] = None
+    team: Annotated[str | None, StateKey("w")] = None
+    zone: Annotated[str | None, StateKey("z")] = None
+    version: Annotated[int, StateKey("v")] = 0
+    asked: Mapping[str, Any] | None = None
+
+
+def select_person(about: MemberModalState) -> View:
+    """Return the modal for selecting whose role to change."""
+    person = forms.user_select(
+        "person",
+        "Person",
+        None,
+        placeholder="Select a person",
+        hint="If they aren't in the group yet, they'll be added.",
+        required=True,
+    )
+    return forms.modal(
+        WHO, about, person, title="Change role or cluster", submit="Next"
+    )
+
+
+def change(
+    about: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
+) -> View:
+    """Return the role and cluster modal; ``entry`` is the current membership."""
+    membership, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
+    is_now = (
+        f"currently has the role {group_labels.ROLES[membership.role]}"
+        if membership
+        else "is new to the group"
+    )
+    roles = dict(group_labels.ROLES)
+    del roles[Role.EXTERNAL]  # guests are added by invitation
+    chosen = membership.role if membership and membership.role in roles else Role.MEMBER
+    blocks = (
+        (
+            f"<@{about.user}> {is_now}. Each cluster has one vote, cast by its "
+            "representative."
+        ),
+        forms.menu("role", "Role", roles, chosen, placeholder=None, required=True),
+        cluster_menu(
+            "cluster",
+            "Cluster",
+            cluster_names(clusters, cluster) | _NONE,
+            str(cluster.id) if cluster else "0",
+            action_id=CLUSTER_FIND,
+            hint="The secretariat and observers don't represent a cluster.",
+        ),
+    )
+    return forms.modal(CHANGE, about, blocks, title="Change role or cluster")
+
+
+def invite(about: MemberModalState, form: InvitationForm) -> View:
+    """Return the modal for inviting a guest or editing an invitation."""
+    entry = form.entry
+    membership = entry.member.place if entry else None
+    sponsor = entry.sponsor if entry else None
+    sponsors = cluster_names(form.sponsors, sponsor)
+    only = next(iter(sponsors)) if len(sponsors) == 1 else None
+    last = (membership.expires_on if membership else None) or form.usual_end
+    latest = long_date(form.latest_end)
+    blocks = (
+        _person(about, entry),
+        cluster_menu(
+            "sponsor",
+            "Inviting cluster",
+            sponsors,
+            str(sponsor.id) if sponsor else only,
+            action_id=CLUSTER_FIND,
+        ),
+        forms.text(
+            "organisation",
+            "Guest's organisation",
+            entry.organisation if entry else "",
+            limit=ORGANISATION_LIMIT,
+            required=True,
+        ),
+        forms.text(
+            "purpose",
+            "Purpose of the invitation",
+            membership.purpose if membership else "",
+            limit=PURPOSE_LIMIT,
+            hint=f"One sentence for the guest, up to {PURPOSE_LIMIT} characters.",
+            required=True,
+        ),
+        forms.date_picker(
+            "expires_on",
+            "Last day of access",
+            last,
+            hint=f"{latest} at the latest. I'll remind you a week before.",
+            required=True,
+        ),
+        forms.text(
+            "meetings",
+            "Limit to these meetings",
+            meetings_of(membership, "") if membership else "",
+            limit=MEETINGS_LIMIT,
+            hint="For example M-4, M-7. Leave blank for all meetings.",
+        ),
+        forms.radios(
+            "may_submit",
+            "Can they share practices?",
+            {"yes": "Yes", "no": "No"},
+            "no" if membership and not membership.may_submit else "yes",
+            required=True,
+        ),
+    )
+    title = "Edit invitation" if entry else "Invite a guest"
+    submit = "Save" if entry else "Invite"
+    view = forms.modal(INVITE, about, blocks, title=title, submit=submit)
+    return ExpandableModal(view, InvitationTerms)
+
+
+def _person(about: MemberModalState, entry: MemberEntry | None) -> Block:
+    if entry is not None:
+        return section(f"Invitation for <@{about.user}>")
+    return forms.user_select(
+        "person",
+        "Who would you like to invite?",
+        about.user,
+        placeholder="Select a person",
+        hint="A Slack guest, or someone from another organisation in a shared channel.",
+        required=True,
+    )
+
+
+def cluster_names(
+    clusters: Iterable[Cluster], known: Cluster | None = None
+) -> dict[str, str]:
+    """Return cluster names by id, including ``known`` even if no longer listed."""
+    names = {str(each.id): each.name for each in clusters}
+    return names | ({str(known.id): known.name} if known else {})
+
+
+def cluster_menu(
+    name: str,
+    label: str,
+    words: OptionLabels,
+    chosen: str | None = None,
+    *,
+    action_id: str,
+    hint: str | None = None,
+) -> InputBlock:
+    """Return a cluster menu, or a search field if there are too many clusters."""
+    more: InputOptions = {"hint": hint, "required": True}
+    if len(words) <= MAX_OPTIONS:
+        return forms.menu(
+            name, label, words, chosen, placeholder=_SEARCH_PLACEHOLDER, **more
+        )
+    selected = option(chosen, words[chosen]) if chosen else None
+    return forms.external_select(
+        name, label, action_id, selected, placeholder=_SEARCH_PLACEHOLDER, **more
+    )
+
+
+def cluster_options(
+    clusters: Sequence[Cluster], last: OptionLabels = NO_LABELS
+) -> list[dict[str, Any]]:
+    """Return the options for a cluster search, followed by ``last``."""
+    pairs = [(str(each.id), each.name) for each in clusters[: MAX_OPTIONS - len(last)]]
+    return [option(*each).to_dict() for each in (*pairs, *last.items())]
+
+
+def options(
+    clusters: Sequence[Cluster], view: Mapping[str, Any]
+) -> list[dict[str, Any]]:
+    """Return the cluster search options for the role or invitation modal."""
+    is_change = view["callback_id"] == CHANGE
+    return cluster_options(clusters, _NONE if is_change else NO_LABELS)
+
+
+def read_about(view: Mapping[str, Any]) -> MemberModalState:
+    """Read the modal's state from its private metadata."""
+    return replace(
+        MemberModalState.read(view), asked=forms.unpack_metadata(view).get("a")
+    )
+
+
+WELCOME = "members_welcome"
+NOT_LISTED = "members_not_listed"
+CLUSTER_SEARCH = "members_cluster_search"
+UNLISTED = "unlisted"
+NONE = "none"
+REPEAT_COMMAND = (
+    "You've joined the group. Your command was too long to save, so please enter it "
+    "again."
+)
+_REMEMBERED = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
+_META_LIMIT = 3000
+_EXTRA_OPTIONS = {
+    UNLISTED: "My cluster isn't listed",
+    NONE: "I don't represent a cluster",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterSelection:
+    """The cluster selected; ``cluster_id`` is None if it is not a listed one."""
+
+    cluster_id: int | None = None
+    is_unlisted: bool = False
+
+
+def welcome(
+    about: MemberModalState,
+    *,
+    group: str,
+    clusters: Sequence[Cluster] | None,
+    chairs: Sequence[Person] | None,
+    is_new: bool,
+) -> View:
+    """Return the welcome modal.
+
+    The cluster question is omitted if ``clusters`` is None, and the privacy notice if
+    ``chairs`` is None.
+    """
+    name = mrkdwn(group)
+    head = f"*Welcome to {name}.*" if is_new else f"*{name}*"
+    question = "" if clusters is None else "One quick question before you continue."
+    blocks = (
+        f"{head} {question}",
+        None if clusters is None else ask_cluster(clusters),
+        None if chairs is None else privacy_notice.short_notice(about.sig_id),
+    )
+    title = "Welcome" if is_new else "Before you continue"
+    return _modal_with_state(
+        WELCOME, about, blocks, title, "Join" if is_new else "Continue"
+    )
+
+
+def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
+    """Return the input for selecting one's cluster."""
+    words = cluster_names(clusters) | _EXTRA_OPTIONS
+    asks = "Which cluster do you represent?"
+    chosen = None if clusters else UNLISTED
+    return cluster_menu("cluster", asks, words, chosen, action_id=CLUSTER_SEARCH)
+
+
+def not_listed(about: MemberModalState) -> View:
+    """Return the second step, for adding an unlisted cluster."""
+    text = "*Add your cluster.* You can take part straight away."
+    blocks = (
+        text,
+        forms.text("name", "Cluster name", "", limit=NAME_LIMIT, required=True),
+        forms.country(None, placeholder=None, required=True),
+        forms.text(
+            "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
+        ),
+    )
+    return _modal_with_state(NOT_LISTED, about, blocks, "Your cluster", "Add")
+
+
+def welcome_options(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
+    """Return the cluster search options for the welcome modal."""
+    return cluster_options(clusters, _EXTRA_OPTIONS)
+
+
+def read_chosen(view: Mapping[str, Any]) -> ClusterSelection:
+    value = str(forms.read_values(view).get("cluster") or NONE)
+    if value.isdecimal():
+        return ClusterSelection(cluster_id=int(value))
+    return ClusterSelection(is_unlisted=value == UNLISTED)
+
+
+def greeting(cluster: Cluster | None, *, voter: str | None, is_added: bool) -> str:
+    """Welcome a new member; ``voter`` is their cluster's existing representative."""
+    if cluster is None:
+        return "Welcome! You've joined the group."
+    name = mrkdwn(cluster.name)
+    if is_added:
+        return f"Welcome! I've added *{name}*, and you represent it."
+    text = f"Welcome! You represent *{name}*."
+    if voter is not None:
+        text += f" <@{voter}> casts its vote, and you stand in when they're away."
+    return text
+
+
+def joined_message(
+    cluster: Cluster | None, *, voter: str | None, has_proposed: bool, sig_id: int = 0
+) -> Post:
+    """Return the greeting as a message, with a button for a first step."""
+    text = greeting(cluster, voter=voter, is_added=has_proposed)
+    share = home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
+    return paragraph(text, *([share] if sig_id else []))
+
+
+def _modal_with_state(
+    callback_id: str, about: MemberModalState, blocks: Content, title: str, submit: str
+) -> View:
+    """Return a modal, dropping the pending request if it exceeds the metadata limit."""
+    meta = forms.to_short_keys(about, _REMEMBERED)
+    if utf16_length(forms.pack_metadata(meta)) > _META_LIMIT:
+        meta |= {"a": {}}
+    return forms.modal(
+        callback_id, meta, blocks, title=title, submit=submit, close="Not now"
+    )

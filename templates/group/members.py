@@ -1,0 +1,396 @@
+"""Member messages: list, card, cluster proposals, invitations and warnings."""
+
+from datetime import date
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.common.permissions import Role
+from bot.domain.group.clusters import OrganisationKind
+from bot.domain.group.members import (
+    ChairVacancy,
+    ClusterProposal,
+    GuestNotice,
+    Member,
+    MemberCard,
+    MemberEntry,
+    ProposalNotice,
+    Roster,
+)
+from bot.domain.group.models import Membership, ProposalState, Sig
+from templates.common import pagination
+from templates.common.messages import Confirm, Post, button, fallback_text, paragraph
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, country, inside, long_date, look_up
+from templates.group import labels as group_labels
+from templates.group.registers import address
+
+ADD_CLUSTER = "members_cluster_add"
+DECLINE_CLUSTER = "members_cluster_decline"
+CHOOSE_CLUSTER = "members_cluster_choose"
+SHARE = "members_external_share"
+MINE = "members_external_mine"
+EXTEND = "members_external_extend"
+LET_END = "members_external_let_end"
+
+
+def proposed(news: ProposalNotice) -> Post:
+    """Ask the chair to confirm a new cluster's vote, or show the decision."""
+    proposal = news.proposal
+    text = (
+        f"{_who(news.proposer.user_id)} has joined *{mrkdwn(news.sig.name)}* with a "
+        f"new cluster: {_cluster(news)}."
+    )
+    if proposal.state is ProposalState.OPEN:
+        text += " It can take part now, and vote once you've confirmed it."
+        decline = button("Decline", DECLINE_CLUSTER, _proposal_value(proposal))
+        return paragraph(text, confirm_button(proposal), decline)
+    by = news.decided_by.user_id if news.decided_by else None
+    is_accepted = proposal.state is ProposalState.ACCEPTED
+    done = "confirmed it" if is_accepted else "declined it"
+    return paragraph(f"{text} {_who(by)} {done}.")
+
+
+def confirm_button(proposal: ClusterProposal) -> ButtonElement:
+    """Return the button that gives a new cluster its vote."""
+    value = _proposal_value(proposal)
+    return button("Confirm cluster", ADD_CLUSTER, value, style="primary")
+
+
+def _proposal_value(proposal: ClusterProposal) -> str:
+    return f"{proposal.sig_id}:{proposal.id}:{proposal.asked_version}"
+
+
+def decided(news: ProposalNotice) -> Post:
+    """Notify a new member of the decision about the cluster they added."""
+    group = mrkdwn(news.sig.name)
+    if news.proposal.state is ProposalState.ACCEPTED and news.cluster is not None:
+        text = f"*{mrkdwn(news.cluster.name)}* now has a vote in *{group}*."
+        return paragraph(text + (" You represent it." if news.has_voice else ""))
+    text = (
+        f"*{mrkdwn(news.proposal.cluster.name)}* wasn't accepted as a cluster of "
+        f"*{group}*. Perhaps it's listed under another name? You're still in the "
+        "group; ask the chair if this doesn't seem right."
+    )
+    return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, news.sig.id))
+
+
+def decided_for_actor(news: ProposalNotice) -> Post:
+    """Confirm a decision to the person who took it."""
+    who = _who(news.proposer.user_id)
+    if news.proposal.state is ProposalState.DECLINED:
+        name = mrkdwn(news.proposal.cluster.name)
+        return paragraph(
+            f"*{name}* has been removed. {who} can choose another cluster."
+        )
+    name = mrkdwn(news.cluster.name if news.cluster else "")
+    return paragraph(f"*{name}* now has a vote. I've notified {who}.")
+
+
+def invited(about: GuestNotice) -> Post:
+    """Return a guest's invitation, with buttons for what they can do."""
+    sig, entry = about.sig, about.entry
+    membership = entry.member.place
+    text = (
+        f"*You've been invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
+        f"{mrkdwn(membership.purpose)}\n{_limits(entry)}"
+    )
+    if not membership.may_submit:
+        return paragraph(text)
+    value = sig.id
+    share = button("Share a practice", SHARE, value, style="primary")
+    mine = button("My practices", MINE, value)
+    return paragraph(text, share, mine)
+
+
+def access_expiring(about: GuestNotice) -> Post:
+    """Warn a guest's sponsor that the guest's access is about to expire."""
+    entry, sig = about.entry, about.sig
+    membership = entry.member.place
+    last = membership.expires_on or date.min
+    from_where = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
+    text = (
+        f"Guest access to *{mrkdwn(sig.name)}* for "
+        f"{_who(entry.member.person.user_id)}{from_where} ends on {long_date(last)}. "
+        f"They were invited by {_sponsor(entry)} for: {mrkdwn(membership.purpose)}"
+    )
+    value = f"{sig.id}:{membership.person_id}:{last.isoformat()}"
+    longer = button("Extend by 6 months", EXTEND, value)
+    let_end = button("Let it expire", LET_END, value)
+    return paragraph(text, longer, let_end)
+
+
+def access_extended(entry: MemberEntry, *, is_longer: bool) -> Post:
+    """Confirm when a guest's access now ends."""
+    who = _who(entry.member.person.user_id)
+    last = long_date(entry.member.place.expires_on or date.min)
+    text = f"Access for {who} has been extended until {last}."
+    if not is_longer:
+        text = f"Access for {who} will end automatically on {last}."
+    return paragraph(text)
+
+
+def chair_deactivated(about: ChairVacancy) -> Post:
+    """Report that the group no longer has a chair."""
+    channel = (
+        f"<#{about.sig.channel_id}>" if about.sig.channel_id else "the group's channel"
+    )
+    text = (
+        f"*{mrkdwn(about.sig.name)}* no longer has a chair, because the chair's Slack "
+        "account has been deactivated. "
+    )
+    if about.can_appoint:
+        text += f"To appoint a new one, type `/sig members change` in {channel}."
+    else:
+        text += f"Please ask a workspace admin to type `/sig setup` in {channel}."
+    return paragraph(text)
+
+
+def read_ids(value: str) -> tuple[int, int, str]:
+    """Parse a button value into group id, object id, and version or end date."""
+    sig_id, object_id, rest = value.split(":", 2)
+    return int(sig_id), int(object_id), rest
+
+
+def meetings_of(place: Membership, all_of_them: str) -> str:
+    """List the meetings that a guest is invited to."""
+    if place.meetings is None:
+        return all_of_them
+    return ", ".join(f"M-{number}" for number in place.meetings)
+
+
+def _limits(entry: MemberEntry) -> str:
+    membership = entry.member.place
+    until = (
+        f" until {long_date(membership.expires_on)}" if membership.expires_on else ""
+    )
+    meetings = meetings_of(membership, "all meetings")
+    return (
+        f"You have access{until} to {meetings or 'no meetings'} and to the group's "
+        "public practices."
+    )
+
+
+def _sponsor(entry: MemberEntry) -> str:
+    return f"*{mrkdwn(entry.sponsor.name)}*" if entry.sponsor else "the group"
+
+
+def _cluster(news: ProposalNotice) -> str:
+    proposed_cluster = news.proposal.cluster
+    parts = (
+        f"*{mrkdwn(proposed_cluster.name)}*",
+        country(proposed_cluster.country),
+        address(proposed_cluster.website),
+    )
+    return ", ".join(filter(None, parts))
+
+
+def _who(user_id: str | None) -> str:
+    return f"<@{user_id}>" if user_id else "someone"
+
+
+BEFORE, AFTER = pagination.paging_action_ids("members")
+CHANGE = "members_change"
+CHANGE_ONE = "members_change_one"
+INVITE = "members_invite"
+INVITATION = "members_invitation"
+REMOVE = "members_remove"
+RESTORE = "members_put_back"
+LEAVE = "members_leave"
+PAGE = 15
+_NAME = 110
+_KIND = 40
+_KINDS = {str(each): each.word for each in OrganisationKind}
+# The number of maximum-length lines that fit in one section block.
+_LINES = 8
+_CONSEQUENCES = (
+    "They'll lose access to members-only content and can't rejoin unless they're "
+    "restored. Their practices will be kept."
+)
+# Asks for a mention, which Slack resolves to an account.
+MENTION_REQUIRED = (
+    "Who do you mean? Type @ and select the person, for example `/sig members show "
+    "@name`."
+)
+
+
+def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Post:
+    """Return one page of the member list, grouped by cluster."""
+    entries = roster.entries
+    if not entries:
+        message = (
+            f"No one matches “{mrkdwn(only[:60])}”." if only else "No members yet."
+        )
+        return paragraph(f"{message} Type `/sig members` to see everyone.")
+    page = pagination.ListPage(entries, offset, PAGE)
+    total = count(page.total, "person", "people") + page.shown
+    head = (
+        f"*{total}* in {mrkdwn(sig.name)}. For details, type `/sig members show @name`."
+    )
+    groups: dict[str, list[str]] = {}
+    for entry in page.entries:
+        groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
+    parts = [
+        "\n".join(lines[start : start + _LINES])
+        for name, rows in groups.items()
+        for lines in [[f"*{name}*", *rows]]
+        for start in range(0, len(lines), _LINES)
+    ]
+    buttons = page.buttons("members", lambda at: f"{at}:{only}")
+    if roster.may_manage:
+        buttons.append(button("Change role or cluster", CHANGE, 0))
+    if roster.may_invite:
+        buttons.append(button("Invite a guest", INVITE, 0))
+    return Post.of(head, parts, buttons, text=fallback_text(head, *parts))
+
+
+def card(shown: MemberCard) -> Post:
+    """Return a member's card, with the actions available to the reader."""
+    entry = shown.entry
+    membership, person = entry.member.place, entry.member.person
+    lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
+    if entry.cluster is not None:
+        lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
+    lines.append(f"Joined on {long_date(entry.member.joined_at.date())}")
+    if membership.role is Role.EXTERNAL:
+        lines += _terms(entry, _kind(entry))
+    text = "\n".join(lines)
+    buttons = []
+    if shown.may_manage and person.user_id and membership.role is not Role.EXTERNAL:
+        buttons.append(button("Edit", CHANGE_ONE, person.user_id))
+    if shown.may_invite and person.user_id and membership.role is Role.EXTERNAL:
+        buttons.append(button("Edit", INVITATION, person.id))
+    if shown.may_manage:
+        buttons.append(_remove(entry))
+    return paragraph(text, *buttons)
+
+
+def changed(entry: MemberEntry) -> Post:
+    """Confirm a member's new role and cluster."""
+    text = f"{_name(entry.member)} now has the role *{_role(entry)}*"
+    text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
+    if entry.cluster is not None and not entry.is_voting:
+        text += " Someone else votes for that cluster."
+    return paragraph(text)
+
+
+def invitation_sent(entry: MemberEntry) -> Post:
+    """Confirm an invitation to its sender."""
+    text = "\n".join(
+        [f"{_name(entry.member)} has been invited. I'll let them know.", *_terms(entry)]
+    )
+    text += "\nA week before their access ends, I'll ask whether to extend it."
+    return paragraph(text)
+
+
+def confirm_removal(entry: MemberEntry) -> Post:
+    """Ask for confirmation before removing a member."""
+    text = (
+        f"Remove {_name(entry.member)} ({_role(entry)}) from the group? {_CONSEQUENCES}"
+    )
+    return paragraph(text, _remove(entry))
+
+
+def removed(member: Member) -> Post:
+    """Confirm a removal, with a button to undo it."""
+    text = (
+        f"{_name(member)} has been removed from the group. Their practices have been "
+        "kept."
+    )
+    return paragraph(text, button("Undo", RESTORE, member.person.id))
+
+
+def confirm_leaving(sig: Sig) -> Post:
+    """Ask for confirmation before leaving the group."""
+    text = (
+        f"Leave *{mrkdwn(sig.name)}*? You'll lose your role and I'll stop messaging "
+        "you. The group will keep your practices under your organisation's name. To "
+        "rejoin, just use any Convenor command here."
+    )
+    return paragraph(text, button("Leave group", LEAVE, sig.id, style="danger"))
+
+
+def left(sig: Sig) -> Post:
+    return paragraph(f"You've left *{mrkdwn(sig.name)}*. Thank you for taking part.")
+
+
+def already_in_cluster(name: str) -> Post:
+    """Reply to someone who tries to choose a cluster but already has one."""
+    return paragraph(
+        f"You already belong to *{mrkdwn(name)}*. Ask the chair if that needs to "
+        "change."
+    )
+
+
+def _heading(entry: MemberEntry) -> str:
+    if entry.member.place.role is Role.EXTERNAL:
+        return "Guests"
+    if entry.cluster is None:
+        return "No cluster"
+    return truncate(mrkdwn(entry.cluster.name), _NAME)
+
+
+def _line(entry: MemberEntry) -> str:
+    facts = [_role(entry)] if entry.member.person.user_id else []
+    if entry.member.place.role is Role.EXTERNAL:
+        facts += filter(None, _represented(entry))
+    line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
+    return line if entry.member.is_active else f"{line} (account deactivated)"
+
+
+def _represented(entry: MemberEntry) -> tuple[str, ...]:
+    """Return a guest's affiliation, which distinguishes guests without an account."""
+    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
+    last = entry.member.place.expires_on
+    return (
+        truncate(mrkdwn(entry.organisation), _NAME),
+        truncate(mrkdwn(_kind(entry)), _KIND),
+        f"invited by {truncate(sponsor, _NAME)}" if sponsor else "",
+        f"until {long_date(last)}" if last else "",
+    )
+
+
+def _kind(entry: MemberEntry) -> str:
+    """Return the organisation type's label, or nothing for "other"."""
+    if entry.kind in {"", OrganisationKind.OTHER}:
+        return ""
+    return inside(look_up(_KINDS, entry.kind))
+
+
+def _role(entry: MemberEntry) -> str:
+    role = group_labels.ROLES[entry.member.place.role]
+    return f"{role}, cluster representative" if entry.is_voting else role
+
+
+def _terms(entry: MemberEntry, kind: str = "") -> list[str]:
+    membership = entry.member.place
+    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "not specified"
+    last = membership.expires_on
+    return [
+        f"Organisation: {mrkdwn(entry.organisation) or 'not specified'}",
+        *([f"Type of organisation: {mrkdwn(kind)}"] if kind else []),
+        f"Invited by: {sponsor}",
+        f"Purpose: {mrkdwn(membership.purpose) or 'not specified'}",
+        f"Access ends: {long_date(last) if last else 'no end date'}",
+        f"Meetings: {meetings_of(membership, 'all') or 'none'}",
+        f"Can share practices: {'yes' if membership.may_submit else 'no'}",
+    ]
+
+
+def read_page(value: str) -> tuple[int, str]:
+    """Parse a paging button's value into offset and filter."""
+    offset, _, only = value.partition(":")
+    return int(offset), only
+
+
+def _remove(entry: MemberEntry) -> ButtonElement:
+    """Return a Remove button with a confirmation, as it is easy to tap by accident."""
+    sure = Confirm(
+        "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
+    )
+    return button("Remove", REMOVE, entry.member.person.id, sure=sure, style="danger")
+
+
+def _name(member: Member) -> str:
+    if member.person.user_id:
+        return f"<@{member.person.user_id}>"
+    return f"{group_labels.ROLES[member.place.role]} (not linked to a Slack account)"

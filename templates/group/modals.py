@@ -1,0 +1,288 @@
+"""The setup modal for a new group, and a modal for each section of its settings."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Annotated, Any
+
+from slack_sdk.models.blocks import (
+    ConversationFilter,
+    ConversationSelectElement,
+    InputBlock,
+    Option,
+)
+from slack_sdk.models.views import View
+
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.records import FieldSpec, IntegerField, LongText, TimeOfDay, Zone
+from bot.domain.group.models import USUAL_CLUSTERS
+from bot.domain.group.settings import (
+    DECLARED,
+    FIELDS,
+    LICENCES,
+    MAX_HOLIDAY_COUNTRIES,
+    STEPS,
+    SettingsValues,
+    is_usual_size,
+)
+from templates.common import fields, forms
+from templates.common.forms import ModalState, StateKey
+from templates.common.messages import Content, button, row
+from templates.common.options import (
+    COUNTRIES_BY_CONTINENT,
+    LANGUAGES_BY_REGION,
+    OptionGroups,
+    option,
+)
+from templates.common.text import mrkdwn
+from templates.common.words import long_date
+from templates.group import labels as group_labels
+from templates.group import privacy_notice
+
+ZONE = "sig_zone"
+_SEARCH = "Type to search"
+_NEW_LICENCE = (
+    " If you change it, practices shared under another licence will be left out of "
+    "the white paper until their authors agree to the new one."
+)
+
+
+def setting_inputs(names: Iterable[str], typed: SettingsValues) -> Iterator[InputBlock]:
+    """Yield the inputs for the named settings, prefilled from ``typed``."""
+    for name in names:
+        if name == "holiday_countries":
+            yield from _holidays(typed.get(name) or ())
+        elif name == "chairs_channel_id":
+            yield _private_channel(text_of(typed, name))
+        elif name in {"licence", "language"}:
+            yield _menu(DECLARED[name], text_of(typed, name))
+        else:
+            yield _input(DECLARED[name], text_of(typed, name))
+
+
+def _input(of: FieldSpec, value: str) -> InputBlock:
+    name, label, hint = of.attribute, of.label.text, of.label.hint
+    needed: forms.InputOptions = {"hint": hint, "required": True}
+    match of.kind:
+        case IntegerField(low=low, high=high):
+            return forms.number(name, label, value, low=low, high=high, **needed)
+        case TimeOfDay():
+            return forms.time_picker(name, label, value, **needed)
+        case Zone():
+            return zone(value, label=label, hint=hint or "")
+        case LongText(limit=limit):
+            return fields.input_for(
+                of, value, limit=limit, hint=f"{hint} Up to {limit} characters."
+            )
+    return fields.input_for(of, value, **needed)
+
+
+def _menu(of: FieldSpec, value: str) -> InputBlock:
+    """Return the licence or language menu, always including the current value."""
+    name, label = of.attribute, of.label.text
+    if name == "licence":
+        words = {e: group_labels.LICENCES.get(e, e) for e in (*LICENCES, value) if e}
+        hint = f"{of.label.hint}{_NEW_LICENCE}"
+        return fields.input_for(
+            of, value, words=words, placeholder=None, hint=hint, required=True
+        )
+    groups: OptionGroups = LANGUAGES_BY_REGION
+    if value and value not in LANGUAGES:
+        groups = {"Current setting": {value: value}, **groups}
+    return forms.menu(name, label, groups, value, placeholder=_SEARCH, required=True)
+
+
+def _holidays(codes: Iterable[str]) -> list[InputBlock]:
+    label = DECLARED["holiday_countries"].label
+    return forms.multi_select(
+        "holiday_countries",
+        label.text,
+        COUNTRIES_BY_CONTINENT,
+        [code for code in codes if code in COUNTRIES],
+        placeholder=_SEARCH,
+        most=MAX_HOLIDAY_COUNTRIES,
+        hint=label.hint,
+    )
+
+
+def _private_channel(chosen: str) -> InputBlock:
+    select = ConversationSelectElement(
+        action_id=forms.VALUE,
+        placeholder="Select a private channel",
+        initial_conversation=chosen or None,
+        filter=ConversationFilter(
+            include=["private"], exclude_external_shared_channels=True
+        ),
+    )
+    return forms.field(
+        "chairs_channel_id",
+        "Chairs' private channel",
+        select,
+        hint=(
+            "For messages to the chair and secretariat. Type /invite @Convenor there "
+            "first. If you leave this blank, I'll message each of you directly."
+        ),
+    )
+
+
+def zone(chosen: str, *, hint: str, label: str = "Time zone") -> InputBlock:
+    """Return the time zone menu, searchable by city."""
+    return forms.external_select(
+        "zone",
+        label,
+        ZONE,
+        zone_option(chosen) if chosen else None,
+        placeholder="Type the name of a major city",
+        least=1,
+        hint=hint,
+        required=True,
+    )
+
+
+def zone_option(zone: str) -> Option:
+    return option(zone, zone.replace("_", " "))
+
+
+def text_of(typed: SettingsValues, name: str) -> str:
+    """Return a field's input as a string."""
+    value = typed.get(name)
+    return value if isinstance(value, str) else ""
+
+
+SHARED = (
+    ":information_source: This channel is shared with another workspace, so people "
+    "there can read what's posted here. They can't change anything unless you invite "
+    "them as guests."
+)
+_UNUSUAL = (
+    "\n:information_source: Most groups have {} to {} clusters: enough to hold a "
+    "vote, but few enough for everyone to be heard. Yours can be different."
+).format(*USUAL_CLUSTERS)
+# Only the first is opened now; modals from an earlier release may still submit the
+# others.
+SETUP = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
+SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
+BACK = "sig_setup_back"
+OVERVIEW = "sig_settings_back"
+_DEFAULTS = (
+    "You'll be the chair. I'll use defaults for everything else, including your time "
+    "zone ({}). You can change them at any time with `/sig setup`."
+)
+
+
+def summary(
+    typed: SettingsValues, *, objectives_since: date | None = None
+) -> list[str]:
+    """Return an escaped summary of each settings section."""
+    values = {name: text_of(typed, name) for name in FIELDS}
+    since = f"* (since {long_date(objectives_since)})*" if objectives_since else ""
+    about = (
+        f"*Name:* {mrkdwn(values['name']) or '_not set_'}\n"
+        f"*Objectives{since}:* {mrkdwn(values['objectives']) or '_not set_'}"
+    )
+    channel = values["chairs_channel_id"]
+    alone = "none (I send direct messages instead)"
+    leading = (
+        f"*Chairs' private channel:* {f'<#{channel}>' if channel.isalnum() else alone}"
+    )
+    holidays = typed.get("holiday_countries") or ()
+    return [about, _paper_and_size(values), _times(values, holidays), leading]
+
+
+def _paper_and_size(values: Mapping[str, str]) -> str:
+    """Summarise the paper, size and quorum settings, noting an unusual size."""
+    licence, code = values["licence"], values["language"]
+    low, high = values["min_clusters"], values["max_clusters"]
+    paper = (
+        f"{group_labels.LICENCES.get(licence, licence)}, in {LANGUAGES.get(code, code)}"
+    )
+    are_numbers = low.isdecimal() and high.isdecimal()
+    is_unusual = are_numbers and not is_usual_size(int(low), int(high))
+    return (
+        f"*White paper:* {mrkdwn(paper)}\n"
+        f"*Expected size:* {mrkdwn(f'{low} to {high} clusters')}\n"
+        f"*Quorum:* {mrkdwn(values['quorum_percent'])}% of clusters"
+        f"{_UNUSUAL if is_unusual else ''}"
+    )
+
+
+def _times(values: Mapping[str, str], holidays: Iterable[str]) -> str:
+    countries = ", ".join(COUNTRIES.get(code, code) for code in holidays)
+    start, end = values["quiet_from"], values["quiet_until"]
+    quiet = "none" if start == end else f"{start} to {end}, in each person's time zone"
+    return (
+        f"*Time zone:* {mrkdwn(values['zone'])}\n"
+        f"*Public holidays to avoid:* {mrkdwn(countries) or 'none'}\n"
+        f"*Quiet hours:* {mrkdwn(quiet)}"
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettingsModalState(ModalState):
+    """State of the setup modal or a settings modal; ``step`` counts from 1.
+
+    ``version`` is the settings' version when the modal opened. ``is_shared`` is set if
+    the channel is shared with another workspace.
+    """
+
+    channel: Annotated[str, StateKey("c")] = ""
+    step: int = 1
+    typed: SettingsValues = field(default_factory=dict)
+    version: Annotated[int | None, StateKey("v")] = None
+    is_shared: Annotated[bool, StateKey("s")] = False
+
+    @property
+    def fields(self) -> tuple[str, ...]:
+        """The fields of this step."""
+        return STEPS[self.step - 1]
+
+    def at(self, step: int) -> "SettingsModalState":
+        """Return a copy for another step."""
+        return replace(self, step=step)
+
+
+def setup(form: SettingsModalState) -> View:
+    """Return the setup modal; its metadata carries the defaults it does not show."""
+    blocks = (
+        setting_inputs(STEPS[0], form.typed),
+        forms.note(_DEFAULTS.format(mrkdwn(text_of(form.typed, "zone")))),
+        SHARED if form.is_shared else "",
+        privacy_notice.SHORT,
+    )
+    return _modal(SETUP[0], form, blocks, title="Set up the group", submit="Set up")
+
+
+def settings(form: SettingsModalState, *, warning: str = "") -> View:
+    """Return the modal for one settings section, with ``warning`` at the top."""
+    inputs = setting_inputs(form.fields, form.typed)
+    blocks = warning, inputs, row(button("Back", OVERVIEW), block_id="back")
+    name, alone = SETTINGS[form.step - 1], replace(form, typed={})
+    return _modal(name, alone, blocks, title="Settings", submit="Save")
+
+
+def read_form(view: Mapping[str, Any]) -> SettingsModalState:
+    """Read the modal's state, with the input overriding the stored values."""
+    callback_id = str(view.get("callback_id"))
+    step = SETTINGS.index(callback_id) + 1 if callback_id in SETTINGS else 1
+    typed = (forms.unpack_metadata(view).get("t") or {}) | forms.read_values(view)
+    return replace(SettingsModalState.read(view), step=step, typed=_tuples(typed))
+
+
+def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
+    return {
+        name: tuple(value) if isinstance(value, list) else str(value or "")
+        for name, value in typed.items()
+    }
+
+
+def _modal(
+    callback_id: str,
+    form: SettingsModalState,
+    blocks: Content,
+    *,
+    title: str,
+    submit: str,
+) -> View:
+    meta = form.meta() | {"t": {**form.typed}}
+    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

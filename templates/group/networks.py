@@ -1,0 +1,122 @@
+"""Networks in Slack: list, card, edit form and contact log form."""
+
+from datetime import date
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.group.clusters import Network, NetworkKind, NetworkScope, Relation
+from bot.domain.group.networks import NetworkCard
+from bot.domain.group.registers import EditResult, RecordList
+from templates.common import forms
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post, button
+from templates.common.text import mrkdwn, truncate
+from templates.group import registers
+from templates.group.registers import name_with_acronym
+
+CONTACT = "network_contact"
+RECORD = "networks_record"
+_OTHER = "*Contact person:* different from the one you selected"
+_NAME = 160
+_STEP = 200
+
+
+def listing(found: RecordList[NetworkCard], offset: int = 0) -> Post:
+    """Return one page of the network list, those due a contact first."""
+    head = registers.count_heading("network", found.cards, offset)
+    if silent := sum(each.is_silent for each in found.cards):
+        head += f"\n:hourglass: {silent} not contacted for 90 days or more."
+    rows = [(each.record.id, _line(each)) for each in found.cards]
+    return registers.listing(
+        "network", head, rows, offset=offset, may_add=found.may_manage
+    )
+
+
+def card(shown: NetworkCard, said: str = "") -> Post:
+    """Return a network's card with its actions; ``said`` is a prefix."""
+    network, value = shown.record, shown.record.id
+    facts = (
+        NetworkKind.said(network.kind),
+        Relation.said(network.relation),
+        NetworkScope.said(network.scope),
+        f"ID: {network.slug}",
+    )
+    parts = (
+        ("Contact", f"{_liaison(shown)}, {_last(shown)}"),
+        ("Next step", mrkdwn(network.next_step or "")),
+        ("Our member clusters", truncate(mrkdwn(", ".join(shown.clusters)), 1200)),
+        ("Website", registers.address(network.website)),
+        ("Source", mrkdwn(network.source or "")),
+    )
+    buttons = []
+    if shown.may_record:
+        buttons.append(button("Log a contact", RECORD, value, style="primary"))
+    if shown.may_manage:
+        buttons.append(button("Edit", "networks_edit", value))
+    meta = mrkdwn(" · ".join(filter(None, facts)))
+    return registers.card(f"{said}*{name_with_acronym(network)}*", meta, parts, buttons)
+
+
+def details(
+    about: RecordModalState, edited: EditResult[Network], liaison: str | None
+) -> View:
+    """Return the form for adding or editing a network."""
+    *first, step, ended = registers.inputs(edited.shown)
+    liaison_input = forms.user_select(
+        "liaison",
+        "Contact person",
+        liaison,
+        hint="The member of this group who stays in touch with the network.",
+    )
+    blocks = [*_conflict_notice(edited), *first, liaison_input, step, ended]
+    return registers.form("network", about, edited, blocks)
+
+
+def contact(
+    about: RecordModalState, edited: EditResult[Network], day: date | str
+) -> View:
+    """Return the form for logging a contact."""
+    return forms.modal(
+        CONTACT,
+        about,
+        _conflict_notice(edited),
+        f"When was the group last in touch with *{name_with_acronym(edited.shown)}*?",
+        forms.date_picker("day", "Date", day, required=True),
+        registers.inputs(edited.shown, "next_step"),
+        title="Log a contact",
+    )
+
+
+def _line(card: NetworkCard) -> str:
+    network, icon = card.record, ":hourglass: " if card.is_silent else ""
+    facts = (
+        f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last(card)}"
+    )
+    step = truncate(mrkdwn(network.next_step or ""), _STEP)
+    next_step = f"\nNext step: {step}" if step and not card.is_ended else ""
+    return f"{icon}*{truncate(name_with_acronym(network), _NAME)}* — {facts}{next_step}"
+
+
+def _liaison(card: NetworkCard) -> str:
+    if card.liaison:
+        return f"<@{card.liaison}> is the contact person"
+    if card.record.liaison_person_id:
+        return "the contact person isn't on Slack"
+    return "no contact person yet"
+
+
+def _last(card: NetworkCard) -> str:
+    network = card.record
+    if card.is_ended:
+        return f"ended on {network.ended_on}"
+    if network.last_contact_on is None:
+        return "no contact logged yet"
+    days = (card.today - network.last_contact_on).days
+    ago = "today" if days == 0 else "yesterday" if days == 1 else f"{days} days ago"
+    return f"last contact {ago} ({network.last_contact_on})"
+
+
+def _conflict_notice(edited: EditResult[Network]) -> list[Block]:
+    is_other = edited.stored.liaison_person_id != edited.shown.liaison_person_id
+    return registers.conflict_notice("network", edited, *[_OTHER] if is_other else [])

@@ -1,0 +1,29 @@
+"""Asks which group a request is for."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.group.models import Sig
+from templates.common import forms
+from templates.common.messages import paragraph
+
+NO_GROUP = paragraph(
+    "Hello! You're not in a group yet. Type `/sig` in your group's channel to join. If "
+    "you don't know the channel, ask the person who invited you. A workspace admin can "
+    "create a group with `/sig setup`."
+)
+
+
+def group_modal(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:
+    """Return a modal that asks for one of the user's groups and stores ``meta``."""
+    asks = group_menu(groups)
+    return forms.modal(form, meta, asks, title="Which group?", submit="Continue")
+
+
+def group_menu(groups: Sequence[Sig]) -> Block:
+    """Return the menu of the user's groups."""
+    names, asks = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
+    return forms.menu("group", asks, names, None, placeholder=None, required=True)

@@ -1,0 +1,165 @@
+"""Generic register views: forms built from field declarations, lists and cards."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import Block, ButtonElement, InputBlock, PlainTextObject
+from slack_sdk.models.views import View
+
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.records import (
+    Country,
+    Day,
+    UrlField,
+    declared_fields,
+    form_fields,
+)
+from bot.domain.group.clusters import Cluster, Network
+from bot.domain.group.registers import EditResult, RecordCard, RecordList
+from templates.common import fields, forms, pagination
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import RecordModalState
+from templates.common.messages import Confirm, Post, button, fallback_text, row
+from templates.common.text import mrkdwn, safe_url, truncate
+from templates.common.words import count
+
+_CONFLICT = (
+    ":warning: Someone else saved this {} while you were editing. Your changes below "
+    "haven't been saved; select *Save* again to overwrite theirs. Their version says:"
+)
+_SHOWN = 250
+_ALL_SHOWN = 2500
+
+
+def inputs(record: Any, *names: str) -> list[InputBlock]:
+    """Return the inputs for all of a record's fields, or only the named ones."""
+    return [
+        fields.input_for(each, getattr(record, each.attribute))
+        for each in form_fields(type(record), names)
+    ]
+
+
+def conflict_notice(
+    noun: str, edited: EditResult[Any], *more: str, names: Collection[str] = ()
+) -> list[Block]:
+    """Return an edit conflict notice listing the saved values that differ."""
+    if edited.typed is None:
+        return []
+    record, lines = type(edited.stored), [_CONFLICT.format(noun)]
+    for each in form_fields(record, names) if names else declared_fields(record):
+        both = (getattr(one, each.attribute) for one in (edited.stored, edited.typed))
+        saved, typed = (fields.display_text(each, value) for value in both)
+        if each.label.text and saved != typed:
+            text = truncate(mrkdwn(saved), _SHOWN) if saved else "_empty_"
+            lines.append(f"*{each.label.text}:* {text}")
+    return [forms.note(truncate("\n".join((*lines, *more)), _ALL_SHOWN))]
+
+
+def name_with_acronym(record: Cluster | Network) -> str:
+    """Return the escaped name with its acronym."""
+    name, short = record.name, record.acronym
+    is_longer = short and short not in name
+    return f"{mrkdwn(name)} ({mrkdwn(short or '')})" if is_longer else mrkdwn(name)
+
+
+def address(url: str | None) -> str:
+    """Return a Slack link, or an empty string if the URL is unsafe."""
+    safe = safe_url(url or "")
+    return f"<{safe}>" if safe else ""
+
+
+def generic_listing(noun: str, found: RecordList[RecordCard[Any]], offset: int) -> Post:
+    """Return one page of a generic register's list."""
+    rows = [(each.record.id, _line(each.record)) for each in found.cards]
+    head = count_heading(noun, rows, offset)
+    return listing(noun, head, rows, offset=offset, may_add=found.may_manage)
+
+
+def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
+    """Return a list heading with the record count and the range shown."""
+    many = f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).shown}"
+    return many if records else f"No {noun}s yet."
+
+
+def generic_card(noun: str, found: RecordCard[Any], said: str) -> Post:
+    """Return a generic record's card with its actions; ``said`` is a prefix."""
+    record = found.record
+    question = f"{record.name} will be removed from the list."
+    buttons = [
+        button("Edit", f"{noun}s_edit", record.id),
+        remove(noun, record.id, question),
+    ]
+    head, slug = f"{said}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
+    return card(head, slug, _facts(record), buttons if found.may_manage else [])
+
+
+def remove(noun: str, record_id: int, said: str) -> ButtonElement:
+    """Return a Remove button with a confirmation dialog."""
+    sure = Confirm(
+        f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Cancel"
+    )
+    return button("Remove", f"{noun}s_remove", record_id, sure=sure, style="danger")
+
+
+def form(
+    noun: str,
+    about: RecordModalState,
+    edited: EditResult[Any],
+    asks: Sequence[Block] = (),
+) -> View:
+    """Return a record's form; ``asks`` replaces the default inputs."""
+    title = noun.capitalize() if about.record_id else f"Add a {noun}"
+    blocks = asks or [*conflict_notice(noun, edited), *inputs(edited.shown)]
+    view = forms.modal(f"{noun}_details", about, blocks, title=title)
+    return ExpandableModal(view, type(edited.stored))
+
+
+def _line(record: Any) -> str:
+    facts = [value for _, value in _facts(record, Country)]
+    facts += [f"{name.lower()} {value}" for name, value in _facts(record, Day)]
+    return " — ".join(filter(None, (f"*{mrkdwn(record.name)}*", ", ".join(facts))))
+
+
+def _facts(record: Any, *kinds: type[Any]) -> Iterator[tuple[str, str]]:
+    """Yield the escaped label and value of each field other than the name."""
+    for each in declared_fields(type(record)):
+        value = getattr(record, each.attribute)
+        is_meant = isinstance(each.kind, kinds) if kinds else each.attribute != "name"
+        if each.label.text and value and is_meant:
+            yield each.label.text, _fact(each.kind, str(value))
+
+
+def _fact(kind: Any, value: str) -> str:
+    if isinstance(kind, UrlField):
+        return address(value) or mrkdwn(value)
+    return mrkdwn(COUNTRIES.get(value, value) if isinstance(kind, Country) else value)
+
+
+def listing(
+    noun: str, head: str, rows: Sequence[tuple[int, str]], *, offset: int, may_add: bool
+) -> Post:
+    """Return one page of a list; ``rows`` holds the id and line of every record."""
+    page = pagination.ListPage(rows, offset)
+    return Post.of(
+        head,
+        [
+            pagination.row(line, f"{noun}s_show", record_id)
+            for record_id, line in page.entries
+        ],
+        row(*page.buttons(f"{noun}s")),
+        button(f"Add a {noun}", f"{noun}s_add") if may_add else None,
+        text=fallback_text(head, *(line for _, line in page.entries)),
+    )
+
+
+def card(
+    head: str,
+    meta: str,
+    parts: Iterable[tuple[str, str]],
+    buttons: Sequence[ButtonElement],
+    remarks: Iterable[str] = (),
+) -> Post:
+    """Return a record card: heading, context line, fields, buttons and tips."""
+    lines = [f"*{name}:* {value}" for name, value in parts if value]
+    body = forms.note(meta), "\n".join(lines), map(forms.note, remarks)
+    return Post.of(head, body, buttons, text=fallback_text(head, *lines))

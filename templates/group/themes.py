@@ -1,0 +1,141 @@
+"""Slack views of themes: the list, the card, the form and merging."""
+
+from collections.abc import Sequence
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.group.clusters import Theme
+from bot.domain.group.registers import EditResult, RecordList
+from bot.domain.group.themes import FIRST, ThemeCard, ThemeUsage, preceding_slug
+from templates.common import forms, pagination
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Content,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
+from templates.group import registers
+
+EDIT_FORM = "theme_words"
+MERGE = "theme_merge"
+ASK_MERGE = "themes_ask_merge"
+UNDO = "themes_undo_merge"
+REMOVE = "themes_remove"
+NO_OTHER_THEME = "There is no other theme to merge this one into."
+_CONFLICT = (
+    ":warning: Someone else saved this theme while you were editing. Your changes "
+    "below haven't been saved yet; select *Save* again to keep them. Their version: "
+    "*{label}*\n{text}"
+)
+
+
+def listing(found: RecordList[ThemeCard], offset: int = 0) -> Post:
+    """List the themes in their order, a page at a time."""
+    total = len(found.cards)
+    retired = sum(bool(each.successor) for each in found.cards)
+    page_range = pagination.ListPage(found.cards, offset).shown
+    head = f"*{count(total - retired, 'theme')}*{page_range}"
+    if retired:
+        head += f", plus {retired} merged (listed last)"
+    rows = [(each.record.id, _line(each)) for each in found.cards]
+    return registers.listing(
+        "theme", head, rows, offset=offset, may_add=found.may_manage
+    )
+
+
+def card(shown: ThemeCard, said: str = "") -> Post:
+    """Show a theme with its actions; ``said`` is a confirmation shown first."""
+    theme = shown.record
+    lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
+    lines += [_used(shown.use)]
+    if shown.successor:
+        lines.append(f"Merged into *{mrkdwn(shown.successor.label)}*.")
+    text = "\n".join(line for line in lines if line)
+    slug = f"Short name: {mrkdwn(theme.slug)} (stays the same if you rename the theme)"
+    buttons = _buttons(shown) if shown.may_manage else []
+    return Post.of(text, forms.note(slug), buttons, text=fallback_text(text))
+
+
+def merged(shown: ThemeCard) -> Post:
+    """Confirm a merge, with an undo button."""
+    into = mrkdwn(shown.successor.label) if shown.successor else ""
+    text = (
+        f"*{mrkdwn(shown.record.label)}* has been merged into *{into}*, along with "
+        "its practices, recommendations and offers. The old name still works in "
+        "links and files. You can undo this until one of the practices is edited."
+    )
+    return paragraph(text, _undo(shown.record))
+
+
+def removed(theme: Theme) -> Post:
+    """Confirm that a theme has been removed."""
+    return paragraph(f"*{mrkdwn(theme.label)}* has been removed.")
+
+
+def form(
+    about: RecordModalState, edited: EditResult[Theme], themes: Sequence[Theme]
+) -> View:
+    """Return the form, with a warning if someone else has saved in the meantime."""
+    theme, stored = edited.shown, edited.stored
+    blocks: list[Content] = [*registers.inputs(theme)]
+    if edited.typed:
+        text = mrkdwn(stored.description) or "_No description_"
+        warning = _CONFLICT.format(label=mrkdwn(stored.label), text=text)
+        blocks.insert(0, forms.note(truncate(warning, SECTION_LIMIT)))
+    if theme.merged_into is None:
+        others = {e.slug: f"After: {e.label}" for e in themes if e.slug != theme.slug}
+        places, after = {FIRST: "First"} | others, preceding_slug(themes, theme.slug)
+        hint = "Lists and the white paper's chapters follow this order."
+        blocks.append(forms.menu("after", "Position", places, after, hint=hint))
+    title = "Theme" if about.record_id else "Add a theme"
+    return forms.modal(EDIT_FORM, about, blocks, title=title)
+
+
+def merge_form(
+    about: RecordModalState, shown: ThemeCard, themes: Sequence[Theme]
+) -> View:
+    """Ask which theme to merge this one into."""
+    theme = shown.record
+    others = {each.slug: each.label for each in themes if each.id != theme.id}
+    text = (
+        f"Merge *{mrkdwn(theme.label)}* into another theme. This will move: "
+        f"{_used(shown.use)} The old name will still work in links and files."
+    )
+    into = forms.menu("into", "Merge into", others, None, required=True)
+    return forms.modal(MERGE, about, text, into, title="Merge a theme", submit="Merge")
+
+
+def _line(shown: ThemeCard) -> str:
+    theme = shown.record
+    if shown.successor:
+        return f"*{mrkdwn(theme.label)}* — merged into {mrkdwn(shown.successor.label)}"
+    return f"*{mrkdwn(theme.label)}* — {count(shown.use.practices, 'practice')}"
+
+
+def _used(use: ThemeUsage) -> str:
+    parts = (
+        count(use.practices, "practice"),
+        count(use.recommendations, "recommendation"),
+        count(use.offers, "offer or request", "offers or requests"),
+    )
+    return f"{', '.join(parts)}."
+
+
+def _buttons(shown: ThemeCard) -> list[ButtonElement]:
+    theme = shown.record
+    edit = button("Edit", "themes_edit", theme.id)
+    if shown.successor:
+        return [edit, _undo(theme)]
+    merge = button("Merge", ASK_MERGE, theme.id)
+    remove = registers.remove("theme", theme.id, f"{theme.label} isn't used anywhere.")
+    return [edit, merge] if shown.use.is_used else [edit, merge, remove]
+
+
+def _undo(theme: Theme) -> ButtonElement:
+    return button("Undo merge", UNDO, theme.id)

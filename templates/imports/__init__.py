@@ -1,0 +1,1 @@
+"""Messages and modals for uploaded files and spreadsheets."""

@@ -1,0 +1,62 @@
+"""Preview and result messages for a re-imported spreadsheet."""
+
+import json
+from collections.abc import Iterator, Sequence
+
+from bot.domain.common.reimport import RecordChange, TableReimport
+from templates.common.messages import Post, button, paragraph, truncate_list
+from templates.common.text import mrkdwn, truncate
+
+TAKE = "table_take"
+_MOST, _CELL, _SHOWN = 15, 80, 2900
+NO_CHANGES = "This spreadsheet has no changes to import."
+
+
+def preview(name: str, found: TableReimport, *, file_id: str, sig_id: int) -> Post:
+    """Show a spreadsheet's changes, with a Save button if there are no errors."""
+    lines = [mrkdwn(line) for line in _lines(found)]
+    text = truncate("\n".join([f"*{mrkdwn(name)}*", *lines]), _SHOWN)
+    if found.problems or not found.changes:
+        return paragraph(text)
+    value = json.dumps({"f": file_id, "g": sig_id}, separators=(",", ":"))
+    save = button("Save", TAKE, value, style="primary")
+    return paragraph(text, save)
+
+
+def plain_text(name: str, found: TableReimport) -> str:
+    """Return the preview for a terminal."""
+    return "\n".join([name, *(f"  {line}" for line in _lines(found))])
+
+
+def saved(results: Sequence[str]) -> Post:
+    """Report the result of each change."""
+    return paragraph(truncate("\n".join(map(mrkdwn, results)), _SHOWN))
+
+
+def _lines(reimport: TableReimport) -> Iterator[str]:
+    if reimport.problems:
+        yield (
+            "Nothing has been saved. Please fix the following and upload the "
+            "spreadsheet again:"
+        )
+        yield from (f"• {each}" for each in reimport.problems[:_MOST])
+    elif not reimport.changes:
+        yield NO_CHANGES
+    else:
+        lines = [f"• {_describe_change(each)}" for each in reimport.changes]
+        yield from truncate_list(lines, _MOST, "… and {} more.")
+    yield from reimport.notes[:_MOST]
+
+
+def _describe_change(change: RecordChange) -> str:
+    if change.record is None:
+        return f"New: {change.title}"
+    changes = (
+        f"{column}: {' → '.join(_short(each) for each in cells)}"
+        for column, cells in change.cells.items()
+    )
+    return f"{change.title} ({'; '.join(changes)})"
+
+
+def _short(text: str) -> str:
+    return truncate(" ".join(text.split()), _CELL) or "(empty)"

@@ -1,0 +1,179 @@
+"""Messages and modals for previewing and saving a spreadsheet import."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.views import View
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.imports.spreadsheets.columns import FIELDS, KEPT, TableKind
+from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
+from templates.common import forms
+from templates.common.files import DeliveryMessages, OutgoingFile
+from templates.common.messages import Post, blocks_of, button, paragraph, truncate_list
+from templates.common.text import mrkdwn, plain, truncate, utf16_length
+from templates.common.words import count
+
+SAVE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
+COLUMNS, FULL = "spreadsheet_columns", "spreadsheet_full"
+WORKING = paragraph("Saving the rows…")
+_SKIP, _HEADING = "-", 100
+_LINES, _SECTION, _PARTS = 10, 2800, 12
+_NEXT_STEPS = {
+    TableKind.PRACTICES: "Authors can find their drafts with /practice mine.",
+    TableKind.ACTIONS: "See /action list.",
+    TableKind.MEMBERS: "See /sig clusters.",
+    TableKind.DATES: "See /meeting list.",
+}
+SENDING = DeliveryMessages(
+    making="Preparing the full preview…",
+    done="Here's the full preview. To import the table, select *Save* in the summary.",
+    refused="Slack won't let me upload the full preview here.",
+    uncertain="The full preview may not have arrived. Please try again.",
+)
+
+
+def preview(
+    plan: ImportPlan, source: Mapping[str, Any], *, is_renewed: bool = False
+) -> Post:
+    """Return the preview of a plan, with buttons to save it or change the mapping."""
+    texts, parts = [], [*_preview_sections(plan)]
+    is_complete = len(parts) <= _PARTS
+    for head, lines in parts[:_PARTS]:
+        limit = _SECTION // min(len(lines), _LINES + 1) - len("\n• ")
+        escaped = [mrkdwn(each) for each in truncate_list(lines, _LINES)]
+        is_complete &= len(lines) <= _LINES and max(map(utf16_length, escaped)) <= limit
+        bullets = (f"• {truncate(each, limit)}" for each in escaped)
+        texts.append("\n".join([f"*{truncate(mrkdwn(head), _HEADING)}*", *bullets]))
+    if is_renewed:
+        texts.insert(
+            0, "That preview was out of date. Please check this one, then save it."
+        )
+    is_certain = not any(table.is_guess for table in plan.tables)
+    value, style = forms.pack_metadata(source), "primary" if is_certain else None
+    save = button(f"Save {count(plan.taken, 'row')}", SAVE, value, style=style)
+    buttons = [save] if plan.taken else []
+    buttons += [] if is_complete else [button("Show full preview", FULL, value)]
+    hint = "Nothing has been saved yet."
+    if len(plan.tables) == 1:
+        buttons.append(button("Change columns", COLUMNS, value))
+        buttons += [
+            button(
+                f"Import as {each.word}",
+                f"{READ_AS}{each}",
+                forms.pack_metadata({**source, "k": each, "m": []}),
+            )
+            for each in TableKind
+            if each is not plan.tables[0].kind
+        ]
+    else:
+        hint += " To change a table's columns, send it on its own."
+    blocks = blocks_of(texts, forms.note(hint), buttons)
+    return Post(text="\n".join(texts), blocks=blocks)
+
+
+def plain_text(plan: ImportPlan) -> str:
+    """Return the full preview as plain text."""
+    return "\n".join(
+        "\n  ".join([head, *lines]) for head, lines in _preview_sections(plan)
+    )
+
+
+def as_file(plan: ImportPlan) -> OutgoingFile:
+    """Return the full preview as a file, for tables too large for a message."""
+    return OutgoingFile(
+        name="import-preview.txt",
+        title="Import preview",
+        content=plain_text(plan).encode(),
+        description="Every row of the table and what will be saved from it.",
+    )
+
+
+def saved_message(plan: ImportPlan, result: ImportPlan) -> str:
+    """Report how many rows were saved and which have failed since the preview."""
+    skipped = sum(bool(row.refusal) for row in result.rows())
+    next_steps = " ".join(
+        dict.fromkeys(_NEXT_STEPS[table.kind] for table in result.tables)
+    )
+    skipped_note = f", {skipped} skipped" if skipped else ""
+    rows = zip(plan.rows(), result.rows(), strict=True)
+    failed = _row_errors(now for before, now in rows if now.refusal != before.refusal)
+    head = f"Saved: {count(result.taken, 'row')}{skipped_note}. {next_steps}"
+    return "\n".join([head, *truncate_list(failed, _LINES)])
+
+
+def columns_form(
+    table: PlannedTable, source: Mapping[str, Any], channel: str | None
+) -> View:
+    """Return the column mapping modal, prefilled with the detected fields."""
+    offered = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
+    offered |= {KEPT: "add to description"} if table.kind is TableKind.PRACTICES else {}
+    blocks = [
+        forms.menu(
+            str(at),
+            plain(each.heading, _HEADING) or f"Column {at + 1}",
+            offered | {_SKIP: "skip"},
+            KEPT if each.is_kept else each.field or _SKIP,
+        )
+        for at, each in enumerate(table.columns)
+    ]
+    meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
+    return forms.modal(COLUMNS, meta, blocks, title="Match columns", submit="Preview")
+
+
+def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Convert the submitted mapping into the next preview's button payload.
+
+    Raises:
+        InvalidInputError: Two columns are mapped to the same field.
+    """
+    typed, meta = forms.read_values(view), forms.unpack_metadata(view)
+    fields = [(typed[str(at)] or _SKIP).strip(_SKIP) for at in range(len(typed))]
+    for at, each in enumerate(fields):
+        if each not in {"", KEPT} and each in fields[:at]:
+            raise InvalidInputError(
+                {str(at): "Another column already uses this field."}
+            )
+    return {"f": meta["f"], "g": meta["g"], "k": meta["k"], "m": fields}
+
+
+def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
+    if plan.notes:
+        yield "About the file", plan.notes
+    for table in plan.tables:
+        mapped = [
+            f"{e.heading} → {e.field.replace('_', ' ')}{' (my guess)' * e.is_guess}"
+            for e in table.columns
+            if e.field
+        ]
+        mapped += [
+            f"{e.heading} → added to description" for e in table.columns if e.is_kept
+        ]
+        guess = (
+            "The headings don't say what these are, so I've assumed they're "
+            f"{table.kind.word}. Please check before you save."
+        )
+        unknown = [f"“{e.heading}”" for e in table.columns if e.heading and not e.key]
+        skipped = [f"Columns: {', '.join(unknown)}"] if unknown else []
+        skipped += _row_errors(table.rows)
+        skipped += [f"Not imported: {each}" for each in table.left]
+        parts = {
+            f"{table.sheet or 'This table'}, read as {table.kind.word}": [
+                *[guess] * table.is_guess,
+                "; ".join(mapped),
+            ],
+            "Will be saved": [row.summary for row in table.rows if not row.refusal],
+            "Please check": [
+                f"Row {e.number}: {'; '.join(e.doubts)}" for e in table.rows if e.doubts
+            ],
+            "Skipped": skipped,
+        }
+        yield from (each for each in parts.items() if each[1])
+
+
+def _row_errors(rows: Iterable[PlannedRow]) -> list[str]:
+    return [
+        f"Row {row.number}{row.summary and ', '}{row.summary}: {row.refusal}"
+        for row in rows
+        if row.refusal
+    ]

@@ -1,0 +1,87 @@
+"""Prompts about a file or long text: what it is, and which group it is for."""
+
+from collections.abc import Sequence
+from dataclasses import astuple
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.common.content import ContentKind, ContentSource
+from bot.domain.group.models import Sig
+from templates.common.messages import Post, button, paragraph
+from templates.common.text import mrkdwn, plain
+
+OTHER = "content_other"
+GROUPS = tuple(f"content_group_{at}" for at in range(20))
+READING_TITLE, READING = "Share a practice", "Reading your text…"
+_LABELS = {
+    ContentKind.PRACTICE: "A practice",
+    ContentKind.NOTES: "Meeting notes",
+    ContentKind.PAPER: "Our white paper",
+    ContentKind.TABLE: "A table to import",
+}
+KINDS = {f"content_is_{kind}": kind for kind in _LABELS}
+_BUTTON_TEXT = 75
+
+
+def content_kind_prompt(
+    kinds: Sequence[ContentKind], sig_id: int, source: ContentSource
+) -> Post:
+    """Ask what a file or a text is."""
+    choices = (
+        _button(_LABELS[kind], action_id, sig_id, source)
+        for action_id, kind in KINDS.items()
+        if kind in kinds
+    )
+    return paragraph(
+        "*What is this?* Choose one and I'll take it from there.", *choices
+    )
+
+
+def reclassify_button(sig_id: int, source: ContentSource) -> ButtonElement:
+    """Return the button that corrects a wrong classification."""
+    return _button("It's something else", OTHER, sig_id, source)
+
+
+def group_prompt(groups: Sequence[Sig], source: ContentSource) -> Post:
+    """Ask a member of several groups which one it is for."""
+    text = "You're in several groups. Which one is this for?"
+    return paragraph(text, *_group_buttons(groups, source, "{}"))
+
+
+def join_prompt(groups: Sequence[Sig], source: ContentSource) -> Post:
+    """Ask a newcomer to join; their upload is processed as soon as they do."""
+    name = f"*{mrkdwn(groups[0].name)}*" if len(groups) == 1 else "your group"
+    text = f"Thank you! Please join {name} first, and I'll read this straight away."
+    label = "Join and continue" if len(groups) == 1 else "Join {}"
+    return paragraph(text, *_group_buttons(groups, source, label))
+
+
+def value_of(sig_id: int, source: ContentSource) -> str:
+    """Encode the group and the source as a button value."""
+    return ":".join((str(sig_id), *astuple(source)))
+
+
+def read_value(value: str) -> tuple[int, ContentSource]:
+    """Decode the group and the source from a button value.
+
+    Raises:
+        ValueError: The value is malformed.
+    """
+    sig_id, file_id, channel, ts, thread_ts = value.split(":")
+    source = ContentSource(file_id=file_id, channel=channel, ts=ts, thread_ts=thread_ts)
+    return int(sig_id), source
+
+
+def _group_buttons(
+    groups: Sequence[Sig], source: ContentSource, label: str
+) -> list[ButtonElement]:
+    return [
+        _button(plain(label.format(sig.name), _BUTTON_TEXT), action_id, sig.id, source)
+        for action_id, sig in zip(GROUPS, groups, strict=False)
+    ]
+
+
+def _button(
+    text: str, action_id: str, sig_id: int, source: ContentSource
+) -> ButtonElement:
+    return button(text, action_id, value_of(sig_id, source))

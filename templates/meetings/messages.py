@@ -1,0 +1,265 @@
+"""Meeting announcements, reminders and confirmations.
+
+They avoid words such as "tomorrow", because a reminder may be posted late.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.planning import lacks_link
+from bot.domain.meetings.reminders import MeetingReminder, ReminderStage
+from bot.domain.meetings.views import (
+    HolidayChoice,
+    HolidayQuestion,
+    MeetingChange,
+    MeetingView,
+    ScheduledMeetings,
+    SeriesAnnouncement,
+    SeriesChange,
+)
+from templates import meetings
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Content,
+    Post,
+    blocks_of,
+    button,
+    fallback_text,
+    paragraph,
+)
+from templates.common.text import mrkdwn, safe_url, truncate
+from templates.common.times import reader_time
+from templates.common.words import count
+from templates.meetings import calendars, cards, rsvps
+from templates.meetings.buttons import AGENDA
+
+HOLIDAY_CHOICES = {f"meeting_holiday_{choice}": choice for choice in HolidayChoice}
+NO_LINK = "There's no join link yet."
+_LIST = 2500
+
+
+def _card(lead: str) -> Callable[[MeetingView], Post]:
+    return lambda shown: cards.card(shown, lead=lead.format(shown.meeting.ref))
+
+
+announced = _card(":calendar: *{} is coming up.*")
+moved = _card(":arrow_right: *{} has been rescheduled.* Please reply again.")
+changed = _card(":pencil: *{} has been updated.*")
+reopened = _card(":white_check_mark: *{} is going ahead after all.*")
+# Sent privately to the representative of a cluster that has not replied.
+rsvp_reminder = _card("*Is your cluster attending {}?*")
+
+
+def superseded(meeting: Meeting) -> Post:
+    """Replace an outdated message with the meeting's current status."""
+    name = meetings.named(meeting)
+    if meeting.is_cancelled:
+        return _post(f"{name} has been cancelled (see below).")
+    return _post(
+        f"{name} has been updated (see below). It's now on", meetings.when(meeting)
+    )
+
+
+def cancelled(shown: MeetingView) -> Post:
+    """Announce that a meeting is cancelled."""
+    meeting = shown.meeting
+    text = (
+        f":x: *{meeting.ref} has been cancelled:* {mrkdwn(meeting.title)}, "
+        f"{reader_time(meeting.starts_at)}.\n{mrkdwn(meeting.cancelled_reason)}"
+    ).rstrip()
+    return paragraph(text)
+
+
+def series(news: SeriesAnnouncement) -> Post:
+    """Announce a new or rescheduled series."""
+    title, replaced = mrkdwn(news.series.title), news.series.replaces_id
+    verb = "has been rescheduled" if replaced else "has been scheduled"
+    lines = [
+        f":calendar: *{title}* {verb}. We'll meet {meetings.recurrence(news.series)}."
+    ]
+    lines += meetings.recurrence_notes(news.series)
+    if replaced and (reason := news.meetings[0].note):
+        lines.append(mrkdwn(reason))
+    return _post(*lines, *_listed(news.meetings))
+
+
+def series_ended(news: SeriesAnnouncement) -> Post:
+    """Announce the end of a series and the meetings that it cancels."""
+    lines = [
+        (
+            f":x: The series *{mrkdwn(news.series.title)}* "
+            f"({meetings.recurrence(news.series)}) is ending."
+        )
+    ]
+    if news.called_off:
+        reason = mrkdwn(news.called_off[0].cancelled_reason)
+        lines += [reason] if reason else []
+        lines += ["These meetings have been cancelled:", *_listed(news.called_off)]
+    return _post(*lines)
+
+
+def holiday_question(asked: HolidayQuestion) -> Post:
+    """Ask a chair about a meeting on a public holiday."""
+    meeting = asked.meeting
+    text = (
+        f"{meetings.named(meeting)} ({meetings.local_start(meeting)}) falls on a "
+        f"public holiday: {meetings.holidays(asked.holidays)}. What would you like to "
+        "do?"
+    )
+    value = f"{asked.sig_id}:{meeting.number}"
+    buttons = [
+        button(each.word, action, value) for action, each in HOLIDAY_CHOICES.items()
+    ]
+    return paragraph(text, *buttons)
+
+
+def holiday_resolved(meeting: Meeting) -> Post:
+    """Replace the holiday question with its outcome."""
+    if meeting.is_cancelled:
+        return _post(
+            f"{meetings.named(meeting)} ({meetings.local_start(meeting)}) has been "
+            "cancelled."
+        )
+    return _post(
+        f"{meetings.named(meeting)} will be on {meetings.local_start(meeting)}."
+    )
+
+
+def scheduled(done: ScheduledMeetings, *, reader: str | None = None) -> Post:
+    """Confirm a new meeting or series to the person who scheduled it."""
+    if done.series is not None:
+        lines = [
+            f"Saved. The series repeats {meetings.recurrence(done.series)}.",
+            *_listed(done.meetings, reader),
+        ]
+    elif done.meetings:
+        lines = ["Saved.", *_listed(done.meetings, reader)]
+    else:
+        lines = [
+            "This has already been scheduled. You'll find it under `/meeting list`."
+        ]
+    if done.sig.channel_id is not None and done.meetings:
+        lines.append("I'll announce it in the channel.")
+    if done.meetings and lacks_link(first := done.meetings[0]):
+        text = "\n".join((*lines, f":warning: {NO_LINK}"))
+        return paragraph(text, cards.link_button(done.sig.id, first))
+    return _post(*lines)
+
+
+def saved(done: MeetingChange, *, reader: str | None = None) -> Post:
+    """Confirm a change to a meeting."""
+    meeting = done.meeting
+    first = "Saved." if done.is_new else "Nothing has changed."
+    lines = [first, cards.summary(meeting, reader=reader)]
+    if meeting.is_cancelled:
+        lines.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
+    if done.is_new:
+        lines.append("I'll announce it in the channel.")
+    return _post(*lines)
+
+
+def series_changed(done: SeriesChange) -> Post:
+    """Confirm a change to a series."""
+    lines = [f"Saved. The series repeats {meetings.recurrence(done.series)}."]
+    if names := ", ".join(meeting.ref for meeting, _ in done.moved):
+        lines.append(f"Rescheduled: {names}.")
+    if names := ", ".join(meeting.ref for meeting in done.kept):
+        lines.append(
+            f"Left as they are, because they were changed individually: {names}."
+        )
+    return _post(*lines)
+
+
+def ended(done: MeetingChange, *, reader: str | None = None) -> Post:
+    """Confirm the end of a series and list the cancelled meetings."""
+    if not done.called_off:
+        return _post(
+            "This series has already ended. Any remaining meetings are under "
+            "`/meeting list`."
+        )
+    return _post(
+        "The series has ended. These meetings have been cancelled:",
+        *_listed(done.called_off, reader),
+    )
+
+
+def _listed(found: Sequence[Meeting], reader: str | None = None) -> list[str]:
+    """Return one line per meeting. ``reader`` is the only reader's time zone."""
+    return [
+        f"• *{each.ref}* {meetings.when(each, reader=reader, both='{1} ({0})')}"
+        for each in found
+    ]
+
+
+def _post(*lines: str) -> Post:
+    return paragraph(truncate("\n".join(lines), _LIST))
+
+
+_TITLE = 200
+_RSVP_PROMPT = "*Are you attending?* Please reply below."
+_AGENDA_PROMPT = "*Anything for the agenda?* Open it below to propose an item."
+
+
+def reminder(found: MeetingReminder) -> Post:
+    """Render a channel reminder, whose content depends on how soon the meeting is."""
+    meeting, name = found.meeting, _name(found.meeting)
+    going = [rsvps.attendance_line(found.forecast)] if found.forecast.seats else []
+    blocks: list[Content] = [rsvps.buttons(meeting)]
+    if found.stage is ReminderStage.CALL:
+        lines = [
+            f"*Save the date:* {name}",
+            _when(meeting),
+            _RSVP_PROMPT,
+            *going,
+            _AGENDA_PROMPT,
+        ]
+        blocks += calendars.block(meeting), button("Agenda", AGENDA, meeting.number)
+    elif found.stage is ReminderStage.NOW:
+        lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
+        blocks = []
+    else:
+        lines = [f"*Reminder:* {name}", _when(meeting), *_where(meeting), *going]
+    if found.note:
+        lines.append(f":warning: {mrkdwn(found.note)}")
+    return Post.of(fallback_text(*lines, limit=SECTION_LIMIT), blocks)
+
+
+def agenda(found: MeetingReminder, posted: Post) -> Post:
+    """Render the agenda as a reminder, with RSVP buttons."""
+    note = found.note and f":warning: {mrkdwn(found.note)}"
+    blocks = blocks_of(posted.blocks, note, rsvps.buttons(found.meeting))
+    return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
+
+
+def missing_link(found: tuple[int, Meeting]) -> Post:
+    """Warn the chair that an upcoming online meeting has no join link."""
+    sig_id, meeting = found
+    text = (
+        f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
+        "join link yet. Add one and I'll include it in the reminders."
+    )
+    return paragraph(text, cards.link_button(sig_id, meeting))
+
+
+def link_saved(changed: Sequence[Meeting]) -> Post:
+    """Confirm which meetings have the new link."""
+    refs = ", ".join(each.ref for each in changed)
+    rest = " and the rest of the series" if len(changed) > 1 else ""
+    return _post(f"The link has been saved for {refs}{rest}.")
+
+
+def _name(meeting: Meeting) -> str:
+    return f"*{meeting.ref}* {truncate(mrkdwn(meeting.title), _TITLE)}"
+
+
+def _when(meeting: Meeting) -> str:
+    """Return the start in the reader's and the meeting's time zones, and the length."""
+    own, there = reader_time(meeting.starts_at), meetings.local_start(meeting)
+    return f"{own} your time ({there}), {count(meeting.duration_minutes, 'minute')}."
+
+
+def _where(meeting: Meeting) -> Iterator[str]:
+    if address := safe_url(meeting.join_url):
+        yield f"Join: <{address}>"
+    if meeting.place:
+        yield f"Location: {truncate(mrkdwn(meeting.place), _TITLE)}"

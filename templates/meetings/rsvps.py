@@ -1,0 +1,185 @@
+"""RSVPs in Slack: reply buttons, the substitute modal and attendee lists."""
+
+from collections.abc import Iterator, Mapping
+
+from slack_sdk.models.blocks import ActionsBlock
+from slack_sdk.models.views import View
+
+from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.meetings.quorum import AttendanceForecast, QuorumCount
+from bot.domain.meetings.rsvps import (
+    REPRESENTED_LIMIT,
+    PersonReply,
+    RsvpView,
+    account_of,
+)
+from templates.common import forms, pagination
+from templates.common.forms import RecordModalState
+from templates.common.messages import Content, Post, button, fallback_text, paragraph
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count
+
+YES = "rsvp_yes"
+WHO = "rsvp_who"
+FEATURE = "rsvps"
+PEOPLE = "rsvp_people"
+ANSWERS = {f"rsvp_{answer}": answer for answer in Rsvp}
+# For each reply: the button label, and its second- and third-person wording.
+_WORDS = {
+    Rsvp.YES: ("Attending", "You're attending", "is attending"),
+    Rsvp.MAYBE: ("Maybe", "You might attend", "might attend"),
+    Rsvp.NO: ("Not attending", "You're not attending", "isn't attending"),
+    Rsvp.REPRESENTED: (
+        "Send a substitute",
+        "You're sending {} as your substitute",
+        "is sending {}",
+    ),
+}
+_LIST = 600
+_LINE = 400
+
+
+def buttons(meeting: Meeting) -> ActionsBlock:
+    """Return the RSVP buttons for a meeting."""
+    value = meeting.id
+    elements = [
+        button(_WORDS[reply][0], action, value) for action, reply in ANSWERS.items()
+    ]
+    return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
+
+
+def attendance_line(forecast: AttendanceForecast) -> str:
+    """Return how many clusters are attending, as a line of mrkdwn."""
+    if forecast.seats == len(forecast.silent):
+        return "No replies yet."
+    line = f"*Attending: {len(forecast.coming)} of {count(forecast.seats, 'cluster')}*"
+    return f"{line}, {len(forecast.maybe)} maybe." if forecast.maybe else f"{line}."
+
+
+def quorum_forecast(forecast: AttendanceForecast) -> str:
+    """Tell a chair whether enough clusters are attending for a planned vote."""
+    needs = f"The vote on the agenda needs a quorum of {forecast.needed}"
+    if forecast.is_met:
+        return f"{needs}, and enough clusters are attending."
+    if forecast.is_possible:
+        return f"{needs}: {forecast.missing} more needed."
+    return (
+        f"{needs}, but too many clusters have declined. You can reschedule the "
+        "meeting or use a written procedure."
+    )
+
+
+def _expected(forecast: AttendanceForecast, names: Mapping[str, str]) -> Iterator[str]:
+    """Yield mrkdwn lines of clusters by reply, without naming people."""
+    for title, keys in (
+        ("Attending", forecast.coming),
+        ("Maybe", forecast.maybe),
+        ("Not attending", forecast.declined),
+        ("No reply yet", forecast.silent),
+    ):
+        if named := sorted((names.get(key, key) for key in keys), key=str.casefold):
+            separator = "; " if any("," in name for name in named) else ", "
+            yield f"*{title}:* {truncate(mrkdwn(separator.join(named)), _LIST)}"
+
+
+def own_reply(answer: Rsvp | None, represented_by: str) -> str:
+    """Describe the reader's own reply."""
+    if answer is None:
+        return "You haven't replied yet."
+    return f"{_WORDS[answer][1].format(_substitute(represented_by))}."
+
+
+def _substitute(represented_by: str) -> str:
+    """Return the substitute as a mention or an escaped name."""
+    account = account_of(represented_by)
+    return f"<@{account}>" if account else mrkdwn(represented_by) or "a colleague"
+
+
+def quorum_result(found: QuorumCount) -> str:
+    """Return how many clusters attended and whether the quorum was met."""
+    if not found.seats:
+        return "The group has no clusters yet, so no quorum applies."
+    there = f"{len(found.present)} of {count(found.seats, 'cluster')} attended"
+    met = "met" if found.is_met else "not met"
+    return f"{there}. The quorum of {found.needed} was {met}."
+
+
+def substitute_modal(about: RecordModalState, replies: RsvpView) -> View:
+    """Ask for the substitute: a Slack user or a free-text name."""
+    meeting, known = replies.meeting, replies.own_represented_by
+    account = account_of(known)
+    intro = (
+        f"Who's attending *{meeting.ref}* {mrkdwn(meeting.title)} in your place? Your "
+        "cluster will count as represented."
+    )
+    blocks = (
+        intro,
+        forms.user_select("person", "Someone in this workspace", account),
+        forms.text(
+            "represented_by",
+            "Or enter a name or role",
+            "" if account else known,
+            limit=REPRESENTED_LIMIT,
+            hint="For example, our innovation manager. Group members can see this.",
+        ),
+    )
+    return forms.modal(WHO, about, blocks, title="Send a substitute")
+
+
+def answered(replies: RsvpView) -> Post:
+    """Confirm a reply to the person who gave it."""
+    reply = own_reply(replies.own, replies.own_represented_by)
+    until = "You can change your reply until the meeting starts."
+    return _status_post(f"Thank you. {reply} {until}", replies)
+
+
+def status(replies: RsvpView) -> Post:
+    """Show the reader's own reply and how many clusters are expected."""
+    return _status_post(own_reply(replies.own, replies.own_represented_by), replies)
+
+
+def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
+    """List everyone's replies. For members only."""
+    guests, meeting = replies.guests, replies.meeting
+    title = f"*Replies for {meeting.ref} {mrkdwn(meeting.title)}*"
+    if not guests:
+        return paragraph(f"{title}\nNo replies yet.")
+    page = pagination.ListPage(guests, offset)
+    head, lines = title + page.shown, "\n".join(map(_line, page.entries))
+    turning = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
+    return Post.of(head, lines, turning, text=fallback_text(head, lines))
+
+
+def _status_post(said: str, replies: RsvpView) -> Post:
+    meeting = replies.meeting
+    parts = [f"*{meeting.ref} {mrkdwn(meeting.title)}*", said]
+    if replies.is_open or replies.guests:
+        parts.append(attendance_line(replies.forecast))
+    if replies.is_open and replies.shows_quorum and replies.forecast.seats:
+        parts.append(quorum_forecast(replies.forecast))
+    if replies.names:
+        parts += _expected(replies.forecast, replies.names)
+    if replies.others:
+        parts.append(f"Plus {replies.others} not representing a cluster.")
+    rest: list[Content] = [buttons(meeting)] if replies.is_open else []
+    if replies.may_see_people and replies.guests:
+        rest.append(button("View replies", PEOPLE, meeting.id, 0))
+    return Post.of("\n".join(parts), rest, text=fallback_text(*parts))
+
+
+def _line(guest: PersonReply) -> str:
+    name = f"<@{guest.user_id}>" if guest.user_id else mrkdwn(guest.role)
+    place = mrkdwn(guest.cluster or guest.role)
+    reply = _WORDS[guest.answer][2].format(_substitute(guest.represented_by))
+    return truncate(f"• {name} ({place}) {reply}", _LINE)
+
+
+def reminded(number: int) -> Post:
+    """Confirm how many clusters will be reminded."""
+    if not number:
+        return paragraph("Every other cluster that I can contact has already replied.")
+    return paragraph(
+        f"I'll remind {count(number, 'cluster')} privately. Anyone who has already "
+        "had a message from me this week will be asked in their weekly digest "
+        "instead."
+    )

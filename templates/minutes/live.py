@@ -1,0 +1,237 @@
+"""A live meeting in Slack: its thread, notes, note modal and closing summary."""
+
+from collections.abc import Iterator
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.meetings import (
+    AgendaState,
+    Meeting,
+    MeetingStatus,
+)
+from bot.domain.meetings.agendas import has_vote
+from bot.domain.minutes import (
+    MAX_NOTE,
+    MinutedAction,
+    MinutedAttendance,
+    MinutesSource,
+    Note,
+    SavedNote,
+)
+from templates.common import forms
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Confirm,
+    Post,
+    blocks_of,
+    button,
+    pack_lines,
+    paragraph,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date
+from templates.decisions import agenda_item_menu, decision_line
+from templates.meetings.attendance import MARK
+from templates.meetings.buttons import ACTION, AGENDA, DECISION
+
+NOTE = "meeting_note"
+NOTE_CHANGE = "meeting_note_change"
+END = "meeting_end"
+MINUTES = "minutes_open"
+NEW_FORM = "meeting_note_new"
+CHANGE_FORM = "meeting_note_edit"
+CHANGED = paragraph("The note has been updated.")
+ITEM_STATES = {
+    AgendaState.PROPOSED: "proposed, not discussed",
+    AgendaState.ACCEPTED: "",
+    AgendaState.DONE: "done",
+    AgendaState.DEFERRED: "deferred to the next meeting",
+    AgendaState.WITHDRAWN: "withdrawn",
+}
+_END = Confirm(
+    "End the meeting?",
+    "Unfinished items will move to the next meeting and I'll post a summary. You can "
+    "still add notes until the minutes are approved.",
+    "End meeting",
+    "Not yet",
+)
+_CONFLICT = (
+    ":warning: Someone else has just edited this note. It now reads: {}\nSave again "
+    "to keep your version."
+)
+_NOTES = 8
+_LINE = 300
+_SHOWN = 2500
+_SHORT = 280
+_TITLE = 200
+
+
+def thread_header(record: MinutesSource) -> Post:
+    """Render the message that starts a meeting's thread, with the meeting controls."""
+    meeting, value = record.meeting, record.meeting.number
+    if meeting.status is MeetingStatus.HELD:
+        text = f"*{name_of(meeting)}* has ended. The notes are in this thread."
+        return paragraph(text, *_after(meeting))
+    text = (
+        f"*{name_of(meeting)}* has started. To take notes, reply in this thread (for "
+        "example, “Action: Anna to send the slides by Friday”) or use the buttons. "
+        "Both go into the minutes."
+    )
+    return Post.of(
+        text,
+        "\n".join(_agenda(meeting)),
+        button("Add note", NOTE, value),
+        button("Record decision", DECISION, value),
+        button("Add action", ACTION, value),
+        button("Agenda", AGENDA, value),
+        button("Attendance", MARK, value),
+        button("End meeting", END, value, sure=_END),
+    )
+
+
+def _after(meeting: Meeting) -> list[ButtonElement]:
+    value = meeting.number
+    return [button("Minutes", MINUTES, value), button("Add note", NOTE, value)]
+
+
+def noted_in_thread(noted: SavedNote) -> Post:
+    """Render a note for the thread, without naming its author."""
+    note, agenda = noted.note, noted.meeting.agenda
+    about = next((each.title for each in agenda if each.id == note.agenda_item_id), "")
+    lead = f":memo: _{mrkdwn(truncate(about, _TITLE))}_\n" if about else ":memo: "
+    body = mrkdwn(note.text)
+    change = button("Edit", NOTE_CHANGE, note.id)
+    text = lead + truncate(body, SECTION_LIMIT - 300)
+    return Post.of(text, change, text=truncate(f":memo: {body}", _SHORT))
+
+
+def closing_summary(record: MinutesSource) -> Post:
+    """Summarise what was recorded when a meeting ends, as the basis of the minutes."""
+    meeting = record.meeting
+    text = f"*{name_of(meeting)}* has ended. Here's what has been recorded so far."
+    notes = [f"• {mrkdwn(truncate(each.text, _SHORT))}" for each in record.notes]
+    parts = {
+        "Agenda": [*_agenda(meeting)],
+        "Decisions": [*map(decision_line, record.decisions)],
+        "Actions": [*map(_action, record.actions)],
+        "Completed since the last meeting": [*map(_done, record.read_out)],
+        "Notes": truncate_list(notes, _NOTES, "_and {} more in the minutes_"),
+    }
+    quorum = [quorum_line(record.present)] if has_vote(meeting) else []
+    lines = [text, "", *_present(record.present), *quorum, ""]
+    for heading, entries in parts.items():
+        lines += [f"*{heading}*", *entries, ""] if entries else []
+    if not any(parts[each] for each in ("Decisions", "Actions", "Notes")):
+        lines.append("_Nothing so far. The minutes will follow._")
+    return Post(text=text, blocks=blocks_of(pack_lines(lines)[:40], _after(meeting)))
+
+
+def started(meeting: Meeting) -> Post:
+    """Confirm that a meeting has started and explain how to take notes."""
+    return paragraph(
+        f"{meeting.ref} has started. I've opened a thread in the channel, and replies "
+        "there will go into the minutes."
+    )
+
+
+def ended(meeting: Meeting) -> Post:
+    """Confirm that a meeting has ended and offer the next steps."""
+    text = (
+        f"{meeting.ref} has ended and I've posted a summary. You can add your own "
+        "notes, or circulate the minutes as they are."
+    )
+    return paragraph(text, *_after(meeting))
+
+
+def note_saved(noted: SavedNote) -> Post:
+    """Confirm a note to its author."""
+    note, meeting = noted.note, noted.meeting
+    text = f"Added to the notes of {meeting.ref}."
+    if noted.is_late:
+        text = (
+            f"{meeting.ref} has already ended, so your note will appear in the "
+            "minutes as a later addition. Notes can be added until the minutes are "
+            "approved."
+        )
+    change = button("Edit note", NOTE_CHANGE, note.id)
+    return paragraph(text, change)
+
+
+def note_form(
+    about: RecordModalState,
+    meeting: Meeting,
+    stored: Note | None = None,
+    typed: Note | None = None,
+) -> View:
+    """Return the note modal. ``typed`` is unsaved input after a conflict."""
+    note = typed or stored or Note(text="")
+    hint = "The minutes won't name anyone unless you do so here."
+    text = forms.text(
+        "text",
+        "Note",
+        note.text,
+        limit=MAX_NOTE,
+        lines=True,
+        required=True,
+        hint=hint,
+    )
+    warning = None
+    if stored and typed:
+        warning = forms.note(_CONFLICT.format(mrkdwn(truncate(stored.text, _SHOWN))))
+    point = agenda_item_menu(meeting, note.agenda_item_id)
+    name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
+    return forms.modal(name, about, warning, text, point, title=title)
+
+
+def name_of(meeting: Meeting) -> str:
+    """Return the meeting's reference and title, escaped."""
+    return f"{meeting.ref}: {mrkdwn(truncate(meeting.title, _TITLE))}"
+
+
+def quorum_line(present: MinutedAttendance) -> str:
+    """Say whether the quorum was met, or that attendance is missing."""
+    if present.is_met is None:
+        return "Attendance has not been recorded, so the quorum was not checked."
+    met = "met" if present.is_met else "not met"
+    return (
+        f"Quorum {met}: {len(present.clusters)} of {present.seats} clusters present, "
+        f"{count(present.needed, 'cluster')} required."
+    )
+
+
+def _action(done: MinutedAction) -> str:
+    """Return an action as one line, with its owner."""
+    action = done.action
+    owner = mrkdwn(done.owner) if done.owner else ":warning: needs an owner"
+    due = f", due {long_date(action.due_on)}" if action.due_on else ""
+    return f"*{done.ref}* {mrkdwn(truncate(action.title, _LINE))} ({owner}{due})"
+
+
+def _done(done: MinutedAction) -> str:
+    """Return a completed action as one line."""
+    action = done.action
+    facts = [mrkdwn(done.owner)] if done.owner else []
+    if action.done_on:
+        facts.append(f"completed on {long_date(action.done_on)}")
+    suffix = f" ({', '.join(facts)})" if facts else ""
+    return f"*{done.ref}* {mrkdwn(truncate(action.title, _LINE))}{suffix}"
+
+
+def _present(present: MinutedAttendance) -> Iterator[str]:
+    """Yield the attendance: clusters by name, invited guests as a count."""
+    named = present.clusters, present.apologies, present.guests
+    for title, names in zip(("Present", "Apologies", "Guests"), named, strict=True):
+        if names:
+            yield f"{title}: {mrkdwn(', '.join(names))}"
+    if present.externals:
+        yield f"Invited guests: {present.externals}"
+
+
+def _agenda(meeting: Meeting) -> Iterator[str]:
+    """Yield the agenda items with their status."""
+    for number, item in enumerate(meeting.agenda, 1):
+        state = ITEM_STATES[item.state]
+        yield f"{number}. {mrkdwn(item.title)}" + (f" _({state})_" if state else "")

@@ -1,0 +1,85 @@
+"""Convert notes to Markdown, preserving headings, lists and tables.
+
+Everything else is escaped, so the text cannot inject markup into the minutes.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from templates.common.text import HARD_BREAK, markdown_inline
+
+_HEADING = re.compile(r"(#{1,6}) +(\S.*)")
+_BOLD_LINE = re.compile(r"\*{1,2}([^*\s][^*]{0,100})\*{1,2}:?")
+_ITEM = re.compile(r"(\s*)(?:[-*+•◦▪●○·\u2013]|(\d{1,3})[.)])\s+(\S.*)")
+_BOLD = re.compile(r"\*\*([^*\s](?:[^*]{0,300}[^*\s])?)\*\*")
+_RULE = re.compile(r"[-=_*|: ]{3,}")
+_DEEPEST = 6
+
+
+def notes_to_markdown(text: str) -> str:
+    """Return notes as Markdown, with their headings below those of the minutes."""
+    lines = [e.rstrip() for e in text.split("\n") if not _RULE.fullmatch(e.strip())]
+    blocks: list[str] = []
+    for kind, group in groupby(lines, key=_kind):
+        run = list(group)
+        if kind == "heading":
+            blocks += map(_heading, run)
+        elif kind == "item":
+            blocks.append("\n".join(_items(run)))
+        elif kind == "row" and len(run) > 1:
+            blocks.append("\n".join(_table(run)))
+        elif kind:
+            blocks.append(HARD_BREAK.join(map(_inline, run)))
+    return "\n\n".join(blocks)
+
+
+def _kind(line: str) -> str:
+    bare = line.strip()
+    if _HEADING.fullmatch(bare) or _BOLD_LINE.fullmatch(bare):
+        return "heading"
+    if _ITEM.fullmatch(line):
+        return "item"
+    if bare.startswith("|") or "\t" in bare:
+        return "row"
+    return "text" if bare else ""
+
+
+def _heading(line: str) -> str:
+    marked = _HEADING.fullmatch(line.strip())
+    level, title = (len(marked[1]), marked[2]) if marked else (2, line)
+    return f"{'#' * min(level + 2, _DEEPEST)} {markdown_inline(title.replace('*', ''))}"
+
+
+def _items(lines: Sequence[str]) -> Iterator[str]:
+    """Yield list items; numbers stay as written, since notes refer to them."""
+    indents: list[int] = []
+    for match in filter(None, map(_ITEM.fullmatch, lines)):
+        indent = len(match[1].expandtabs(4))
+        indents = [*(each for each in indents if each < indent), indent][:_DEEPEST]
+        text = f"{match[2]}. {match[3]}" if match[2] else match[3]
+        yield f"{'    ' * (len(indents) - 1)}- {_inline(text)}"
+
+
+def _table(lines: Sequence[str]) -> Iterator[str]:
+    rows = [
+        each.strip().strip("|").split("|")
+        if each.lstrip().startswith("|")
+        else each.split("\t")
+        for each in lines
+    ]
+    width = max(map(len, rows))
+    head, *body = ([_inline(cell) for cell in row] for row in rows)
+    for cells in (head + [""] * (width - len(head)), ["---"] * width, *body):
+        yield f"| {' | '.join(cells)} |"
+
+
+def _inline(text: str) -> str:
+    """Escape a line, keeping only its bold formatting."""
+    parts = []
+    for index, part in enumerate(_BOLD.split(text.strip())):
+        escaped = str(markdown_inline(part))
+        before = " " if part[:1].isspace() else ""
+        after = " " if part[-1:].isspace() and escaped else ""
+        parts.append(f"**{escaped}**" if index % 2 else f"{before}{escaped}{after}")
+    return "".join(parts)

@@ -1,0 +1,1 @@
+"""Messages and modals for features that span all the others."""

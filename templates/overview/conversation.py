@@ -1,0 +1,169 @@
+"""Replies to requests in plain words, and the question of which group is meant."""
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.common.text import MENTION, decode_slack
+from bot.domain.group.models import Sig
+from bot.intents import Choice, Recognition, Wish, catalogue
+from templates.common import buttons, forms
+from templates.common import help as helps
+from templates.common.buttons import start_hint
+from templates.common.messages import Post, button, paragraph
+from templates.common.text import mrkdwn, plain, truncate
+from templates.group.picker import group_modal
+
+WHICH = "home_which_group"
+IN_GROUP = "home_in_group"
+_NAME = 75
+_MOST = 100
+_MOST_BUTTONS = 20
+_ASKED = 200
+# Slack allows 2,000 characters in a button's value.
+_VALUE = 1900
+_WELCOME = (
+    "*Welcome to {}!* I look after the group's meetings, action items, practices and "
+    "white paper. Select *Start* to join; there's just one question."
+)
+_EXAMPLES = (
+    "Ask me in your own words, such as “When is the next meeting?” or “What did we "
+    "decide about the licence?”, or give me a number such as *P-7*."
+)
+_ABOUT = (
+    "I'm Convenor, the assistant for *{}*. I schedule meetings and keep their agendas "
+    "and minutes, track decisions and action items, collect your best practices and "
+    "turn them into the group's white paper."
+)
+_COURTESIES = {
+    catalogue.THANKS: "You're welcome!",
+    catalogue.GOODBYE: "I'm here whenever you need me.",
+}
+_NOT_UNDERSTOOD = {
+    catalogue.OFF_TOPIC: (
+        "Sorry, I can't help with that. I only know about the group's meetings, action "
+        "items, practices and white paper."
+    ),
+    catalogue.OTHER_LANGUAGE: (
+        "Sorry, I didn't understand that. Could you write it in English, French, "
+        "German, Spanish, Italian, Dutch or Polish?"
+    ),
+    catalogue.UNCLEAR: "I'm not sure what you mean.",
+}
+_MOST_ASKED = {
+    buttons.MEETING: "Next meeting",
+    buttons.ACTIONS: "My actions",
+    buttons.PRACTICES: "My practices",
+    buttons.PROPOSE: "Share a practice",
+    buttons.NEW_ACTION: "New action",
+}
+
+
+def hello(sig: Sig, *, with_commands: bool = False) -> Post:
+    """Say what users can ask, with buttons for the commonest requests."""
+    text = f"I look after *{mrkdwn(sig.name)}*. {_EXAMPLES}"
+    if not with_commands:
+        return _with_shortcuts(sig, text)
+    lines = ["*All commands* (add `help` for examples):"]
+    for command in helps.COMMANDS:
+        words = ", ".join(helps.subcommands(command))
+        lines.append(f"• `{command}`: {truncate(words, _ASKED)}")
+    return Post.of(text, _shortcuts(sig), "\n".join(lines))
+
+
+def _shortcuts(sig: Sig) -> list[ButtonElement]:
+    return [buttons.button(name, each, sig.id) for each, name in _MOST_ASKED.items()]
+
+
+def _with_shortcuts(sig: Sig, text: str) -> Post:
+    every = buttons.button("All commands", buttons.HELP, sig.id)
+    return paragraph(text, *_shortcuts(sig), every)
+
+
+def small_talk(sig: Sig, intent: str) -> Post:
+    """Reply to thanks or a goodbye, or say what the bot is for."""
+    if intent in _COURTESIES:
+        return paragraph(_COURTESIES[intent])
+    return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
+
+
+def confirmation(sig: Sig, choice: Choice) -> Post:
+    """Ask before a request in plain words changes anything."""
+    # Mentions are kept, so that Slack shows the person's name.
+    parts = MENTION.split(choice.label)
+    mentions = [*(f"<@{user}>" for user in parts[1::3]), ""]
+    texts = (mrkdwn(decode_slack(part)) for part in parts[::3])
+    question = "".join(map("".join, zip(texts, mentions, strict=True)))
+    if choice.unmatched:
+        question = f"I can't find a meeting for “{choice.unmatched}”. {question}"
+    return paragraph(
+        f"{question}?",
+        _choice_button(sig, "Yes", buttons.INTENT_ACTIONS[0], choice),
+        buttons.button("Something else", buttons.MORE, sig.id),
+    )
+
+
+def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> Post:
+    """Offer the nearest choices, followed by the results of searching for the words."""
+    text = _NOT_UNDERSTOOD[recognition.intent]
+    ways = [
+        _choice_button(
+            sig, truncate(decode_slack(choice.label), _NAME), action_id, choice
+        )
+        for choice, action_id in zip(
+            recognition.choices, buttons.INTENT_ACTIONS, strict=False
+        )
+    ]
+    if ways:
+        text += " Is it one of these?" if ways[1:] else " Is it this?"
+    ways = ways or _shortcuts(sig)[:2]
+    ways.append(buttons.button("Something else", buttons.MORE, sig.id))
+    if results is None:
+        return paragraph(text, *ways)
+    return Post.of(text, ways, results.blocks, text=f"{text}\n{results.text}")
+
+
+def _choice_button(
+    sig: Sig, text: str, action_id: str, choice: Choice
+) -> ButtonElement:
+    line = choice.wish.line
+    while len(json.dumps(line)) > _VALUE:
+        line = line[:-1]
+    return buttons.button(text, action_id, sig.id, about=line)
+
+
+def welcome(sig: Sig) -> Post:
+    """Greet someone who has joined the group's channel; no reminder follows."""
+    return paragraph(_WELCOME.format(mrkdwn(sig.name)), buttons.start(sig.id))
+
+
+def join_prompt(
+    sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None
+) -> Post:
+    """Invite someone to join the group; their request is answered afterwards."""
+    steps = start_hint(asks_cluster=asks_cluster)
+    text = f"Hello! I look after *{mrkdwn(sig.name)}*. {steps}"
+    return paragraph(text, buttons.start(sig.id, asks.line if asks else ""))
+
+
+def group_question(groups: Sequence[Sig], asked: str) -> Post:
+    """Ask which of their groups a message is about."""
+    ways = []
+    for at, sig in enumerate(groups[:_MOST_BUTTONS]):
+        value = json.dumps({"g": sig.id, "a": truncate(asked, _ASKED)})
+        ways.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{at}", value))
+    return paragraph("You're in several groups. Which one do you mean?", *ways)
+
+
+def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
+    """Ask which group a shortcut is for; the modal remembers the shortcut."""
+    return group_modal(WHICH, {"s": callback_id}, groups[:_MOST])
+
+
+def read_group(view: Mapping[str, Any]) -> tuple[int, str]:
+    """Return the selected group's id and the shortcut's callback id."""
+    chosen = int(forms.read_values(view).get("group") or 0)
+    return chosen, str(forms.unpack_metadata(view).get("s") or "")

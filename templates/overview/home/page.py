@@ -1,0 +1,199 @@
+"""App Home: the summary and, under *More*, the user's full lists.
+
+Slack allows 100 blocks and 250 kB, so each list has a page size
+(``bot.domain.overview.home.SIZES``) and every text is truncated.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import (
+    Block,
+    DividerBlock,
+    HeaderBlock,
+    StaticSelectElement,
+)
+from slack_sdk.models.views import View
+
+from bot.domain.group.models import Sig
+from bot.domain.overview.home import Home, HomeList, HomePage, HomeScreen, OwnSection
+from bot.domain.whitepaper import SectionState
+from templates.actions.formatting import DONE, SHOW, SNOOZE
+from templates.common import buttons, forms, options
+from templates.common.buttons import start_hint
+from templates.common.forms import note
+from templates.common.messages import Content, blocks_of, button, row, section
+from templates.common.text import mrkdwn, plain, truncate
+from templates.common.words import long_date
+from templates.meetings import cards, rsvps
+from templates.overview import privacy, search, status
+from templates.overview.home import summary as summary_views
+
+CALLBACK = "home"
+NOTICE = "home_notice"
+_NAME = 150
+_NOTICE_LENGTH = 600
+_TITLE = 200
+_SUMMARY = 1500
+_NO_GROUP = (
+    "*Welcome! You're not in a group yet.*\nEach group has its own channel. Go to "
+    "your group's channel and type `/sig` to join. Your meetings, actions and "
+    "practices will then appear here.\nNot sure which channel? Ask the person who "
+    "invited you, or a workspace admin. If there's no group yet, an admin can create "
+    "one with `/sig setup` in its channel."
+)
+_NEWCOMER = "*Welcome!*\n{} Your meetings, actions and practices will then appear here."
+_STATES = {
+    SectionState.EMPTY: "not started",
+    SectionState.DRAFT: "in draft",
+    SectionState.IN_REVIEW: "in review",
+    SectionState.AGREED: "agreed",
+}
+
+
+def view(screen: HomeScreen, *, notice: str = "") -> View:
+    """Return the Home view; ``notice`` is the last click's result, already escaped."""
+    sig = screen.sig
+    blocks = blocks_of(_blocks(screen, sig) if sig else _NO_GROUP)
+    if notice:
+        blocks[:0] = (
+            section(truncate(notice, _NOTICE_LENGTH), block_id=NOTICE),
+            DividerBlock(),
+        )
+    # The metadata tells the handlers of Home's buttons which group is shown.
+    meta = forms.pack_metadata({"g": sig.id, "c": sig.channel_id} if sig else {})
+    return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
+
+
+def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:
+    yield HeaderBlock(text=plain(sig.name, _NAME))
+    if len(screen.groups) > 1:
+        yield _group_menu(screen.groups[: options.MAX_OPTIONS], sig)
+    if screen.refused:
+        yield mrkdwn(screen.refused)
+    elif screen.home is None:
+        yield _NEWCOMER.format(start_hint(asks_cluster=screen.asks_cluster))
+        yield from row(buttons.start(sig.id))
+    elif screen.home.is_unfolded:
+        less = button("Less", buttons.BEFORE, HomeList.REST, 0)
+        yield from (*summary_views.lines(screen.home, less), search.field(sig.id))
+        yield from _expanded(screen.home)
+    else:
+        more = button("More", buttons.AFTER, HomeList.REST, 1)
+        yield from (*summary_views.lines(screen.home, more), search.field(sig.id))
+
+
+def _group_menu(groups: Sequence[Sig], chosen: Sig) -> Block:
+    offered = {each.id: options.option(str(each.id), each.name) for each in groups}
+    menu = StaticSelectElement(
+        action_id=buttons.GROUP,
+        options=list(offered.values()),
+        initial_option=offered.get(chosen.id),
+    )
+    text = "You're in several groups. Choose one:"
+    return section(text, menu, block_id="home_groups")
+
+
+def _expanded(home: Home) -> Iterator[Content]:
+    yield from (DividerBlock(), *_meeting(home), *_shortcuts(home))
+    yield from _list("Your actions", home.actions, _actions(home))
+    if not home.actions.total:
+        yield note("No open actions." + (" Well done!" if home.has_finished else ""))
+    practices = map(summary_views.practice, home.practices.items)
+    yield from _list("Your practices", home.practices, practices)
+    if not home.practices.total and home.may_submit:
+        yield note("None yet. Send me a description, or select *Share a practice*.")
+    if home.reviews.total:
+        reviews = map(summary_views.review, home.reviews.items)
+        yield from _list("Waiting for your review", home.reviews, reviews)
+    if home.polls.total:
+        polls = (summary_views.poll(each, home.sig.id) for each in home.polls.items)
+        yield from _list("Polls waiting for your reply", home.polls, polls)
+    if home.unanswered:
+        yield from (DividerBlock(), *summary_views.open_surveys(home))
+    if home.rounds.total:
+        rounds = map(summary_views.recommendation, home.rounds.items)
+        yield from _list("Waiting for your cluster's response", home.rounds, rounds)
+    yield from (DividerBlock(), *_paper(home))
+    if home.holes and (alerts := [*summary_views.chair_alerts(home, home.holes)]):
+        yield from (DividerBlock(), "*For the chair and secretariat*", alerts)
+
+
+def _meeting(home: Home) -> Iterator[Content]:
+    """Show the next meeting's location and attendance."""
+    if home.next is not None:
+        summary = cards.summary(home.next.meeting)
+        yield truncate(f"*Next meeting*\n{summary}", _SUMMARY)
+        if home.next.forecast.seats:
+            yield note(truncate(rsvps.attendance_line(home.next.forecast), _SUMMARY))
+
+
+def _shortcuts(home: Home) -> list[Block]:
+    labels = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
+    labels |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
+    elements = (
+        buttons.button(text, each, home.sig.id) for each, text in labels.items()
+    )
+    data = button("My data", privacy.MINE, home.sig.id)
+    return row(*elements, data, block_id="home_quick")
+
+
+def _actions(home: Home) -> Iterator[Content]:
+    """Show the user's open actions, each with its buttons."""
+    labels = {DONE: "Done", SNOOZE: "Snooze", SHOW: "View"}
+    for to_do in home.actions.items:
+        value = f"{home.sig.id}:{to_do.number}"
+        elements = (button(text, each, value) for each, text in labels.items())
+        yield summary_views.action(home, to_do)
+        yield from row(*elements, block_id=f"home_action_{to_do.number}")
+
+
+def _paper(home: Home) -> Iterator[Content]:
+    """Show the paper's progress and the user's own sections."""
+    yield f"*White paper:* {status.edition_summary(home.edition)}."
+    if home.sections.total:
+        lines = (_section(home, each) for each in home.sections.items)
+        yield "\n".join(("Your sections:", *lines))
+        yield from _pager(home.sections)
+
+
+def _section(home: Home, own: OwnSection) -> str:
+    facts = [_STATES[own.state]]
+    if own.due_on is not None:
+        is_late = own.due_on < home.today and own.state is SectionState.EMPTY
+        was = ":warning: was due" if is_late else "due"
+        facts.append(f"{was} on {long_date(own.due_on)}")
+    return f"• {mrkdwn(truncate(own.title, _TITLE))}: {', '.join(facts)}"
+
+
+def _list(title: str, page: HomePage[Any], rows: Content) -> list[Content]:
+    where = f" ({page.total})" if page.total else ""
+    if page.total > page.size:
+        last = page.offset + len(page.items)
+        where = f", {page.offset + 1} to {last} of {page.total}"
+    return [DividerBlock(), f"*{title}*{where}", rows, _pager(page)]
+
+
+def _pager(page: HomePage[Any]) -> list[Block]:
+    """Return the paging buttons of a list."""
+    more = f"More ({page.total - page.offset - len(page.items)})"
+    directions = (
+        (buttons.BEFORE, "Back", page.before),
+        (buttons.AFTER, more, page.after),
+    )
+    page_buttons = (
+        button(text, action_id, page.part, offset)
+        for action_id, text, offset in directions
+        if offset is not None
+    )
+    return row(*page_buttons, block_id=f"home_pages_{page.part}")
+
+
+def read_page(value: str) -> tuple[HomeList, int]:
+    """Return the list and the offset in a paging button's value.
+
+    Raises:
+        ValueError: The value is malformed.
+    """
+    part, _, offset = value.partition(":")
+    return HomeList(part), int(offset)

@@ -1,0 +1,161 @@
+"""`/sig privacy`: the privacy notice and views for exercising data rights."""
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.common.privacy import NAME_LIMIT, Consent, PersonalData, PrivacyChoices
+from bot.domain.group.models import Person
+from templates.common import forms
+from templates.common.files import DeliveryMessages, OutgoingFile
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Confirm,
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+)
+from templates.common.text import mrkdwn
+from templates.common.words import count
+from templates.overview import privacy_texts
+from templates.overview.privacy_texts import TextByHeading
+
+MINE = "privacy_mine"
+SHOW, SEND, CHOOSE = "privacy_show", "privacy_send", "privacy_choose"
+PREVIEW, OTHER, ERASE = "privacy_preview", "privacy_other", "privacy_erase"
+_CONFIRM_DELETE = Confirm(
+    "Delete permanently?", "This can't be undone.", "Delete", "Cancel", is_danger=True
+)
+_IN_MENU = 100
+
+_UPLOAD_FAILED = (
+    "The files couldn't be uploaded to Slack. Please try again, or ask the chair."
+)
+SENDING = DeliveryMessages(
+    coming="I'll send it to you in a direct message.",
+    making="Preparing your data…",
+    done="Here's your data. Only you can see it.",
+    refused=_UPLOAD_FAILED,
+    uncertain=_UPLOAD_FAILED,
+    nowhere="I can't send you a direct message. Please ask the chair.",
+)
+
+
+def notice(
+    parts: TextByHeading, chairs: Sequence[Person], *buttons: ButtonElement
+) -> Post:
+    """Return the full privacy notice, naming the chairs as contacts."""
+    contacts = [f"<@{each.user_id}>" for each in chairs if each.user_id]
+    asking = " or ".join(contacts) or "the group's chair"
+    return _post(parts, *buttons, last=f"Questions? Ask {asking}.")
+
+
+def rights_buttons(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
+    """Return a button for each data right."""
+    offered = {
+        SHOW: "View my data",
+        CHOOSE: "Name and consent",
+        PREVIEW: "Delete my data",
+    }
+    offered |= {OTHER: "Delete someone's data"} if leads else {}
+    return [button(label, action, sig_id) for action, label in offered.items()]
+
+
+def data_summary(found: PersonalData, sig_id: int) -> Post:
+    """Return a summary of a person's data, with a button for the full copy."""
+    return _post(
+        privacy_texts.overview(found), button("Send me a full copy", SEND, sig_id)
+    )
+
+
+def files(group: str, found: PersonalData) -> Sequence[OutgoingFile]:
+    """Return a person's data as a text file and a JSON file."""
+    text = "\n".join(
+        [f"Your data in {group}", *privacy_texts.lines(privacy_texts.stored(found)), ""]
+    )
+    contents = {
+        "my-data.txt": text.encode(),
+        "my-data.json": privacy_texts.as_json(group, found),
+    }
+    return [
+        OutgoingFile(name=name, title=name, content=data)
+        for name, data in contents.items()
+    ]
+
+
+def choices_form(about: RecordModalState, found: PrivacyChoices) -> View:
+    """Return the name and consent modal; its metadata lists the consents offered."""
+    offered = {str(each): each.word for each in found.said}
+    ticked = [each for each, is_given in found.said.items() if is_given]
+    blocks = (
+        forms.text("name", "Your name", found.name, limit=NAME_LIMIT),
+        forms.checkboxes("consents", "I allow Convenor to", offered, ticked),
+        forms.note(
+            f"{privacy_texts.ASK_THE_CHAIR} Manage emails with `/sig mail` and your "
+            "practices with `/practice mine`."
+        ),
+    )
+    meta = {"c": about.channel, "g": about.record_id, "offered": [*offered]}
+    return forms.modal(CHOOSE, meta, blocks, title="Name and consent")
+
+
+def read_choices(view: Mapping[str, Any]) -> Mapping[Consent, bool]:
+    """Return whether each consent offered was ticked."""
+    ticked = forms.read_values(view).get("consents") or ()
+    return {
+        Consent(each): each in ticked for each in forms.unpack_metadata(view)["offered"]
+    }
+
+
+def other_form(about: RecordModalState, people: Sequence[Person]) -> View:
+    """Return the modal for selecting whose data to delete.
+
+    It has a second menu because Slack's user picker omits deactivated accounts.
+    """
+    listed = sorted(people, key=lambda e: bool(e.user_id) and e.state == "active")
+    names = {
+        str(e.id): e.display_name or e.user_id or str(e.key) for e in listed[:_IN_MENU]
+    }
+    hint = (
+        "First and last name, as written in the minutes. Separate several with commas."
+    )
+    blocks = (
+        forms.user_select("account", "Slack account", None),
+        forms.menu("person", "Or someone not on Slack", names, None),
+        forms.text(
+            "names", "Other spellings of their name", None, limit=200, hint=hint
+        ),
+    )
+    meta = {"c": about.channel, "g": about.record_id}
+    return forms.modal(
+        OTHER, meta, blocks, title="Delete someone's data", submit="Preview"
+    )
+
+
+def preview(
+    parts: TextByHeading, sig_id: int, person: Person, names: Sequence[str]
+) -> Post:
+    """Return the erasure preview with the Delete button."""
+    value = json.dumps({"g": sig_id, "p": person.id, "n": names}, ensure_ascii=False)
+    who = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
+    erase = button("Delete", ERASE, value, sure=_CONFIRM_DELETE, style="danger")
+    return _post(parts, erase, last=f"Delete all data about {who}?")
+
+
+def retention_report(total: int) -> Post:
+    """Notify the secretariat that expired data has been deleted."""
+    return paragraph(
+        f"I've deleted {count(total, 'expired entry', 'expired entries')}. I check "
+        "every night and report once a month. See `/sig privacy` for the retention "
+        "periods."
+    )
+
+
+def _post(parts: TextByHeading, *buttons: ButtonElement, last: str = "") -> Post:
+    lines = [f"*{head}:* {mrkdwn(text)}" for head, text in parts.items()]
+    lines += [last] if last else []
+    return Post(text="\n".join(lines), blocks=blocks_of(lines, buttons))

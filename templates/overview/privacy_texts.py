@@ -1,0 +1,194 @@
+"""Privacy texts as plain text by heading, for both Slack and the web.
+
+The notice follows GDPR Article 13. If it is changed to cover more data collected
+without consent, bump ``NOTICE_VERSION`` so that everyone sees it again.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+from bot.domain.common.privacy import (
+    DataPurpose,
+    ErasurePreview,
+    PersonalData,
+    RetentionPeriods,
+)
+from bot.domain.common.text import normalise_line, shortened
+from templates.common.words import sentence_case
+
+TextByHeading = Mapping[str, str]
+Uses = Mapping[DataPurpose, Sequence[str]]
+DELETED = (
+    "The data has been deleted. I'll remove the name from my earlier messages in the "
+    "next few minutes."
+)
+CHOICES_SAVED = (
+    "Saved. Your choices apply from now on, including to the next draft of the white "
+    "paper."
+)
+ASK_THE_CHAIR = "To correct your role or cluster, ask the chair."
+_IDENTIFYING_COLUMNS = (
+    *("user_id", "display_name", "zone", "role", "title", "cluster", "email"),
+    *("meeting", "answer", "text"),
+)
+_FEW, _WORDS = 3, 60
+# Display names for the kinds of data. The keys are those of the JSON copy.
+_LABELS = {
+    "work for the group": "contributions to the group",
+    "answers for the cluster": "survey answers",
+    "notes of messages sent": "records of messages sent",
+    "own settings": "personal settings",
+    "unsent texts": "unsaved drafts",
+    "log of changes": "audit log",
+    "Slack id, name and time zone": "Slack ID, name and time zone",
+    "agenda points": "agenda items",
+    "answers to invitations": "replies to invitations",
+    "answers to polls": "poll votes",
+    "needs, offers and introductions": "offers, requests and introductions",
+    "work on the paper": "white paper contributions",
+    "texts of practices": "practice versions",
+    "help with action items": "co-owned action items",
+}
+
+
+def notice(group: str, uses: Uses, keeping: RetentionPeriods) -> TextByHeading:
+    """Return the privacy notice."""
+    periods = "".join(
+        f"{sentence_case(period.word)}: {f'{days} days' if days else 'no limit'}. "
+        for period, days in keeping.days.items()
+    )
+    return {
+        "Who is responsible": (
+            f"{group}, represented by its chair. Slack and the group's Convenor "
+            "administrator store the data on its behalf. Slack may store it outside "
+            "Europe."
+        ),
+        "What is stored": (
+            "what you enter in Convenor's forms and commands, as listed below. "
+            "Channel messages are not stored, and your email address is stored only "
+            "if you receive emails. Please do not enter any information about "
+            "patients."
+        ),
+        **{
+            use.word: f"{'; '.join(map(_label, listed))}."
+            for use, listed in uses.items()
+        },
+        "Why": (
+            "to run the group, which is its legitimate interest. Publishing your text "
+            "or your name requires your consent, which you can withdraw at any time."
+        ),
+        "How long": (
+            f"for as long as you are in the group. {periods}Practices shared by your "
+            "cluster remain with the group under the organisation's name. A white "
+            "paper cannot be recalled once it has been published."
+        ),
+        "Your rights": (
+            "you can view your data, get a copy, have it corrected or deleted, object "
+            "to its use, or complain to your data protection authority."
+        ),
+    }
+
+
+def overview(found: PersonalData) -> TextByHeading:
+    """Return a count for each kind of data, with a few recognisable examples."""
+    parts = {}
+    for what, rows in found.items():
+        examples = [*dict.fromkeys(filter(None, map(_describe_row, rows)))]
+        text = "; ".join(examples[:_FEW]) + ("; and more" if examples[_FEW:] else "")
+        if text:
+            parts[sentence_case(_counted({what: len(rows)}))] = text
+        else:
+            parts[sentence_case(_label(what))] = str(len(rows))
+    return parts
+
+
+def _describe_row(row: Mapping[str, Any]) -> str:
+    names = [e for e in _IDENTIFYING_COLUMNS if row.get(e)]
+    names = ["title"] if "title" in names and "role" not in names else names
+    return ", ".join(shortened(normalise_line(str(row[e])), _WORDS) for e in names)
+
+
+def stored(found: PersonalData) -> TextByHeading:
+    """Return all stored data, one line per entry."""
+    return {
+        f"{sentence_case(_label(what))} ({len(rows)})": "".join(
+            "\n• " + "; ".join(_fact(*each) for each in _in_order(row)) for row in rows
+        )
+        for what, rows in found.items()
+    }
+
+
+def lines(parts: TextByHeading) -> Sequence[str]:
+    """Flatten headed parts into lines."""
+    return "\n".join(f"{head}: {text}" for head, text in parts.items()).split("\n")
+
+
+def as_json(group: str, found: PersonalData) -> bytes:
+    """Return the machine-readable copy (GDPR Article 20)."""
+    document = {"group": group, "data": found}
+    return json.dumps(document, ensure_ascii=False, indent=2, default=str).encode()
+
+
+def preview(found: ErasurePreview, keeping: RetentionPeriods) -> TextByHeading:
+    """Describe what an erasure deletes, what it keeps, and why."""
+    names = "".join(f", “{each}”" for each in found.names)
+    schedule = "every night and " if keeping.is_nightly else "only "
+    backups = (
+        f"My backups, made {schedule}before an update, are kept for {keeping.backups} "
+        "days."
+    )
+    parts = {
+        "What will be deleted": f"{_counted(found.goes)}. Membership will end.",
+        "Removed from all texts and my own messages": (
+            f"Slack mentions{names}. This includes file names, but not misspellings "
+            "or a first name on its own."
+        ),
+        "Kept without the name": found.stays
+        and (
+            f"{_counted(found.stays)}. Shared practices belong to their cluster, and "
+            "the rest is part of the group's records. The audit log will use a "
+            "pseudonym."
+        ),
+        "Already published": found.published
+        and (
+            f"the name will remain in edition {', '.join(found.published)}, but won't "
+            "appear in future editions."
+        ),
+        "Other groups in this workspace": found.is_elsewhere
+        and (
+            "they will keep their own data, including the Slack ID and name. Please "
+            "request deletion in each group."
+        ),
+        "What I can't delete": (
+            "images, files and emails already sent, direct messages with me, and "
+            f"what people have written in Slack. {backups} The server's administrator "
+            "may have other copies."
+        ),
+    }
+    return {head: str(text) for head, text in parts.items() if text}
+
+
+def _counted(numbers: Mapping[str, int]) -> str:
+    return "; ".join(
+        _label(what) + (f" ({n})" if n > 1 else "") for what, n in numbers.items()
+    )
+
+
+def _label(what: str) -> str:
+    return _LABELS.get(what, what)
+
+
+def _in_order(row: Mapping[str, Any]) -> Sequence[tuple[str, Any]]:
+    return sorted(row.items(), key=lambda each: isinstance(each[1], datetime))
+
+
+def _fact(name: str, value: Any) -> str:
+    if isinstance(value, datetime) and value.tzinfo:
+        value = f"{value.astimezone(UTC):%-d %B %Y, %H:%M} UTC"
+    elif isinstance(value, bool):
+        value = "yes" if value else "no"
+    elif name in {"kind", "verb", "state", "status"}:
+        value = str(value).replace("_", " ")
+    return f"{name.replace('_', ' ')}: {value}"

@@ -1,0 +1,359 @@
+"""The group status screen and the delivery log."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.common.outbox import DeliveryLogEntry, MessageKind, MessageState
+from bot.domain.meetings import Meeting
+from bot.domain.overview.status import (
+    DeliveryStats,
+    GroupStatus,
+    LastEdition,
+    LeaderStatus,
+    PersonRef,
+)
+from bot.domain.whitepaper import GapKind
+from templates import meetings
+from templates.common import buttons as home_buttons
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Post,
+    button,
+    section,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.times import WEEKDAYS, reader_time
+from templates.common.words import count, long_date, tally
+from templates.practices import labels
+from templates.whitepaper.documents import describe_gaps
+
+_SHOWN = 8
+_LINE = 250
+_TEXT = 4000
+# Prefix of a line that suggests what to do about the line above.
+_ADVICE_PREFIX = "→"
+_REMEDIES = (
+    (
+        {
+            GapKind.THEME_EMPTY,
+            GapKind.NO_EVIDENCE,
+            GapKind.FEW_PRACTICES,
+            GapKind.FEW_COUNTRIES,
+        },
+        "Add a practice on this theme, or from another country: `/practice`",
+    ),
+    (
+        {GapKind.WITHHELD, GapKind.EVIDENCE_WITHHELD},
+        "See which practices are left out: `/practice list`",
+    ),
+    (
+        {GapKind.OLD_FACTS, GapKind.NEVER_CITED},
+        (
+            "Ask authors to update their practices, and cite more of them in "
+            "recommendations: `/practice`"
+        ),
+    ),
+    (
+        {
+            GapKind.NO_OWNER,
+            GapKind.UNWRITTEN,
+            GapKind.NO_PLACE,
+            GapKind.CONTRADICTION,
+            GapKind.HEADING_TOO_HIGH,
+            GapKind.OPEN_FENCE,
+            GapKind.PICTURE_LINKED,
+            GapKind.NO_ADDRESSEE,
+        },
+        (
+            "The editors need to revise the text. See the current version: "
+            "`/whitepaper draft`"
+        ),
+    ),
+)
+
+BUTTON = "status_delivery_log"
+_LOG_LINE = 280
+_KIND_LABELS: Mapping[MessageKind, str] = {
+    MessageKind.MEETING_ANNOUNCED: "announcement",
+    MessageKind.MEETING_REMINDER: "reminder",
+    MessageKind.MINUTES_MISSING: "request for minutes",
+    MessageKind.ACTION_REMINDER: "action item reminder",
+    MessageKind.ACTION_DIGEST: "weekly digest",
+    MessageKind.DELIVERY_FAILED: "delivery failure notice",
+}
+_REASON_LABELS: Mapping[str, str] = {
+    "too late to be useful": "it would have arrived too late to be useful",
+    "the group had no channel": "the group had no channel I could use",
+}
+
+
+def screen(status: GroupStatus) -> Post:
+    """Return the group's status on one screen."""
+    parts = [
+        (_head(status), None),
+        (_meeting(status.meeting), _schedule_button(status)),
+        (_practices(status), _practice_button(status)),
+        (_actions(status), None),
+        (_paper(status), None),
+        (_clusters(status), None),
+        (_networks(status), None),
+    ]
+    if status.leaders is not None:
+        parts.append((_leaders(status.leaders), button("Delivery log", BUTTON)))
+    rows = [
+        (truncate("\n".join(lines), SECTION_LIMIT), action) for lines, action in parts
+    ]
+    text = truncate("\n\n".join(text for text, _ in rows), _TEXT)
+    return Post(text=text, blocks=[section(*row) for row in rows])
+
+
+def _schedule_button(status: GroupStatus) -> ButtonElement | None:
+    if status.meeting is not None or status.leaders is None:
+        return None
+    return home_buttons.button(
+        "Schedule a meeting", home_buttons.SCHEDULE, status.sig.id
+    )
+
+
+def _practice_button(status: GroupStatus) -> ButtonElement | None:
+    sig_id = status.sig.id
+    if not status.practices:
+        return home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
+    if status.waiting and status.leaders is not None:
+        return home_buttons.button("Review practices", home_buttons.INBOX, sig_id)
+    return None
+
+
+def zoned_time(moment: datetime, zone: str) -> str:
+    """Format a moment in a zone: Tuesday 14 December 2027, 14:00 Brussels time."""
+    there = moment.astimezone(ZoneInfo(zone))
+    city = zone.rpartition("/")[2].replace("_", " ")
+    year = long_date(there.date())
+    return f"{WEEKDAYS[there.weekday()]} {year}, {there:%H:%M} {city} time"
+
+
+def log(delivery: DeliveryStats, lines: Sequence[DeliveryLogEntry]) -> Post:
+    """Return the most recent deliveries, headed by the totals for 30 days."""
+    late = f", {delivery.late} of them late" if delivery.late else ""
+    head = (
+        f"*Delivery log.* In the last 30 days: {delivery.sent} sent{late}, "
+        f"{delivery.missed} missed, {delivery.failed} failed, {delivery.waiting} "
+        "pending."
+    )
+    rows = [f"*Latest {len(lines)}, newest first*", *map(_line, lines)]
+    rest = "\n".join(rows) if lines else "No messages were due in the last 30 days."
+    rest = truncate(rest, SECTION_LIMIT)
+    return Post.of(head, rest, text=f"{head}\n{rest}")
+
+
+def edition_summary(edition: LastEdition | None) -> str:
+    """Describe the latest edition of the white paper."""
+    if edition is None:
+        return "no draft yet"
+    return f"edition {mrkdwn(edition.version)} ({long_date(edition.as_of)})"
+
+
+def _head(status: GroupStatus) -> Iterator[str]:
+    yield f"*{mrkdwn(status.sig.name)}*: status on {long_date(status.today)}"
+    if status.is_archived:
+        yield (
+            ":warning: I can't post in the group's channel: it has been archived or "
+            "deleted, or I'm no longer in it."
+        )
+        yield (
+            f"{_ADVICE_PREFIX} Unarchive it and invite me, or type `/sig setup` in "
+            "another channel to move the group there."
+        )
+
+
+def _meeting(meeting: Meeting | None) -> Iterator[str]:
+    if meeting is None:
+        yield "*Next meeting:* none scheduled."
+        return
+    yield f"*Next meeting:* {meeting.ref} {truncate(mrkdwn(meeting.title), _LINE)}"
+    there = zoned_time(meeting.starts_at, meeting.zone)
+    yield f"{reader_time(meeting.starts_at)} your time ({there})"
+
+
+def _practices(status: GroupStatus) -> Iterator[str]:
+    if not status.practices:
+        yield "*Practices:* none yet."
+        return
+    states = ", ".join(f"{n} {labels.STATUSES[each]}" for each, n in status.by_status)
+    yield f"*Practices:* {len(status.practices)}; {states}."
+    if status.waiting:
+        verb = "is" if len(status.waiting) == 1 else "are"
+        yield (
+            f"{_ADVICE_PREFIX} {len(status.waiting)} {verb} waiting for a decision. "
+            f"Start with `/practice show {status.waiting[0]}`"
+        )
+
+
+def _actions(status: GroupStatus) -> Iterator[str]:
+    actions = status.actions
+    if not actions.open:
+        yield "*Action items:* none open."
+        return
+    stuck = {"overdue": actions.overdue, "blocked": actions.blocked}
+    problems = tally(stuck | {"without an owner": actions.without_owner})
+    yield f"*Action items:* {actions.open} open; {problems or 'all on track'}."
+    if any(stuck.values()):
+        yield (
+            f"{_ADVICE_PREFIX} Review them at the next meeting: done, postponed or "
+            "dropped?"
+        )
+    if actions.without_owner:
+        yield (
+            f"{_ADVICE_PREFIX} Ask in the channel for volunteers to take the "
+            "unassigned ones."
+        )
+
+
+def _paper(status: GroupStatus) -> Iterator[str]:
+    edition, missing = edition_summary(status.edition), describe_gaps(status.missing)
+    if not missing:
+        yield f"*White paper:* {edition}; nothing is missing."
+        return
+    yield f"*White paper:* {edition}; {count(len(missing), 'gap')} to fill:"
+    yield from truncate_list(
+        [f"• {truncate(mrkdwn(line), _LINE)}" for line in missing], _SHOWN
+    )
+    kinds = {gap.kind for gap in status.missing}
+    for answered, advice in _REMEDIES:
+        if kinds & answered:
+            yield f"{_ADVICE_PREFIX} {advice}"
+
+
+def _clusters(status: GroupStatus) -> Iterator[str]:
+    number, sig = len(status.clusters), status.sig
+    expected = f"{sig.min_clusters} to {sig.max_clusters} expected"
+    yield f"*Clusters:* {number} ({expected})."
+    if number < sig.min_clusters:
+        yield (
+            f"{_ADVICE_PREFIX} Invite more people to the channel. I'll ask them for "
+            "their cluster when they join."
+        )
+    elif number > sig.max_clusters:
+        yield (
+            f"{_ADVICE_PREFIX} That's more than expected. You can change the range "
+            "with `/sig setup`."
+        )
+    if status.silent:
+        names = _names(each.name for each in status.silent)
+        yield f"No practices yet from {names}."
+        yield (
+            f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers: "
+            "`/practice`"
+        )
+    elif number:
+        yield "Every cluster has shared a practice."
+
+
+def _networks(status: GroupStatus) -> Iterator[str]:
+    if not status.networks:
+        yield "*Networks:* none listed."
+        yield f"{_ADVICE_PREFIX} Add the ones you work with: `/sig networks`"
+        return
+    if not status.quiet:
+        yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
+        return
+    names = _names(each.name for each in status.quiet)
+    yield (
+        f"*Networks:* {status.networks}; {len(status.quiet)} not contacted in the "
+        f"last 90 days: {names}."
+    )
+    yield (
+        f"{_ADVICE_PREFIX} Get in touch with one of them and log the contact: `/sig "
+        "networks`"
+    )
+
+
+def _leaders(leaders: LeaderStatus) -> Iterator[str]:
+    yield "*Visible only to the chair and secretariat:*"
+    yield from _delivery(leaders.delivery)
+    if leaders.without_cluster:
+        yield f"Without a cluster: {_people(leaders.without_cluster)}."
+        yield f"{_ADVICE_PREFIX} Assign them to a cluster: `/sig members`"
+    if leaders.leaving:
+        yield f"Guest access ending within a month: {_people(leaders.leaving)}."
+        yield f"{_ADVICE_PREFIX} Extend it or let it expire: `/sig members`"
+    if leaders.proposals:
+        number = count(len(leaders.proposals), "proposed cluster")
+        yield f"Waiting for your decision: {number} ({_names(leaders.proposals)})."
+        yield (
+            f"{_ADVICE_PREFIX} Confirm or decline using the buttons in my message to "
+            "you."
+        )
+
+
+def _delivery(delivery: DeliveryStats) -> Iterator[str]:
+    if delivery.is_healthy:
+        yield "All messages in the last 30 days were delivered on time."
+        return
+    why = "; ".join(
+        f"{mrkdwn(reason.replace('_', ' ')) or 'no reason given'}: {number}"
+        for reason, number in delivery.reasons[:3]
+    )
+    troubles = {
+        "sent late": delivery.late,
+        "skipped as out of date": delivery.missed,
+        f"failed ({why})" if why else "failed": delivery.failed,
+    }
+    if summary := tally(troubles):
+        yield f"Messages in the last 30 days: {summary}."
+    if delivery.waiting and delivery.waiting_since:
+        since = reader_time(delivery.waiting_since)
+        yield f"{count(delivery.waiting, 'message')} pending since {since}."
+    yield from map(_line, delivery.troubles)
+    yield (
+        f"{_ADVICE_PREFIX} Your Convenor administrator can find the cause with "
+        "`convenor doctor`"
+    )
+
+
+def _people(people: Sequence[PersonRef]) -> str:
+    return ", ".join(truncate_list([_person(each) for each in people], _SHOWN))
+
+
+def _person(someone: PersonRef) -> str:
+    named = f"<@{someone.user_id}>" if someone.user_id else mrkdwn(someone.words)
+    if someone.expires_on is None:
+        return named
+    return f"{named} (last day {long_date(someone.expires_on)})"
+
+
+def _names(names: Iterable[str]) -> str:
+    return ", ".join(
+        truncate_list([truncate(mrkdwn(name), 80) for name in names], _SHOWN)
+    )
+
+
+def _line(entry: DeliveryLogEntry) -> str:
+    """Describe one delivery: its kind, due time and outcome."""
+    what = _KIND_LABELS.get(entry.kind, entry.kind.replace("_", " ")).capitalize()
+    if entry.about:
+        what += f" for {entry.about}"
+    if entry.minutes is not None:
+        what += f" ({meetings.lead_time(entry.minutes)} before)"
+    where = "to one person" if entry.is_private else "to the channel"
+    text = f"{what} {where}, due {reader_time(entry.due_at)}: {_outcome(entry)}"
+    return f"• {truncate(text, _LOG_LINE)}"
+
+
+def _outcome(entry: DeliveryLogEntry) -> str:
+    why = mrkdwn(_REASON_LABELS.get(entry.reason, entry.reason.replace("_", " ")))
+    reason = f": {why}" if why else ""
+    match entry.state:
+        case MessageState.SENT if entry.sent_at is not None:
+            how = "*sent late*" if entry.is_late else "sent"
+            return f"{how} {reader_time(entry.sent_at)}"
+        case MessageState.MISSED:
+            return f"*missed*{reason}"
+        case MessageState.FAILED:
+            return f"*failed*{reason}"
+        case _:
+            return "*pending*"

@@ -1,0 +1,198 @@
+"""Poll modals: create a poll, vote, and change the deadline or time zone."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Annotated, Any
+from zoneinfo import ZoneInfo
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.common.form_input import ADDRESS_LIMIT, FormReader, FormValues
+from bot.domain.polls import Poll, PollAnswer, VoterAnswers
+from bot.domain.polls.drafts import DURATIONS, MAX_SLOTS, TITLE_LIMIT, PollDraft
+from templates import polls
+from templates.common import forms
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import ModalState, StateKey
+from templates.common.messages import Content, button, row, section
+from templates.group import modals as group_modals
+from templates.meetings import duration
+
+NEW = "poll_new"
+BALLOT = "poll_ballot"
+NEW_DEADLINE = "poll_new_deadline"
+NEW_ZONE = "poll_new_zone"
+SUGGEST = "poll_suggest"
+MORE = "poll_more"
+_SLOT = "slot_"
+_TIMES = "times"
+_ZONE_CHANGED = (
+    ":warning: The poll's time zone was changed while you were voting, so your "
+    "answers haven't been saved yet. Please check the times again and select *Save*."
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollModalState(ModalState):
+    """The state of a poll modal.
+
+    ``nonce`` makes repeated submissions idempotent. ``zone`` is the time zone that the
+    times were shown in. ``shown`` is the number of time fields, and ``generation``
+    changes their ids when they are refilled.
+    """
+
+    sig_id: Annotated[int, StateKey("g")] = 0
+    nonce: Annotated[str, StateKey("n")] = ""
+    poll_id: Annotated[int, StateKey("i")] = 0
+    version: Annotated[int, StateKey("v")] = 1
+    zone: Annotated[str, StateKey("z")] = ""
+    shown: Annotated[int, StateKey("s")] = 0
+    generation: Annotated[int, StateKey("k")] = 0
+
+
+def read(view: Mapping[str, Any]) -> tuple[PollModalState, FormValues]:
+    """Return a poll modal's state and input."""
+    values = forms.read_values(view)
+    for number, time in enumerate(values.pop(_TIMES, ()), start=1):
+        values[f"day_{number}"], values[f"time_{number}"] = time.split("T")
+    return PollModalState.read(view), values
+
+
+def read_answers(values: FormValues) -> Mapping[int, str]:
+    """Return the selected answer for each slot id."""
+    return {
+        int(name.removeprefix(_SLOT)): str(answer)
+        for name, answer in values.items()
+        if name.startswith(_SLOT) and answer
+    }
+
+
+def collapsed(about: PollModalState, draft: PollDraft) -> View:
+    """Return the collapsed modal for a new poll, with suggested times to tick."""
+    suggested = {f"{local:%Y-%m-%dT%H:%M}": local for local, _ in draft.times()}
+    if not suggested:
+        return expanded(about, draft)
+    times = forms.checkboxes(
+        _TIMES,
+        "Proposed times",
+        {each: f"{local:%A %-d %B, %H:%M}" for each, local in suggested.items()},
+        suggested,
+        hint="These suit most members. For other times, select More options.",
+        required=True,
+    )
+    title, *others = _details(draft)
+    return _new_poll_modal(about, [title, times, *others])
+
+
+def expanded(about: PollModalState, draft: PollDraft) -> View:
+    """Return the expanded modal for a new poll."""
+    typed, blocks = FormReader(draft.values).raw, _details(draft)
+    # Slack keeps what an input holds as long as its ids stay the same.
+    fresh = f"{forms.VALUE}_{draft.generation}" if draft.generation else forms.VALUE
+    for number in range(1, draft.shown + 1):
+        day, time = f"day_{number}", f"time_{number}"
+        blocks += [
+            forms.date_picker(
+                day, f"Option {number}: date", typed(day), action_id=fresh
+            ),
+            forms.time_picker(
+                time, f"Option {number}: time", typed(time), action_id=fresh
+            ),
+        ]
+    more = [button("Add more times", MORE, "more")] if draft.shown < MAX_SLOTS else []
+    blocks += row(button("Suggest times", SUGGEST, "suggest"), *more)
+    return _new_poll_modal(about, [*blocks, _fairness(draft)])
+
+
+def ballot(about: PollModalState, sheet: VoterAnswers) -> View:
+    """Return the voting modal."""
+    poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
+    until = f"You can change your answers until {polls.deadline(poll)}."
+    blocks: list[Content] = [] if sheet.is_saved else [_ZONE_CHANGED]
+    blocks.append(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}")
+    for number, slot in enumerate(poll.slots, start=1):
+        name, label = f"{_SLOT}{slot.id}", f"Option {number}: can your cluster attend?"
+        radios = forms.radios(name, label, answers, sheet.answers.get(slot.id))
+        blocks += [polls.when(slot), radios]
+    blocks.append(forms.note(polls.RULE))
+    return forms.modal(BALLOT, about, blocks, title=poll.ref)
+
+
+def deadline(about: PollModalState, poll: Poll) -> View:
+    """Return the modal for changing the deadline."""
+    local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
+    city = polls.city(poll.zone)
+    blocks = (
+        f"The current deadline for {polls.named(poll)} is {polls.deadline(poll)}.",
+        _deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
+        forms.note(
+            f"Enter the deadline in {city} time. If the poll has closed, it will "
+            "reopen."
+        ),
+    )
+    return forms.modal(NEW_DEADLINE, about, blocks, title="Deadline")
+
+
+def zone(about: PollModalState, poll: Poll) -> View:
+    """Return the modal for changing the poll's time zone."""
+    intro = (
+        f"The times in {polls.named(poll)} will stay as written, but in the new time "
+        "zone. I'll keep the votes and notify everyone who has voted."
+    )
+    menu = group_modals.zone(poll.zone, hint="Type the name of a large city.")
+    return forms.modal(NEW_ZONE, about, intro, menu, title="Time zone")
+
+
+def _details(draft: PollDraft) -> list[Block]:
+    """Return the inputs for everything except the times."""
+    typed, lengths = (
+        FormReader(draft.values).raw,
+        {str(e): duration(e) for e in DURATIONS},
+    )
+    title_label, format_label = "Meeting title", "Format"
+    link = "If you already have one. It must start with https://"
+    zone_hint = "All times in this form are in this time zone."
+    return [
+        forms.text(
+            "title", title_label, typed("title"), limit=TITLE_LIMIT, required=True
+        ),
+        forms.menu("minutes", "Duration", lengths, typed("minutes"), required=True),
+        forms.menu("mode", format_label, polls.MODES, typed("mode"), required=True),
+        forms.text(
+            "join_url", "Join link", typed("join_url"), limit=ADDRESS_LIMIT, hint=link
+        ),
+        forms.text("place", "Location", typed("place"), limit=ADDRESS_LIMIT),
+        group_modals.zone(typed("zone"), hint=zone_hint),
+        *_deadline(typed("deadline_day"), typed("deadline_time")),
+    ]
+
+
+def _deadline(day: str, time: str) -> list[Block]:
+    return [
+        forms.date_picker("deadline_day", "Voting deadline: date", day),
+        forms.time_picker("deadline_time", "Voting deadline: time", time),
+    ]
+
+
+def _fairness(draft: PollDraft) -> Block:
+    """Explain the suggest button, or flag suggested times outside working hours."""
+    if not draft.generation:
+        return forms.note(
+            "_Suggest times_ fills the empty fields with working days, avoiding "
+            "public holidays and keeping to 9:00 to 17:00 for all members where "
+            "possible."
+        )
+    lines = [
+        f"{local:%-d %B, %H:%M}: {note}"
+        for local, moment in draft.times()
+        if (note := polls.outside_hours(moment, draft.minutes, draft.zones))
+    ]
+    if not lines:
+        return forms.note("These times are within working hours for all members.")
+    return section("\n".join(("*Early or late for some members:*", *lines)))
+
+
+def _new_poll_modal(about: PollModalState, blocks: list[Block]) -> View:
+    view = forms.modal(NEW, about, blocks, title="Find a date", submit="Post poll")
+    return ExpandableModal(view, Poll)

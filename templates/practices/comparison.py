@@ -1,0 +1,131 @@
+"""A diff of two versions of a practice: deletions struck through, additions in bold."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from slack_sdk.models.blocks import (
+    Block,
+    RichTextBlock,
+    RichTextElementParts,
+    RichTextSectionElement,
+)
+from slack_sdk.models.views import View
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices.texts import DiffKind, DiffPiece, differences
+from templates.common import forms, pagination
+from templates.common.forms import note
+from templates.common.messages import Content, info_modal, row
+from templates.common.text import truncate
+from templates.practices import buttons, formatting
+
+FIRST = "practice_version_first"
+SECOND = "practice_version_second"
+BEFORE = "practice_compare_before"
+AFTER = "practice_compare_after"
+PAGE = 6
+_CONTEXT = 60
+_DIGITS = 7
+_MOST_PIECES = 80
+_PIECE = 2000
+_STYLES = {
+    DiffKind.SAME: None,
+    DiffKind.REMOVED: RichTextElementParts.TextStyle(strike=True),
+    DiffKind.ADDED: RichTextElementParts.TextStyle(bold=True),
+}
+
+
+def compare_view(
+    practice: Practice,
+    before: PracticeContent,
+    *,
+    first: int,
+    fields: Sequence[str],
+    themes: Mapping[str, str],
+    offset: int = 0,
+) -> View:
+    """Show what changed between version ``first`` and the latest, field by field.
+
+    Long unchanged passages are elided; both versions can be opened in full.
+    """
+    page = fields[offset : offset + PAGE]
+    head = f"*Version {first} and version {practice.revision}*: "
+    blocks: list[Content] = [
+        head + ("changes are shown below." if fields else "no differences."),
+        note(
+            "Deleted text is ~struck through~ and new text is *bold*. … marks "
+            "unchanged text."
+        ),
+    ]
+    for name in page:
+        old = formatting.value(before, name, themes)
+        new = formatting.value(practice.content, name, themes)
+        blocks.append(_field(formatting.field(name), old, new))
+    both = {FIRST: replace(practice, revision=first), SECOND: practice}
+    read = (buttons.button(f"Read version {e.revision}", k, e) for k, e in both.items())
+    turning = pagination.paging_buttons((BEFORE, AFTER), offset, len(fields), size=PAGE)
+    meta = forms.pack_metadata(
+        {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}
+    )
+    return info_modal(
+        f"{practice.ref}: changes", blocks, row(*read), turning, meta=meta
+    )
+
+
+def parse_arguments(typed: str) -> tuple[str, int | None]:
+    """Parse the command's arguments: a practice and an optional version number.
+
+    Raises:
+        InvalidInputError: The version is not a number.
+    """
+    name, _, version = typed.partition(" ")
+    version = version.strip().lower().removeprefix("version").strip()
+    if not version:
+        return name, None
+    if not (version.isascii() and version.isdecimal() and 0 < len(version) < _DIGITS):
+        message = "Enter the version as a number, for example: /practice compare P-7 1"
+        raise InvalidInputError({"version": message})
+    return name, int(version)
+
+
+def read_comparison(view: Mapping[str, Any]) -> tuple[int, int]:
+    """Return the practice's id and the older version from the modal's metadata."""
+    meta = forms.unpack_metadata(view)
+    return meta["i"], meta["f"]
+
+
+def _field(name: str, old: str, new: str) -> Block:
+    pieces = differences(old, new)
+    if len(pieces) > _MOST_PIECES:  # almost everything changed: show old, then new
+        pieces = (DiffPiece(DiffKind.REMOVED, old), DiffPiece(DiffKind.ADDED, new))
+    heading = RichTextElementParts.Text(
+        text=f"{name}\n", style=RichTextElementParts.TextStyle(italic=True)
+    )
+    elements = [heading, *_texts(pieces)]
+    return RichTextBlock(elements=[RichTextSectionElement(elements=elements)])
+
+
+def _texts(pieces: Sequence[DiffPiece]) -> list[RichTextElementParts.Text]:
+    texts: list[RichTextElementParts.Text] = []
+    for index, piece in enumerate(pieces):
+        text = piece.text
+        if piece.kind is DiffKind.SAME:
+            text = _elided(text, is_first=index == 0, is_last=index + 1 == len(pieces))
+        if piece.kind is DiffKind.REMOVED and not text.endswith((" ", "\n")):
+            text += " "  # separate it from the added word
+        texts += [
+            RichTextElementParts.Text(text=part, style=_STYLES[piece.kind])
+            for part in (text[at : at + _PIECE] for at in range(0, len(text), _PIECE))
+        ]
+    return texts
+
+
+def _elided(text: str, *, is_first: bool, is_last: bool) -> str:
+    """Keep only the context next to a change."""
+    head = "" if is_first else truncate(text, _CONTEXT)
+    if len(text) <= 2 * _CONTEXT:
+        return text
+    tail = "" if is_last else text[-_CONTEXT:].partition(" ")[2]
+    return f"{head or '…'}{' ' if head else ''}{tail}"

@@ -1,0 +1,356 @@
+"""Exports practices as CSV, JSON or Markdown, and reads edited exports back."""
+
+import json
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.common import money, reimport
+from bot.domain.common.file_positions import RawAnswer
+from bot.domain.common.records import LabelledEnum
+from bot.domain.common.references import RecordKind
+from bot.domain.common.reimport import VERSION, RecordChange, TableReimport
+from bot.domain.common.schema import REFERS_TO, SCHEMA_VERSION, Json, serialise
+from bot.domain.common.tables import cell
+from bot.domain.group.clusters import Theme
+from bot.domain.practices import Practice, PracticeContent, former_wording
+from bot.domain.practices.content import LEVELS, SECTION_FIELDS
+from bot.domain.practices.filters import PracticeFilters
+from bot.domain.practices.offline_form.answers import parse_answers
+from templates.common.files import NO_PERMISSION, DeliveryMessages, OutgoingFile
+from templates.common.files import to_csv as spreadsheet
+from templates.common.messages import Post, paragraph
+from templates.common.text import (
+    Markdown,
+    markdown_block,
+    markdown_inline,
+    markdown_link,
+    mrkdwn,
+)
+from templates.common.words import country
+from templates.practices import formatting, offline_form
+
+# The fields of the CSV and Markdown exports, in order.
+_FACTS = (
+    *("organisation", "country", "nuts_name", "themes", "type", "scope", "stage"),
+    *("start", "end", "target_groups", "trl", "twinning_role", "valid_as_of"),
+)
+_TEXTS = tuple(
+    each
+    for name in SECTION_FIELDS
+    if name not in _FACTS
+    for each in (name, LEVELS.get(name))
+    if each
+)
+_TITLES = ("title", "title_original", "summary")
+# Maps each CSV column heading to its field.
+FIELDS: Mapping[str, str] = {
+    formatting.field(name): name for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
+}
+COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
+# Headings in exports from earlier releases, and what they are called now.
+_RENAMED = {
+    former: column
+    for column, name in FIELDS.items()
+    for former in former_wording.LABELS.get(name, ())
+    if former != column
+}
+
+
+class ExportFormat(LabelledEnum):
+    """An export file format."""
+
+    CSV = "csv", "CSV"
+    JSON = "json", "JSON"
+    MARKDOWN = "md", "Markdown"
+
+
+_FORMATS = {"markdown": ExportFormat.MARKDOWN} | {
+    str(kind): kind for kind in ExportFormat
+}
+
+_READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
+
+
+def read_format(typed: str) -> ExportFormat | None:
+    """Parse the name of an export format."""
+    return _FORMATS.get(typed.strip().lower().lstrip("."))
+
+
+def export_file(
+    kind: ExportFormat,
+    practices: Sequence[Practice],
+    *,
+    group: str,
+    filters: PracticeFilters,
+    themes: Mapping[str, str],
+    referred: Json | None = None,
+) -> OutgoingFile:
+    """Build the export file; ``themes`` maps slugs to labels.
+
+    ``referred`` holds the register entries that the practices refer to, so that another
+    group can import them.
+    """
+    if kind is ExportFormat.CSV:
+        content = to_csv(practices, themes)
+    elif kind is ExportFormat.JSON:
+        content = to_json(practices, referred)
+    else:
+        content = to_markdown(practices, group=group, filters=filters, themes=themes)
+    many = formatting.practice_count(len(practices))
+    return OutgoingFile(
+        name=f"practices.{kind}",
+        title=f"{group}: {many}",
+        content=content,
+        description=f"{many} from {group}.",
+    )
+
+
+def to_csv(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
+    """Return the practices as CSV, with cells escaped against formula injection."""
+    rows = (map(cell, cells(each, themes).values()) for each in practices)
+    return spreadsheet(COLUMNS, *rows)
+
+
+def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
+    """Return a practice's CSV cells by column heading."""
+    about = (practice.ref, practice.status.word, practice.cluster_name)
+    contents = (_value(practice.content, name, themes) for name in FIELDS.values())
+    values = (*about, *contents, str(practice.revision))
+    return dict(zip(COLUMNS, (each or "" for each in values), strict=True))
+
+
+def to_json(practices: Sequence[Practice], referred: Json | None = None) -> bytes:
+    """Return the practices as ``convenor export`` writes them, without their authors.
+
+    The file may be imported by another group, where those people are unknown.
+    """
+    keys = {each.number or 0: each.key or each.ref for each in practices}
+    records = [serialise(each, {RecordKind.PRACTICE: keys}) for each in practices]
+    value: Json = {"schema_version": SCHEMA_VERSION, "practices": records}
+    value |= {REFERS_TO: referred} if referred else {}
+    return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
+
+
+def to_markdown(
+    practices: Sequence[Practice],
+    *,
+    group: str,
+    filters: PracticeFilters,
+    themes: Mapping[str, str],
+) -> bytes:
+    """Return the practices as Markdown, with user text escaped."""
+    asked = f" ({'; '.join(filters.words)})" if filters.words else ""
+    parts = [
+        f"# {markdown_inline(group)}",
+        f"{formatting.practice_count(len(practices))}{_md(asked)}.",
+    ]
+    for practice in practices:
+        parts += _markdown_section(practice, themes)
+    return ("\n\n".join(part for part in parts if part) + "\n").encode()
+
+
+def is_markdown_export(data: bytes) -> bool:
+    """Return whether a file is a Markdown export, whatever its encoding."""
+    return bool(_READ.search(data.replace(b"\0", b"").decode("ascii", "ignore")))
+
+
+def read_only_notice() -> Post:
+    """Explain that the Markdown export cannot be imported, and what to use instead."""
+    return paragraph(
+        "This export is read-only. To edit practices in a file, use `/practice export "
+        "csv`, make your changes in a spreadsheet and send it back to me."
+    )
+
+
+def sending(kind: ExportFormat, count: int) -> DeliveryMessages:
+    """Return the progress messages for sending an export."""
+    many, file = formatting.practice_count(count), f"a {kind.word} file"
+    return DeliveryMessages(
+        coming=f"I'll send you {many} as {file} in a direct message.",
+        making=f"Exporting {many} to {file}…",
+        done=f"Here's your export of {many} as {file}.",
+        refused=f"{NO_PERMISSION} `files:write`.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the file hasn't arrived, try "
+            f"`/practice export {kind}` again."
+        ),
+        not_made="I couldn't create the file.",
+        nowhere="I can't send you direct messages, so I can't send you the file.",
+    )
+
+
+def format_prompt(typed: str) -> Post:
+    """Ask for a supported export format."""
+    prefix = f"I can't export to “{mrkdwn(typed[:20])}”. " if typed else ""
+    return paragraph(
+        f"{prefix}Choose a format: `/practice export csv` (for a spreadsheet), "
+        "`/practice export json` (to import elsewhere) or `/practice export md` (to "
+        "read). You can add the same filters as in `/practice list`, for example "
+        "`/practice export csv theme:ai status:accepted`."
+    )
+
+
+def _markdown_section(practice: Practice, themes: Mapping[str, str]) -> list[str]:
+    content = practice.content
+    by = f" Shared by {markdown_inline(practice.cluster_name or '')}."
+    state = markdown_inline(practice.status.word)
+    values = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
+    facts = [f"- {formatting.field(e)}: {_md(values[e])}" for e in _FACTS if values[e]]
+    texts = [
+        f"**{formatting.field(e)}**\n\n{markdown_block(values[e])}"
+        for e in _TEXTS
+        if values[e]
+    ]
+    links = [f"- {markdown_link(link)}" for link in content.links]
+    return [
+        f"## {practice.ref} {markdown_inline(content.title)}",
+        markdown_inline(content.title_original or ""),
+        markdown_inline(content.summary),
+        f"State: {state}.{by if practice.cluster_name else ''}",
+        "\n".join(facts),
+        *texts,
+        "\n".join(["**Links**", "", *links]) if links else "",
+    ]
+
+
+def _value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
+    if name == "country":
+        return country(content.country) if content.country else ""
+    return formatting.value(content, name, themes)
+
+
+def _md(text: str) -> Markdown:
+    """Return a value as a single line of Markdown, joining list items."""
+    return markdown_inline(text.replace("\n", ", "))
+
+
+_EDITABLE_COLUMNS = [column for column, name in FIELDS.items() if name != "nuts_name"]
+_ELSEWHERE = "change that on the practice's card (/practice show)."
+_FROM_EU = re.compile(r"of which (.+) from the EU")
+
+
+def read(
+    data: bytes, practices: Sequence[Practice], themes: Sequence[Theme]
+) -> TableReimport:
+    """Return the new and changed practices in an edited CSV export.
+
+    Raises:
+        InvalidInputError: The file is not a table of practices.
+    """
+    labels = {theme.slug: theme.label for theme in themes}
+    by_ref = {each.ref: each for each in practices}
+    written = {name: dict(cells(each, labels)) for name, each in by_ref.items()}
+    for each in written.values():
+        each |= {former: each[column] for former, column in _RENAMED.items()}
+    rows = [
+        _in_current_wording(row, by_ref.get(row.name))
+        for row in reimport.read(data, (*COLUMNS, *_RENAMED), written)
+    ]
+    questions = offline_form.questions(themes)
+    changes, problems = [], []
+    for row in rows:
+        if row.is_old:
+            continue
+        practice = by_ref.get(row.name)
+        before = practice.content if practice else PracticeContent()
+        filled = _answers(row.said)
+        outside, errors = parse_answers(filled, questions)
+        problems += errors
+        names = {"funding" if name.startswith("funding_") else name for name in filled}
+        values = {name: getattr(outside.content, name) for name in names}
+        plain = tuple(each for each in before.formatted if each not in names)
+        content = replace(before, **values, formatted=plain)
+        if content != before:
+            changes.append(
+                RecordChange(
+                    title=f"{row.name} {content.title}".strip(),
+                    values={"content": content},
+                    cells=row.cells(_EDITABLE_COLUMNS),
+                    record=practice,
+                )
+            )
+    notes = reimport.ignored_edit_notes(rows, _EDITABLE_COLUMNS, _ELSEWHERE)
+    return TableReimport(changes=changes, problems=problems, notes=notes)
+
+
+def _in_current_wording(
+    row: reimport.EditedRow, practice: Practice | None
+) -> reimport.EditedRow:
+    """Rename former headings, and drop cells that only differ by a former label."""
+    changed = {_RENAMED.get(head, head): given for head, given in row.said.items()}
+    if practice is not None:
+        stored = {"State": ("status", practice.status)} | {
+            column: (name, getattr(practice.content, name))
+            for column, name in FIELDS.items()
+        }
+        for column, (name, value) in stored.items():
+            former = former_wording.OPTIONS.get(name, {}).get(str(value))
+            if column in changed and changed[column].text.strip() == former:
+                del changed[column]
+    return replace(row, said=changed)
+
+
+def is_json_export(data: bytes) -> bool:
+    """Return whether a file is a JSON export of practices."""
+    plain = data[:200].replace(b"\0", b"")
+    return b'"schema_version"' in plain and b'"practices"' in plain
+
+
+def compare(
+    records: Sequence[Practice], practices: Sequence[Practice], themes: Sequence[Theme]
+) -> TableReimport:
+    """Return the differences between imported records and stored practices."""
+    labels = {theme.slug: theme.label for theme in themes}
+    by_number = {each.number: each for each in practices}
+    changes = []
+    for each in records:
+        stored = by_number.get(each.number)
+        now, was = cells(each, labels), cells(stored, labels) if stored else {}
+        new = {c: (was.get(c, ""), now[c]) for c in FIELDS if was.get(c) != now[c]}
+        if new:
+            title = f"{stored.ref if stored else ''} {each.content.title}".strip()
+            values = {
+                "content": each.content
+                if stored
+                else _without_foreign_references(each.content, labels)
+            }
+            changes.append(
+                RecordChange(title=title, values=values, cells=new, record=stored)
+            )
+    return TableReimport(changes=changes)
+
+
+def _without_foreign_references(
+    content: PracticeContent, themes: Collection[str]
+) -> PracticeContent:
+    """Drop references that only the original group can resolve."""
+    kept = tuple(slug for slug in content.themes if slug in themes)
+    return replace(content, themes=kept, networks=(), provenance=())
+
+
+def _answers(said: Mapping[str, RawAnswer]) -> Mapping[str, RawAnswer]:
+    """Return the changed cells as answers to the offline form's questions."""
+    answers: dict[str, RawAnswer] = {}
+    for column in _EDITABLE_COLUMNS:
+        if column in said and FIELDS[column] == "funding":
+            answers |= _money(said[column])
+        elif column in said:
+            answers[FIELDS[column]] = said[column]
+    return answers
+
+
+def _money(given: RawAnswer) -> Mapping[str, RawAnswer]:
+    """Split the funding cell into its parts, reversing the export's format."""
+    parts = {"funding_total": ""}
+    for part in given.text.split(", "):
+        if from_eu := _FROM_EU.fullmatch(part):
+            parts["funding_eu"] = from_eu[1]
+        elif part.startswith("grant "):
+            parts["funding_grant"] = part.removeprefix("grant ")
+        elif not parts["funding_total"] and money.is_budget(part):
+            parts["funding_total"] = part
+        else:
+            before = parts.get("funding_programme")
+            parts["funding_programme"] = f"{before}, {part}" if before else part
+    return {name: RawAnswer(given.place, text) for name, text in parts.items()}

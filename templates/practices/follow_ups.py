@@ -1,0 +1,107 @@
+"""Follow-up questions about a practice, and the request for permission to publish."""
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.practices import PracticeContent, PracticeStatus
+from bot.domain.practices.content import FIELDS
+from bot.domain.practices.follow_ups import FollowUpQuestion
+from templates.common.messages import Post, button, paragraph
+from templates.practices import buttons, fields
+from templates.practices.fields import PracticeFormContext
+from templates.practices.form import QUESTION, PracticeModalState, modal
+from templates.practices.formatting import named
+from templates.practices.short_form import permission_button, permission_text
+
+ANSWER = "practice_question_answer"
+LATER = "practice_question_later"
+UNKNOWN = "practice_question_unknown"
+
+
+def weekly(found: FollowUpQuestion) -> Post:
+    """Ask an author one optional question that would improve their practice."""
+    return _question(found, f"One optional question about {named(found.practice)}:")
+
+
+def permission(found: FollowUpQuestion) -> Post:
+    """Ask the author of an idea for permission to publish it."""
+    return _permission(found, f"{named(found.practice)} is still an idea.")
+
+
+def completed(found: FollowUpQuestion) -> Post:
+    """Tell an author that an editor changed their idea, and ask to publish it."""
+    head = f"An editor has updated your idea {named(found.practice)}."
+    return _permission(found, head, buttons.compare(found.practice))
+
+
+def answered(found: FollowUpQuestion | None) -> Post:
+    """Thank an author for an answer, and offer the next question."""
+    if found is None:
+        return paragraph("*Thank you!* That was the last question.")
+    if found.name is None:
+        return _permission(
+            found, f"*Thank you!* That completes {named(found.practice)}."
+        )
+    head = "*Thank you!*"
+    if (
+        found.practice.status is not PracticeStatus.IDEA
+        and found.practice.has_pending_revision
+    ):
+        head += " Your answer will be included once it's been accepted."
+    return _question(found, f"{head} If you have another minute:")
+
+
+def later() -> Post:
+    """Acknowledge that a question was postponed."""
+    return paragraph("No problem. I won't ask again until next week.")
+
+
+def one_question(
+    about: PracticeModalState,
+    name: str,
+    content: PracticeContent,
+    choices: PracticeFormContext,
+) -> View:
+    """Return the prefilled modal for a single question."""
+    inputs = fields.inputs_for([name], content, choices)
+    return modal(QUESTION, about, inputs, title="One question", submit="Save")
+
+
+def read_value(carried: str) -> tuple[int, int, str]:
+    """Decode the practice's id, the group's id and the field from a button value.
+
+    Raises:
+        ValueError: The value is malformed.
+    """
+    practice_id, sig_id, name = carried.split(":")
+    return int(practice_id), int(sig_id), name
+
+
+def _question(found: FollowUpQuestion, head: str) -> Post:
+    label = FIELDS[found.name or ""].label
+    text = f"{head}\n*{label.asks or label.text}*\n{label.hint or ''}".strip()
+    return paragraph(
+        text,
+        _button("Answer", ANSWER, found, style="primary"),
+        _button("Not now", LATER, found),
+        _button("I don't know", UNKNOWN, found),
+    )
+
+
+def _permission(found: FollowUpQuestion, head: str, *more: ButtonElement) -> Post:
+    practice = found.practice
+    return paragraph(
+        f"{head} {permission_text(practice, found.licence)}",
+        permission_button(practice),
+        buttons.read(practice),
+        buttons.button("Edit", buttons.EDIT, practice),
+        *more,
+    )
+
+
+def _button(
+    text: str, action_id: str, found: FollowUpQuestion, *, style: str | None = None
+) -> ButtonElement:
+    practice = found.practice
+    carried = f"{practice.id}:{practice.sig_id}:{found.name or ''}"
+    return button(text, action_id, carried, style=style)

@@ -1,0 +1,169 @@
+"""Labels for the fields of a practice, and their values formatted for display."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
+
+from slack_sdk.models.blocks import Block
+
+from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.records import LabelledEnum
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices.choices import TARGET_GROUPS, Visibility
+from bot.domain.practices.content import (
+    FIELDS,
+    FORMATTABLE,
+    LEVELS,
+    SECTION_FIELDS,
+    Funding,
+    PracticeContent,
+)
+from bot.domain.practices.models import Practice, PracticeLabel
+from bot.domain.practices.texts import readable_text
+from bot.domain.practices.validation import ADVISED, LIMITS
+from templates.common.messages import section
+from templates.common.rich_text import rich_blocks
+from templates.common.text import mrkdwn, split_for_sections, truncate
+from templates.common.words import look_up, plain_words
+from templates.practices import labels
+from templates.practices.labels import TARGET_GROUPS as GROUPS
+
+# Options of the fields that are not simply an enum in declaration order.
+_OFFERED: Mapping[str, Mapping[Any, str]] = {
+    "country": COUNTRIES,
+    "language": LANGUAGES,
+    "target_groups": {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS},
+    "trl": labels.TRL,
+    "visibility": {each: each.word for each in reversed(Visibility)},
+}
+_LINKS, _DATE = 2600, 40
+
+
+class PracticeSection(NamedTuple):
+    """A section of a practice: its heading, plain text and Markdown, if formatted."""
+
+    name: str
+    text: str
+    markdown: str | None = None
+
+    def blocks(self) -> list[Block]:
+        """Return the section as blocks, splitting long text."""
+        if self.markdown is not None:
+            return [section(f"*{self.name}*"), *rich_blocks(self.markdown)]
+        first, *rest = map(mrkdwn, split_for_sections(self.text))
+        return [section(f"*{self.name}*\n{first}"), *map(section, rest)]
+
+
+def field(name: str) -> str:
+    """Return a field's label."""
+    label = FIELDS[name].label.text if name in FIELDS else ""
+    return label or name.replace("_", " ").capitalize()
+
+
+def heading(name: str) -> str:
+    """Return a field's heading in read-only views."""
+    return FIELDS[name].label.heading or field(name)
+
+
+def field_options(name: str) -> dict[str, str]:
+    """Return a field's options as a mapping of value to label."""
+    if name in _OFFERED:
+        return {str(slug): label for slug, label in _OFFERED[name].items()}
+    return FIELDS[name].words
+
+
+def max_length(name: str) -> int:
+    """Return the maximum length of a field's input."""
+    return LIMITS.get(name) or (_LINKS if name == "links" else _DATE)
+
+
+def field_hint(name: str) -> str:
+    """Return a text field's hint, including its length limit."""
+    hint, most = FIELDS[name].label.hint, max_length(name)
+    if name not in ADVISED:
+        return f"{hint} Up to {most} characters."
+    return f"{hint} Aim for under {ADVISED[name]:,} characters (maximum {most:,})."
+
+
+def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
+    """Return a field's value as text; ``themes`` maps slugs to labels."""
+    stored = getattr(content, name)
+    if stored is None or name in FORMATTABLE:
+        return readable_text(content, name)
+    if isinstance(stored, Funding):
+        return _money(stored)
+    if name == "themes":
+        return ", ".join(themes.get(slug, slug) for slug in stored)
+    if name == "provenance":
+        return "\n".join(f"{claim.claim} ({claim.status})" for claim in stored)
+    if isinstance(stored, tuple):
+        is_group = name == "target_groups"
+        return "\n".join(
+            GROUPS.get(e, plain_words(e)) if is_group else e for e in stored
+        )
+    text = stored.word if isinstance(stored, LabelledEnum) else str(stored)
+    return COUNTRIES.get(text, text) if name == "country" else text
+
+
+def named(practice: Practice) -> str:
+    """Return a practice's number and quoted title as mrkdwn, for use in a sentence."""
+    return f"*{practice.ref}* “{mrkdwn(practice.content.title)}”"
+
+
+def headed(practice: Practice) -> str:
+    """Return a practice's number and title as mrkdwn, for use as a heading."""
+    return f"*{practice.ref}* {mrkdwn(practice.content.title)}"
+
+
+def title(practice: Practice, limit: int) -> str:
+    """Return the title for a list as mrkdwn; a draft may have none."""
+    return truncate(mrkdwn(practice.content.title), limit) or "_Untitled_"
+
+
+def practice_count(count: int) -> str:
+    """Return "1 practice" or "N practices"."""
+    return "1 practice" if count == 1 else f"{count} practices"
+
+
+def clusters(asked: Iterable[Cluster]) -> str:
+    """Name clusters by country, or by name where two share a country."""
+    unique = list(dict.fromkeys(asked))
+    countries = [COUNTRIES.get(each.country, each.country) for each in unique]
+    names = [
+        each.name if countries.count(country) > 1 else country
+        for each, country in zip(unique, countries, strict=True)
+    ]
+    return ", ".join(names)
+
+
+def accepted_as(label: PracticeLabel | None) -> str:
+    """Return "accepted", followed by the label if there is one."""
+    if label is None:
+        return "accepted"
+    article = "" if label is PracticeLabel.LESSONS_LEARNT else "a "
+    return f"accepted as {article}{label.word}"
+
+
+def parts_of(content: PracticeContent) -> list[PracticeSection]:
+    """Return the non-empty sections in reading order."""
+    names = ("title_original", *SECTION_FIELDS, "links")
+    return [part for name in names if (part := _part(content, name)).text]
+
+
+def _money(money: Funding) -> str:
+    currency = money.currency or ""
+    parts = [
+        f"{currency} {money.total:,}" if money.total is not None else "",
+        f"of which {currency} {money.eu:,} from the EU" if money.eu is not None else "",
+        money.programme or "",
+        f"grant {money.grant}" if money.grant else "",
+    ]
+    return ", ".join(part.strip() for part in parts if part.strip())
+
+
+def _part(content: PracticeContent, name: str) -> PracticeSection:
+    above, level = heading(name), LEVELS.get(name)
+    if level and getattr(content, level):
+        above += f" ({value(content, level, {})})"
+    markdown = getattr(content, name) if name in content.formatted else None
+    return PracticeSection(above, value(content, name, {}), markdown)

@@ -1,0 +1,50 @@
+"""The form for uploading a practice's image or the group's logo."""
+
+from slack_sdk.models.views import View
+
+from bot.domain.practices.images import ALT_LIMIT, Picture
+from templates.common import forms, uploads
+from templates.common.forms import RecordModalState
+from templates.common.messages import Post, button, paragraph, section
+from templates.common.text import mrkdwn
+from templates.practices.photos import EXTENSIONS
+
+FORM, REMOVE = "picture", "picture_remove"
+FILE, ALT = "file", "alt"
+_RIGHTS = "You must have the right to publish it, and no patient may be identifiable."
+
+
+def form(about: RecordModalState, present: Picture | None) -> View:
+    """Ask for an image and its alt text; ``about`` holds the practice's number."""
+    number = about.record_id
+    remove = button("Remove", REMOVE, number)
+    alt = "One sentence for people who can't see the image."
+    return forms.modal(
+        FORM,
+        about,
+        section(f"Current image: {mrkdwn(present.alt)}", remove) if present else None,
+        uploads.file_input(FILE, "Image", EXTENSIONS, hint=_RIGHTS, required=True),
+        forms.text(
+            ALT,
+            "Description (alt text)",
+            None,
+            limit=ALT_LIMIT,
+            hint=alt,
+            required=True,
+        ),
+        title=f"Image for P-{number}" if number else "Group logo",
+    )
+
+
+def saved(number: int) -> Post:
+    """Confirm the upload and say where the image will appear."""
+    what = f"The image for P-{number}" if number else "The logo"
+    return paragraph(
+        f"{what} has been saved. It will appear in the booklet, the slides and the "
+        "website."
+    )
+
+
+def upload_failed(why: str, alt: str) -> Post:
+    """Report a failed upload, quoting the alt text so that it is not lost."""
+    return paragraph(f"{mrkdwn(why)}\nYour description was: {mrkdwn(alt)}")

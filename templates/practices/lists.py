@@ -1,0 +1,160 @@
+"""Paged lists of practices, search results and the suggestion for the next meeting.
+
+Free text can be either a search or the title of a new practice.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
+
+from bot.domain.common.text import normalise, normalise_line
+from bot.domain.common.words import is_query
+from bot.domain.practices import LIMITS, Practice, PracticeContent
+from bot.domain.practices.filters import PracticeFilters
+from templates.common import pagination
+from templates.common.help import nearest
+from templates.common.messages import (
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    read_value,
+    section,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.practices import buttons, formatting
+from templates.practices.labels import country
+
+BEFORE, AFTER = pagination.paging_action_ids("practice")
+_TITLE = 300
+_THEMES = 200
+_TEXT = 4000
+FOUND_BEFORE = "practice_search_before"
+FOUND_AFTER = "practice_search_after"
+WORDS = "practice_search_words"
+BEGIN = "practice_begin_with"
+_COMMAND = "/practice"
+_SHOWN = 200
+# Slack's limit for a button value (https://docs.slack.dev/reference/block-kit).
+_BUTTON = 2000
+
+
+def listing(
+    practices: Sequence[Practice],
+    filters: PracticeFilters,
+    *,
+    total: int,
+    themes: Mapping[str, str],
+    offset: int = 0,
+) -> Post:
+    """List one page of the filtered practices; ``total`` is the unfiltered count."""
+    asked, count = truncate(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
+    if not practices and not asked:
+        return paragraph("No one has shared a practice yet.", share_button())
+    if not practices:
+        rest = f" Use `/practice list` to see all {total}." * bool(total)
+        return paragraph(f"*No practices* match {asked}.{rest}")
+    page = pagination.ListPage(practices, offset)
+    among = f" of {total}: {asked}" if asked else ""
+    head = f"*{formatting.practice_count(count)}*{among}{page.shown}."
+    rows = [_row(each, themes) for each in page.entries]
+    turning = page.buttons(
+        "practice",
+        lambda at: json.dumps({"f": filters.text, "o": at}, ensure_ascii=False),
+    )
+    text = fallback_text(head, *map(_line, page.entries), limit=_TEXT)
+    return Post.of(head, rows, turning, text=text)
+
+
+def share_button() -> ButtonElement:
+    """Return the button that opens the blank short form."""
+    return button("Share a practice", BEGIN, _kept(""), style="primary")
+
+
+def read_place(value: str) -> tuple[str, int]:
+    """Decode the filters and the offset from a paging button's value."""
+    if value.isdecimal():  # a button from a release without filters
+        return "", int(value)
+    asked = json.loads(value)
+    return str(asked["f"]), int(asked["o"])
+
+
+def suggestion(practice: Practice | None, *, waiting: int) -> Post:
+    """Suggest a practice to present at the next meeting."""
+    if practice is None:
+        return paragraph(
+            "Every accepted practice has already been presented at a meeting. Use "
+            "`/practice review` to see what's waiting for review."
+        )
+    since = ""
+    if practice.accepted_at:
+        since = f", accepted on {practice.accepted_at:%-d %B %Y}"
+    others = "It's the only one that hasn't been presented yet."
+    if waiting > 1:
+        others = f"Of the {waiting} not yet presented, it has been waiting the longest."
+    by = f" Shared by {mrkdwn(practice.cluster_name)}." if practice.cluster_name else ""
+    text = (
+        f"*Practice of the month:* *{practice.ref}* {_title(practice)} "
+        f"({mrkdwn(country(practice.content.country))}){since}.{by} {others}"
+    )
+    return paragraph(text, buttons.read(practice))
+
+
+def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
+    named = [themes.get(slug, slug) for slug in practice.content.themes]
+    about = [practice.cluster_name or "", ", ".join(named)]
+    said = truncate(mrkdwn(" · ".join(part for part in about if part)), _THEMES)
+    return section(f"{_line(practice)}\n{said}".rstrip(), buttons.open_button(practice))
+
+
+def _line(practice: Practice) -> str:
+    where = mrkdwn(country(practice.content.country))
+    return f"*{practice.ref}* {_title(practice)} — {where}, {practice.status.word}"
+
+
+def _title(practice: Practice) -> str:
+    title = mrkdwn(normalise_line(practice.content.title))
+    return truncate(title, _TITLE) or "_Untitled_"
+
+
+def offer(typed: str) -> Post:
+    """Ask whether free text is the title of a new practice or a search."""
+    shown = truncate(mrkdwn(normalise_line(typed)), _SHOWN)
+    near = nearest(_COMMAND, typed.partition(" ")[0])
+    meant = f" Did you mean `{_COMMAND} {near}`?" if near else ""
+    text = (
+        f"I don't recognise `{_COMMAND} {shown}`.{meant} Would you like to share a "
+        "practice with this title, or search for it?"
+    )
+    elements: list[Any] = [button("Share as a practice", BEGIN, _kept(typed))]
+    if is_query(typed):
+        value = _kept(normalise_line(typed))
+        elements.append(button("Search", WORDS, value))
+    return paragraph(text, *elements)
+
+
+def read_beginning(value: str) -> PracticeContent:
+    """Return a new practice with the button's text as its title.
+
+    A text too long for a title also goes into the description in full.
+    """
+    text = str(read_value(value).get("q", ""))
+    title, limit = normalise_line(text), LIMITS["title"]
+    if len(title) <= limit:
+        return PracticeContent(title=title)
+    start = title[: limit + 1].rpartition(" ")[0] or title
+    return PracticeContent(title=start[:limit], description=normalise(text))
+
+
+def _kept(text: str, offset: int = 0) -> str:
+    """Encode text and an offset as a button value within Slack's length limit."""
+    value = ""
+    for room in (LIMITS["description"], _SHOWN):
+        asked = {"q": truncate(text, room), "o": offset}
+        # Escape "<" so that the value can never be rendered as a mention.
+        value = json.dumps(asked, ensure_ascii=False).replace("<", "\\u003c")
+        if truncate(value, _BUTTON) == value:
+            break
+    return value

@@ -1,0 +1,224 @@
+"""Notifications and confirmations about a practice, for authors and decision-makers."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.common.references import RecordKind, label
+from bot.domain.practices.choices import Attribution, Visibility
+from bot.domain.practices.models import (
+    IN_REVIEW,
+    Practice,
+    PracticeLabel,
+    PracticeStatus,
+)
+from templates.common import buttons as home_buttons
+from templates.common.messages import Post, paragraph
+from templates.common.text import mrkdwn, truncate
+from templates.practices import buttons, formatting
+from templates.practices.buttons import button
+from templates.practices.formatting import named
+
+_REMARKS = 2600
+
+
+def submitted_for_author(
+    practice: Practice, *, is_reviewed: bool = False, may_accept: bool = False
+) -> Post:
+    """Confirm a submission: its number, what happens next, and how it is credited."""
+    to = "for review" if is_reviewed else "to the chair for approval"
+    text = f"{named(practice)} has been sent {to}. I'll let you know the result."
+    accepts = may_accept and not is_reviewed and practice.status in IN_REVIEW
+    if accepts:
+        text = f"{named(practice)} has been submitted. You can accept it yourself."
+    return paragraph(
+        f"{text}\n{_attribution_note(practice)}",
+        *([buttons.accept(practice)] if accepts else []),
+        buttons.read(practice),
+        button("Edit", buttons.EDIT, practice),
+    )
+
+
+def edited_for_author(practice: Practice) -> Post:
+    """Confirm a new version to the person who saved it."""
+    text = f"Your changes to {named(practice)} have been saved."
+    if practice.has_pending_revision:
+        text += " The white paper will use the earlier version until they're accepted."
+    elif practice.status is PracticeStatus.ACCEPTED:
+        text += " They'll be in the next draft."
+    return paragraph(text, buttons.read(practice))
+
+
+def saved_for_author(practice: Practice) -> Post:
+    """Confirm a saved draft by message, when the modal can no longer be updated."""
+    text = f"“{mrkdwn(practice.content.title)}” has been saved. Only you can see it."
+    action_id = buttons.EDIT if practice.number else buttons.CONTINUE
+    return paragraph(text, button("Continue", action_id, practice))
+
+
+def review_started(practice: Practice) -> Post:
+    """Tell the author that the review has started."""
+    return paragraph(
+        f"{named(practice)} is now under review. I'll let you know the result."
+    )
+
+
+def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) -> Post:
+    """Send the author the requested changes, with a button to edit."""
+    lines = [
+        f"• *{mrkdwn(formatting.field(name))}*: {mrkdwn(remark)}"
+        for name, texts in remarks.items()
+        for remark in texts
+    ]
+    listed = truncate("\n".join(lines), _REMARKS)
+    text = (
+        "The reviewers have requested changes to "
+        f"{named(practice)}:\n{listed}\nSelect *Edit* to go straight to these "
+        "questions."
+    )
+    return paragraph(
+        text,
+        button("Edit", buttons.EDIT, practice, style="primary"),
+        buttons.read(practice),
+    )
+
+
+def changes_reminder(practice: Practice) -> Post:
+    """Remind the author of the requested changes."""
+    text = (
+        f"Reminder: the reviewers requested changes to {named(practice)}. It should "
+        "only take about ten minutes. If you'd rather not continue, you can withdraw "
+        "it."
+    )
+    return paragraph(
+        text,
+        button("Edit", buttons.EDIT, practice, style="primary"),
+        buttons.withdraw(practice),
+    )
+
+
+def edited(practice: Practice) -> Post:
+    """Tell the author that an editor saved a new version."""
+    text = f"An editor has updated {named(practice)}."
+    if practice.status is PracticeStatus.ACCEPTED:
+        text += " The next draft of the white paper will use the new text."
+    text += " Your version is still in the history."
+    return paragraph(
+        text, buttons.compare(practice), button("Edit", buttons.EDIT, practice)
+    )
+
+
+def accepted(practice: Practice) -> Post:
+    """Tell the author that the practice was accepted, and what happens next."""
+    printed = (
+        "It will be in the next draft of the white paper."
+        if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
+        else "Only members of the group can read it."
+    )
+    kind = f" as *{practice.label.word}*" if practice.label else ""
+    return paragraph(f"{named(practice)} has been accepted{kind}. Thank you! {printed}")
+
+
+def rejected(practice: Practice) -> Post:
+    """Tell the author that the practice was rejected, and why."""
+    text = f"{named(practice)} hasn't been accepted."
+    follows = "It won't be published, but you can still read it."
+    if practice.status is not PracticeStatus.REJECTED:
+        text = f"The changes to {named(practice)} haven't been accepted."
+        follows = "The previously accepted version still applies."
+    return paragraph(
+        f"{text}\nReason: {mrkdwn(practice.reason)}\n{follows}", buttons.read(practice)
+    )
+
+
+def withdrawn_for_author(practice: Practice) -> Post:
+    """Tell the author that the chair or secretariat withdrew the practice."""
+    return paragraph(
+        f"The chair or secretariat has withdrawn {named(practice)}. Your text hasn't "
+        "been deleted. Please ask the chair if you'd like to know more."
+    )
+
+
+def published(practice: Practice) -> Post:
+    """Tell the author that it is part of a published edition."""
+    return paragraph(f"{named(practice)} has been published in the white paper.")
+
+
+def superseded(practice: Practice) -> Post:
+    """Tell the author which practice has superseded theirs."""
+    newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
+    return paragraph(
+        f"{named(practice)} has been replaced in the white paper by *{newer}*. You "
+        f"can read it with `/practice show {newer}`."
+    )
+
+
+def accepted_for_actor(
+    practice: Practice, *, asked: PracticeLabel | None = None
+) -> Post:
+    """Confirm an acceptance to the decision-maker, who chose the label ``asked``."""
+    kind = f" as {practice.label.word}" if practice.label else ""
+    if asked is not None and asked is not practice.label:
+        return paragraph(
+            f"{named(practice)} has already been accepted{kind}, so nothing has "
+            "changed."
+        )
+    text = f"{named(practice)} has been accepted{kind}. I've notified the author."
+    if not practice.is_printable:
+        return paragraph(text)
+    draft = home_buttons.button("Create draft", home_buttons.DRAFT, practice.sig_id)
+    return paragraph(f"{text} It will be in the next draft.", draft)
+
+
+def rejected_for_actor(practice: Practice) -> Post:
+    """Confirm a rejection to the decision-maker."""
+    text = f"*{practice.ref}* has been rejected. I've sent the author your reason."
+    if practice.status is not PracticeStatus.REJECTED:
+        text = (
+            f"The changes to *{practice.ref}* have been rejected, so the previous "
+            "version still applies. I've sent the author your reason."
+        )
+    return paragraph(text)
+
+
+def superseded_for_actor(practice: Practice) -> Post:
+    """Confirm a replacement to the decision-maker."""
+    newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
+    return paragraph(
+        f"*{practice.ref}* has been replaced by *{newer}*. I've notified the author."
+    )
+
+
+def ask_to_withdraw(practice: Practice) -> Post:
+    """Ask for confirmation before a practice is withdrawn."""
+    text = (
+        f"Withdraw {named(practice)}? It will be left out of the next draft of the "
+        "white paper. Published editions won't change, and its number won't be "
+        "reused."
+    )
+    return paragraph(
+        text, button("Withdraw", buttons.WITHDRAW, practice, style="danger")
+    )
+
+
+def withdrawn(practice: Practice) -> Post:
+    """Confirm a withdrawal."""
+    return paragraph(
+        f"*{practice.ref}* has been withdrawn and won't be in the next draft."
+    )
+
+
+def _attribution_note(practice: Practice) -> str:
+    content, organisation = practice.content, mrkdwn(practice.content.organisation)
+    if content.visibility is Visibility.SIG_ONLY:
+        return "It won't be published. Only members of this group can read it."
+    if content.attribution is Attribution.ANONYMOUS:
+        in_charge = f" {organisation} will be named as the lead organisation."
+        return (
+            "It will be published without naming a "
+            f"contributor.{in_charge * bool(organisation)}"
+        )
+    if content.attribution is Attribution.NAME_AND_ORGANISATION:
+        names = " and ".join(filter(None, ("your name", organisation)))
+        return f"It will be published with {names}."
+    credit = f"It will be credited to {organisation}. " if organisation else ""
+    return f"{credit}Your own name won't be published."

@@ -1,0 +1,161 @@
+"""The offline practice form for people without Slack, as Markdown and as CSV."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.common.money import CURRENCIES
+from bot.domain.common.records import (
+    FieldSpec,
+    MultiChoiceField,
+    ShortText,
+    TextList,
+    declared_fields,
+)
+from bot.domain.group.clusters import Theme
+from bot.domain.practices import LIMITS, REQUIRED, Funding
+from bot.domain.practices.content import (
+    DETAIL_FIELDS,
+    FIELDS,
+    STEP_1_FIELDS,
+    STEP_2_FIELDS,
+)
+from bot.domain.practices.offline_form import AnswerKind, FormQuestion
+from bot.domain.practices.offline_form.markdown import BEGIN, HELP, INTRODUCTION
+from bot.domain.practices.offline_form.table import HEADER
+from bot.domain.practices.validation import MAX_THEMES
+from templates.common.files import OutgoingFile, to_csv
+from templates.practices import formatting
+
+NAME = "practice-form"
+# Spreadsheet programs in most European locales expect semicolons.
+_SEPARATOR = ";"
+_IN_A_TABLE = (
+    "Enter your answers in the third column and leave blank anything you do not know. "
+    "Use a new column for each further practice. Please do not include contact "
+    "details or anything that could identify a patient. Then return this file to the "
+    "person who sent it to you."
+)
+# The order of the questions; any other fields of the Slack form come before links.
+_ORDER = (
+    *("title", "title_original", "language", "summary", "problem", "description"),
+    *("stakeholders", "target_groups", "organisation", "country", "scope", "type"),
+    *("themes", "stage", "start", "end", "resources", "funding", "evidence"),
+    *("evidence_level", "difficulties", "transfer", "transfer_readiness", "trl"),
+    *("twinning_role", "looking_for", "links", "valid_as_of", "interest_disclosure"),
+    "submitter_role",
+)
+_OTHERS = [
+    name
+    for name in (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
+    if name not in (*_ORDER, "cluster", "nuts")
+]
+_HINTS = {
+    "language": "In English, for example Estonian.",
+    "country": "The country's name or two-letter code.",
+    "trl": "Leave blank if it does not apply, for example to a policy.",
+    "funding_total": "A whole number, for example 1 200 000.",
+    "funding_currency": "The currency's name or three-letter code, for example EUR.",
+}
+
+
+def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
+    """Return the questions in order, with the group's themes as choices."""
+    named = {theme.slug: theme.label for theme in themes}
+    at = _ORDER.index("links")
+    return tuple(
+        question
+        for name in (*_ORDER[:at], *_OTHERS, *_ORDER[at:])
+        for question in (
+            map(_money, declared_fields(Funding))
+            if name == "funding"
+            else [_question(name, named)]
+        )
+    )
+
+
+def markdown(asked: Sequence[FormQuestion], *, group: str) -> str:
+    """Return the blank form as Markdown."""
+    lines = [f"# {BEGIN}", ""]
+    lines += [f"{HELP} {line.format(group=group)}" for line in INTRODUCTION]
+    for question in asked:
+        lines += ["", f"## {question.label}"]
+        lines += [f"{HELP} {hint}" for hint in question.hints]
+        lines += ["", ""]
+    return "\n".join(lines)
+
+
+def table(asked: Sequence[FormQuestion]) -> bytes:
+    """Return the blank form as CSV, with one row per question."""
+    rows = []
+    for place, question in enumerate(asked):
+        hints = [_IN_A_TABLE, *question.hints] if place == 0 else question.hints
+        rows.append([question.label, " ".join(hints), ""])
+    return to_csv(HEADER, *rows, separator=_SEPARATOR)
+
+
+def files(
+    asked: Sequence[FormQuestion], *, group: str
+) -> tuple[OutgoingFile, OutgoingFile]:
+    """Return the blank form in both formats."""
+    return (
+        OutgoingFile(
+            name=f"{NAME}.md",
+            title="Practice form (text)",
+            content=markdown(asked, group=group).encode(),
+            description="The blank form as a text file.",
+        ),
+        OutgoingFile(
+            name=f"{NAME}.csv",
+            title="Practice form (spreadsheet)",
+            content=table(asked),
+            description="The blank form as a spreadsheet.",
+        ),
+    )
+
+
+def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
+    field = FIELDS[name]
+    kind, hint = field.kind, field.label.hint or ""
+    asks = field.label.asks or field.label.text
+    question = FormQuestion(name=name, label=asks, is_required=name in REQUIRED)
+    if isinstance(kind, TextList):
+        return replace(question, kind=AnswerKind.LINKS, help=hint)
+    if field.is_date:
+        return replace(
+            question, kind=AnswerKind.DATE, help=hint, limit=formatting.max_length(name)
+        )
+    if name in LIMITS:
+        is_line = isinstance(kind, ShortText)
+        question = replace(
+            question, kind=AnswerKind.LINE if is_line else AnswerKind.TEXT
+        )
+        return replace(question, help=formatting.field_hint(name), limit=LIMITS[name])
+    if name == "themes":
+        return replace(
+            question, kind=AnswerKind.CHOICES, limit=MAX_THEMES, words=themes
+        )
+    return replace(
+        question,
+        kind=AnswerKind.CHOICES
+        if isinstance(kind, MultiChoiceField)
+        else AnswerKind.CHOICE,
+        help=_HINTS.get(name, ""),
+        words=formatting.field_options(name),
+        is_listed=name not in {"language", "country"},
+    )
+
+
+def _money(field: FieldSpec) -> FormQuestion:
+    name, kind = f"funding_{field.attribute}", field.kind
+    hint = _HINTS.get(name, field.label.hint or "")
+    question = FormQuestion(
+        name=name, label=field.label.text, kind=AnswerKind.AMOUNT, help=hint
+    )
+    if field.attribute == "currency":
+        return replace(
+            question, kind=AnswerKind.CHOICE, words=CURRENCIES, is_listed=False
+        )
+    if isinstance(kind, ShortText):
+        help_text = f"Up to {kind.limit} characters."
+        return replace(question, kind=AnswerKind.LINE, help=help_text, limit=kind.limit)
+    return question

@@ -1,0 +1,67 @@
+"""Validates, shrinks and embeds uploaded images."""
+
+import base64
+from io import BytesIO
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.practices.images import LOGO, PASTED, Picture, require_size
+from bot.sandbox import isolated
+
+EXTENSIONS = ("jpg", "jpeg", "png", "webp", "gif")
+_FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
+_LONGEST_SIDE = 1200
+_PIXELS_PER_MM = 4
+_MAX_PIXELS = 25_000_000  # 100 MB when decoded
+_NOT_AN_IMAGE = "I can't open this image. Please save it as JPEG or PNG."
+_TOO_LARGE = "This image is larger than 25 megapixels. Please resize it."
+
+
+@isolated
+def shrink_image(data: bytes) -> bytes:
+    """Return an image as a small, upright JPEG without location or camera metadata.
+
+    Raises:
+        InvalidInputError: The data is not an image, or is too large.
+    """
+    from PIL import Image, ImageOps  # noqa: PLC0415 - only now: the start stays quick
+
+    require_size(len(data))
+    max_size, output = (_LONGEST_SIDE, _LONGEST_SIDE), BytesIO()
+    try:
+        with Image.open(BytesIO(data), formats=_FORMATS) as opened:
+            opened.draft(None, max_size)
+            if opened.width * opened.height > _MAX_PIXELS:
+                raise InvalidInputError({"file": _TOO_LARGE})
+            upright = ImageOps.exif_transpose(opened).convert("RGBA")
+    except Image.DecompressionBombError:
+        raise InvalidInputError({"file": _TOO_LARGE}) from None
+    except (OSError, ValueError, SyntaxError):
+        raise InvalidInputError({"file": _NOT_AN_IMAGE}) from None
+    upright.thumbnail(max_size)
+    background = Image.new("RGB", upright.size, "white")
+    background.paste(upright, mask=upright)
+    background.save(output, "JPEG", quality=82, optimize=True)
+    return output.getvalue()
+
+
+def size_of(picture: Picture) -> tuple[int, int]:
+    """Return the width and height in pixels."""
+    from PIL import Image  # noqa: PLC0415 - the same
+
+    with Image.open(BytesIO(picture.content)) as opened:
+        return opened.size
+
+
+def printed_width(picture: Picture) -> float:
+    """Return the printed width of an uploaded image in millimetres."""
+    width, height = size_of(picture)
+    max_height = (
+        20 if picture.name == LOGO else 150 if PASTED.match(picture.name) else 65
+    )
+    return min(150, max_height * width / height, width / _PIXELS_PER_MM)
+
+
+def data_url(picture: Picture) -> str:
+    """Return the image as a data URL (RFC 2397)."""
+    kind = "jpeg" if picture.is_uploaded else "png"
+    return f"data:image/{kind};base64,{base64.b64encode(picture.content).decode()}"

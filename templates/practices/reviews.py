@@ -1,0 +1,367 @@
+"""Review requests and reminders, the review queue, the form and the results."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Any
+
+from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices.models import Practice, PracticeLabel, PracticeStatus
+from bot.domain.practices.reviews import (
+    MAX_COMMENT,
+    MAX_REMARK,
+    REMARKABLE,
+    Criterion,
+    CriterionAnswer,
+    Opinion,
+    Review,
+    ReviewKind,
+    Verdict,
+)
+from templates.common import forms
+from templates.common.messages import (
+    Content,
+    Post,
+    fallback_text,
+    info_modal,
+    paragraph,
+    row,
+    section,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.practices import buttons, formatting
+from templates.practices.buttons import button
+from templates.practices.formatting import named
+
+_VERDICT_PHRASES: Mapping[str, str] = {
+    Verdict.ACCEPT: "recommends accepting it",
+    Verdict.CHANGES: "requests changes",
+    Verdict.DECLINE: "recommends rejecting it",
+}
+_ROWS = 40
+_TITLE = 110
+_SECTION = 2900
+STEP_1 = "review_step_1"
+STEP_2 = "review_step_2"
+_NO_PATIENT = "names_no_patient"
+_NOTE = (
+    "This takes about ten minutes. The author will see any changes you request, but "
+    "not your name or cluster. The rest is only for the chair or secretariat. Your "
+    "answers aren't scored."
+)
+_CHANGED = (
+    ":warning: *The author saved a new version while you were reviewing.* Your review "
+    "hasn't been sent yet. Please check the changes and submit it again."
+)
+_ANSWERS = {str(each): each.word for each in CriterionAnswer}
+_VERDICTS = {str(each): each.word for each in Verdict}
+_HINTS: Mapping[str, str] = {
+    Criterion.RELEVANCE: "It meets a need that others share, or supports a strategy.",
+    Criterion.DESIGN: "Aims, steps, participants and timescale.",
+    Criterion.EVIDENCE: "Figures, a study, or at least a sound rationale.",
+    Criterion.ETHICS: "Consent, privacy, safety and declared conflicts of interest.",
+    Criterion.EFFECTIVENESS: "Results compared with aims and costs.",
+    Criterion.EQUITY: "Rural areas, older people, people on low incomes.",
+    Criterion.TRANSFERABILITY: "It explains what others would need.",
+    Criterion.SUSTAINABILITY: "Funding, staff and regulation for the years ahead.",
+    Criterion.COLLABORATION: "Healthcare, research, industry and public authorities.",
+    Criterion.PARTICIPATION: "Patients, staff or citizens were involved.",
+}
+_LABELS: Mapping[str, str] = {
+    PracticeLabel.GOOD: "Good practice: proven to work",
+    PracticeLabel.PROMISING: (
+        "Promising practice: seems to work, but evidence is limited"
+    ),
+    PracticeLabel.LESSONS_LEARNT: (
+        "Lessons learnt: others can learn from what went wrong"
+    ),
+}
+
+
+def review_request(practice: Practice, review: Review) -> Post:
+    """Ask someone to review a practice."""
+    if review.kind is ReviewKind.REFEREE:
+        text = (
+            f"The reviewers of {named(practice)} disagree. Could you give a third "
+            "opinion? Yours will be the deciding one."
+        )
+    elif review.revision > 1:
+        text = (
+            f"{named(practice)} has been updated. Could you take another look? Your "
+            "previous answers are already filled in."
+        )
+    else:
+        text = (
+            f"Could you review {named(practice)}? There are ten short questions, "
+            "which take about ten minutes. The author won't see your name."
+        )
+    return paragraph(text, *_buttons(practice))
+
+
+def review_reminder(practice: Practice, review: Review) -> Post:
+    """Remind a reviewer privately of a pending review."""
+    since = review.asked_at
+    day = f"<!date^{int(since.timestamp())}^{{date_short}}|{since:%Y-%m-%d}>"
+    text = (
+        f"{named(practice)} has been waiting for your review since {day}. If you "
+        "don't have time, let the chair know so that they can ask someone else."
+    )
+    return paragraph(text, *_buttons(practice))
+
+
+def review_cancelled(practice: Practice) -> Post:
+    """Tell a reviewer that their review is no longer needed."""
+    status = f"*{practice.ref}* is now {practice.status.word}"
+    return paragraph(f"{status}, so you no longer need to review it. Thank you!")
+
+
+def too_few_reviewers(practice: Practice, found: int) -> Post:
+    """Tell the chair and secretariat that there are too few reviewers."""
+    who = "no one" if not found else "only one person" if found == 1 else f"{found}"
+    text = (
+        f"{named(practice)} needs more reviewers: I found {who} to ask in other "
+        "clusters. Give someone the reviewer role with `/sig members`, or decide "
+        "yourself."
+    )
+    return paragraph(text, *_buttons(practice), *_decide(practice))
+
+
+def approval_request(practice: Practice) -> Post:
+    """Tell the leaders of a group without reviewers that a practice can be accepted."""
+    text = f"{named(practice)} is ready for the white paper and needs your approval."
+    return paragraph(text, buttons.read(practice), *_decide(practice))
+
+
+def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
+    """Ask the chair and secretariat to decide when the reviews are inconclusive.
+
+    Reviewers only advise: a practice can only be rejected by the group's leaders.
+    """
+    verdicts = {each.verdict for each in reviews} - {None}
+    summary = "recommend rejecting it"
+    if verdicts == {Verdict.ACCEPT}:
+        summary = "recommend accepting it, but there aren't enough reviews"
+    elif Verdict.ACCEPT in verdicts:
+        summary = "disagree, and there's no one else to ask"
+    text = f"The reviewers of {named(practice)} {summary}. Please decide."
+    view_reviews = button("View reviews", buttons.REVIEWS, practice)
+    return paragraph(text, view_reviews, *_decide(practice))
+
+
+def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
+    """List a user's pending reviews, each with a button."""
+    if not practices:
+        return paragraph("You have no practices to review.")
+    head = f"*{formatting.practice_count(len(practices))} waiting for your review*"
+    if len(practices) > _ROWS:
+        head += f" (showing the oldest {_ROWS})"
+    rows = []
+    for each, review in practices[:_ROWS]:
+        again = " (updated)" if review.revision > 1 else ""
+        line = f"*{each.ref}* {truncate(mrkdwn(each.content.title), _TITLE)}{again}"
+        rows.append(section(line, button("Review", buttons.REVIEW, each)))
+    lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
+    return Post.of(
+        head, rows, text=fallback_text(head, *map(mrkdwn, lines), limit=_SECTION)
+    )
+
+
+def thanks(practice: Practice, review: Review) -> Post:
+    """Thank a reviewer and say what happens next."""
+    if practice.status is PracticeStatus.ACCEPTED:
+        follows = f"It has now been {formatting.accepted_as(practice.label)}."
+    elif practice.status is PracticeStatus.CHANGES_REQUESTED:
+        follows = "I'll pass your comments on to the author without your name."
+    elif review.verdict is Verdict.DECLINE:
+        follows = "The chair or secretariat will decide once the other reviews are in."
+    else:
+        follows = "It's now waiting for the other reviews."
+    return paragraph(f"Thank you for reviewing *{practice.ref}*. {follows}")
+
+
+def reviews_modal(
+    practice: Practice, reviews: Sequence[Review], clusters: Mapping[int, Cluster]
+) -> View:
+    """Show the reviews to a decision-maker, naming clusters but not people."""
+    sections = [_review_summary(review, clusters) for review in reviews]
+    empty = "No one has been asked to review this version."
+    return info_modal(practice.ref, formatting.headed(practice), sections or empty)
+
+
+def _review_summary(review: Review, clusters: Mapping[int, Cluster]) -> Content:
+    cluster = clusters.get(review.cluster_id or 0)
+    who = mrkdwn(cluster.name) if cluster else "A reviewer with no cluster"
+    if review.kind is ReviewKind.REFEREE:
+        who += " (third opinion)"
+    if review.verdict is None:
+        return f"*{who}* hasn't replied yet."
+    opinion = review.opinion
+    kind = f" as {opinion.label.word}" if opinion.label else ""
+    answers = "\n".join(
+        f"{criterion.word} {opinion.answers[criterion].word}"
+        for criterion in Criterion
+        if criterion in opinion.answers
+    )
+    return (
+        f"*{who}* {_VERDICT_PHRASES[review.verdict]}{kind}.\n{answers}",
+        [
+            f"*{formatting.field(k)}*: {mrkdwn(text)}"
+            for k, text in opinion.remarks.items()
+        ],
+        opinion.comment and f"_Comment_: {mrkdwn(opinion.comment)}",
+    )
+
+
+def _buttons(practice: Practice) -> list[ButtonElement]:
+    return [
+        button("Review", buttons.REVIEW, practice, style="primary"),
+        buttons.read(practice),
+    ]
+
+
+def _decide(practice: Practice) -> list[ButtonElement]:
+    reject = button("Reject", buttons.REJECT, practice)
+    return [buttons.accept(practice), reject]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReviewFormValues:
+    """The values submitted in one step of the review form."""
+
+    values: Mapping[str, Any] = field(default_factory=dict)
+    parts: Sequence[str] | None = None
+
+    def onto(self, opinion: Opinion) -> Opinion:
+        """Return ``opinion`` with this step's values, keeping earlier remarks."""
+        if self.parts is None:
+            return replace(opinion, **self.values)
+        kept = {name: opinion.remarks.get(name, "") for name in self.parts}
+        return replace(opinion, **self.values, remarks=kept)
+
+
+def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
+    """Return the first step: the questions and the verdict."""
+    opinion, elements = (
+        review.opinion,
+        [button("Read practice", buttons.READ, practice)],
+    )
+    if practice.revision > 1:
+        elements.append(buttons.compare(practice))
+    blocks = (
+        _CHANGED if is_changed else "",
+        f"{formatting.headed(practice)}\n{_NOTE}",
+        row(*elements, block_id="review_actions"),
+        (
+            # Optional in Slack: the verdict decides whether an answer is required.
+            forms.menu(
+                each.value,
+                each.word,
+                _ANSWERS,
+                opinion.answers.get(each),
+                placeholder=None,
+                hint=_HINTS[each],
+            )
+            for each in Criterion
+        ),
+        forms.radios("verdict", "Your recommendation", _VERDICTS, opinion.verdict),
+        forms.menu(
+            "label",
+            "If accepting, which category?",
+            _LABELS,
+            opinion.label,
+            placeholder=None,
+        ),
+        forms.multi_select(
+            "parts",
+            "If requesting changes, to which parts?",
+            {name: formatting.field(name) for name in REMARKABLE},
+            [name for name in REMARKABLE if name in opinion.remarks],
+            placeholder=None,
+            hint="You can describe each change on the next page.",
+        ),
+        forms.checkboxes(
+            _NO_PATIENT,
+            "Privacy",
+            {_NO_PATIENT: "No patient can be identified from the text"},
+            [_NO_PATIENT] if opinion.names_no_patient else (),
+        ),
+        forms.text(
+            "comment",
+            "Comment for the chair or secretariat",
+            opinion.comment,
+            limit=MAX_COMMENT,
+            lines=True,
+            hint=(
+                "Only required if you recommend rejecting it. The author won't see "
+                "this."
+            ),
+        ),
+    )
+    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    return forms.modal(STEP_1, meta, blocks, title=title, submit="Continue")
+
+
+def step_2(practice: Practice, review: Review) -> View:
+    """Return the second step: one comment for each field that should change."""
+    note = (
+        f"{formatting.headed(practice)}\nThe author will see your comments next to "
+        "these fields."
+    )
+    hint = "For example: since when? Which year is the figure from?"
+    ask = partial(forms.text, limit=MAX_REMARK, lines=True, hint=hint, required=True)
+    remarks = review.opinion.remarks
+    inputs = [
+        ask(e, formatting.field(e), remarks[e]) for e in REMARKABLE if e in remarks
+    ]
+    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    return forms.modal(
+        STEP_2, meta, note, inputs, title=title, submit="Request changes"
+    )
+
+
+def not_needed(practice: Practice, opinion: Opinion) -> View:
+    """Say that a review is no longer needed, and show what was entered."""
+    text = (
+        f"*{practice.ref}* is now {practice.status.word}, so your review is no longer "
+        "needed. Thank you for your time."
+    )
+    entered = {formatting.field(name): text for name, text in opinion.remarks.items()}
+    entered["Your comment"] = opinion.comment
+    typed = [
+        formatting.PracticeSection(name, text).blocks()
+        for name, text in entered.items()
+        if text
+    ]
+    lead = "Here's what you wrote, in case you'd like to keep it:" if typed else ""
+    return info_modal(practice.ref, text, lead, typed)
+
+
+def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
+    """Return the values submitted in either step of the form."""
+    values = forms.read_values(view)
+    if view.get("callback_id") == STEP_2:
+        remarks = {name: str(value or "") for name, value in values.items()}
+        return ReviewFormValues(values={"remarks": remarks})
+    verdict, chosen = values.get("verdict"), values.get("label")
+    return ReviewFormValues(
+        values={
+            "answers": {
+                criterion: CriterionAnswer(value)
+                for criterion in Criterion
+                if (value := values.get(criterion.value))
+            },
+            "verdict": Verdict(verdict) if verdict else None,
+            "label": PracticeLabel(chosen) if chosen else None,
+            "names_no_patient": bool(values.get(_NO_PATIENT)),
+            "comment": values.get("comment") or "",
+        },
+        parts=tuple(values.get("parts") or ()),
+    )
+
+
+def read_id(view: Mapping[str, Any]) -> int:
+    """Return the review's id from the modal's metadata."""
+    return int(forms.unpack_metadata(view)["r"])

@@ -1,0 +1,223 @@
+"""Modals for editing, consulting on, objecting to and deciding on a recommendation."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.recommendations import (
+    ADDRESSEES,
+    BLANK,
+    FIELDS,
+    Recommendation,
+    RecommendationOptions,
+    RecommendationStatus,
+)
+from bot.domain.recommendations.rounds import (
+    REASON_LIMIT,
+    RecommendationRecord,
+    RecommendationResult,
+    fingerprint,
+)
+from bot.domain.recommendations.rules import NEEDS_OTHER
+from templates.common import fields, forms
+from templates.common import words as common_words
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import RecordModalState
+from templates.common.messages import Content, with_error
+from templates.common.options import NO_LABELS
+from templates.common.text import mrkdwn, truncate
+from templates.recommendations import labels
+
+LINE, TEXT = 150, 1200
+_STATUS = {
+    RecommendationStatus.PROPOSED: ":bulb: proposed",
+    RecommendationStatus.DISCUSSED: ":speech_balloon: discussed",
+    RecommendationStatus.ADOPTED: ":white_check_mark: adopted",
+    RecommendationStatus.REJECTED: ":x: rejected",
+    RecommendationStatus.MERGED: ":twisted_rightwards_arrows: merged",
+    RecommendationStatus.SUPERSEDED: ":arrow_right: replaced",
+}
+EDIT_MODAL = "recommendation_form"
+ROUND = "recommendation_round"
+OBJECTION = "recommendation_objection"
+# The title and the reason field's label for each of the chair's decisions.
+_TITLES = {
+    RecommendationStatus.ADOPTED: (
+        "Adopt",
+        "Reason (for example, agreed at our last meeting)",
+    ),
+    RecommendationStatus.REJECTED: ("Reject", "Reason"),
+    RecommendationStatus.MERGED: ("Merge", "Reason"),
+    RecommendationStatus.SUPERSEDED: ("Replace", "Reason"),
+}
+DECISION_MODALS = {status: f"recommendation_rule_{status}" for status in _TITLES}
+STATUS_BY_MODAL = {name: status for status, name in DECISION_MODALS.items()}
+# Metadata key: the modal was opened on an adopted recommendation.
+AMENDS = "adopted"
+PRINT = "is_printed"
+_PRINTED = {"yes": "Include our objection if the recommendation is adopted"}
+_ROUND_EXPLANATION = (
+    "I'll ask all clusters in the channel whether they support *{}*, can live with it "
+    "or object. If no one objects by the end of the closing date, it will be adopted. "
+    "The wording can't be edited in the meantime."
+)
+_ADOPTED = (
+    "The group has adopted this recommendation. If you change its title, its wording "
+    "or its addressees, I'll announce that in the channel."
+)
+_OUTDATED = (
+    ":warning: {} Nothing has been saved, and your entries are still here. Please "
+    "check the current version and submit again."
+)
+
+
+def ref_and_title(proposed: RecommendationRecord) -> str:
+    """Return a recommendation's number and title."""
+    title = mrkdwn(truncate(proposed.recommendation.title, LINE))
+    return f"*{proposed.ref}* {title}"
+
+
+def heading(proposed: RecommendationRecord) -> str:
+    """Return a recommendation's number, title and status."""
+    return f"{ref_and_title(proposed)} · {_STATUS[proposed.status]}"
+
+
+def summary_lines(proposed: RecommendationRecord) -> Iterator[str]:
+    """Yield a recommendation's statement, rationale and addressees."""
+    value = proposed.recommendation
+    yield mrkdwn(truncate(value.statement, TEXT))
+    if value.rationale:
+        yield f"*Rationale:* {mrkdwn(truncate(value.rationale, TEXT))}"
+    if value.addressees:
+        yield f"*Addressed to:* {mrkdwn(labels.addressees(value.addressees))}"
+
+
+def describe_changes(
+    found: RecommendationResult, *, since: str = "you opened this form"
+) -> str:
+    """Describe what has changed since the user last saw the recommendation."""
+    ref = found.standing.proposed.ref
+    fields_changed = common_words.series([each.word for each in found.changed])
+    what = f": {fields_changed}" if fields_changed else ""
+    return f"{ref} has changed since {since}{what}."
+
+
+def edit_modal(
+    about: RecordModalState,
+    offered: RecommendationOptions,
+    proposed: RecommendationRecord | None,
+    *,
+    sig_id: int,
+    start: Recommendation = BLANK,
+) -> View:
+    """Return the recommendation modal; a new one is prefilled from ``start``."""
+    initial = proposed.recommendation if proposed else start
+    practices = {ref: f"{ref} {title}" for ref, title in offered.practices.items()}
+    evidence = (f"P-{each}" for each in initial.evidence)
+    addressees = {slug: labels.ADDRESSEES[slug] for slug in ADDRESSEES}
+    themes = {each.slug: each.label for each in offered.themes}
+    is_adopted = initial.status is RecommendationStatus.ADOPTED
+    blocks = (
+        forms.note(_ADOPTED) if is_adopted else None,
+        fields.input_for(FIELDS["statement"], initial.statement),
+        fields.input_for(FIELDS["title"], initial.title, required=False),
+        fields.input_for(FIELDS["rationale"], initial.rationale, required=False),
+        forms.multi_select(
+            "addressees", "Addressed to", addressees, initial.addressees
+        ),
+        forms.multi_select("evidence", "Supporting practices", practices, evidence),
+        forms.multi_select("themes", "Themes", themes, initial.themes),
+        fields.input_for(FIELDS["horizon"], initial.horizon, words=labels.HORIZONS),
+    )
+    meta = _meta(about, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
+    view = forms.modal(EDIT_MODAL, meta, blocks, title="Recommendation")
+    return ExpandableModal(view, Recommendation)
+
+
+def conflict_modal(
+    view: Mapping[str, Any], found: RecommendationResult
+) -> dict[str, Any]:
+    """Return the submitted modal with a warning that someone else has edited it."""
+    proposed = found.standing.proposed
+    text = (
+        f"{describe_changes(found)} Your entries are still here. Check the current "
+        f"version with /whitepaper recommend {proposed.ref}, or save again to "
+        "overwrite it."
+    )
+    meta = forms.unpack_metadata(view) | {
+        "v": proposed.version,
+        "m": fingerprint(proposed),
+    }
+    return with_error(view, text) | {"private_metadata": forms.pack_metadata(meta)}
+
+
+def step_modal(
+    name: str,
+    about: RecordModalState,
+    proposed: RecommendationRecord,
+    *,
+    typed: FormValues = NO_LABELS,
+    outdated: RecommendationResult | None = None,
+) -> View:
+    """Return the consultation, objection or decision modal for a callback id.
+
+    It shows the recommendation, preceded by any changes since the modal was opened.
+    """
+    form = FormReader(typed)
+    blocks: list[Content] = ["\n".join((heading(proposed), *summary_lines(proposed)))]
+    if outdated is not None:
+        blocks.insert(0, _OUTDATED.format(describe_changes(outdated)))
+    if name == ROUND:
+        title, submit, day = "Consult clusters", "Send", form.raw("closes_on")
+        blocks.append(_ROUND_EXPLANATION.format(proposed.ref))
+        blocks.append(
+            forms.date_picker("closes_on", "Closing date", day, required=True)
+        )
+    elif name == OBJECTION:
+        title = submit = "Object"
+        blocks.append(_reason("What would need to change?", form))
+        blocks.append(
+            forms.checkboxes(PRINT, "In the paper", _PRINTED, typed.get(PRINT) or ())
+        )
+    else:
+        title, why = _TITLES[STATUS_BY_MODAL[name]]
+        submit = title
+        blocks.append(_reason(why, form))
+        if STATUS_BY_MODAL[name] in NEEDS_OTHER:
+            label, other = "Replaced by", form.raw("other")
+            blocks.append(
+                forms.text("other", label, other, limit=20, hint="R-4", required=True)
+            )
+    meta = _meta(about, proposed.sig_id, proposed)
+    return forms.modal(name, meta, blocks, title=title, submit=submit)
+
+
+def _reason(label: str, form: FormReader) -> Block:
+    initial = form.raw("reason")
+    return forms.text(
+        "reason", label, initial, limit=REASON_LIMIT, lines=True, required=True
+    )
+
+
+def read_amends(view: Mapping[str, Any]) -> bool:
+    """Whether the modal was opened on an adopted recommendation."""
+    return AMENDS in forms.unpack_metadata(view)
+
+
+def read_seen(view: Mapping[str, Any]) -> str:
+    """Return the fingerprint of the recommendation as the modal showed it."""
+    return str(forms.unpack_metadata(view).get("m") or "")
+
+
+def _meta(
+    about: RecordModalState, sig_id: int, proposed: RecommendationRecord | None
+) -> dict[str, Any]:
+    """Return the modal's metadata: its group and the fingerprint of what it shows."""
+    return (
+        about.meta()
+        | {"g": sig_id}
+        | ({"m": fingerprint(proposed)} if proposed else {})
+    )

@@ -1,0 +1,1 @@
+"""Messages and modals for scheduling meetings and preparing their agendas."""

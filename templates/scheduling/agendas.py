@@ -1,0 +1,328 @@
+"""Agendas in Slack: the personal view, the channel post and the item modals."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.actions import ActionItem
+from bot.domain.actions.lists import is_escalated
+from bot.domain.meetings import AgendaItem, AgendaState
+from bot.domain.meetings import agendas as rules
+from bot.domain.meetings.agendas import (
+    STATE_WORDS,
+    TITLE_LIMIT,
+    AgendaKind,
+    MoveDirection,
+    StandingItemKind,
+)
+from bot.domain.scheduling import Agenda, AgendaItemOptions, StandingItem
+from templates.actions.formatting import carried, distinct
+from templates.common import forms, pagination
+from templates.common.expandable import ExpandableModal
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Content,
+    Post,
+    blocks_of,
+    button,
+    fallback_text,
+    pack_lines,
+    paragraph,
+    row,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, split_for_sections, truncate
+from templates.common.words import count
+from templates.meetings import when
+from templates.meetings.buttons import AGENDA
+
+FEATURE = "agendas"
+PROPOSE = "agenda_propose"
+SUGGESTED = "agenda_suggested"
+UP = "agenda_up"
+DOWN = "agenda_down"
+EDIT = "agenda_edit"
+ACCEPT = "agenda_accept"
+FINISH = "agenda_finish"
+MOVES = {UP: MoveDirection.UP, DOWN: MoveDirection.DOWN}
+NEW_FORM = "agenda_item_new"
+EDIT_FORM = "agenda_item_edit"
+_LINE = 600
+_TITLES = 5
+_TITLE = 100
+_STALE = (
+    ":warning: The agenda had just been updated, so your change wasn't applied. "
+    "Here's the latest version."
+)
+_TITLE_TOO_LONG = (
+    "That's {} characters and the limit for a title is {}. Please shorten it below. "
+    "Here's what you wrote:"
+)
+_CONFLICT = (
+    ":warning: Someone else edited this item while you were typing. It now reads: "
+    "*{}*, {} minutes, {}. Your version is below; select *Save* again to keep it."
+)
+_STATE_PREFIXES = {
+    AgendaState.PROPOSED: ":bulb: Proposed: ",
+    AgendaState.DEFERRED: ":arrow_right: Deferred to the next meeting: ",
+}
+
+
+def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
+    """Show one page of an agenda. ``said`` is an escaped confirmation shown on top."""
+    page, number = (
+        pagination.ListPage(_all_items(agenda), offset),
+        agenda.meeting.number,
+    )
+    head = f"{_STALE if agenda.is_stale else said}\n{_head(agenda)}".lstrip()
+    lines = [head, "\n".join(_standing_items(agenda))] if agenda.openings else [head]
+    shown: list[Content] = [*lines]
+    for item in page.entries:
+        lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
+        buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
+        shown += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
+    if not page.total:
+        shown.append("No agenda items yet. Be the first to propose one.")
+    shown += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
+    if agenda.is_open and (practice := agenda.suggestion):
+        name = f"*{practice.ref}* {_short(practice.content.title)}"
+        present = button(f"Add {practice.ref} to agenda", SUGGESTED, number)
+        shown.append(forms.note(f":bulb: Practice of the month: {name}"))
+        shown += [_propose(agenda), present]
+    elif agenda.is_open:
+        shown.append(_propose(agenda))
+    return Post(text=fallback_text(*lines), blocks=blocks_of(shown))
+
+
+def saved(agenda: Agenda) -> Post:
+    """Confirm a new agenda item to the person who proposed it."""
+    confirmation = "Added to the agenda."
+    if not agenda.may_order:
+        confirmation = (
+            "Thank you. Your proposal has gone to the chair, and you can edit it "
+            "until it's accepted."
+        )
+    return listing(
+        agenda, offset=len(_all_items(agenda)), said=confirmation
+    )  # the last page
+
+
+def _all_items(agenda: Agenda) -> list[AgendaItem]:
+    deferred = rules.in_state(agenda.meeting, AgendaState.DEFERRED)
+    return [*agenda.points, *agenda.proposed, *deferred]
+
+
+def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonElement]:
+    """Yield the reader's buttons. ``value`` holds the item's id, version and page."""
+    is_deferred = item.state is AgendaState.DEFERRED
+    if agenda.may_order and is_deferred and agenda.is_correctable:
+        yield button("Mark as covered", FINISH, value)
+    is_proposed = item.state is AgendaState.PROPOSED
+    may_edit = agenda.may_order or (is_proposed and item.id in agenda.own)
+    if is_deferred or not (agenda.is_open and may_edit):
+        return
+    if not is_proposed:
+        if agenda.is_running and item.state is AgendaState.ACCEPTED:
+            yield button("Done", FINISH, value)
+        if item != agenda.points[0]:
+            yield button("Move up", UP, value)
+        if item != agenda.points[-1]:
+            yield button("Move down", DOWN, value)
+    elif agenda.may_order:
+        yield button("Accept", ACCEPT, value, style="primary")
+    yield button("Edit", EDIT, value)
+
+
+def _propose(agenda: Agenda) -> ButtonElement:
+    return button("Propose an item", PROPOSE, agenda.meeting.number)
+
+
+def posted(agenda: Agenda) -> Post:
+    """Render the agenda of an upcoming meeting for the channel."""
+    lines = [
+        *_standing_items(agenda),
+        *(_item_line(agenda, each) for each in agenda.points),
+    ]
+    lines = lines or ["No agenda items yet. You can propose one below."]
+    if agenda.proposed:
+        many = count(len(agenda.proposed), "more item has", "more items have")
+        lines.append(f"{many} been proposed but not yet accepted.")
+    head, note = _head(agenda), None
+    if practice := agenda.suggestion:
+        name = f"*{practice.ref}* {_short(practice.content.title)}"
+        note = forms.note(f":bulb: {name} hasn't been presented yet. Any volunteers?")
+    propose = _propose(agenda) if agenda.is_open else None
+    return Post.of(
+        head, pack_lines(lines), note, propose, text=fallback_text(head, *lines)
+    )
+
+
+def proposals(agenda: Agenda) -> Post:
+    """Notify the chair or secretariat of proposed agenda items."""
+    meeting, waiting = agenda.meeting, agenda.proposed
+    many = (
+        "An agenda item has been"
+        if len(waiting) == 1
+        else f"{len(waiting)} agenda items have been"
+    )
+    head = f"{many} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
+    lines = [f"• {_item_line(agenda, each)}" for each in waiting]
+    text = truncate("\n".join((head, *lines)), SECTION_LIMIT)
+    return paragraph(text, button("Review agenda", AGENDA, meeting.number))
+
+
+def _head(agenda: Agenda) -> str:
+    """Return the heading: the meeting, its time and whether the items fit."""
+    meeting, timing = agenda.meeting, agenda.timing
+    time_line = f"*{timing.planned} of {timing.available} minutes allocated.*"
+    if timing.overrun:
+        more = count(timing.overrun, "minute")
+        time_line += f" :warning: That's {more} over time."
+    title = f"*Agenda for {meeting.ref}: {mrkdwn(meeting.title)}*"
+    return f"{title}\n{when(meeting)}\n{time_line}"
+
+
+def _item_line(agenda: Agenda, item: AgendaItem) -> str:
+    """Return an agenda item as one line, numbered if it has been accepted."""
+    place, is_done = (
+        rules.position_of(agenda.points, item.id),
+        item.state is AgendaState.DONE,
+    )
+    name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
+    who = agenda.presenters.get(item.presenter or "")
+    facts = [
+        mrkdwn(AgendaKind.said(item.kind)),
+        f"P-{item.practice}" if item.practice else "",
+        (f"<@{who.user_id}>" if who.user_id else mrkdwn(who.name)) if who else "",
+        f"{item.minutes} min",
+        "carried over from the last meeting" if item.carried_from_id else "",
+        "done" if is_done else "",
+    ]
+    line = f"{name} — {', '.join(filter(None, facts))}"
+    return truncate(f"{place}. {line}" if place else line, _LINE)
+
+
+def _standing_items(agenda: Agenda) -> Iterator[str]:
+    """Yield the standing items, with titles only for readers who may see them."""
+    for each in agenda.openings:
+        heading, titles = _standing_item(each)
+        yield "\n".join(
+            [f"{heading}, {each.minutes} min", *(titles if agenda.is_full else ())]
+        )
+
+
+def _standing_item(found: StandingItem) -> tuple[str, list[str]]:
+    if found.kind is StandingItemKind.MINUTES:
+        ref = found.meeting.ref if found.meeting else ""
+        return f"*Approval of the minutes of {ref}* — as circulated", []
+    if found.kind is StandingItemKind.NETWORKS:
+        many = count(len(found.networks), "network")
+        text = f"*News from other networks* — no contact with {many} for 90 days"
+        return text, _first([_short(each.name) for each in found.networks])
+    text = (
+        count(len(found.actions), "action is", "actions are")
+        if found.actions
+        else "nothing is"
+    )
+    late = f" ({found.overdue} overdue)" if found.overdue else ""
+    titles = _first([_action(each) + more for each, more in distinct(found.actions)])
+    if found.done:
+        titles.append(":white_check_mark: Completed since the last meeting:")
+        titles += _first(
+            [
+                f"{each.ref} {_short(each.title)}{more}"
+                for each, more in distinct(found.done)
+            ]
+        )
+    return f"*Review of actions* — {text} open{late}", titles
+
+
+def _action(action: ActionItem) -> str:
+    # Leave out the owner, so that no one is blamed in public.
+    again = (
+        f" :arrows_counterclockwise: _{carried(action)}_"
+        if is_escalated(action)
+        else ""
+    )
+    return f"{action.ref} {_short(action.title)}{again}"
+
+
+def _first(lines: Sequence[str]) -> list[str]:
+    return [f"• {each}" for each in truncate_list(lines, _TITLES)]
+
+
+def _short(text: str) -> str:
+    return mrkdwn(truncate(text, _TITLE))
+
+
+def new_item_modal(
+    about: RecordModalState, choices: AgendaItemOptions, *, text: str = ""
+) -> View:
+    """Return the modal for a new item. ``text`` is what followed the command."""
+    head = f"For *{choices.meeting.ref}* {mrkdwn(choices.meeting.title)}."
+    if not choices.may_order:
+        head += " The chair decides what goes on the agenda."
+    intro = [head]
+    if len(text) > TITLE_LIMIT:
+        intro += [
+            _TITLE_TOO_LONG.format(len(text), TITLE_LIMIT),
+            *map(mrkdwn, split_for_sections(text)),
+        ]
+    item = replace(choices.item, title=text[:TITLE_LIMIT] or choices.item.title)
+    inputs, title = _inputs(choices, item), "Propose an item"
+    view = forms.modal(NEW_FORM, about, intro, inputs, title=title, submit="Propose")
+    return ExpandableModal(view, AgendaItem)
+
+
+def edit_item_modal(
+    about: RecordModalState, choices: AgendaItemOptions, typed: AgendaItem | None = None
+) -> View:
+    """Return the edit modal. ``typed`` is the user's unsaved input after a conflict."""
+    stored, item = choices.item, typed or choices.item
+    current = (
+        truncate(mrkdwn(stored.title), _LINE),
+        stored.minutes,
+        STATE_WORDS[stored.state],
+    )
+    warning = _CONFLICT.format(*current) if typed else ""
+    inputs = _inputs(choices, item), _status_inputs(choices, item.state)
+    view = forms.modal(EDIT_FORM, about, warning, inputs, title="Edit agenda item")
+    return ExpandableModal(view, AgendaItem)
+
+
+def _inputs(choices: AgendaItemOptions, item: AgendaItem) -> Iterator[Block]:
+    kinds = {each.value: each.word for each in AgendaKind}
+    yield forms.text("title", "Topic", item.title, limit=TITLE_LIMIT, required=True)
+    yield forms.menu("kind", "Type", kinds, item.kind or None, required=True)
+    yield forms.text(
+        "minutes", "Duration (minutes)", str(item.minutes), limit=20, required=True
+    )
+    if choices.is_full:
+        yield forms.user_select("person", "Presenter", choices.person)
+    if choices.clusters:
+        cluster = item.presenter if item.presenter in choices.clusters else None
+        yield forms.menu("cluster", "Or a cluster", choices.clusters, cluster)
+    practice = f"P-{item.practice}" if item.practice else ""
+    hint = "If a practice is being presented, enter its number, such as P-7."
+    yield forms.text("practice", "Practice", practice, limit=20, hint=hint)
+    if choices.networks:
+        yield forms.menu("network", "Other network", choices.networks, item.network)
+
+
+def _status_inputs(choices: AgendaItemOptions, chosen: AgendaState) -> Iterator[Block]:
+    """Yield the inputs for an item's status and position."""
+    stored, points = choices.item, rules.accepted_items(choices.meeting)
+    states = {
+        each.value: STATE_WORDS[each].capitalize()
+        for each in rules.allowed_states(stored)
+        if choices.may_order or each in {stored.state, AgendaState.WITHDRAWN}
+    }
+    state = chosen if chosen in states else stored.state
+    yield forms.menu("state", "Status", states, state, required=True)
+    place = rules.position_of(points, stored.id)
+    if choices.may_order and place and len(points) > 1:
+        numbers = {str(n): str(n) for n in range(1, len(points) + 1)}
+        yield forms.menu("place", "Position on the agenda", numbers, str(place))

@@ -1,0 +1,284 @@
+"""Modals to schedule, edit and cancel meetings and series."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.common.countries import CONTINENTS, COUNTRIES
+from bot.domain.common.form_input import ADDRESS_LIMIT, FormReader, FormValues
+from bot.domain.common.records import LabelledEnum
+from bot.domain.meetings import Meeting, holidays
+from bot.domain.meetings import planning as rules
+from bot.domain.meetings.planning import MeetingFormat, Repeats, SeriesScope
+from bot.domain.meetings.recurrence import OnHoliday, Series
+from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
+from bot.domain.meetings.views import MeetingChange, SeenVersions
+from templates import meetings
+from templates.common import forms
+from templates.common.expandable import ExpandableModal
+from templates.common.words import MONTHS
+from templates.group.modals import zone
+from templates.meetings import cards
+
+SCHEDULE = "meeting_schedule"
+CHANGE = "meeting_change"
+RULE = "meeting_rule"
+CANCEL = "meeting_call_off"
+LINK = "meeting_link_form"
+_LINK = "From Teams, Zoom or Meet. You can add it later."
+_ZONE = (
+    "The meeting keeps this local time all year round. Everyone sees it in their own "
+    "time zone."
+)
+_REPEATS = (
+    "Based on the date above. If that's the second Tuesday of the month, the series "
+    "will be on second Tuesdays."
+)
+_ENDS = "Leave empty for no end date."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingModalState:
+    """The state of a meeting modal, stored in its ``private_metadata``.
+
+    ``nonce`` makes repeated submissions idempotent. ``number`` and ``seen`` are the
+    meeting being edited and the versions that the user saw. ``typed`` holds the input,
+    including that of earlier steps.
+    """
+
+    sig_id: int
+    nonce: str = ""
+    number: int = 0
+    seen: SeenVersions = field(default_factory=SeenVersions)
+    scope: SeriesScope = SeriesScope.THIS
+    typed: FormValues = field(default_factory=dict)
+
+    def meta(self, kept: Collection[str] = ()) -> dict[str, Any]:
+        """Return the metadata to store, with only the inputs named in ``kept``."""
+        # An empty multi-select is a meaningful value; an empty text input is not.
+        typed = {
+            k: v for k, v in self.typed.items() if k in kept and v not in ("", None)
+        }
+        about = {"g": self.sig_id, "n": self.nonce, "i": self.number}
+        seen = {"v": self.seen.meeting, "w": self.seen.series}
+        return about | seen | {"s": self.scope.value, "t": typed}
+
+
+def read(view: Mapping[str, Any]) -> MeetingModalState:
+    """Parse a modal's state, merging its input with that of earlier steps."""
+    meta = forms.unpack_metadata(view)
+    typed = {**(meta.get("t") or {}), **forms.read_values(view)}
+    return MeetingModalState(
+        sig_id=int(meta.get("g") or 0),
+        nonce=str(meta.get("n") or ""),
+        number=int(meta.get("i") or 0),
+        seen=SeenVersions(
+            meeting=int(meta.get("v") or 1), series=int(meta.get("w") or 1)
+        ),
+        scope=SeriesScope(typed.get("scope") or meta.get("s") or SeriesScope.THIS),
+        typed=typed,
+    )
+
+
+def schedule_modal(about: MeetingModalState) -> View:
+    """Return the form for a new meeting or series."""
+    inputs, title = (
+        (_details(about.typed), _recurrence_inputs(about.typed)),
+        "Schedule a meeting",
+    )
+    view = forms.modal(SCHEDULE, about.meta(), inputs, title=title, submit="Preview")
+    return ExpandableModal(view, Meeting, Series)
+
+
+def series_modal(about: MeetingModalState) -> View:
+    """Return the modal for editing a series from one meeting onwards."""
+    intro = (
+        f"*{about.scope.word}* will be updated, and you'll see a preview first. "
+        "Meetings that were individually rescheduled, cancelled or already held "
+        "won't change."
+    )
+    blocks = (intro, _details(about.typed), _recurrence_inputs(about.typed))
+    meta = about.meta(["reason", "ahead"])
+    view = forms.modal(RULE, meta, blocks, title="Edit series", submit="Preview")
+    return ExpandableModal(view, Meeting, Series)
+
+
+def edit_modal(
+    about: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+) -> View:
+    """Return the modal for editing a meeting, which can lead on to its series.
+
+    After a conflicting edit, the other person's change is shown at the top.
+    """
+    blocks = (
+        _conflict_warning(changed, reader),
+        _scope(about, changed, [*SeriesScope]),
+        _details(about.typed),
+        _reason(about.typed, required=False),
+    )
+    title = f"Edit {changed.meeting.ref}"
+    return ExpandableModal(
+        forms.modal(CHANGE, about.meta(), blocks, title=title), Meeting
+    )
+
+
+def cancel_modal(
+    about: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+) -> View:
+    """Return the modal for cancelling a meeting, or it and all that follow."""
+    return forms.modal(
+        CANCEL,
+        about.meta(),
+        _conflict_warning(changed, reader),
+        cards.summary(changed.meeting, reader=reader),
+        _scope(about, changed, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
+        _reason(about.typed, required=True),
+        title=f"Cancel {changed.meeting.ref}",
+        submit="Cancel meeting",
+        close="Keep meeting",
+    )
+
+
+def link_modal(about: MeetingModalState, meeting: Meeting) -> View:
+    """Return the modal that asks only for the join link."""
+    hint = "It will be used for the whole series." if meeting.series_id else None
+    url = forms.text(
+        "join_url",
+        "Join link",
+        meeting.join_url,
+        limit=ADDRESS_LIMIT,
+        hint=hint,
+        required=True,
+    )
+    return forms.modal(LINK, about.meta(), url, title=f"Join link for {meeting.ref}")
+
+
+def _conflict_warning(changed: MeetingChange, reader: str | None) -> str:
+    warning = (
+        ":warning: *Someone else edited this meeting while you were typing.* It's "
+        f"now:\n{cards.summary(changed.meeting, reader=reader)}\nYour version is "
+        "below. Submit it again to keep it."
+    )
+    return warning if changed.is_stale else ""
+
+
+def _scope(
+    about: MeetingModalState, changed: MeetingChange, offered: Sequence[SeriesScope]
+) -> list[Block]:
+    """Ask which meetings the change applies to, if this one is part of a series."""
+    if changed.meeting.series_id is None:
+        return []
+    label = "Apply to"
+    chosen = about.scope if about.scope in offered else SeriesScope.THIS
+    return [forms.radios("scope", label, _labels(offered), chosen, required=True)]
+
+
+def _reason(typed: FormValues, *, required: bool) -> Block:
+    value, hint = FormReader(typed).raw("reason"), "This will be posted in the channel."
+    return forms.text(
+        "reason",
+        "Reason",
+        value,
+        limit=rules.REASON_LIMIT,
+        hint=hint,
+        required=required,
+    )
+
+
+def _details(typed: FormValues) -> list[Block]:
+    """Return the inputs for a meeting's time and location."""
+    value_of, (low, high) = FormReader(typed).raw, rules.DURATION
+    duration_label, format_label = "Duration (minutes)", "Format"
+    return [
+        forms.text(
+            "title", "Title", value_of("title"), limit=rules.TITLE_LIMIT, required=True
+        ),
+        forms.date_picker(
+            "day", "Date (or first date of the series)", value_of("day"), required=True
+        ),
+        forms.time_picker("time", "Start time", value_of("time"), required=True),
+        zone(value_of("zone"), hint=_ZONE),
+        forms.number(
+            "duration",
+            duration_label,
+            value_of("duration"),
+            low=low,
+            high=high,
+            required=True,
+        ),
+        forms.menu(
+            "mode",
+            format_label,
+            _labels(MeetingFormat),
+            value_of("mode"),
+            required=True,
+        ),
+        forms.text(
+            "join_url",
+            "Join link",
+            value_of("join_url"),
+            limit=ADDRESS_LIMIT,
+            hint=_LINK,
+        ),
+        forms.text("place", "Location", value_of("place"), limit=rules.PLACE_LIMIT),
+    ]
+
+
+def _recurrence_inputs(typed: FormValues) -> list[Block]:
+    """Return the inputs for a meeting's recurrence."""
+    value_of, countries = FormReader(typed).raw, holidays.countries()
+    repeats = value_of("repeats") or Repeats.ONCE
+    months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
+    skipped = [each for each in typed.get("skip_months") or () if each in months]
+    continents = {
+        name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
+        for name, codes in CONTINENTS.items()
+    }
+    lead_times = {
+        str(each): f"{meetings.lead_time(each)} before" for each in rules.REMINDERS
+    }
+    chosen = typed.get("reminders")
+    reminded = map(str, DEFAULT_LEAD_TIMES) if chosen is None else chosen
+    return [
+        forms.menu(
+            "repeats",
+            "Repeats",
+            _labels(Repeats),
+            repeats,
+            hint=_REPEATS,
+            required=True,
+        ),
+        forms.number(
+            "every", "Interval (in months or weeks)", value_of("every"), low=1, high=52
+        ),
+        forms.date_picker("ends_on", "End date", value_of("ends_on"), hint=_ENDS),
+        *forms.multi_select("skip_months", "Months to skip", months, skipped),
+        *forms.multi_select(
+            "holiday_countries",
+            "Avoid public holidays in",
+            continents,
+            [
+                each
+                for each in typed.get("holiday_countries") or ()
+                if each in countries
+            ],
+            placeholder="Type to search",
+            most=rules.MAX_COUNTRIES,
+        ),
+        forms.menu(
+            "on_holiday",
+            "If a meeting falls on a holiday",
+            _labels(OnHoliday),
+            value_of("on_holiday"),
+        ),
+        *forms.multi_select(
+            "reminders", "Reminders in the channel", lead_times, reminded
+        ),
+    ]
+
+
+def _labels(offered: Iterable[LabelledEnum]) -> dict[str, str]:
+    return {each.value: each.word for each in offered}

@@ -1,0 +1,177 @@
+"""The preview of a schedule before it is saved: dates, local times and warnings."""
+
+from collections.abc import Iterable, Mapping
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.common.form_input import FormReader
+from bot.domain.common.zones import ClockShift, ZonedTime, local_times, place_of
+from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings.planning import AHEAD, REASON_LIMIT, Schedule, lacks_link
+from bot.domain.meetings.recurrence import Occurrence, OccurrenceOutcome, Series
+from bot.domain.meetings.views import SeriesChange
+from templates import meetings
+from templates.common import forms
+from templates.common.messages import Content, fallback_text
+from templates.common.text import mrkdwn, safe_url, truncate
+from templates.common.times import WEEKDAYS
+from templates.common.words import MONTHS, count, sentence_case
+from templates.common.words import series as in_a_row
+from templates.meetings.messages import NO_LINK
+from templates.scheduling.modals import MeetingModalState
+
+PREVIEW = "meeting_preview"
+RULE_PREVIEW = "meeting_rule_preview"
+_SHOWN = 24
+_LIST = 2500
+_PLACES = 600
+_SATURDAY = 5
+_STALE = (
+    ":warning: *Someone else changed this series while you were editing.* The preview "
+    "below includes their change. Nothing has been saved yet."
+)
+
+
+def schedule_preview(about: MeetingModalState, preview: Schedule) -> View:
+    """Return the second step of scheduling; *Back* returns to the filled-in form."""
+    blocks: list[Content] = [
+        f"*{mrkdwn(preview.meeting.title)}*\n{meetings.where(preview.meeting)}"
+    ]
+    if lacks_link(preview.meeting):
+        blocks.append(f":warning: {NO_LINK} Go back to add it, or add it later.")
+    if preview.series is None:
+        reason = FormReader(about.typed).raw("reason")
+        note = forms.text("reason", "Note to attendees", reason, limit=REASON_LIMIT)
+        blocks += [_occurrence(preview.turns[0], preview.people), note]
+    else:
+        blocks += [*_dates(preview.series, preview), _ahead(about, preview.series)]
+    return _modal(PREVIEW, about, blocks)
+
+
+def series_change_preview(about: MeetingModalState, preview: SeriesChange) -> View:
+    """Preview a change to a series; *Back* returns to the form."""
+    return _modal(
+        RULE_PREVIEW,
+        about,
+        _STALE if preview.is_stale else "",
+        _dates(preview.series, preview),
+        fallback_text(*_effects(preview), limit=_LIST),
+        _ahead(about, preview.series),
+    )
+
+
+def _modal(callback_id: str, about: MeetingModalState, *blocks: Content) -> View:
+    meta = about.meta(about.typed)
+    return forms.modal(callback_id, meta, blocks, title="Preview", close="Back")
+
+
+def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content]:
+    """Yield the recurrence in words, followed by the next dates."""
+    reminded = "No reminders will be posted in the channel."
+    if ladder := in_a_row([meetings.lead_time(each) for each in series.lead_times]):
+        reminded = f"I'll post a reminder in the channel {ladder} before each meeting."
+    rule = f"{sentence_case(meetings.recurrence(series))}."
+    if isinstance(preview, SeriesChange) and (address := safe_url(series.join_url)):
+        rule += f"\nJoin link: <{address}>"
+    yield "\n".join((rule, *meetings.recurrence_notes(series), reminded))
+    meeting = sum(turn.moment is not None for turn in preview.turns)
+    heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
+    yield f"*{heading}*, with members' local times:"
+    for turn in preview.turns[:_SHOWN]:
+        yield _occurrence(turn, preview.people)
+    if any(turn.fate is OccurrenceOutcome.ASKS for turn in preview.turns):
+        yield forms.note(
+            "I'll ask you about each public holiday when that meeting is scheduled."
+        )
+
+
+def _effects(preview: SeriesChange) -> Iterable[str]:
+    for meeting, turn in preview.moved:
+        if turn.moment is not None:
+            new = meetings.local_time(turn.moment.starts_local, turn.moment.zone)
+            yield f"{meeting.ref}: {meetings.local_start(meeting)} → {new}"
+    for meeting in preview.kept:
+        why = {
+            MeetingStatus.CANCELLED: "it has been cancelled",
+            MeetingStatus.HELD: "it has already taken place",
+            MeetingStatus.IN_PROGRESS: "it is in progress",
+        }.get(meeting.status, "it was rescheduled separately")
+        yield f"{meeting.ref} ({meetings.local_start(meeting)}) won't change: {why}."
+    for meeting in preview.surplus:
+        day = meetings.local_start(meeting)
+        yield (
+            f"{meeting.ref} ({day}) will be cancelled because the series ends before "
+            "then."
+        )
+
+
+def _ahead(about: MeetingModalState, series: Series) -> Block:
+    low, high = AHEAD
+    typed = about.typed.get("ahead")
+    return forms.number(
+        "ahead",
+        "How many meetings should be scheduled in advance?",
+        str(typed or series.ahead),
+        low=low,
+        high=high,
+        hint=(
+            "These have an agenda and are open for replies. When one ends, I'll "
+            "schedule another."
+        ),
+        required=True,
+    )
+
+
+def _occurrence(one: Occurrence, people: Mapping[str, int]) -> str:
+    """Return an occurrence with its local times, or the reason it is skipped."""
+    if one.moment is None:
+        return f":heavy_minus_sign: {_skip_reason(one)}"
+    head = f"*{meetings.local_time(one.moment.starts_local, one.moment.zone)}*"
+    warnings = (f":warning: {warning}" for warning in _warnings(one, one.moment))
+    return "\n".join(
+        filter(None, (head, _local_times_line(one.moment, people), *warnings))
+    )
+
+
+def _skip_reason(one: Occurrence) -> str:
+    day, month = one.occurs_on, MONTHS[one.occurs_on.month - 1]
+    if one.fate is OccurrenceOutcome.NO_SUCH_DAY:
+        return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
+    if one.fate is OccurrenceOutcome.SKIPPED_MONTH:
+        return f"{meetings.day(day)}: no meeting in {month}."
+    holidays = meetings.holidays(one.holidays)
+    return f"{meetings.day(day)}: no meeting (public holiday: {holidays})."
+
+
+def _warnings(one: Occurrence, moment: ZonedTime) -> Iterable[str]:
+    """Yield warnings about holidays, weekends and daylight saving changes."""
+    local, holidays = moment.starts_local, meetings.holidays(one.holidays)
+    if one.fate is OccurrenceOutcome.MEETS_LATER:
+        yield f"Moved from {meetings.day(one.occurs_on)} (public holiday: {holidays})."
+    elif one.fate is OccurrenceOutcome.ASKS:
+        yield f"Public holiday: {holidays}. I'll ask you what to do."
+    elif local.weekday() >= _SATURDAY:
+        yield f"This is a {WEEKDAYS[local.weekday()]}."
+    place = mrkdwn(place_of(moment.zone))
+    if moment.shift is ClockShift.GAP:
+        yield (
+            f"The clocks go forward in {place} that day and skip {one.wall:%H:%M}, so "
+            f"the meeting will start at {local:%H:%M}."
+        )
+    elif moment.shift is ClockShift.OVERLAP:
+        yield (
+            f"The clocks go back in {place} that day, so {local:%H:%M} occurs twice. "
+            "The meeting will start at the earlier one."
+        )
+
+
+def _local_times_line(moment: ZonedTime, people: Mapping[str, int]) -> str:
+    """Return the members' local times, such as "Tallinn 15:00 (3 people)"."""
+    parts = []
+    for each in local_times(moment.starts_at, people):
+        many = count(each.people, "person", "people")
+        other_day = each.local.date() != moment.starts_local.date()
+        name = f" {WEEKDAYS[each.local.weekday()]}" if other_day else ""
+        parts.append(f"{place_of(each.zone)}{name} {each.local:%H:%M} ({many})")
+    return truncate(mrkdwn(" · ".join(parts)), _PLACES)

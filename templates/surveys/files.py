@@ -1,0 +1,93 @@
+"""Survey results as a spreadsheet and a bar chart."""
+
+from collections.abc import Sequence
+
+from bot.domain.common.errors import UnavailableError
+from bot.domain.common.tables import cell
+from bot.domain.surveys import SurveyView
+from templates.common import charts
+from templates.common.charts import ChartPanel, ChartSeries
+from templates.common.files import OutgoingFile, to_csv
+from templates.common.text import truncate
+from templates.surveys.messages import NO_ANSWER_LABEL, response_count
+
+_COLUMNS = ("Answer", "Clusters", "Percent", "Cluster names")
+_LONGER_ANSWERS = "Longer answers"
+_ROWS = 20
+_DESCRIPTION = 1000
+_TITLE = 60
+
+
+def files(found: SurveyView) -> tuple[OutgoingFile, ...]:
+    """Return the chart, if available, and the table; none for a call for practices."""
+    if found.call.is_for_practices or not found.said:
+        return ()
+    name, title = f"answers-{found.call.id}", truncate(found.call.text, _TITLE)
+    table_file = OutgoingFile(
+        name=f"{name}.csv",
+        title=f"{title} (table)",
+        content=table(found),
+        description="The answers as a table.",
+    )
+    try:
+        image = chart(found)
+    except (
+        UnavailableError
+    ):  # the typesetter is not installed; the message has the same figures
+        return (table_file,)
+    chart_file = OutgoingFile(
+        name=f"{name}.png",
+        title=f"{title} (chart)",
+        content=image,
+        description=alt_text(found),
+    )
+    return chart_file, table_file
+
+
+def table(found: SurveyView) -> bytes:
+    """Return the answers as CSV, with formulas escaped."""
+    rows = []
+    for each in found.answer_groups:
+        number, text = len(each.clusters), each.text or NO_ANSWER_LABEL
+        which = "; ".join(found.names.get(key, key) for key in each.clusters)
+        rows.append([cell(text), number, found.percent(number), cell(which)])
+    return to_csv(_COLUMNS, *rows)
+
+
+def chart(found: SurveyView) -> bytes:
+    """Return a PNG bar chart of each answer's share of the respondents.
+
+    Raises:
+        UnavailableError: The typesetter is not installed.
+    """
+    shares = _shares(found)
+    percents = [found.percent(number) for _, number in shares]
+    panel = ChartPanel(
+        title="Share of responding clusters",
+        series=[ChartSeries(label="percent", values=percents)],
+        of=100,
+        unit=" %",
+    )
+    return charts.bar_charts(
+        found.call.text,
+        response_count(found),
+        names=[name for name, _ in shares],
+        panels=[panel],
+        columns=1,
+    )
+
+
+def alt_text(found: SurveyView) -> str:
+    """Return the chart's alt text, within Slack's limit of 1,000 characters."""
+    parts = [f"{found.percent(number)} % {name}" for name, number in _shares(found)]
+    return truncate(f"{response_count(found)} {'; '.join(parts)}.", _DESCRIPTION)
+
+
+def _shares(survey: SurveyView) -> Sequence[tuple[str, int]]:
+    """Return the cluster count per answer, with long answers grouped together."""
+    counted = [each for each in survey.answer_groups if each.is_short]
+    shown, others = counted[:_ROWS], counted[_ROWS:]
+    others += [each for each in survey.answer_groups if not each.is_short]
+    named = [(each.text or NO_ANSWER_LABEL, len(each.clusters)) for each in shown]
+    rest = sum(len(each.clusters) for each in others)
+    return [*named, (_LONGER_ANSWERS, rest)] if others else named

@@ -1,0 +1,248 @@
+"""Survey messages: the question, progress and results."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from slack_sdk.models.blocks import Block, ButtonElement
+
+from bot.domain.surveys import AnswerGroup, SurveyView
+from templates.common import pagination
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    button,
+    pack_lines,
+    paragraph,
+    section,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.times import WEEKDAYS
+from templates.common.words import count, long_date
+
+FEATURE = "calls"
+ANSWER = "call_answer"
+SHARE = "call_share"
+NOTHING = "call_nothing"
+SHOW = "call_show"
+END = "call_end"
+EXTEND = "call_extend"
+WITHDRAW = "call_withdraw"
+NO_ANSWER_LABEL = "Nothing this time"
+_EFFORT = {
+    False: "One sentence is enough.",
+    True: "There are three short questions: what you do, where, and with what result.",
+}
+_QUESTION = 700
+_ANSWER = 2500
+_NAMES = 500
+_BLOCKS = 40
+_CONFIRM_CLOSE = Confirm(
+    "Close the survey?",
+    "No more answers will be accepted, and the results will be posted in the channel.",
+    "Yes",
+    "No",
+)
+_CONFIRM_WITHDRAW = Confirm(
+    "Withdraw the survey?",
+    "The survey will close without an announcement.",
+    "Yes",
+    "No",
+)
+
+
+def value(found: SurveyView) -> str:
+    """Return a button value that identifies the survey and its group."""
+    return f"{found.call.id}:{found.sig_id}"
+
+
+def question(found: SurveyView) -> Post:
+    """Return the direct message that asks someone to answer for their cluster."""
+    effort = _EFFORT[found.call.is_for_practices]
+    text = (
+        f"*A question for your cluster:*\n{_quoted(found)}\n{effort} Please answer by "
+        f"{closing_date(found)}."
+    )
+    return paragraph(text, _answer(found), _nothing(found))
+
+
+def reminder(found: SurveyView) -> Post:
+    """Return the reminder for a cluster that has not answered."""
+    text = (
+        f"*Your cluster hasn't answered yet:*\n{_quoted(found)}\nPlease answer by "
+        f"{closing_date(found)}. This is the only reminder."
+    )
+    return paragraph(text, _answer(found), _nothing(found))
+
+
+def announcement(found: SurveyView) -> Post:
+    """Return the channel post, which counts answers but never names non-responders."""
+    text = f"*Survey for all clusters:* {subject(found)}\n{status_line(found)}"
+    return paragraph(text, _answer(found)) if found.is_open else paragraph(text)
+
+
+def result(found: SurveyView) -> Post:
+    """Return the channel post with the results."""
+    head = f"*Survey results:* {subject(found)}\n{response_count(found)}"
+    return Post.of(head, _result_lines(found))
+
+
+def card(found: SurveyView) -> Post:
+    """Show a survey to one reader; everyone sees the results once it has closed."""
+    head = f"{subject(found)}\n{status_line(found)}"
+    answers: Content = f"Your cluster's answer: {_own(found)}" if found.own else ""
+    if found.may_lead or not found.is_open or found.call.is_for_practices:
+        answers = _result_lines(found)
+    return Post.of(head, answers, _buttons(found))
+
+
+def listing(known: Sequence[SurveyView], *, offset: int = 0) -> Post:
+    """Return one page of the survey list."""
+    if not known:
+        return paragraph("No surveys yet. The chair can start one with `/sig ask`.")
+    page = pagination.ListPage(known, offset)
+    rows = [
+        section(
+            f"{subject(each)}\n{status_line(each)}", button("View", SHOW, value(each))
+        )
+        for each in page.entries
+    ]
+    head = f"*{count(page.total, 'question')}*{page.shown}"
+    return Post.of(head, rows, page.buttons(FEATURE))
+
+
+def sent(found: SurveyView) -> Post:
+    """Confirm that a survey has been sent."""
+    return paragraph(
+        f"Survey sent: {subject(found)}\nThe channel will see how many clusters have "
+        f"answered, and I'll post the results after {closing_date(found)}.",
+        button("View", SHOW, value(found)),
+    )
+
+
+def answer_saved(found: SurveyView) -> Post:
+    """Confirm that an answer has been saved."""
+    text = (
+        f"Thank you! Your cluster's answer has been saved: {_own(found)}\nYou can "
+        f"change it until {closing_date(found)}."
+    )
+    return paragraph(text, _answer(found))
+
+
+def pending_row(found: SurveyView) -> Block:
+    """Return the Home row that asks someone to answer for their cluster."""
+    text = (
+        f"*Survey for your cluster:* {subject(found)}\nAnswer by {closing_date(found)}"
+    )
+    return section(text, _answer(found))
+
+
+def progress(found: SurveyView) -> Block:
+    """Return the Home row that shows the chair how many clusters have answered."""
+    text = f":speech_balloon: {subject(found)}\n{status_line(found)}"
+    return section(text, button("View", SHOW, value(found)))
+
+
+def subject(found: SurveyView) -> str:
+    """Return the escaped question or theme."""
+    text = truncate(mrkdwn(found.call.text), _QUESTION)
+    return f"Practices about {text}" if found.call.is_for_practices else f"“{text}”"
+
+
+def closing_date(found: SurveyView) -> str:
+    """Return the closing date with its weekday."""
+    return f"{WEEKDAYS[found.last_day.weekday()]}, {long_date(found.last_day)}"
+
+
+def status_line(found: SurveyView) -> str:
+    """Describe the response count and the closing date."""
+    if found.call.is_withdrawn:
+        return "This survey has been withdrawn."
+    if found.is_open:
+        return f"{response_count(found)} Open until {closing_date(found)}."
+    return f"{response_count(found)} The survey is closed."
+
+
+def response_count(found: SurveyView) -> str:
+    """Describe how many clusters have answered."""
+    return f"{len(found.said)} of {count(found.seats, 'cluster')} answered."
+
+
+def _quoted(survey: SurveyView) -> str:
+    text = truncate(mrkdwn(survey.call.text), _QUESTION)
+    return (
+        f">Do you have a practice to share about {text}?"
+        if survey.call.is_for_practices
+        else f">{text}"
+    )
+
+
+def _nothing(survey: SurveyView) -> ButtonElement:
+    return button("Nothing this time", NOTHING, value(survey))
+
+
+def _answer(survey: SurveyView) -> ButtonElement:
+    """Return the button that opens the practice form or the answer form."""
+    if survey.call.is_for_practices:
+        return button("Share a practice", SHARE, value(survey), style="primary")
+    if survey.own is not None:
+        return button("Change answer", ANSWER, value(survey))
+    return button("Answer", ANSWER, value(survey), style="primary")
+
+
+def _own(survey: SurveyView) -> str:
+    text = survey.own.text if survey.own else ""
+    return f"“{truncate(mrkdwn(text), _QUESTION)}”" if text else NO_ANSWER_LABEL.lower()
+
+
+def _result_lines(survey: SurveyView) -> list[str]:
+    """Return the result lines: short answers with percentages, long ones as a list."""
+    lines = [_line(survey, each) for each in survey.answer_groups if each.is_short]
+    listed = [_line(survey, each) for each in survey.answer_groups if not each.is_short]
+    if lines and listed:
+        lines.append("*Longer answers*")
+    result = (
+        _practice_lines(survey) if survey.call.is_for_practices else [*lines, *listed]
+    )
+    return pack_lines(result)[:_BLOCKS]
+
+
+def _practice_lines(survey: SurveyView) -> Iterator[str]:
+    """Yield the practices shared, then the clusters with nothing to share."""
+    for each in survey.call.practices:
+        by = f" ({mrkdwn(survey.names[each.cluster])})" if each.cluster else ""
+        yield f"• *{each.ref}* {mrkdwn(each.title)}{by}"
+    shared = {each.cluster for each in survey.call.practices}
+    others = [each.cluster for each in survey.said if each.cluster not in shared]
+    if others:
+        yield f"_{NO_ANSWER_LABEL}:_ {', '.join(_respondents(survey, others))}"
+
+
+def _line(survey: SurveyView, wording: AnswerGroup) -> str:
+    """Format an answer with its clusters and any respondents who agreed to be named."""
+    text = mrkdwn(" ".join(wording.text.split()))
+    who = truncate(", ".join(_respondents(survey, wording.clusters)), _NAMES)
+    if not wording.is_short:
+        return f"• {truncate(text, _ANSWER)} ({who})"
+    share = survey.percent(len(wording.clusters))
+    return f"*{share} %* {text or f'_{NO_ANSWER_LABEL}_'} ({who})"
+
+
+def _respondents(survey: SurveyView, clusters: Iterable[str]) -> Iterator[str]:
+    people = {each.cluster: each.person_id for each in survey.said}
+    for key in clusters:
+        account = survey.named.get(people[key] or 0)
+        by = f": <@{account}>" if account else ""
+        yield f"{mrkdwn(survey.names.get(key, key))}{by}"
+
+
+def _buttons(survey: SurveyView) -> Iterator[ButtonElement]:
+    if survey.may_answer:
+        yield _answer(survey)
+    if survey.is_waiting:
+        yield _nothing(survey)
+    if not survey.may_lead or survey.call.is_withdrawn:
+        return
+    if survey.is_open:
+        yield button("Close survey", END, value(survey), sure=_CONFIRM_CLOSE)
+    yield button("Extend deadline", EXTEND, value(survey))
+    yield button("Withdraw survey", WITHDRAW, value(survey), sure=_CONFIRM_WITHDRAW)

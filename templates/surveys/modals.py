@@ -1,0 +1,136 @@
+"""Survey modals: new survey, preview, answer and deadline extension."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain import surveys as rules
+from bot.domain.common.form_input import FormValues
+from bot.domain.surveys import (
+    NAMED,
+    PRACTICES,
+    QUESTION,
+    SurveyDefaults,
+    SurveyDraft,
+    SurveyView,
+)
+from templates.common import forms
+from templates.common.forms import ModalState, StateKey
+from templates.common.messages import pack_lines
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import long_date
+from templates.surveys import messages
+
+NEW = "call_new"
+SEND = "call_send"
+SAY = "call_say"
+MORE_TIME = "call_more_time"
+_KINDS = {
+    QUESTION: "An answer to a question",
+    PRACTICES: "Practices on a theme",
+}
+_EXAMPLE = "What would help you most next year?"
+_NOTE = (
+    "I won't message anyone at night, and I'll send one reminder to those who haven't "
+    "answered. The channel will see the number of answers and, at the end, the "
+    "results."
+)
+_NAME = 150
+
+
+@dataclass(frozen=True, kw_only=True)
+class SurveyModalState(ModalState):
+    """State of a survey modal.
+
+    ``nonce`` makes a repeated submission idempotent. ``kind``, ``text`` and ``until``
+    carry the input through the read-only preview.
+    """
+
+    sig_id: Annotated[int, StateKey("g")] = 0
+    nonce: Annotated[str, StateKey("n")] = ""
+    call_id: Annotated[int, StateKey("i")] = 0
+    kind: Annotated[str, StateKey("k")] = ""
+    text: Annotated[str, StateKey("t")] = ""
+    until: Annotated[str, StateKey("d")] = ""
+
+    @property
+    def values(self) -> FormValues:
+        """The input as form values."""
+        return {"kind": self.kind, "text": self.text, "until": self.until}
+
+
+def new(about: SurveyModalState, begun: SurveyDefaults) -> View:
+    """Return the modal for a new survey."""
+    kind = PRACTICES if begun.is_for_practices else QUESTION
+    blocks = (
+        forms.radios("kind", "What are you asking for?", _KINDS, kind, required=True),
+        forms.text(
+            "text",
+            "Question or theme",
+            begun.text,
+            limit=rules.TEXT_LIMIT,
+            placeholder=_EXAMPLE,
+            required=True,
+        ),
+        _until(begun.until),
+    )
+    return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Preview")
+
+
+def preview(about: SurveyModalState, draft: SurveyDraft) -> View:
+    """Return the preview of the survey and its recipients."""
+    contacts = [
+        (name, f"<@{account}>") for name, account in draft.asked.items() if account
+    ]
+    contacts += [(name, "by email") for name in draft.by_mail]
+    asked = [f"• {mrkdwn(truncate(name, _NAME))}: {way}" for name, way in contacts]
+    unreachable = [name for name in draft.asked if name not in dict(contacts)]
+    until = long_date(draft.last_day)
+    head = f"Each of these people will be asked privately to answer by {until}:"
+    prefix = "Practices about " if draft.call.is_for_practices else ""
+    lines = [f">{prefix}{mrkdwn(draft.call.text)}", head, *asked]
+    names = ", ".join(mrkdwn(truncate(name, _NAME)) for name in unreachable)
+    warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
+    blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
+    title = "Preview survey"
+    return forms.modal(SEND, about, blocks, title=title, submit="Send", close="Back")
+
+
+def answer(about: SurveyModalState, found: SurveyView) -> View:
+    """Return the modal for answering on behalf of a cluster."""
+    own, named = found.own, {NAMED: "Show my name next to the answer"}
+    blocks = (
+        f"*{mrkdwn(found.call.text)}*",
+        forms.text(
+            "text",
+            "Your cluster's answer",
+            own.text if own else "",
+            limit=rules.ANSWER_LIMIT,
+            lines=True,
+            hint=(
+                "Short answers are easier to compare. Leave this blank if you have "
+                "nothing to add."
+            ),
+        ),
+        forms.checkboxes(
+            "name", "Your name", named, named if own and own.is_named else ()
+        ),
+        forms.note(
+            "The group will see the answer with your cluster's name. You can change "
+            f"it until {messages.closing_date(found)}; only the latest answer counts."
+        ),
+    )
+    return forms.modal(SAY, about, blocks, title="Your answer", submit="Send")
+
+
+def extend_deadline(about: SurveyModalState, found: SurveyView) -> View:
+    """Return the modal for changing the closing date."""
+    blocks = messages.subject(found), _until(found.last_day)
+    return forms.modal(MORE_TIME, about, blocks, title="Extend deadline")
+
+
+def _until(day: date) -> Block:
+    return forms.date_picker("until", "Closing date", day, required=True)

@@ -1,0 +1,344 @@
+"""Messages and modals for section comments, cluster positions and comment periods."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.practices.models import Practice
+from bot.domain.whitepaper.comments import (
+    ANSWER_LIMIT,
+    COMMENT_LIMIT,
+    NOTE_LIMIT,
+    Comment,
+    CommentPeriod,
+    CommentPeriodNotice,
+    CommentReplyNotice,
+    CommentsOverview,
+    CommentState,
+    CommentView,
+    PositionView,
+    SectionComments,
+)
+from bot.domain.whitepaper.sections import StoredSection
+from templates.common import forms, pagination
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    blocks_of,
+    button,
+    fallback_text,
+    paragraph,
+    row,
+)
+from templates.common.text import mrkdwn, plain, truncate
+from templates.common.times import reader_time
+from templates.common.words import count, long_date
+from templates.practices import buttons
+from templates.practices.formatting import named
+from templates.whitepaper.checks import command_button
+from templates.whitepaper.outline import COMMENTS, title_of
+
+FEATURE = "comments"
+ADD_COMMENT = "comments_say"
+POSITION = "comments_position"
+ANSWER = "comments_answer"
+OPEN = "comments_open"
+END = "comments_end"
+NEW = "comment_new"
+POSITION_MODAL = "comment_position"
+REPLY = "comment_answer"
+WINDOW = "comment_window"
+STATES = {
+    CommentState.OPEN: ":speech_balloon: open",
+    CommentState.ACCEPTED: ":white_check_mark: accepted",
+    CommentState.DECLINED: ":no_entry_sign: declined",
+    CommentState.KEPT: ":arrow_right: deferred to the next edition",
+}
+_CHOICES: Mapping[str, str] = {
+    CommentState.ACCEPTED: "Accepted",
+    CommentState.DECLINED: "Declined",
+    CommentState.KEPT: "Deferred to the next edition",
+    CommentState.OPEN: "Still open",
+}
+_LATE = (
+    ":hourglass: The comment period for this section has ended. New comments will be "
+    "considered for the next edition."
+)
+_CONFLICT = (
+    ":warning: A colleague saved your cluster's position while you were editing. "
+    "Their version is shown here and yours is below. Combine them and select *Save* "
+    "again."
+)
+_SHOWN = 1200
+
+
+def overview(found: CommentsOverview) -> Post:
+    """Show which sections have comments, and any open comment periods."""
+    lines = ["*Comments on the white paper*"]
+    lines += [f"• {_open_until(each)}" for each in found.windows]
+    if not found.windows:
+        lines.append("No comment period is open, but comments are welcome at any time.")
+    ends = map(_end, found.windows[:1])
+    rows = [
+        pagination.row(
+            f"{title_of(kept)}: {total}"
+            + (f" ({open_count} open)" if open_count else ""),
+            COMMENTS,
+            kept.id,
+        )
+        for kept, total, open_count in found.sections
+        if total
+    ]
+    blocks = blocks_of(
+        "\n".join(lines),
+        (button("Request comments", OPEN), ends) if found.may_open else None,
+        rows or "No comments yet. To add one, use `/whitepaper comment SECTION`.",
+    )
+    return Post(text=fallback_text(*lines), blocks=blocks[:50])
+
+
+def _end(window: CommentPeriod) -> ButtonElement:
+    why = "Later comments will be considered for the next edition."
+    sure = Confirm("End the comment period?", why, "End now", "Keep open")
+    return button("End comment period", END, window.id, sure=sure)
+
+
+def _open_until(window: CommentPeriod) -> str:
+    what = "the whole paper"
+    if window.sections:
+        what = ", ".join(f"`{each}`" for each in window.sections)
+    return f"Comments on {what} are open until {reader_time(window.closes_at)}."
+
+
+def section_comments(found: SectionComments, *, offset: int = 0) -> Post:
+    """Show one page of the comments on a section that the reader may see."""
+    part = found.kept.section
+    head = f"*Comments on {mrkdwn(part.title)}*"
+    if found.window is not None and not found.is_late:
+        head += f"\nOpen until {reader_time(found.window.closes_at)}."
+    if found.is_late:
+        head += f"\n{_LATE}"
+    page = pagination.ListPage(found.said, offset)
+    shown: list[Content] = [] if found.said else ["There are no comments to show yet."]
+    for each in page.entries:
+        shown.append(_comment(each))
+        if found.may_answer:
+            shown += row(button("Reply", ANSWER, each.comment.id))
+    shown += row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
+    if found.may_comment:
+        ours = button("Our cluster's position", POSITION, part.id)
+        shown += (
+            button("Comment", ADD_COMMENT, part.id),
+            ours if found.has_cluster else None,
+        )
+    return Post.of(head, shown, text=fallback_text(head))
+
+
+def _comment(entry: CommentView) -> str:
+    comment = entry.comment
+    kind = "Position of " if comment.is_position else ""
+    facts = [f"*{kind}{mrkdwn(entry.by)}*", STATES[comment.state]]
+    if comment.is_late:
+        facts.append("late")
+    if entry.taken_up:
+        facts.append("included in the cluster's position")
+    lines = [" · ".join(facts), truncate(mrkdwn(comment.text), _SHOWN)]
+    if comment.proposal:
+        lines.append(
+            f"_Suggested wording:_ {truncate(mrkdwn(comment.proposal), _SHOWN)}"
+        )
+    if comment.consolidates:
+        lines.append(f"Includes {count(len(comment.consolidates), 'comment')}.")
+    if comment.answer:
+        lines.append(f"_Reply:_ {mrkdwn(comment.answer)}")
+    return "\n".join(filter(None, lines))
+
+
+def form(about: RecordModalState, kept: StoredSection, *, is_late: bool) -> View:
+    """Return the modal for a new comment."""
+    shown = title_of(kept), _LATE if is_late else "", _fields("", "")
+    return forms.modal(NEW, about, shown, title="Comment", submit="Send")
+
+
+def _fields(text: str, proposal: str) -> list[Block]:
+    ask = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
+    return [
+        ask("text", "Comment", text),
+        ask("proposal", "Suggested wording", proposal),
+    ]
+
+
+def position(about: RecordModalState, found: PositionView) -> View:
+    """Return the modal for a cluster's position, with its members' comments."""
+    saved, shown = found.comment, found.refused or found.comment
+    head = (
+        f"{title_of(found.kept)}\nThis is the joint position of "
+        f"{mrkdwn(found.cluster)}. Anyone in your cluster can edit it."
+    )
+    texts = [head, _LATE] if found.is_late else [head]
+    if found.refused:
+        both = "\n".join(filter(None, [saved.text, saved.proposal]))
+        texts += [_CONFLICT, mrkdwn(both)]
+    options = {
+        str(each.comment.id): plain(f"{each.by}: {_gist(each.comment)}", 75)
+        for each in found.colleagues[-90:]
+    }
+    chosen = [str(each) for each in shown.consolidates if str(each) in options]
+    label = "Colleagues' comments that it includes"
+    inputs = _fields(shown.text, shown.proposal)
+    taken_up = forms.multi_select("consolidates", label, options, chosen)
+    return forms.modal(
+        POSITION_MODAL, about, texts, inputs, taken_up, title="Cluster position"
+    )
+
+
+def _gist(comment: Comment) -> str:
+    return " ".join((comment.text or comment.proposal).split())
+
+
+def answer(about: RecordModalState, kept: StoredSection, said: CommentView) -> View:
+    """Return the modal for replying to a comment."""
+    comment = said.comment
+    blocks = (
+        title_of(kept),
+        _comment(said),
+        forms.menu("state", "Status", _CHOICES, comment.state, required=True),
+        forms.text(
+            "answer",
+            "Your reply",
+            comment.answer,
+            limit=ANSWER_LIMIT,
+            lines=True,
+            hint="I'll send this privately to the comment's author.",
+        ),
+    )
+    return forms.modal(REPLY, about, blocks, title="Reply")
+
+
+def window(
+    about: RecordModalState, sections: Sequence[StoredSection], *, until: date
+) -> View:
+    """Return the modal that opens a comment period."""
+    options = {each.section.key: each.section.title for each in sections[:100]}
+    blocks = (
+        forms.date_picker(
+            "until",
+            "Closing date",
+            until,
+            hint="Comments close at midnight in the group's time zone.",
+            required=True,
+        ),
+        forms.multi_select(
+            "sections", "Sections", options, [], hint="Leave empty for the whole paper."
+        ),
+        forms.text("note", "Message", None, limit=NOTE_LIMIT, lines=True),
+        forms.note(
+            "I'll announce this in the channel now and post a reminder two days "
+            "before it closes."
+        ),
+    )
+    return forms.modal(WINDOW, about, blocks, title="Request comments", submit="Send")
+
+
+def comment_saved(comment: Comment, kept: StoredSection) -> Post:
+    """Confirm a comment."""
+    text = f"Thanks. Your comment on {title_of(kept)} has been saved."
+    return paragraph(f"{text}\n{_LATE}" if comment.is_late else text)
+
+
+def position_saved(found: PositionView) -> Post:
+    """Confirm a position."""
+    text = (
+        f"The position of {mrkdwn(found.cluster)} on {title_of(found.kept)} has been "
+        "saved."
+    )
+    return paragraph(f"{text}\n{_LATE}" if found.is_late else text)
+
+
+def reply_saved(comment: Comment) -> Post:
+    """Confirm a reply to a comment."""
+    text = f"Marked as {STATES[comment.state]}. I'll let the author know."
+    return paragraph(text)
+
+
+def period_opened(found: CommentPeriod) -> Post:
+    """Confirm that a comment period has opened."""
+    return paragraph(f"{_open_until(found)} I'll announce it in the channel.")
+
+
+def period_ended(found: CommentPeriod) -> Post:
+    """Confirm that a comment period has ended."""
+    when = reader_time(found.closes_at)
+    return paragraph(
+        f"The comment period ended {when}. Later comments will be considered for the "
+        "next edition."
+    )
+
+
+def period_announcement(found: CommentPeriodNotice) -> Post:
+    """Announce a comment period in the channel."""
+    text = (
+        f":memo: *Please comment on {_about(found)}* by {_until(found)}.\nEach "
+        "cluster can also submit one joint position. Later comments will be "
+        "considered for the next edition."
+    )
+    if found.window.note:
+        text += f"\n{mrkdwn(found.window.note)}"
+    return paragraph(text, _choose_section(found))
+
+
+def _choose_section(period: CommentPeriodNotice) -> ButtonElement:
+    return command_button(
+        "Choose a section", "/whitepaper outline", period.window.sig_id
+    )
+
+
+def reminder(found: CommentPeriodNotice) -> Post:
+    """Remind the channel before a comment period ends."""
+    return paragraph(
+        f":hourglass: The comment period for {_about(found)} ends on {_until(found)}, "
+        f"with {count(found.comments, 'comment')} so far.",
+        _choose_section(found),
+    )
+
+
+def _about(period: CommentPeriodNotice) -> str:
+    if not period.titles:
+        return "the white paper"
+    return f"the white paper ({mrkdwn(', '.join(period.titles))})"
+
+
+def _until(period: CommentPeriodNotice) -> str:
+    """Return the last day in the group's time zone; midnight ends the day before."""
+    local = period.window.closes_at.astimezone(ZoneInfo(period.zone))
+    last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
+    return f"{long_date(last)} ({mrkdwn(period.zone)})"
+
+
+def reply_notification(found: CommentReplyNotice) -> Post:
+    """Notify a comment's author of the reply."""
+    comment = found.comment
+    text = (
+        f"Your comment on *{mrkdwn(found.section)}* in the white paper of "
+        f"{mrkdwn(found.group)}: {STATES[comment.state]}.\n"
+        f"> {mrkdwn(truncate(_gist(comment), 300))}"
+    )
+    if comment.answer:
+        text += f"\n{mrkdwn(comment.answer)}"
+    return paragraph(text)
+
+
+def proposal(found: tuple[Practice, Comment]) -> Post:
+    """Send the author a change or comment made in the white paper."""
+    practice, comment = found
+    text = f"Someone reviewing the white paper has a suggestion for {named(practice)}:"
+    text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
+    if comment.proposal:
+        text += f"\n*Suggested text:* {truncate(mrkdwn(comment.proposal), 1200)}"
+    return paragraph(text, buttons.button("Edit", buttons.EDIT, practice))

@@ -1,0 +1,142 @@
+"""Renders the paper in the Markdown dialect of Slack canvases.
+
+Canvases support three heading levels, no lists inside quotations and tables of up to
+300 cells, and treat ``![](@U123)`` as a mention
+(https://docs.slack.dev/surfaces/canvases).
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from typing import Any
+
+from bot.domain.practices.images import Picture
+from templates.common.text import markdown_inline
+from templates.whitepaper.documents.nodes import Node, NodeBuilder
+from templates.whitepaper.documents.pages import parse_html, render_content
+
+_LEVELS = 3
+_CELLS = 300
+_INDENT = "    "
+
+
+def canvas_text(markdown: str, *, pictures: Sequence[Picture] = ()) -> str:
+    """Return the paper as canvas Markdown, in which user text cannot mention anyone."""
+    content = render_content(markdown, pictures)
+    setter = NodeBuilder(parse_html(content.main))
+    _, lines = setter.cover(content.header)
+    writer = _CanvasWriter()
+    blocks = [writer.line(line) for line in lines] + writer.blocks(setter.body())
+    if writer.notes:
+        notes = [f"{place}. {note}" for place, note in enumerate(writer.notes, 1)]
+        blocks += ["## Notes", "\n".join(notes)]
+    return "\n\n".join(blocks) + "\n"
+
+
+class _CanvasWriter:
+    """Renders nodes as canvas Markdown."""
+
+    def __init__(self) -> None:
+        self.notes: list[str] = []
+        self.numbers: dict[str, int] = {}
+        self._blocks: dict[str, Callable[..., Iterable[str]]] = {
+            "par": lambda words: [self.line(words)],
+            "heading": lambda level, _, words: [
+                f"{'#' * min(level, _LEVELS)} {self.line(words)}"
+            ],
+            "list": lambda items: [self._items(None, items)],
+            "enum": lambda start, items: [self._items(start, items)],
+            "quote": lambda body: [f"> {self._flat(body)}"],
+            "listing": lambda text: map(_code, filter(str.strip, text.splitlines())),
+            "rule": lambda: ["---"],
+            "box": lambda _, body: self.blocks(body),
+            "picture": lambda _, alt: [f"*{_escape(alt)}*"],
+            "table": self._tables,
+            "anchor": lambda _: [],
+        }
+        self._words: dict[str, Callable[..., str]] = {
+            "strong": partial(self._around, "**"),
+            "em": partial(self._around, "*"),
+            "s": partial(self._around, "~~"),
+            "sup": self.line,
+            "sub": self.line,
+            "code": _code,
+            "plain": self.line,
+            "ref": lambda _, words: self.line(words),
+            "break": lambda: " ",
+            "picture": lambda _, alt: f"*{_escape(alt)}*",
+            "anchor": lambda _: "",
+            "link": lambda url, words: f"[{self.line(words)}](<{_escape_url(url)}>)",
+            "note": self._note,
+            "again": lambda anchor: f" ({self.numbers.get(anchor, '')})",
+        }
+
+    def blocks(self, nodes: Sequence[Node]) -> list[str]:
+        """Render block nodes."""
+        texts = (text for node in nodes for text in self._blocks[node[0]](*node[1:]))
+        return [text for text in texts if text.strip()]
+
+    def line(self, nodes: Sequence[Node]) -> str:
+        """Render inline nodes."""
+        return "".join(
+            _escape(node) if isinstance(node, str) else self._words[node[0]](*node[1:])
+            for node in nodes
+        )
+
+    def _flat(self, nodes: Sequence[Node]) -> str:
+        return " ".join(" ".join(self.blocks(nodes)).split())
+
+    def _around(self, mark: str, nodes: Sequence[Node]) -> str:
+        words = self.line(nodes)
+        inside = words.strip()
+        return words.replace(inside, f"{mark}{inside}{mark}", 1) if inside else words
+
+    def _note(self, anchor: str, body: list[Node]) -> str:
+        self.numbers[anchor] = number = len(self.notes) + 1
+        self.notes.append(self._flat(body))
+        return f" ({number})"
+
+    def _items(self, start: int | None, items: list[list[Node]]) -> str:
+        lines = []
+        for place, item in enumerate(items):
+            marker = "-" if start is None else f"{start + place}."
+            nested = [node for node in item if node[0] in {"list", "enum"}]
+            words = self._flat([node for node in item if node not in nested])
+            lines.append(f"{marker} {words}")
+            for node in nested:
+                inner = "\n".join(self.blocks([node])).split("\n")
+                lines += [f"{_INDENT}{line}" for line in inner]
+        return "\n".join(lines)
+
+    def _tables(self, *rest: Any) -> list[str]:
+        """Render a table, split into several if it exceeds the cell limit."""
+        *_, head, cells = rest
+        count = len(head)
+        rows = [cells[at : at + count] for at in range(0, len(cells), count)]
+        max_rows = max(_CELLS // count - 1, 1)
+        if count * 2 > _CELLS:  # too wide for a canvas table
+            return [self._row(row) for row in [head, *rows]]
+        top = [self._row(head), "|" + " --- |" * count]
+        pieces = [rows[at : at + max_rows] for at in range(0, len(rows), max_rows)] or [
+            []
+        ]
+        return ["\n".join([*top, *map(self._row, piece)]) for piece in pieces]
+
+    def _row(self, cells: list[list[Node]]) -> str:
+        return "|" + "".join(f" {self.line(cell)} |" for cell in cells)
+
+
+def _escape(text: str) -> str:
+    """Escape a run of text, keeping its leading and trailing spaces."""
+    words = text.strip()
+    before, _, after = text.partition(words) if words else (text, "", "")
+    return f"{before}{markdown_inline(words)}{after}"
+
+
+def _code(text: str) -> str:
+    """Return inline code that cannot end the span or table cell, or mention anyone."""
+    words = text.replace("`", "'").replace("|", "¦").replace("![", "! [")
+    return f"`{' '.join(words.split())}`"
+
+
+def _escape_url(url: str) -> str:
+    return url.replace("<", "%3C").replace(">", "%3E").replace("|", "%7C")

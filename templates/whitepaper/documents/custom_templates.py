@@ -1,0 +1,80 @@
+"""A group's custom templates: loaded from a folder and validated before use."""
+
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+from bot.domain.common.errors import ConvenorError
+
+SUFFIX = ".md"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CustomTemplates:
+    """Template sources by name (without suffix), and the folder they came from."""
+
+    folder: str = ""
+    sources: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """The template names, sorted."""
+        return tuple(name for name, _ in self.sources)
+
+    def path_of(self, name: str) -> str:
+        """Return a template's file path."""
+        return str(Path(self.folder) / f"{name}{SUFFIX}")
+
+    def found(self, file_name: str) -> tuple[str, str, None] | None:
+        """Return a template's source and path as Jinja's loader expects them."""
+        name = file_name.removesuffix(SUFFIX)
+        source = dict(self.sources).get(name)
+        return None if source is None else (source, self.path_of(name), None)
+
+    def error_at(self, name: str, line: int | None, said: str) -> ConvenorError:
+        """Return an error that names the template file and line."""
+        where = f"{self.path_of(name)}, line {line}" if line else self.path_of(name)
+        return ConvenorError(f"Error in template {where}: {said}")
+
+
+NO_CUSTOM_TEMPLATES = CustomTemplates()
+
+
+_NAME = re.compile(r"[a-z][a-z0-9_]{0,39}", re.ASCII)
+_MAX_BYTES = 100_000
+
+
+def load(folder: Path | None) -> CustomTemplates:
+    """Load the templates in a folder, or none if no folder is given.
+
+    A template's name consists of lower-case letters, digits and underscores and ends in
+    .md, so a README.md is ignored.
+
+    Raises:
+        ConvenorError: The folder cannot be read, or a template has an error. The
+            message names the file and line.
+    """
+    if folder is None:
+        return NO_CUSTOM_TEMPLATES
+    from templates.whitepaper.documents import template_validation  # noqa: PLC0415 - most groups have none
+
+    try:
+        paths = (each for each in sorted(folder.iterdir()) if each.suffix == SUFFIX)
+        sources = tuple((e.stem, _text(e)) for e in paths if _NAME.fullmatch(e.stem))
+    except OSError as error:
+        message = f"Can't read the folder {folder}: {error.strerror}."
+        raise ConvenorError(message) from None
+    custom = CustomTemplates(folder=str(folder), sources=sources)
+    for name in custom.names:
+        template_validation.check(custom, name)
+    return custom
+
+
+def _text(path: Path) -> str:
+    try:
+        if path.stat().st_size > _MAX_BYTES:
+            message = f"The template {path} is larger than {_MAX_BYTES // 1000} kB."
+            raise ConvenorError(message)
+        return path.read_text("utf-8-sig").replace("\r\n", "\n")
+    except UnicodeDecodeError:
+        raise ConvenorError(f"The template {path} isn't UTF-8 text.") from None

@@ -1,0 +1,130 @@
+"""Exports a stored edition to any format, always from its Markdown."""
+
+import re
+from collections.abc import Mapping, Sequence
+from io import BytesIO
+from zipfile import ZipFile, ZipInfo
+
+from bot.domain.common.errors import UnavailableError
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import Document, Edition
+from bot.domain.whitepaper.editions import ExportFormat
+from templates.common.text import yaml_string as quoted
+from templates.whitepaper.documents import word
+from templates.whitepaper.documents.pages import (
+    ExportedFile,
+    read_front_matter,
+    render_html,
+)
+
+_NAME = "white-paper-"
+_LOOSE_PICTURES = 3
+_NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
+
+
+def file_name(version: str, form: str, name: str = _NAME) -> str:
+    """Return the name of an edition's file."""
+    safe_version = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
+    return f"{name}{safe_version}.{form}"
+
+
+def is_edition_file(name: str) -> bool:
+    """Whether a file name looks like that of an exported edition."""
+    return name.lower().startswith(_NAME) and name.lower().endswith((".docx", ".md"))
+
+
+def export(
+    edition: Edition, form: ExportFormat, *, pictures: Sequence[Picture] = ()
+) -> ExportedFile:
+    """Return an edition as a file; the same edition gives the same bytes.
+
+    Raises:
+        UnavailableError: The library for this format is missing or failed.
+    """
+    text = edition.markdown
+    if form is ExportFormat.PDF:
+        from templates.whitepaper.documents import pdf  # noqa: PLC0415 - not at the start
+
+        return pdf.render_pdf(text, pictures=pictures)
+    if form is ExportFormat.DOCX:
+        return word.render_docx(text, pictures=pictures)
+    if form is ExportFormat.HTML:
+        facts, _ = read_front_matter(text)
+        title, language = facts.title, facts.language
+        text = render_html(text, title=title, language=language, pictures=pictures)
+    return ExportedFile(content=text.encode())
+
+
+def word_file(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
+    """Return the Word file for editing, if Word support is installed."""
+    if not word.is_available():
+        return {}
+    written = export(edition, ExportFormat.DOCX, pictures=pictures)
+    return {file_name(edition.version, ExportFormat.DOCX): written.content}
+
+
+def pdf_and_word(
+    edition: Edition, pictures: Sequence[Picture]
+) -> tuple[dict[str, bytes], str]:
+    """Return the PDF and Word files, and an error message if either failed."""
+    files, errors = {}, ""
+    for form in (ExportFormat.PDF, ExportFormat.DOCX):
+        try:
+            written = export(edition, form, pictures=pictures)
+            files[file_name(edition.version, form)] = written.content
+        except UnavailableError as error:
+            errors = f"{errors} {error}".strip()
+    return files, errors
+
+
+def split_for_thread(
+    files: Mapping[str, bytes],
+) -> tuple[dict[str, bytes], dict[str, bytes]]:
+    """Split files between the main message and its thread.
+
+    HTML stands in for a missing PDF. Numerous images are packed into one archive.
+    """
+    has_pdf = any(name.endswith(".pdf") for name in files)
+    order = (".pdf" if has_pdf else ".html", ".docx", ".md", ".pptx")
+    main = {name: files[name] for end in order for name in files if name.endswith(end)}
+    others = {name: each for name, each in files.items() if name not in main}
+    pictures = [name for name in others if name.endswith((".png", ".jpg"))]
+    if len(pictures) > _LOOSE_PICTURES:
+        archive = BytesIO()
+        with ZipFile(archive, "w") as packed:
+            for name in pictures:  # ZipInfo's fixed date keeps the bytes reproducible
+                packed.writestr(ZipInfo(name), others.pop(name))
+        others["pictures.zip"] = archive.getvalue()
+    return main, others
+
+
+def citation_file(edition: Edition, paper: Document) -> dict[str, bytes]:
+    """Return a published edition's citation file, for reference managers.
+
+    The format is Citation File Format 1.2.0 (https://citation-file-format.github.io). A
+    paper is neither software nor a dataset, so it is given as the preferred citation.
+    """
+    values = (paper.title, paper.group_name, edition.version, paper.licence)
+    title, group, version, licence = map(quoted, values)
+    text = f"""\
+cff-version: 1.2.0
+message: "Please cite this white paper as below."
+title: {title}
+authors:
+  - name: {group}
+version: {version}
+date-released: "{edition.as_of}"
+license: {licence}
+preferred-citation:
+  type: report
+  title: {title}
+  authors:
+    - name: {group}
+  year: {edition.as_of.year}
+  month: {edition.as_of.month}
+  version: {version}
+  publisher:
+    name: {group}
+  license: {licence}
+"""
+    return {"CITATION.cff": text.encode()}

@@ -1,0 +1,136 @@
+"""The paper's charts: coverage by theme and country, and contributions by cluster.
+
+The Markdown references a chart whenever it has data, whether or not Typst is installed,
+so that the same data give the same text everywhere.
+"""
+
+from dataclasses import replace
+
+from bot.domain.common.errors import UnavailableError
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import Document
+from bot.domain.whitepaper.editions import CONTRIBUTIONS, COVERAGE
+from templates.common import charts, words
+from templates.common.charts import ChartPanel, ChartSeries
+from templates.common.text import truncate
+
+# More would not be readable.
+_ROWS = _COLUMNS = 40
+_DPI = 200
+_PANELS = 3
+_NAMES = 3
+_NAME = 80
+
+
+def alt_texts_by_name(document: Document) -> dict[str, str]:
+    """Return the alt text of each chart that has data, by file name."""
+    alt_texts = {}
+    if document.overview.countries and any(row.total for row in document.overview.rows):
+        alt_texts[COVERAGE] = _coverage_alt(document)
+    if any(not each.is_empty for each in document.contributions):
+        alt_texts[CONTRIBUTIONS] = _contributions_alt(document)
+    return alt_texts
+
+
+def render_for_readers(
+    document: Document, text: str | None = None
+) -> tuple[Picture, ...]:
+    """Render the charts that a text references, or none if Typst is missing.
+
+    Themes without practices are hidden from readers.
+    """
+    rows = tuple(row for row in document.overview.rows if row.total)
+    try:
+        shown = replace(document, overview=replace(document.overview, rows=rows))
+        return render_charts(shown, text)
+    except UnavailableError:
+        return ()
+
+
+def render_charts(document: Document, text: str | None = None) -> tuple[Picture, ...]:
+    """Render all charts, or only those that a text references.
+
+    Raises:
+        UnavailableError: Typst is not installed.
+    """
+    renderers = {COVERAGE: _coverage, CONTRIBUTIONS: _contributions}
+    return tuple(
+        Picture(name=name, alt=alt, content=renderers[name](document))
+        for name, alt in alt_texts_by_name(document).items()
+        if text is None or f"]({name})" in text
+    )
+
+
+def _coverage_alt(document: Document) -> str:
+    rows = document.overview.rows
+    highest = max(row.total for row in rows)
+    most = [row.theme.label for row in rows if row.total == highest]
+    return (
+        "Heat map of practices across "
+        f"{words.count(sum(bool(e.total) for e in rows), 'theme')} and "
+        f"{words.count(len(document.overview.countries), 'country', 'countries')}. "
+        f"Best covered: {_series(most)} ({highest})."
+    )
+
+
+def _contributions_alt(document: Document) -> str:
+    contributions, counts = document.contributions, document.counts
+    most = max(each.practices for each in contributions)
+    leading = [each.name for each in contributions if most and each.practices == most]
+    text = (
+        f"Bar charts for {words.count(len(contributions), 'cluster')}: practices in "
+        f"this paper, attendance at {words.count(counts.meetings_held, 'meeting')} "
+        "and recommendations based on those practices"
+    )
+    if leading:
+        text += f"; most practices come from {_series(leading)} ({most})"
+    return f"{text}."
+
+
+def _series(names: list[str]) -> str:
+    return words.first_of([truncate(name, _NAME) for name in names], _NAMES)
+
+
+def _coverage(document: Document) -> bytes:
+    overview = document.overview
+    rows, columns = overview.rows[:_ROWS], overview.countries[:_COLUMNS]
+    is_whole = (rows, columns) == (overview.rows, overview.countries)
+    return charts.heat_map(
+        "Practices by theme and country",
+        "Each practice is counted under all of its themes."
+        + ("" if is_whole else f" The first {_ROWS} are shown."),
+        rows=[
+            (row.theme.label, row.cells[:_COLUMNS], str(row.total or "gap"))
+            for row in rows
+        ],
+        columns=columns,
+    )
+
+
+def _contributions(document: Document) -> bytes:
+    contributions, counts = document.contributions, document.counts
+    shown, held, adopted = (
+        contributions[:_ROWS],
+        counts.meetings_held,
+        counts.recommendations,
+    )
+
+    def panel(title: str, name: str, of: int = 0) -> ChartPanel:
+        values = [getattr(each, name) for each in shown]
+        return ChartPanel(
+            title=title, series=[ChartSeries(label=name, values=values)], of=of
+        )
+
+    return charts.bar_charts(
+        "Contributions by cluster",
+        "Recommendations are counted if they draw on one of the cluster's practices."
+        + ("" if shown == contributions else f" The first {_ROWS} clusters are shown."),
+        names=[each.short for each in shown],
+        panels=[
+            panel("Practices included", "practices"),
+            panel(f"Meetings (of {held})", "meetings", held),
+            panel(f"Recommendations (of {adopted})", "recommendations", adopted),
+        ],
+        columns=_PANELS,
+        dots=_DPI,
+    )

@@ -1,0 +1,343 @@
+"""Parses a paper written outside Convenor: title, chapters, footnotes and images."""
+
+import base64
+import binascii
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import accumulate, pairwise
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from markdown_it.token import Token
+
+from bot.domain.common import names
+from bot.domain.common.text import normalise_line, shortened
+from bot.domain.practices.images import PASTED, Picture
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
+from bot.domain.whitepaper.markers import FRONT_MATTER, import_error
+from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.sections import TITLE_LIMIT
+from templates.common.text import markdown_inline
+from templates.whitepaper.documents.handwritten import (
+    FOOTNOTE_DEFINITION,
+    markdown_parser,
+)
+from templates.whitepaper.documents.pages import read_front_matter
+from templates.whitepaper.documents.word_blocks import INLINE_FOOTNOTE, WordBlock
+from templates.whitepaper.documents.word_reader import ImageCollector, read_word
+from templates.whitepaper.documents.word_reimport import label_footnotes, suggestions
+
+MAX_CHAPTERS = 60
+_TOO_MANY = (
+    "It has {} chapters, and I can import up to {}. Turn the less important headings "
+    "into subheadings and upload it again."
+)
+_NO_TEXT = "It has no text to import."
+_CITED = re.compile(r"\[\^([^\[\]\s]+)\]")
+_BRACKETS = re.compile(r"\[([^\[\]]+)\]")
+_IMAGE = re.compile(
+    r"(?<!\\)!\[(?P<alt>(?:\\.|[^\[\]\\])*)\]"
+    r"(?:\((?P<address><[^<>\n]*>|[^()\s]*)(?:\s+\"[^\"\n]*\")?\)|\[(?P<label>[^\[\]]*)\])"
+)
+_LINK_BELOW = re.compile(r"\n(?=\[[^^\]\n]+\]:)")
+_ADDRESS = re.compile(r"[/.#:@]")
+_NUMBERED = re.compile(
+    r"(?:\d{1,2}(?:\.0)?[.)]|[IVX]{1,4}[.)]|\d(?= [^\Wa-z\d]))\s+(?=\S)"
+)
+_ATTRIBUTES = re.compile(r"\{[#.][^{}]*\}$")
+_BOLD_LINE = re.compile(r"\*\*([^*\n]{1,99}[^*\n.:,;])\*\*")
+_KNOWN_TAG = re.compile(r"</?(?:br|sub|sup)\s*/?>|<!--", re.IGNORECASE)
+_CONTENTS = (
+    "Contents",
+    "Table of contents",
+    "Inhalt",
+    "Inhaltsverzeichnis",
+    "Sommaire",
+)
+_SUBHEADING, _DEEPEST = 3, 6
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ManuscriptSource:
+    """A file converted to Markdown, with its title, suggestions, losses and images."""
+
+    markdown: str
+    title: str = ""
+    subtitle: str = ""
+    notes: Sequence[GeneratedEdit] = ()
+    losses: Sequence[Loss] = ()
+    pictures: Sequence[Picture] = ()
+
+
+class _Heading(NamedTuple):
+    start: int
+    end: int
+    level: int
+    markdown: str
+
+
+def from_word(data: bytes) -> ManuscriptSource:
+    """Convert a Word file to Markdown; tracked changes become suggestions.
+
+    Raises:
+        ImportRejectedError: The file cannot be read.
+    """
+    album = ImageCollector()
+    file = read_word(data, album)
+    cover = dict[str, WordBlock]()
+    for piece in file.plain.pieces:
+        if piece.level:
+            break
+        if (
+            piece.role
+            and not INLINE_FOOTNOTE.search(piece.text)
+            and "](" not in piece.text
+        ):
+            cover.setdefault(piece.role, piece)
+    texts = ["" if e is cover.get(e.role) else e.text for e in file.plain.pieces]
+    lines = accumulate((each.count("\n") + 2 for each in texts), initial=0)
+    title, subtitle = (cover.get(each) for each in ("title", "subtitle"))
+    return ManuscriptSource(
+        markdown=label_footnotes("\n\n".join(texts)),
+        title=_plain(title.text) if title else "",
+        subtitle=_plain(subtitle.text) if subtitle else "",
+        notes=[*suggestions(file, [GeneratedEdit(line=each) for each in lines])],
+        losses=file.losses,
+        pictures=[*album.new.values()],
+    )
+
+
+def image_paths(markdown: str) -> list[str]:
+    """Return the paths or URLs of the images in a Markdown text."""
+    links = _link_targets(markdown)
+    return [_address(each, links) for each in _IMAGE.finditer(markdown)]
+
+
+def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
+    """Parse a Markdown file; ``files`` holds the images that came with it."""
+    front, album, losses = FRONT_MATTER.match(text), ImageCollector(), list[Loss]()
+    facts, text = read_front_matter(text)
+    lines = front["facts"].split("\n") if front else []
+    if rest := [e for e in lines if not e.startswith(("title:", "subtitle:"))]:
+        losses.append(Loss(LossKind.METADATA, " ".join(rest)))
+    links = _link_targets(text)
+
+    def embedded(match: re.Match[str]) -> str:
+        address, alt = _address(match, links), match["alt"]
+        if (content := files.get(address) or _inline_data(address)) is None:
+            if not PASTED.fullmatch(address):
+                losses.append(Loss(LossKind.PICTURE_LINKED, alt or address))
+            return match[0]
+        name = album.add(content, alt)
+        return f"![{alt or 'Picture'}]({name})" if name else ""
+
+    text = _IMAGE.sub(embedded, text)
+    inline = (
+        child
+        for token in markdown_parser().parse(text)
+        for child in token.children or ()
+    )
+    tags = (each.content for each in inline if each.type == "html_inline")
+    losses += [Loss(LossKind.HTML, each) for each in tags if not _KNOWN_TAG.match(each)]
+    return ManuscriptSource(
+        markdown=text,
+        title=facts.title.strip("'"),
+        subtitle=facts.subtitle.strip("'"),
+        losses=[*losses, *album.losses],
+        pictures=[*album.new.values()],
+    )
+
+
+def _link_targets(text: str) -> dict[str, dict[str, Any]]:
+    """Return the link definitions, ``[label]: address``, by label in upper case."""
+    env: dict[str, Any] = {}
+    markdown_parser().parse(text, env)
+    references = env.get("references", {}).items()
+    return {k: e for k, e in references if k[0] != "^" and _ADDRESS.search(e["href"])}
+
+
+def _address(image: re.Match[str], links: Mapping[str, dict[str, Any]]) -> str:
+    linked = links.get((image["label"] or image["alt"]).upper(), {})
+    return unquote((image["address"] or linked.get("href", "")).strip("<>"))
+
+
+def _inline_data(address: str) -> bytes | None:
+    try:
+        is_data = address.startswith("data:image/")
+        return base64.b64decode(address.partition(",")[2]) if is_data else None
+    except (binascii.Error, ValueError):
+        return b""
+
+
+def split_chapters(
+    source: ManuscriptSource, name: str
+) -> tuple[Manuscript, list[Loss]]:
+    """Split a text at its top-level headings, or return one chapter called ``name``.
+
+    Raises:
+        ImportRejectedError: It has no text, or too many chapters.
+    """
+    text = _SourceLines(source.markdown)
+    title, headings, losses = source.title, text.headings(), [*source.losses]
+    if not title and _is_title(headings, text.lines):
+        title = text.take_title(headings.pop(0))
+    top = min((each.level for each in headings), default=0)
+    starts = [each for each in headings if each.level == top]
+    if len(starts) > MAX_CHAPTERS:
+        raise import_error(_TOO_MANY.format(len(starts), MAX_CHAPTERS))
+    if not starts:
+        starts = [_Heading(0, 0, 0, markdown_inline(title or name))]
+    text.demote(
+        [each for each in headings if each.level > top], by=_SUBHEADING - top - 1
+    )
+    chapters = list[Chapter]()
+    ends = [*(each.start for each in starts[1:]), None]
+    for heading, end in zip(starts, ends, strict=True):
+        body = text.between(heading.end, end)
+        chapter_title = _chapter_title(heading, [e.title for e in chapters], losses)
+        if names.same_as(
+            chapter_title, ((e, e) for e in _CONTENTS)
+        ) and _is_table_of_contents(body):
+            losses.append(Loss(LossKind.CONTENTS, chapter_title))
+            continue
+        body = text.with_definitions("\n\n".join([*_heading_extras(heading), body]))
+        chapters.append(Chapter(title=chapter_title, body=body, line=heading.start))
+    preamble = text.with_definitions(text.between(0, starts[0].start))
+    if not any(each.body for each in chapters) and len(chapters) <= 1 and not preamble:
+        raise import_error(_NO_TEXT)
+    if chapters and (uncited := text.uncited()):
+        chapters[-1] = replace(chapters[-1], body=f"{chapters[-1].body}\n\n{uncited}")
+    manuscript = Manuscript(
+        chapters=tuple(chapters),
+        title=_truncate_title(title, losses),
+        subtitle=_truncate_title(source.subtitle, losses),
+        preamble=preamble,
+    )
+    return manuscript, losses
+
+
+class _SourceLines:
+    """The lines of a text, with footnote and link definitions set aside."""
+
+    def __init__(self, markdown: str) -> None:
+        self.notes, self.cited = dict[str, str](), set[str]()
+        self.lines = FOOTNOTE_DEFINITION.sub(self._set_aside, markdown).split("\n")
+        self.links = dict[str, str]()
+        for label, link in _link_targets("\n".join(self.lines)).items():
+            start, end = link["map"]
+            if not link["href"].startswith("data:"):
+                self.links[label] = "\n".join(self.lines[start:end])
+            self.lines[start:end] = [""] * (end - start)
+
+    def _set_aside(self, match: re.Match[str]) -> str:
+        if match["label"] is None or match["label"] in self.notes:
+            return match[0]
+        note, *links = _LINK_BELOW.split(match[0], 1)
+        self.notes[match["label"]] = note.strip()
+        return "\n".join(["\n" * note.count("\n"), *links])
+
+    def headings(self) -> list[_Heading]:
+        """Return the headings; bold lines count too if there are hardly any."""
+        real, bold = list[_Heading](), list[_Heading]()
+        for token, line in pairwise(markdown_parser().parse("\n".join(self.lines))):
+            if token.level or not token.map:
+                continue
+            start, end = token.map
+            if token.type == "heading_open":
+                real.append(_Heading(start, end, int(token.tag[1]), line.content))
+            elif token.type == "paragraph_open" and _BOLD_LINE.fullmatch(line.content):
+                bold.append(_Heading(start, end, _DEEPEST, line.content))
+        is_styled = len(real) > 1 or not 1 < len(bold) <= MAX_CHAPTERS
+        return real if is_styled else sorted(real + bold)
+
+    def take_title(self, heading: _Heading) -> str:
+        self.lines[heading.start : heading.end] = [""] * (heading.end - heading.start)
+        self.lines[heading.start] = " ".join(_heading_extras(heading))
+        return _plain(heading.markdown)
+
+    def demote(self, headings: Sequence[_Heading], *, by: int) -> None:
+        """Demote subheadings below the level of a section heading."""
+        for start, end, level, markdown in headings:
+            line = f"{'#' * min(level + by, _DEEPEST)} {' '.join(markdown.split())}"
+            self.lines[start:end] = [line, *[""] * (end - start - 1)]
+
+    def between(self, start: int, end: int | None) -> str:
+        return "\n".join(self.lines[start:end]).strip("\n").rstrip()
+
+    def with_definitions(self, body: str) -> str:
+        """Return part of the text with the footnote and link definitions it uses."""
+        labels = [*dict.fromkeys(_CITED.findall(body))]
+        for label in labels:  # a note may cite another
+            labels += {*_CITED.findall(self.notes.get(label, ""))} - {*labels}
+        self.cited.update(labels)
+        parts = [body.strip("\n"), *(self.notes[e] for e in labels if e in self.notes)]
+        used = dict.fromkeys(e.upper() for e in _BRACKETS.findall("\n".join(parts)))
+        parts += [self.links[each] for each in used if each in self.links]
+        return "\n\n".join(filter(None, parts))
+
+    def uncited(self) -> str:
+        return "\n\n".join(
+            e for label, e in self.notes.items() if label not in self.cited
+        )
+
+
+def _is_title(headings: Sequence[_Heading], lines: Sequence[str]) -> bool:
+    """Whether the first heading outranks all others, or has no text of its own."""
+    if len(headings) <= 1 or any(lines[: headings[0].start]):
+        return False
+    first, second, *_ = headings
+    is_bare = not any(lines[first.end : second.start]) and second.level == first.level
+    has_text = any(lines[second.end : headings[2].start if headings[2:] else None])
+    is_alone = all(each.level > first.level for each in headings[1:])
+    return is_alone or (is_bare and has_text)
+
+
+def _is_table_of_contents(body: str) -> bool:
+    """Whether a text consists only of links and lines ending in a page number."""
+    lines = filter(None, map(str.strip, body.split("\n")))
+    return all("](#" in each or each[-1].isdigit() for each in lines)
+
+
+def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) -> str:
+    title = _plain(heading.markdown) or "Untitled"
+    if numbered := _NUMBERED.match(title):
+        losses.append(Loss(LossKind.HEADING_NUMBER, title))
+        title = title[numbered.end() :]
+    title = _truncate_title(title, losses)
+    others = (f"{title} ({number})" for number in range(2, MAX_CHAPTERS + 2))
+    existing = [(each, each) for each in taken]
+    return next(
+        e for e in (title, *others) if e not in taken and not names.same_as(e, existing)
+    )
+
+
+def _truncate_title(title: str, losses: list[Loss]) -> str:
+    title, limit = normalise_line(title), TITLE_LIMIT - len(" (60)")
+    if len(title) > limit:
+        losses.append(Loss(LossKind.LONG_TITLE, title))
+    return shortened(title, limit)
+
+
+def _inline(markdown: str) -> Sequence[Token]:
+    return markdown_parser().parseInline(markdown)[0].children or ()
+
+
+def _plain(markdown: str) -> str:
+    """Return a heading's plain text, without footnotes and images."""
+    text = _ATTRIBUTES.sub("", _CITED.sub("", markdown).rstrip())
+    words = {"text", "code_inline"}
+    parts = (
+        e.content if e.type in words else " " * ("break" in e.type)
+        for e in _inline(text)
+    )
+    return normalise_line("".join(parts))
+
+
+def _heading_extras(heading: _Heading) -> Iterator[str]:
+    """Yield the parts of a heading that a title cannot hold: images, links, notes."""
+    yield from (each[0] for each in _IMAGE.finditer(heading.markdown))
+    addresses = (str(each.attrGet("href") or "") for each in _inline(heading.markdown))
+    yield from (f"<{each}>" for each in addresses if ":" in each)
+    yield from (each[0] for each in _CITED.finditer(heading.markdown))

@@ -1,0 +1,293 @@
+"""The paper as an HTML page, from which PDF, Word and canvases are derived."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, fields
+from datetime import date
+from functools import cache, lru_cache, partial
+from html import escape
+from html.parser import HTMLParser
+from pathlib import Path
+from string import Template
+from typing import NamedTuple
+
+from bot.domain.common.text import normalise_line
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper.editions import PublicationKind
+from bot.domain.whitepaper.markers import FRONT_MATTER
+from templates.common.typesetter import Replacement
+from templates.common.words import long_date
+from templates.practices.photos import data_url
+
+_LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
+ENGLISH = "en"
+# Must match paper.css and paper.typ.
+ACCENT = "0B3D75"
+UNTITLED = "White paper"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExportedFile:
+    """An exported file, and the characters that had to be replaced in it."""
+
+    content: bytes
+    replaced: tuple[Replacement, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FrontMatter:
+    """The paper's front matter; missing values are empty."""
+
+    title: str = ""
+    subtitle: str = ""
+    group: str = ""
+    version: str = ""
+    as_of: date | None = None
+    language: str = ENGLISH
+    licence: str = ""
+    snapshot: str = ""
+    layout: str = ""
+
+    @property
+    def foot(self) -> str:
+        """The page footer."""
+        version = f"Version {self.version}" if self.version else ""
+        day = long_date(self.as_of) if self.as_of else ""
+        return " · ".join(filter(None, (self.group, version, day)))
+
+
+def read_front_matter(markdown: str) -> tuple[FrontMatter, str]:
+    """Return the parsed front matter and the rest of the text."""
+    match = FRONT_MATTER.match(markdown)
+    if match is None:
+        return FrontMatter(), markdown
+    values, as_of = {}, None
+    for line in match["facts"].splitlines():
+        name, _, value = line.partition(":")
+        with suppress(ValueError):
+            value = str(json.loads(value))
+        values[name.strip()] = value.strip()
+    with suppress(ValueError):
+        as_of = date.fromisoformat(values.get("date", ""))
+    values["language"] = language_tag(values.get("language", ""))
+    texts = {
+        e.name: values.get(e.name, "") for e in fields(FrontMatter) if e.name != "as_of"
+    }
+    return FrontMatter(as_of=as_of, **texts), markdown[match.end() :]
+
+
+def language_tag(language: str) -> str:
+    """Return a well-formed RFC 5646 language tag, falling back to English."""
+    return language if _LANGUAGE.fullmatch(language) else ENGLISH
+
+
+VOID = frozenset({"br", "hr", "img"})
+# Elements nested deeper than this are flattened. Only hostile input comes close.
+_MAX_DEPTH = 60
+
+
+@dataclass(slots=True)
+class HtmlElement:
+    """An HTML element whose children are elements and strings."""
+
+    tag: str
+    attributes: dict[str, str] = field(default_factory=dict)
+    children: list[HtmlElement | str] = field(default_factory=list)
+
+    @property
+    def anchor(self) -> str:
+        """The id attribute, or an empty string."""
+        return self.attributes.get("id", "")
+
+    @property
+    def kind(self) -> str:
+        """The class attribute, or an empty string."""
+        return self.attributes.get("class", "")
+
+    def elements(self) -> Iterator[HtmlElement]:
+        """Yield the child elements."""
+        return (child for child in self.children if isinstance(child, HtmlElement))
+
+    def walk(self) -> Iterator[HtmlElement]:
+        """Yield this element and its descendants in document order."""
+        yield self
+        for child in self.elements():
+            yield from child.walk()
+
+    def find(self, *tags: str) -> Iterator[HtmlElement]:
+        """Yield every element with one of the tags, in document order."""
+        return (element for element in self.walk() if element.tag in tags)
+
+    def text(self) -> str:
+        """Return the text content."""
+        return "".join(
+            child if isinstance(child, str) else child.text() for child in self.children
+        )
+
+
+def parse_html(html: str) -> HtmlElement:
+    """Parse sanitised HTML into a tree; unclosed elements run to the end."""
+    reader = _TreeBuilder()
+    reader.feed(html)
+    reader.close()
+    return reader.root
+
+
+class _TreeBuilder(HTMLParser):
+    def __init__(self) -> None:
+        super().__init__(convert_charrefs=True)
+        self.root = HtmlElement("root")
+        self.open = [self.root]
+        self.too_deep: list[str] = []
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        if tag not in VOID and len(self.open) >= _MAX_DEPTH:
+            self.too_deep.append(tag)
+            return
+        element = HtmlElement(tag, {name: value or "" for name, value in attrs})
+        self.open[-1].children.append(element)
+        if tag not in VOID:
+            self.open.append(element)
+
+    def handle_endtag(self, tag: str) -> None:
+        if self.too_deep:
+            self.too_deep.pop()
+        elif self.open[-1].tag == tag and len(self.open) > 1:  # the usual case
+            self.open.pop()
+        elif len(self.open) > 1 and any(item.tag == tag for item in self.open[1:]):
+            while self.open.pop().tag != tag:
+                pass
+
+    def handle_data(self, data: str) -> None:
+        self.open[-1].children.append(data)
+
+
+# Matches nh3's output, in which quotes inside a value are character references.
+_IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
+_SOURCE = re.compile(r'(?<=<img src=")[^"]+')
+# Marks the start or end of a hand-written region, for files that are re-imported.
+REGION_BOUNDARY = '<p id="own{}:{}"></p>'
+_HEADER_END = "</header>"
+_CONTENTS = """<nav class="contents" aria-labelledby="contents">
+<h2 id="contents">Contents</h2>
+{}
+</nav>"""
+# A shorter paper (in characters; about eight pages) needs no table of contents.
+_SHORT_PAPER = 20_000
+# The lines that fit on one page of contents. Older editions allowed several pages.
+_CONTENTS_LINES, _FORMER_LINES, _LEVELS = 36, 160, 3
+
+
+class PageContent(NamedTuple):
+    """The page's sanitised HTML and table of contents.
+
+    Images are referenced by name, not embedded, and only those that were supplied.
+    ``edged`` is ``main`` plus the prompts for editors, with an empty paragraph on each
+    side of hand-written text: ``own:KEY`` and ``own.end:KEY``. ``depth`` is the number
+    of levels in a printed table of contents, or 0 for none.
+    """
+
+    facts: FrontMatter
+    header: str
+    main: str
+    edged: str
+    contents: str
+    depth: int
+
+
+def render_html(
+    markdown: str, *, title: str, language: str, pictures: Sequence[Picture] = ()
+) -> str:
+    """Return a self-contained page with inline styles and images, and no scripts."""
+    content = render_content(markdown, pictures)
+    layout, by_name = content.facts.layout, {escape(e.name): e for e in pictures}
+    embedded = partial(_SOURCE.sub, lambda name: data_url(by_name[name[0]]))
+    return Template(_file("page.html")).substitute(
+        title=escape(normalise_line(title)),
+        language=language_tag(language),
+        facts=_meta_tags(content.facts),
+        style=_file("paper.css").strip(),
+        layout=f' class="{escape(layout)}"' if layout else "",
+        header=embedded(content.header),
+        contents=_CONTENTS.format(content.contents) if content.contents else "",
+        main=embedded(content.main),
+    )
+
+
+def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> PageContent:
+    """Return the page content that all formats are built from.
+
+    This is the slowest step of every format, and formats are requested in succession,
+    so the last result is cached.
+    """
+    return _content(markdown, tuple(pictures))
+
+
+@lru_cache(maxsize=1)
+def _content(markdown: str, pictures: tuple[Picture, ...]) -> PageContent:
+    from templates.whitepaper.documents import sanitised_html  # noqa: PLC0415 - not at the start
+
+    facts, text = read_front_matter(markdown)
+    is_report = facts.layout == PublicationKind.REPORT
+    names = {each.name for each in pictures}
+    page = sanitised_html.render(text, names, hides_prompts=is_report)
+    header, main = _split_title_page(page.html, pictures)
+    _, edged = _split_title_page(page.editable, pictures)
+    depth = _depth(facts.layout, [each.level for each in page.headings], len(text))
+    contents = sanitised_html.table_of_contents(page.headings) if depth else ""
+    return PageContent(facts, header, main, edged, contents, depth)
+
+
+def _split_title_page(html: str, pictures: Sequence[Picture]) -> tuple[str, str]:
+    """Split the title page from the rest, dropping images that were not supplied."""
+    html = _IMAGE.sub(lambda match: _image_or_alt(match[0], pictures), html)
+    before, end, after = html.partition(_HEADER_END)
+    return (before + end, after.strip()) if end else ("", html.strip())
+
+
+def _depth(layout: str, levels: Sequence[int], characters: int) -> int:
+    """Return how many levels of headings the table of contents shows."""
+    lines = [sum(e <= depth + 1 for e in levels) for depth in range(_LEVELS + 1)]
+    if layout == PublicationKind.POSITION or not levels:
+        return 0
+    if layout != PublicationKind.REPORT:
+        return _LEVELS if lines[_LEVELS] <= _FORMER_LINES else _LEVELS - 1
+    if characters < _SHORT_PAPER:
+        return 0
+    return max(1, sum(each <= _CONTENTS_LINES for each in lines[1:]))
+
+
+@cache
+def _file(name: str) -> str:
+    return Path(__file__).with_name(name).read_text(encoding="utf-8")
+
+
+def _image_or_alt(image: str, pictures: Sequence[Picture]) -> str:
+    """Return an image with its alt text, or only the text if it was not supplied."""
+    (element,) = parse_html(image).elements()
+    source, alt = (element.attributes.get(name, "") for name in ("src", "alt"))
+    for picture in pictures:
+        if picture.name == source:
+            alt_text = escape(normalise_line(alt or picture.alt))
+            return f'<img src="{escape(source)}" alt="{alt_text}">'
+    return f"<em>{escape(alt)}</em>" if alt else ""
+
+
+def _meta_tags(facts: FrontMatter) -> str:
+    """Return the meta tags for catalogues: author, description, date and licence."""
+    metadata = {
+        "author": facts.group,
+        "description": facts.subtitle,
+        "dcterms.date": facts.as_of.isoformat() if facts.as_of else "",
+        "dcterms.license": facts.licence,
+    }
+    lines = [
+        f'<meta name="{name}" content="{escape(normalise_line(value))}">'
+        for name, value in metadata.items()
+        if value
+    ]
+    return "\n".join(lines)

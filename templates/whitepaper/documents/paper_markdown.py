@@ -1,0 +1,299 @@
+"""Renders a document as Markdown, escaping every value not typed as Markdown.
+
+The templates in ``sections/`` hold the fixed text, one file per section of the outline.
+Hand-written text never passes through a template: it is placed between its markers byte
+for byte.
+"""
+
+import re
+import traceback
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from datetime import date
+from functools import cache
+from pathlib import Path
+
+from jinja2 import (
+    ChoiceLoader,
+    Environment,
+    FileSystemLoader,
+    FunctionLoader,
+    StrictUndefined,
+    TemplateError,
+    TemplateSyntaxError,
+    Undefined,
+)
+from jinja2.sandbox import ImmutableSandboxedEnvironment
+
+from bot.domain.common.references import RecordKind, label
+from bot.domain.practices import PracticeContent
+from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper import (
+    TITLE_PAGE,
+    Document,
+    Section,
+    SectionMode,
+    Stamp,
+    prose,
+)
+from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
+from bot.domain.whitepaper.editions import PublicationKind
+from bot.domain.whitepaper.models import SUMMARY
+from templates.common import words as common_words
+from templates.common.rich_text import markdown_rich
+from templates.common.text import (
+    Markdown,
+    markdown_block,
+    markdown_inline,
+    markdown_link,
+    safe_url,
+)
+from templates.common.text import yaml_string as quoted
+from templates.whitepaper.documents import figures, labels, layout, summaries, words
+from templates.whitepaper.documents.custom_templates import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
+
+FOLDER = Path(__file__).parent / "sections"
+# Only these templates receive the edition number and date, so the others are rendered
+# only once.
+_STAMPED = (TITLE_PAGE, "colophon", "methodology")
+_GENERATED = {
+    *_STAMPED,
+    *(SUMMARY, "state_of_play", "practices", "recommendations", "networks", "about"),
+    *("coverage", "contributions", "annex_contributors", "annex_register"),
+    *("annex_meetings", "annex_references", "annex_offers", "annex_schemes"),
+}
+_MIN_PRACTICES_FOR_CHART = 10
+_GAP = Markdown("**gap**")
+_BLANK_LINES = re.compile(r"\n\n\n+")  # a literal prefix is faster to search
+_STAMP = re.compile(r"\bstamp\b")
+# The errors that a template expression can raise, apart from MemoryError.
+_TEMPLATE_ERRORS = (
+    *(TemplateError, ArithmeticError, AttributeError, LookupError),
+    *(RecursionError, TypeError, ValueError),
+)
+_ADDRESS = re.compile(r"(?<!\S)(https?://\S*[\w/])(?!\S)")
+
+
+def markdown_writer(
+    document: Document, custom: CustomTemplates = NO_CUSTOM_TEMPLATES
+) -> Callable[[Stamp], str]:
+    """Return a function that renders the paper with a given edition number and date.
+
+    Sections that use neither are rendered only once. The output is UTF-8, NFC, with LF
+    line endings and one final LF.
+
+    Raises:
+        ConvenorError: A custom template fails on the group's data.
+    """
+    names = {TITLE_PAGE: TITLE_PAGE} | {
+        section.key: section.template or section.key
+        for section in document.sections
+        if section.mode is not SectionMode.HANDWRITTEN
+    }
+    custom_sources = dict(custom.sources)
+    stamped = {
+        key
+        for key, name in names.items()
+        if (
+            _STAMP.search(custom_sources[name])
+            if name in custom_sources
+            else name in _STAMPED
+        )
+    }
+    rendered = {
+        key: _render_template(name, custom, paper=document)
+        for key, name in names.items()
+        if key not in stamped
+    }
+
+    composed = summaries.default_texts(document)
+
+    def write(printed: Stamp) -> str:
+        parts = {
+            key: _render_template(names[key], custom, paper=document, stamp=printed)
+            for key in stamped
+        }
+        body = layout.sections(document, rendered | parts, composed)
+        head = front_matter(document, printed, layout=PublicationKind.REPORT)
+        return "\n\n".join([head, *body]) + "\n"
+
+    return write
+
+
+def front_matter(document: Document, printed: Stamp, **more: str) -> str:
+    """Return the YAML front matter."""
+    facts = {
+        "title": document.title,
+        "subtitle": words.subtitle(document),
+        "group": document.group_name,
+        "version": printed.version,
+        "snapshot": printed.snapshot,
+        "date": printed.as_of.isoformat(),
+        "status": document.status,
+        "language": document.language,
+        "licence": document.licence,
+        **more,
+    }
+    lines = [f"{name}: {quoted(value)}" for name, value in facts.items()]
+    return "\n".join(["---", *lines, "---"])
+
+
+def _render_template(
+    name: str, custom: CustomTemplates, **values: Document | Stamp
+) -> str:
+    if name not in _GENERATED and name not in custom.names:
+        return ""
+    template = environment(custom).get_template(f"{name}.md")
+    with template_errors(custom):
+        return _BLANK_LINES.sub("\n\n", template.render(**values)).strip("\n")
+
+
+@cache
+def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
+    """Return the Jinja environment, sandboxed if the group has custom templates.
+
+    Custom templates get the same values and escaping, but no access to the host
+    (https://jinja.palletsprojects.com/en/stable/sandbox/).
+    """
+    env = (ImmutableSandboxedEnvironment if custom.sources else Environment)(
+        loader=ChoiceLoader([FunctionLoader(custom.found), FileSystemLoader(FOLDER)]),
+        # HTML escaping would be wrong here: finalize escapes for Markdown instead.
+        autoescape=False,
+        finalize=_escape,
+        undefined=StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+        keep_trailing_newline=True,
+        auto_reload=False,
+    )
+    env.filters |= {
+        "block": markdown_block,
+        "text": _text,
+        "link": markdown_link,
+        "address": safe_url,
+        "anchor": layout.anchor,
+        "titles": _titles,
+        "addresses": _addresses,
+        "opening": layout.opening_slot,
+        "spelled": common_words.spelled,
+        "links": _links,
+        "picture": _picture,
+        "cited": _cited,
+        "country": common_words.country,
+        "dated": common_words.partial_date,
+        "count": common_words.count,
+        "series": common_words.series,
+        "inside": common_words.inside,
+        "lookup": lambda slug, table: common_words.look_up(table, slug),
+    }
+    env.globals |= {"words": words, "labels": labels, "row": _row, "gap": _GAP}
+    env.globals["heading"] = lambda level: Markdown("#" * level)
+    env.tests |= {
+        "named_in": _is_named_in,
+        "repeating": prose.repeats,
+        "worth_charting": lambda paper: (
+            paper.counts.practices >= _MIN_PRACTICES_FOR_CHART
+        ),
+    }
+    return env
+
+
+def _text(content: PracticeContent, name: str) -> Markdown:
+    """Return a text field of a practice, keeping its author's formatting."""
+    text = getattr(content, name)
+    return markdown_rich(text) if name in content.formatted else markdown_block(text)
+
+
+def _escape(value: object) -> str:
+    """Format a value for output, escaping everything that is not Markdown."""
+    if isinstance(value, str):
+        return value if isinstance(value, Markdown) else markdown_inline(value)
+    if isinstance(value, date):
+        return common_words.long_date(value)
+    if isinstance(value, int | Undefined):  # Undefined raises a helpful error
+        return str(value)
+    message = f"A template can't print a value of type {type(value).__name__}."
+    raise TypeError(message)
+
+
+def _row(*cells: object) -> Markdown:
+    """Return a table row, escaped so that no value can add cells."""
+    return Markdown("".join(f"| {_escape(cell)} " for cell in cells) + "|")
+
+
+def _titles(items: Iterable[CaseBox | Recommendation]) -> Markdown:
+    """List records by title, each followed by its linked reference."""
+    titles = (
+        f"{markdown_inline((e.content if isinstance(e, CaseBox) else e).title)} "
+        f"({_link(e.ref)})"
+        for e in items
+    )
+    return Markdown("; ".join(titles))
+
+
+def _addresses(text: str) -> Markdown:
+    """Return a line of text with its URLs turned into links."""
+    parts = _ADDRESS.split(text)
+    parts[::2], parts[1::2] = (
+        [markdown_inline(each) for each in parts[::2]],
+        [markdown_link(each) for each in parts[1::2]],
+    )
+    return Markdown(" ".join(filter(None, parts)))
+
+
+def _links(
+    items: Iterable[int | CaseBox | PrintedRecommendation | Recommendation],
+) -> Markdown:
+    """Return links to practices (by number or box) and recommendations."""
+    refs = (
+        label(RecordKind.PRACTICE, e) if isinstance(e, int) else e.ref for e in items
+    )
+    return Markdown(", ".join(map(_link, refs)))
+
+
+def _is_named_in(item: Recommendation, sections: Iterable[Section]) -> bool:
+    """Whether the summary names a recommendation, or is composed and so covers it."""
+    text = "".join(each.body or "" for each in sections if each.key == SUMMARY)
+    is_named = re.search(rf"\b{item.ref}\b", text) or item.title in text
+    return bool(is_named) or not text.strip()
+
+
+def _link(ref: str) -> str:
+    return f"[{ref}](#{ref.lower()})"
+
+
+def _picture(document: Document, name: str) -> Markdown:
+    """Return the Markdown for a chart, or nothing if it would be empty."""
+    alt = figures.alt_texts_by_name(document).get(name)
+    return Markdown(f"![{markdown_inline(alt)}]({name})" if alt else "")
+
+
+def _cited(numbers: Iterable[int | str]) -> Markdown:
+    """Return links to references by number, or to records by name."""
+    links = (_link(e) if isinstance(e, str) else f"[{e}](#ref-{e})" for e in numbers)
+    return Markdown(", ".join(links))
+
+
+@contextmanager
+def template_errors(custom: CustomTemplates) -> Iterator[None]:
+    """Convert an error in a custom template into a readable message.
+
+    Raises:
+        ConvenorError: With the innermost custom template and its line.
+    """
+    try:
+        yield
+    except _TEMPLATE_ERRORS as error:
+        names_by_path = {custom.path_of(each): each for each in custom.names}
+        # Jinja rewrites tracebacks to show template files and lines.
+        frames = traceback.walk_tb(error.__traceback__)
+        locations = [(frame.f_code.co_filename, line) for frame, line in frames]
+        if isinstance(error, TemplateSyntaxError):
+            locations = [(error.filename or "", error.lineno)]
+        for path, line in reversed(locations):
+            if path in names_by_path:
+                raise custom.error_at(names_by_path[path], line, str(error)) from None
+        raise

@@ -1,0 +1,135 @@
+"""Renders the paper as a PDF that is tagged for screen readers and fit to archive.
+
+The file declares PDF/UA-1 (ISO 14289-1) and PDF/A-2a (ISO 19005-2). The compiler
+rejects anything that breaks their rules, including a character that no font has.
+"""
+
+import json
+import logging
+import re
+import unicodedata
+from collections.abc import Sequence
+from datetime import UTC, date, datetime, time
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any
+
+from bot.domain.common.errors import NotInstalledError, UnavailableError
+from bot.domain.practices.images import Picture
+from templates.common.text import truncate
+from templates.common.typesetter import GlyphReplacer, typeset
+from templates.practices.photos import data_url, printed_width, size_of
+from templates.whitepaper.documents.nodes import NodeBuilder
+from templates.whitepaper.documents.pages import (
+    UNTITLED,
+    ExportedFile,
+    PageContent,
+    parse_html,
+    render_content,
+)
+
+logger = logging.getLogger(__name__)
+_PROGRAM = Path(__file__).with_name("paper.typ")
+_NOT_PRINTABLE = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed')
+_ESCAPED = re.compile(r"\\u\{(?P<code>[0-9a-f]+)\}|\\(?P<sign>.)")
+_MAX_ATTEMPTS = 8
+_SHORT_TITLE = 64
+_NO_DATE = date(1970, 1, 1)
+_FAILED = (
+    "The PDF couldn't be created, but the paper itself is safe. Please use the Word "
+    "or HTML version and let your Convenor administrator know."
+)
+
+
+def is_available() -> bool:
+    """Whether Typst, an optional dependency, is installed."""
+    return find_spec("typst") is not None
+
+
+def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFile:
+    """Return the paper as PDF; the same paper gives the same bytes.
+
+    Raises:
+        UnavailableError: Typst is not installed or could not compile the paper.
+    """
+    if not is_available():
+        raise NotInstalledError("PDF files are", extra="pdf")
+    content = render_content(markdown, pictures)
+    # Use the edition's date as the file's timestamp, not today's.
+    timestamp = datetime.combine(content.facts.as_of or _NO_DATE, time(), UTC)
+    program, unprintable = _PROGRAM.read_text(encoding="utf-8"), set[str]()
+    for _ in range(_MAX_ATTEMPTS):
+        printer = GlyphReplacer(without=unprintable)
+        data = json.dumps(_typst_data(content, printer, pictures), ensure_ascii=False)
+        files = {"main.typ": program, "paper.json": data}
+        result = typeset(files, timestamp=int(timestamp.timestamp()))
+        if isinstance(result, bytes):
+            return ExportedFile(content=result, replaced=printer.replaced())
+        if not (characters := _unprintable_characters(result.message)):
+            # Truncate the message: it can quote the paper, which must not be logged.
+            logger.error("Typst could not compile the paper: %.40s", result.message)
+            break
+        unprintable |= characters
+    raise UnavailableError(_FAILED)
+
+
+def _unprintable_characters(message: str) -> set[str]:
+    """Return the characters that a compiler error reports as unprintable."""
+    match = _NOT_PRINTABLE.search(message)
+    if match is None:
+        return set()
+    text = _ESCAPED.sub(_unescaped, match["text"])
+    # If an accent cannot be combined with its letter, print the letter alone.
+    marks = {each for each in text if unicodedata.category(each).startswith("M")}
+    return marks or {each for each in text if not each.isascii()}
+
+
+def _unescaped(match: re.Match[str]) -> str:
+    return chr(int(match["code"], 16)) if match["code"] else match["sign"]
+
+
+def _typst_data(
+    content: PageContent, printed: GlyphReplacer, pictures: Sequence[Picture]
+) -> dict[str, Any]:
+    """Return the data for ``paper.typ``."""
+    facts, main = content.facts, parse_html(content.main)
+    setter, day = NodeBuilder(main, printed=printed, breaks=True), facts.as_of
+    title, lines = setter.cover(content.header)
+    plain_title = printed(facts.title) or UNTITLED
+    return {
+        "title": plain_title,
+        "short_title": truncate(plain_title, _SHORT_TITLE),
+        "author": [printed(facts.group)] if facts.group else [],
+        "description": printed(facts.subtitle) or None,
+        "keywords": [printed(facts.licence)] if facts.licence else [],
+        "date": {"year": day.year, "month": day.month, "day": day.day} if day else None,
+        "language": _language(facts.language),
+        "foot": printed(facts.foot),
+        "cover": {"title": title or [plain_title], "lines": lines},
+        "layout": facts.layout,
+        "depth": content.depth,
+        "pictures": {each.name: _encode_image(each) for each in pictures},
+        "body": setter.body(),
+    }
+
+
+def _encode_image(picture: Picture) -> dict[str, Any]:
+    """Encode an image for Typst, whose input must be text.
+
+    A booklet's photos would exhaust memory as lists of numbers, so each is embedded in
+    an SVG.
+    """
+    if not picture.is_uploaded:
+        return {"data": list(picture.content)}
+    width, height = size_of(picture)
+    size = f'width="{width}" height="{height}"'
+    inside = f'<image {size} href="{data_url(picture)}"/>'
+    drawing = f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{inside}</svg>'
+    return {"data": drawing, "width": printed_width(picture)}
+
+
+def _language(tag: str) -> tuple[str, str | None]:
+    """Split a language tag into its language and optional region."""
+    language, *rest = tag.split("-")
+    region = next((each for each in rest if re.fullmatch("[A-Za-z]{2}", each)), None)
+    return language.lower(), region.upper() if region else None

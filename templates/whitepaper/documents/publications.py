@@ -1,0 +1,350 @@
+"""Publications derived from the paper: position paper, booklet and slides (PPTX).
+
+The first two are rendered as Markdown and then converted like the paper itself.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from importlib import import_module
+from importlib.util import find_spec
+from io import BytesIO
+from textwrap import wrap
+from typing import Any, NamedTuple
+
+from bot.domain.common.errors import NotFoundError, NotInstalledError
+from bot.domain.common.text import normalise_line, shortened
+from bot.domain.practices import is_slack_message
+from bot.domain.practices.content import FIELDS, FORMATTABLE
+from bot.domain.practices.images import LOGO, Picture, name_of
+from bot.domain.practices.texts import readable_text
+from bot.domain.whitepaper import Document, Stamp
+from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper.editions import (
+    ExportFormat,
+    PublicationKind,
+    by_country,
+    key_message_sections,
+    position_paper_practices,
+    sorted_recommendations,
+)
+from bot.domain.whitepaper.highlights import lead_sentence, ranked_results, strongest
+from bot.domain.whitepaper.markers import with_section_markers
+from bot.domain.whitepaper.outline import default_title
+from bot.domain.whitepaper.prose import is_covered
+from templates.common import words as common_words
+from templates.common.text import Markdown, markdown_inline, safe_url, slug
+from templates.practices.photos import size_of
+from templates.recommendations import labels
+from templates.whitepaper.documents import PaperDraft, pdf, summaries, word, words
+from templates.whitepaper.documents.export import export, file_name
+from templates.whitepaper.documents.pages import ACCENT, parse_html
+from templates.whitepaper.documents.paper_markdown import environment, front_matter
+from templates.whitepaper.documents.sanitised_html import (
+    render_generated,
+    render_handwritten,
+    sanitise,
+)
+
+# Up to _FEW practices are listed with their results. A booklet page holds _PAGE
+# characters, or _BELOW_PICTURE with an image.
+_FEW = 12
+_PAGE, _BELOW_PICTURE = 2000, 1100
+_SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
+_HEADING = re.compile(r"\A#+ .*\n")
+_NOTHING = (
+    "There's nothing to include yet. Accept a practice first: /practice review lists "
+    "those waiting for review."
+)
+
+
+def formats() -> Sequence[ExportFormat]:
+    """Return the reader formats whose libraries are installed."""
+    extras = {
+        ExportFormat.PDF: pdf.is_available(),
+        ExportFormat.DOCX: word.is_available(),
+    }
+    return [*(form for form, is_there in extras.items() if is_there), ExportFormat.HTML]
+
+
+def files(
+    draft: PaperDraft,
+    kind: PublicationKind,
+    pictures: Sequence[Picture],
+    *,
+    forms: Iterable[ExportFormat],
+    numbers: Collection[int] = (),
+) -> dict[str, bytes]:
+    """Return a publication's files by name; ``numbers`` selects practices for slides.
+
+    Raises:
+        NotFoundError: There is no content, or no such practice.
+        UnavailableError: The library for a format is not installed.
+    """
+    paper, name = draft.document, f"{slug(kind.word)}-"
+    has_words = key_message_sections(paper) or sorted_recommendations(paper)
+    is_empty = not paper.register and (kind is PublicationKind.BOOKLET or not has_words)
+    if (
+        is_empty and kind is not PublicationKind.REPORT
+    ):  # editors start from an empty draft
+        raise NotFoundError(_NOTHING)
+    if kind is PublicationKind.SLIDES:
+        slides = _slides(paper, pictures, numbers)
+        name += "".join(f"p-{each}-" for each in [*numbers][:5])
+        return {file_name(draft.version, "pptx", name): slides}
+    text = draft.markdown
+    if kind is not PublicationKind.REPORT:
+        text = markdown(draft, kind, pictures)
+    edition = replace(draft.edition, markdown=text)
+    images = [each for each in (*draft.pictures, *pictures) if each.name in text]
+    by_name = {}
+    for form in forms:
+        written = export(edition, form, pictures=images)
+        by_name[file_name(draft.version, form, name)] = written.content
+    if any(
+        each.endswith(".md") for each in by_name
+    ):  # Markdown only links to its images
+        by_name |= {each.name: each.content for each in images}
+    return by_name
+
+
+def markdown(
+    draft: PaperDraft, kind: PublicationKind, pictures: Sequence[Picture]
+) -> str:
+    """Return the position paper or booklet as Markdown, without empty sections."""
+    paper, stamp = draft.document, Stamp(version=draft.version, as_of=draft.as_of)
+    images = {e.name: f"![{markdown_inline(e.alt)}]({e.name})" for e in pictures}
+    title = paper.title
+    if paper.has_default_title:
+        title = default_title(paper.group_name, kind.word)
+    values = {
+        "paper": paper,
+        "stamp": stamp,
+        "kind": kind,
+        "title": title,
+        "gist": lambda box: _gist(box, paper),
+        "advice": sorted_recommendations(paper),
+        "listed": position_paper_practices(paper),
+        "countries": {
+            common_words.country(code): boxes
+            for code, boxes in by_country(paper).items()
+        },
+        "picture": lambda number: Markdown(images.get(name_of(number), "")),
+        "told": lambda box: main_texts(
+            box,
+            _BELOW_PICTURE if name_of(box.number) in images else _PAGE,
+            box.content.summary,
+        ),
+        "public_links": public_links,
+    }
+    cover, body, about = (
+        environment().get_template(f"publications/{name}.md").render(values).strip()
+        for name in ("cover", kind, "about")
+    )
+    opening = _opening(paper) if kind is PublicationKind.POSITION else []
+    head = front_matter(paper, stamp, layout=kind, title=title)
+    return "\n\n".join(filter(None, [head, cover, *opening, body, about])) + "\n"
+
+
+def _opening(paper: Document) -> list[str]:
+    """Return a position paper's opening: the group's own summary, if it has one."""
+    texts = [*map(with_section_markers, key_message_sections(paper))] or [
+        summaries.introduction(paper)
+    ]
+    return ["## Summary", *texts] if any(texts) else []
+
+
+def _gist(box: CaseBox, paper: Document) -> str:
+    """Summarise a practice in a line or two, with a result if the list is short."""
+    ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
+    results = strongest(ranked, language=paper.language, most=1)
+    first = lead_sentence(box)
+    parts = [first, *(e.quote for e in results if not is_covered(e.quote, first))]
+    return " ".join(words.full_stop(part) for part in parts if part)
+
+
+def main_texts(box: CaseBox, room: int, beside: str = "") -> Mapping[str, str]:
+    """Return a practice's main texts by heading, cut to ``room`` characters in all.
+
+    A result that only repeats the description or the text ``beside`` it is omitted.
+    """
+    texts = {
+        name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
+    }
+    for place, name in enumerate(sorted(texts, key=lambda each: len(texts[each]))):
+        texts[name] = _truncate(texts[name], room // (len(texts) - place))
+        room -= len(texts[name])
+    if is_covered(texts["evidence"], texts["description"], beside):
+        del texts["evidence"]
+    return {FIELDS[name].label.heading: text for name, text in texts.items() if text}
+
+
+def _truncate(text: str, room: int) -> str:
+    """Return the whole sentences that fit, or cut mid-sentence if they are too few."""
+    sentences = _SENTENCES.match(text[: room + 2]) if len(text) > room else None
+    return (
+        sentences[0]
+        if sentences and sentences.end() > room / 2
+        else shortened(text, room)
+    )
+
+
+def public_links(box: CaseBox) -> Sequence[str]:
+    """Return the links that readers outside the group can open."""
+    urls = (safe_url(each) for each in box.content.links if not is_slack_message(each))
+    return [each for each in urls if each]
+
+
+def practice_html(box: CaseBox) -> str:
+    """Return a practice as standalone HTML, without links into the paper."""
+    alone = replace(box, carries=(), references=())
+    text = environment().get_template("case_box.md").render(box=alone)
+    return sanitise(render_generated(_HEADING.sub("", text)).html)
+
+
+# --- Slides: key messages and recommendations, or selected practices ---
+
+_CM, _POINT = 360_000, 12_700  # in EMU, the unit of Office files
+_WIDTH, _HEIGHT, _EDGE, _TOP = 32, 18, 1.5, 4.2
+_PICTURE, _LOGO = 9, 3.5
+_INK, _WHITE = "1A1A1A", "FFFFFF"
+_ROOM, _BESIDE_PICTURE, _LINE = 750, 520, 100  # characters
+
+
+class _Slide(NamedTuple):
+    title: str
+    lines: Sequence[str]
+    picture: str = ""
+
+
+def _slides(
+    paper: Document, pictures: Sequence[Picture], numbers: Collection[int]
+) -> bytes:
+    """Return slides for the given practices, or else messages and recommendations.
+
+    Raises:
+        NotFoundError: One of the practices is not in the paper.
+        NotInstalledError: python-pptx is not installed.
+    """
+    if find_spec("pptx") is None:
+        raise NotInstalledError("Slides are", extra="pptx")
+    by_name = {each.name: each for each in pictures}
+    body = [] if numbers else [*_messages(paper)]
+    every = [box.number for box in paper.register]
+    body = body or [_practice(paper, each, by_name) for each in numbers or every]
+    deck: Any = import_module("pptx").Presentation()
+    deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
+    properties = deck.core_properties
+    properties.title, properties.comments = paper.title[:255], ""
+    properties.author = properties.last_modified_by = paper.group_name
+    first, other, *_ = deck.slide_layouts
+    _fill_title_slide(deck.slides.add_slide(first), paper, by_name.get(LOGO))
+    for each in body:
+        _fill_slide(deck.slides.add_slide(other), each, by_name.get(each.picture))
+    output = BytesIO()
+    deck.save(output)
+    return output.getvalue()
+
+
+def _messages(paper: Document) -> Iterator[_Slide]:
+    for section in key_message_sections(paper):
+        tree = parse_html(render_handwritten(section.body or "", section.key).html)
+        texts = (
+            each.text()
+            for block in tree.elements()
+            for each in (block.elements() if block.tag in {"ul", "ol"} else [block])
+        )
+        yield from _paginate("Key messages", texts)
+    for item in sorted_recommendations(paper):
+        recommendation = item.recommendation
+        addressees = labels.addressees(recommendation.addressees)
+        lines = [
+            recommendation.statement,
+            f"Addressed to: {addressees}." if addressees else "",
+        ]
+        lines += (
+            [f"Dissenting opinion: {recommendation.dissent}"]
+            if recommendation.dissent
+            else []
+        )
+        yield from _paginate(f"{recommendation.ref}: {recommendation.title}", lines)
+
+
+def _paginate(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
+    """Yield as many slides as the texts need."""
+    lines: list[str] = []
+    for piece in (each for text in texts for each in wrap(text, _ROOM)):
+        if lines and sum(max(len(each), _LINE) for each in (*lines, piece)) > _ROOM:
+            yield _Slide(title, lines)
+            lines = []
+        lines.append(piece)
+    if lines:
+        yield _Slide(title, lines)
+
+
+def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
+    box = next((each for each in paper.register if each.number == number), None)
+    if box is None:
+        reason = (
+            "Slides can only show practices that have been accepted and whose authors "
+            "have agreed to publication."
+        )
+        raise NotFoundError(f"P-{number} isn't in the paper. {reason}")
+    content, picture = box.content, name_of(number)
+    texts = main_texts(box, _BESIDE_PICTURE if picture in pictures else _ROOM)
+    where = " · ".join(filter(None, (words.place(content), content.organisation)))
+    lines = [where, *(f"{heading}: {text}" for heading, text in texts.items())]
+    return _Slide(content.title, lines, picture)
+
+
+def _fill_title_slide(slide: Any, paper: Document, logo: Picture | None) -> None:
+    slide.background.fill.solid()
+    slide.background.fill.fore_color.rgb = _colour(ACCENT)
+    title, below = slide.placeholders
+    width, day = _WIDTH - 2 * _EDGE, common_words.long_date(paper.as_of)
+    _set_text(title, [paper.title], _WHITE, size=40, place=(_EDGE, 5.5, width, 5))
+    _set_text(
+        below, [paper.group_name, day], _WHITE, size=20, place=(_EDGE, 11, width, 4)
+    )
+    if logo:
+        _add_image(slide, logo, top=_EDGE, room=_LOGO)
+
+
+def _fill_slide(slide: Any, content: _Slide, picture: Picture | None) -> None:
+    title, body = slide.placeholders
+    width, height = _WIDTH - 2 * _EDGE, _HEIGHT - _TOP - 1
+    _set_text(
+        title, [content.title], ACCENT, size=28, place=(_EDGE, 0.8, width, _TOP - 1)
+    )
+    width -= _PICTURE + 1 if picture else 0
+    size = 24 if sum(map(len, content.lines)) < _ROOM / 2 and not picture else 18
+    _set_text(body, content.lines, _INK, size=size, place=(_EDGE, _TOP, width, height))
+    if picture:
+        _add_image(slide, picture, top=_TOP, room=_PICTURE)
+
+
+def _add_image(slide: Any, picture: Picture, *, top: float, room: float) -> None:
+    width, height = size_of(picture)
+    place = (_WIDTH - _EDGE - room, top, room * width / max(width, height))
+    added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(place))
+    added.element.nvPicPr.cNvPr.set("descr", picture.alt)
+
+
+def _set_text(
+    shape: Any, lines: Sequence[str], colour: str, *, size: int, place: Sequence[float]
+) -> None:
+    shape.left, shape.top, shape.width, shape.height = _to_emu(place)
+    shape.text = "\n".join(map(normalise_line, filter(None, lines)))
+    for paragraph in shape.text_frame.paragraphs:
+        paragraph.alignment = import_module("pptx.enum.text").PP_ALIGN.LEFT
+        paragraph.space_after = size * _POINT // 3
+        for run in paragraph.runs:
+            run.font.size, run.font.color.rgb = size * _POINT, _colour(colour)
+
+
+def _to_emu(centimetres: Iterable[float]) -> list[int]:
+    return [round(each * _CM) for each in centimetres]
+
+
+def _colour(code: str) -> object:
+    return import_module("pptx.dml.color").RGBColor.from_string(code)

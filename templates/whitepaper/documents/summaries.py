@@ -1,0 +1,213 @@
+"""Default text built from the records: the summary and each theme's introduction.
+
+It is printed until someone writes the section, and editors start from it, so it is
+plain Markdown without links. Every statement is a count, a name or a quotation.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper import Document, highlights, prose
+from bot.domain.whitepaper.document import CaseBox, ThemeGroup
+from bot.domain.whitepaper.editions import sorted_recommendations
+from bot.domain.whitepaper.highlights import LONGEST_QUOTE, QuotedResult
+from bot.domain.whitepaper.models import SUMMARY, opening_key
+from bot.domain.whitepaper.sections import FORM_LIMIT
+from templates.common import words as common_words
+from templates.common.text import Markdown, markdown_inline, utf16_length
+from templates.whitepaper.documents import words
+
+_MESSAGES, _RESULTS, _TOPICS, _NAMES, _COUNTRIES = 6, 3, 3, 5, 8
+
+
+def default_texts(paper: Document) -> dict[str, str]:
+    """Return the default texts by section key."""
+    ranked = highlights.ranked_results(paper.register)
+    openings = {
+        opening_key(group.theme): _theme_introduction(group, ranked, paper.language)
+        for group in paper.themes
+        if group.theme and group.boxes
+    }
+    return {SUMMARY: _summary(paper, ranked)} | openings
+
+
+def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
+    """Return a summary that fits on one page and in the edit modal."""
+    if not paper.register and not paper.addressees:
+        return ""
+    results = highlights.strongest(ranked, language=paper.language, most=_RESULTS)
+    text = ""
+    for shown in range(len(results), -1, -1):
+        parts = [
+            introduction(paper),
+            "" if results else _examples(paper.register),
+            *_key_messages(paper),
+            *_results(results[:shown]),
+            markdown_inline(_difficulties(paper.register)),
+        ]
+        text = "\n\n".join(filter(None, parts))
+        if utf16_length(text) <= FORM_LIMIT:
+            break
+    return text
+
+
+def introduction(paper: Document) -> Markdown:
+    """Return a paragraph on what the paper contains and who contributed."""
+    practices, adopted = len(paper.register), paper.counts.recommendations
+    contents = []
+    if practices:
+        origin = _origin(paper.register)
+        contents.append(
+            f"describes {common_words.spelled(practices, 'practice')}{origin}"
+        )
+    if adopted:
+        contents.append(f"makes {common_words.spelled(adopted, 'recommendation')}")
+    if not contents:
+        return Markdown("")
+    joint = ", and " if paper.counts.countries > 1 else " and "
+    scope = f"This paper {joint.join(contents)}."
+    return markdown_inline(f"{_purpose(paper)} {scope} {_contributors(paper)}")
+
+
+def _purpose(paper: Document) -> str:
+    """Return a sentence on the group and its aim, if the aim is short enough."""
+    aim = " ".join(paper.objectives.split())
+    is_short = len(aim) <= LONGEST_QUOTE and "\n" not in paper.objectives.strip()
+    if not (aim and is_short and paper.clusters[1:]):
+        return ""
+    if prose.is_foreign(aim, paper.language):
+        return ""
+    members = f"brings together {common_words.spelled(len(paper.clusters), 'cluster')}"
+    return f"{words.group(paper)} {members} with a shared aim: “{words.full_stop(aim)}”"
+
+
+def _origin(boxes: Sequence[CaseBox]) -> str:
+    """Return " from Estonia and Spain", or nothing if no country is known."""
+    codes = {box.content.country for box in boxes}
+    countries = [code for code in codes if code]
+    if not countries:
+        return ""
+    places = words.countries(countries, most=_COUNTRIES)
+    return (
+        f" from {places}" if len(countries) == len(codes) else f", some from {places}"
+    )
+
+
+def _contributors(paper: Document) -> str:
+    active = [profile for profile in paper.clusters if profile.practices]
+    if not active:
+        return ""
+    names = common_words.series(sorted(profile.cluster.name for profile in active))
+    if len(active) > _NAMES:
+        names = f"{common_words.number(len(active))} of the group's clusters"
+    if sum(len(profile.practices) for profile in active) < len(paper.register):
+        return words.full_stop(f"Contributors include {names}")
+    subject = "The practice was" if len(paper.register) == 1 else "The practices were"
+    return words.full_stop(f"{subject} contributed by {names}")
+
+
+def _key_messages(paper: Document) -> Iterator[str]:
+    items = [each.recommendation for each in sorted_recommendations(paper)]
+    if not items:
+        return
+    yield "### Key messages" if items[1:] else "### Key message"
+    # If there are too many to list, select those with the most evidence.
+    ranked = sorted(sorted_recommendations(paper), key=lambda each: -len(each.evidence))
+    chosen = {each.ref for each in ranked[:_MESSAGES]}
+    lines = (
+        f"{_message(e, paper.language)} ({e.ref})." for e in items if e.ref in chosen
+    )
+    yield "\n".join(f"- {markdown_inline(line)}" for line in lines)
+    if more := len(items) - len(chosen):
+        yield f"The group makes {common_words.spelled(more, 'further recommendation')}."
+
+
+def _message(item: Recommendation, language: str) -> str:
+    """Return a recommendation's statement if it is short, otherwise its title."""
+    text = " ".join(item.statement.split())
+    fits = 0 < len(text) <= LONGEST_QUOTE and not prose.is_foreign(text, language)
+    return (text if fits else item.title).removesuffix(".")
+
+
+def _results(results: Sequence[QuotedResult]) -> Iterator[str]:
+    if results:
+        yield "### Reported results"
+        yield "\n".join(
+            f"- {markdown_inline(f'“{words.full_stop(quote)}”')} "
+            f"*{markdown_inline(box.content.title)}* {markdown_inline(_label(box))}"
+            for box, quote in results
+        )
+
+
+def _examples(boxes: Sequence[CaseBox]) -> str:
+    """List the practices, for a summary that has no results to quote."""
+    if not boxes:
+        return ""
+    names = common_words.series([_title_and_ref(box) for box in boxes[:_NAMES]])
+    verb = "include" if boxes[_NAMES:] else "are"
+    subject = f"The practices {verb}" if boxes[1:] else "The practice is"
+    return markdown_inline(f"{subject} {names}.")
+
+
+def _label(box: CaseBox) -> str:
+    where = common_words.country(box.content.country) or box.content.nuts_name
+    return f"({where}, {box.ref})" if where else f"({box.ref})"
+
+
+def _difficulties(boxes: Sequence[CaseBox]) -> str:
+    topics = highlights.recurring_difficulties(boxes)[:_TOPICS]
+    if not topics:
+        return ""
+    (first, most), *others = topics
+    rest = [f"{topic} in {common_words.number(number)}" for topic, number in others]
+    listed = common_words.series(
+        [f"{first} in {common_words.spelled(most, 'practice')}", *rest]
+    )
+    opening = "Several difficulties recur" if others else "One difficulty recurs"
+    return f"{opening}: contributors mention {listed}."
+
+
+def _theme_introduction(
+    group: ThemeGroup, ranked: Sequence[QuotedResult], language: str
+) -> str:
+    boxes, is_one = group.boxes, len(group.boxes) == 1
+    if is_one:  # its box follows directly, so do not quote its results
+        content = boxes[0].content
+        source = ", ".join(filter(None, [content.organisation, words.place(content)]))
+        origin = (
+            f" comes from {source}" if source else f" is {_title_and_ref(boxes[0])}"
+        )
+        parts = [words.full_stop(f"The practice presented under this theme{origin}")]
+    else:
+        counted = common_words.sentence_case(
+            common_words.spelled(len(boxes), "practice")
+        )
+        origin = _origin(boxes)
+        parts = [f"{counted}{origin}{',' * origin.startswith(',')} address this theme."]
+        numbers = {box.number for box in boxes}
+        own = [each for each in ranked if each.box.number in numbers]
+        best = highlights.strongest(own, language=language, most=1)
+        parts += (
+            (
+                f"In {_title_and_ref(box)}, the contributor reports: "
+                f"“{words.full_stop(quote)}”"
+            )
+            for box, quote in best
+        )
+        parts.append(_difficulties(boxes))
+    supported = {item.number: item for box in boxes for item in box.carries}
+    if supported:
+        names = [f"“{e.title}” ({e.ref})" for _, e in sorted(supported.items())]
+        noun = "recommendations" if names[1:] else "recommendation"
+        subject = "It provides" if is_one else "This work provides"
+        parts.append(
+            f"{subject} evidence for the {noun} {common_words.first_of(names, 2)}."
+        )
+    if group.elsewhere:
+        others = common_words.first_of([*map(_title_and_ref, group.elsewhere)], 2)
+        parts.append(f"See also {others}.")
+    return markdown_inline(" ".join(filter(None, parts)))
+
+
+def _title_and_ref(box: CaseBox) -> str:
+    return f"“{box.content.title}” ({box.ref})"

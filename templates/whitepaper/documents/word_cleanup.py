@@ -1,0 +1,363 @@
+"""Rewrites the parts of a Word file that mammoth would drop or misread.
+
+Anything without a plain equivalent is reported as a loss in the import preview.
+"""
+
+import re
+from collections.abc import Iterator
+from copy import deepcopy
+from itertools import groupby
+
+from bot.domain.whitepaper.losses import Loss, LossKind
+from templates.whitepaper.documents.word_math import equation_text
+from templates.whitepaper.documents.word_package import (
+    VAL,
+    A,
+    M,
+    R,
+    W,
+    WordPackage,
+    Xml,
+    add,
+    child,
+    is_on,
+    number,
+    replace_element,
+    run_of,
+    text_of,
+    value,
+)
+
+INSERTED, DELETED = (f"{W}ins", f"{W}moveTo"), (f"{W}del", f"{W}moveFrom")
+_MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
+_DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/"
+_PICTURE, _FRAME = f"{_DRAWING}picture}}pic", f"{_DRAWING}wordprocessingDrawing}}"
+_CHARTS = ("{*}chart", f"{_DRAWING}diagram}}relIds")
+_CONTENT = (f"{W}txbxContent", _PICTURE, *_CHARTS)
+_FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
+# These fields store no result: Word draws them from their instruction.
+_SHOWS_INSTRUCTION = re.compile(r"\s*(?:EQ|SYMBOL|MACROBUTTON|GOTOBUTTON)\s")
+_SYMBOL_FONTS = {"Symbol", "Webdings", "Wingdings", "Wingdings 2", "Wingdings 3"}
+# Word adds a grid column wherever the borders of two rows are slightly misaligned.
+_SLIVER_TWIPS = 200
+_MOST_COLUMNS = 63  # Word's own limit
+_CROPPED = 2000  # thousandths of a per cent
+
+
+def simplified_docx(data: bytes) -> bytes:
+    """Return a Word file in which mammoth finds all visible text and nothing else."""
+    package = WordPackage(data)
+    simplify(package, accept=True)
+    return package.packed()
+
+
+def simplify(package: WordPackage, *, accept: bool) -> list[Loss]:
+    """Rewrite the text and the notes; tracked changes are accepted or rejected."""
+    losses = list[Loss]()
+    for story in package.stories:
+        _choose_alternatives(story)
+        _resolve_changes(story, accept=accept)
+        losses += _remove_hidden(story, package)
+        losses += _flatten_drawings(story, package)
+        losses += _write_equations(story)
+        losses += _rewrite_fields(story)
+        _rewrite_runs(story, package)
+        _join_drop_caps(story)
+        _normalise_tables(story)
+    return losses
+
+
+def _choose_alternatives(story: Xml) -> None:
+    """Keep one of the alternatives that Word stores for old and new readers."""
+    for each in reversed([*story.iter(f"{_MC}AlternateContent")]):
+        new, old = each.find(f"{_MC}Choice"), each.find(f"{_MC}Fallback")
+        has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
+        chosen = new if has_content or old is None else old
+        replace_element(each, *(() if chosen is None else chosen))
+
+
+def _resolve_changes(story: Xml, *, accept: bool) -> None:
+    dropped, cell = (DELETED, "cellDel") if accept else (INSERTED, "cellIns")
+    for each in [*story.iter(f"{W}rPrChange", f"{W}pPrChange")]:
+        current = each.getparent()
+        marks = [*current.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
+        before = [old for properties in each for old in properties]
+        current[:] = (
+            [e for e in current if e is not each] if accept else [*before, *marks]
+        )
+    for each in [*story.iter(*INSERTED, *DELETED, W + cell)]:
+        parent = each.getparent()
+        if each.tag not in {*dropped, W + cell}:
+            replace_element(each, *each)
+        elif parent.tag in {f"{W}trPr", f"{W}tcPr"}:
+            replace_element(parent.getparent())
+        else:
+            replace_element(each)
+            if parent.tag == f"{W}rPr" and parent.getparent().tag == f"{W}pPr":
+                _join_next(parent.getparent().getparent())
+    for old, new in (("delText", "t"), ("delInstrText", "instrText")):
+        for each in [*story.iter(W + old)]:
+            each.tag = W + new
+
+
+def _join_next(paragraph: Xml) -> None:
+    """Move a paragraph's content to the start of the paragraph after it."""
+    blocks = paragraph.itersiblings(f"{W}p", f"{W}tbl", f"{W}sdt")
+    following = next(blocks, None)
+    if following is not None and following.tag == f"{W}p":
+        at = int(child(following, "pPr") is not None)
+        following[at:at] = [each for each in paragraph if each.tag != f"{W}pPr"]
+        replace_element(paragraph)
+
+
+def _property(
+    run: Xml, name: str, package: WordPackage, style: str | None = None
+) -> Xml:
+    """Return a run's property: its own, its style's or its paragraph style's."""
+    sources = (
+        run,
+        *package.styles(value(run, "rPr", "rStyle")),
+        *package.styles(style),
+    )
+    candidates = (child(each, "rPr", name) for each in sources)
+    return next((each for each in candidates if each is not None), None)
+
+
+def _remove_hidden(story: Xml, package: WordPackage) -> Iterator[Loss]:
+    def is_hidden(run: Xml) -> bool:
+        style = value(next(run.iterancestors(f"{W}p"), None), "pPr", "pStyle")
+        return is_on(_property(run, "vanish", package, style))
+
+    parts = (story, *package.parts("styles"))
+    if all(next(each.iter(f"{W}vanish"), None) is None for each in parts):
+        return
+    runs = [
+        (run.getparent(), is_hidden(run), run) for run in story.iter(f"{W}r", f"{M}r")
+    ]
+    for (_, hidden), group in groupby(runs, lambda each: each[:2]):
+        if hidden:
+            removed = story.makeelement(f"{W}p")
+            for *_, run in group:
+                # A field that is only partly hidden still has to begin and end.
+                removed.extend([e for e in run if e.tag != f"{W}fldChar"])
+            kinds = (f"{W}drawing", f"{W}footnoteReference", f"{W}endnoteReference")
+            if text_of(removed) or next(removed.iter(*kinds), None) is not None:
+                yield Loss(LossKind.HIDDEN, text_of(removed))
+
+
+def _flatten_drawings(story: Xml, package: WordPackage) -> Iterator[Loss]:
+    """Move the text of text boxes and SmartArt below its paragraph; report charts."""
+    for drawing in reversed([*story.iter(f"{W}drawing", f"{W}pict", f"{W}object")]):
+        paragraph = next(drawing.iterancestors(f"{W}p"), drawing)
+        if drawing.find(f"*/{_FRAME}docPr[@hidden='1']") is not None:
+            replace_element(drawing)
+            yield Loss(LossKind.HIDDEN, text_of(drawing) or _name(drawing))
+            continue
+        blocks = [e for box in drawing.iter(f"{W}txbxContent") for e in box]
+        for chart in drawing.iter(*_CHARTS):
+            part = package.part(chart.get(f"{R}id") or chart.get(f"{R}dm") or "none")
+            lines = [] if part is None else [*map(text_of, part.iter(f"{A}p"))]
+            if chart.get(f"{R}dm") and any(lines):
+                blocks += [_paragraph(story, line) for line in lines if line]
+                yield Loss(LossKind.DIAGRAM, next(filter(None, lines)))
+            else:
+                yield Loss(LossKind.CHART, next(filter(None, lines), _name(drawing)))
+        for block in reversed(blocks):
+            paragraph.addnext(block)
+        _ungroup_pictures(drawing)
+        if any(_is_cropped(each) for each in drawing.iter(f"{A}srcRect")):
+            yield Loss(LossKind.CROPPED, _name(drawing))
+        shown = (f"{A}blip", "{*}imagedata", *_CHARTS)
+        for empty in [e for e in drawing.iter("{*}imagedata") if not e.get(f"{R}id")]:
+            replace_element(empty)
+        is_rule = any(name.endswith("}hr") for e in drawing.iter() for name in e.attrib)
+        if not blocks and not is_rule and next(drawing.iter(*shown), None) is None:
+            art = (each.get("string", "") for each in drawing.iter("{*}textpath"))
+            yield Loss(LossKind.SHAPE, " ".join(art) or _name(drawing))
+        elif drawing.tag == f"{W}object":
+            yield Loss(LossKind.OBJECT, _name(drawing))
+        drawing.tag = f"{W}drawing"  # or mammoth moves it out of its paragraph
+
+
+def _is_cropped(margins: Xml) -> bool:
+    return any(number(each) > _CROPPED for each in margins.attrib.values())
+
+
+def _paragraph(beside: Xml, text: str) -> Xml:
+    paragraph = beside.makeelement(f"{W}p")
+    paragraph.append(run_of(beside, text))
+    return paragraph
+
+
+def _name(drawing: Xml) -> str:
+    elements = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
+    keys = ("title", "descr", "name", "ProgID")
+    return next(
+        (each.get(key) for each in elements for key in keys if each.get(key)), ""
+    )
+
+
+def _ungroup_pictures(drawing: Xml) -> None:
+    """Move grouped images up to where mammoth looks for them."""
+    for data in drawing.findall(f"*/{A}graphic/{A}graphicData"):
+        data[:] = [*data.iter(_PICTURE)] or [*data.iter(*_CHARTS)]
+
+
+def _write_equations(story: Xml) -> Iterator[Loss]:
+    for tag in ("oMathPara", "oMath"):
+        for each in [*story.iter(M + tag)]:
+            text = equation_text(each)
+            is_inline = next(each.iterancestors(f"{W}p"), None) is not None
+            replace_element(each, (run_of if is_inline else _paragraph)(story, text))
+            yield Loss(LossKind.EQUATION, text)
+
+
+def _rewrite_fields(story: Xml) -> Iterator[Loss]:
+    """Convert simple fields to complex ones, and join split hyperlink instructions."""
+    for simple in [*story.iter(f"{W}fldSimple")]:
+        begin, end = (story.makeelement(f"{W}r") for _ in range(2))
+        add(begin, "fldChar").set(f"{W}fldCharType", "begin")
+        add(begin, "instrText").text = simple.get(f"{W}instr")
+        add(begin, "fldChar").set(f"{W}fldCharType", "separate")
+        add(end, "fldChar").set(f"{W}fldCharType", "end")
+        replace_element(simple, begin, *simple, end)
+    marks = story.iter(f"{W}fldChar", f"{W}instrText")
+    for is_mark, group in groupby([*marks], lambda each: each.tag == f"{W}fldChar"):
+        first, *rest = group
+        instruction = "".join(each.text or "" for each in (first, *rest))
+        if _SHOWS_INSTRUCTION.match(instruction):
+            yield Loss(LossKind.UNREAD, instruction.strip())
+        elif not is_mark and (link := _hyperlink(instruction)):
+            first.text = link
+            for each in rest:
+                replace_element(each)
+    for choice in [*story.iter(f"{W}ddList")]:
+        entries = [each.get(VAL) for each in choice.iterchildren(f"{W}listEntry")]
+        chosen = entries[number(value(choice, "result")) :][:1]
+        for run in choice.iterancestors(f"{W}r"):
+            add(run, "t").text = "".join(filter(None, chosen))
+
+
+def _hyperlink(instruction: str) -> str:
+    """Return a HYPERLINK instruction with its anchor as part of the address."""
+    words = iter(a or b for a, b in _FIELD_WORD.findall(instruction))
+    if next(words, "").upper() != "HYPERLINK":
+        return ""
+    address = anchor = ""
+    for word in words:
+        if word == "\\l":
+            anchor = next(words, "")
+        elif word in {"\\o", "\\t", "\\*"}:
+            next(words, "")
+        elif not word.startswith("\\"):
+            address = address or word
+    if not address:
+        return f'HYPERLINK \\l "{anchor}"'
+    return f'HYPERLINK "{address}#{anchor}"' if anchor else f'HYPERLINK "{address}"'
+
+
+def _rewrite_runs(story: Xml, package: WordPackage) -> None:
+    for each in [*story.iter(f"{W}dir", f"{W}bdo")]:
+        replace_element(each, *each)
+    for ruby in [*story.iter(f"{W}ruby")]:
+        base, above = (ruby.findall(W + name) for name in ("rubyBase", "rt"))
+        text = "".join(map(text_of, base)) + "".join(f"({text_of(e)})" for e in above)
+        replace_element(ruby, *run_of(story, text))
+    for each in [*story.iter(f"{W}cr", f"{W}ptab", f"{W}br")]:
+        # Without a space, the words on both sides of a page break would be joined.
+        is_space = each.tag == f"{W}ptab" or each.get(f"{W}type") in {"page", "column"}
+        each.tag = f"{W}tab" if is_space else f"{W}br"
+    for each in filter(is_on, [*story.iter(f"{W}dstrike")]):
+        each.getparent().insert(0, each.makeelement(f"{W}strike"))
+    for style in [*story.iter(f"{W}rStyle")]:
+        _apply_style(style.getparent(), package)
+    for fonts in [*story.iter(f"{W}rFonts")]:
+        if (font := fonts.get(f"{W}ascii")) in _SYMBOL_FONTS:
+            _write_symbols(fonts.getparent().getparent(), font)
+
+
+def _apply_style(properties: Xml, package: WordPackage) -> None:
+    """Apply a character style's formatting directly, so that superscripts survive."""
+    run = properties.getparent()
+    if child(run, "t") is not None:
+        for name in ("vertAlign", "strike", "b", "i"):
+            inherited = _property(run, name, package)
+            if inherited is not None and inherited.getparent() is not properties:
+                properties.append(deepcopy(inherited))
+
+
+def _write_symbols(run: Xml, font: str) -> None:
+    """Convert symbol-font text ("m" is µ) to ``w:sym``, which mammoth understands."""
+    for text in run.findall(f"{W}t"):
+        elements = list[Xml]()
+        for character in text.text or "":
+            code = (
+                ord(character) - 0xF000
+                if "\uf000" <= character <= "\uf0ff"
+                else ord(character)
+            )
+            attributes = {f"{W}font": font, f"{W}char": f"{code:04X}"}
+            is_symbol = " " < chr(code) <= "\xff"
+            elements += [run.makeelement(f"{W}sym", attributes)] * is_symbol
+            elements += [] if is_symbol else run_of(run, chr(code))
+        replace_element(text, *elements)
+
+
+def _join_drop_caps(story: Xml) -> None:
+    for frame in [*story.iter(f"{W}framePr")]:
+        if frame.get(f"{W}dropCap") in {"drop", "margin"}:
+            for paragraph in [*frame.iterancestors(f"{W}p")][:1]:
+                _join_next(paragraph)
+
+
+def _normalise_tables(story: Xml) -> None:
+    """Fill the cells that rows skip, and unwrap tables that only frame a text."""
+    for table in reversed([*story.iter(f"{W}tbl")]):
+        rows = _unwrapped_children(table, "tr")
+        grid = table.findall(f"{W}tblGrid/{W}gridCol")
+        widths = [number(each.get(f"{W}w"), _SLIVER_TWIPS) for each in grid]
+        table[:] = [*table.findall(f"{W}tblPr"), *rows]
+        above = set[tuple[int, int]]()
+        for row in rows:
+            above = _normalise_row(row, widths, above)
+        cells = [cell for row in rows for cell in row.iterchildren(f"{W}tc")]
+        if len(cells) <= 1:
+            inside = (e for cell in cells for e in cell if e.tag != f"{W}tcPr")
+            replace_element(table, *inside)
+
+
+def _unwrapped_children(parent: Xml, name: str) -> list[Xml]:
+    """Return a table's rows or a row's cells, unwrapping content controls."""
+    children = list[Xml]()
+    for each in parent:
+        if each.tag == W + name:
+            children.append(each)
+        elif each.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
+            children += _unwrapped_children(each, name)
+    return children
+
+
+def _normalise_row(
+    row: Xml, widths: list[int], above: set[tuple[int, int]]
+) -> set[tuple[int, int]]:
+    """Repair a row, and return its cells' column ranges in the form of ``above``."""
+
+    def columns(start: int, span: int) -> int:
+        return span - sum(0 < w < _SLIVER_TWIPS for w in widths[start : start + span])
+
+    at = min(number(value(row, "trPr", "gridBefore")), _MOST_COLUMNS)
+    cells = _unwrapped_children(row, "tc")
+    row[:] = [row.makeelement(f"{W}tc") for _ in range(columns(0, at))] + cells
+    places = set[tuple[int, int]]()
+    for cell in cells:
+        merged = child(cell, "tcPr", "gridSpan")
+        span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MOST_COLUMNS)
+        if merged is not None:
+            merged.set(VAL, str(max(columns(at, span), 1)))
+        place, at = (at, at + span), at + span
+        places.add(place)
+        # mammoth drops a cell that continues the one above, whether or not it can.
+        down = child(cell, "tcPr", "vMerge")
+        if down is not None and (text_of(cell) or place not in above):
+            down.set(VAL, "restart")
+    return places

@@ -1,0 +1,319 @@
+"""Builds a Word document: its parts, styles, list numbering and language."""
+
+import io
+import zipfile
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, time
+from importlib import import_module
+from itertools import count
+from typing import Any
+
+from docx import Document
+from docx.opc.packuri import PackURI
+from docx.opc.part import Part
+from docx.oxml.ns import qn
+from docx.oxml.parser import parse_xml
+from docx.shared import Mm, Pt, RGBColor
+
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper.editions import PublicationKind
+from templates.practices.photos import printed_width, size_of
+from templates.whitepaper.documents.nodes import NodeBuilder
+from templates.whitepaper.documents.pages import (
+    ACCENT,
+    UNTITLED,
+    FrontMatter,
+    PageContent,
+    parse_html,
+)
+from templates.whitepaper.documents.word_markup import (
+    BOX,
+    BOX_FACTS,
+    BOX_SHAPE,
+    BULLETS,
+    NAMESPACES,
+    WordWriter,
+    escape_xml,
+)
+
+# Word stores dates in UTC, and zip files cannot hold one before 1980.
+_NO_DATE = date(1980, 1, 1)
+_BODY = "<w:body>"  # in python-docx's empty document
+_WIDTH = 5_800_000  # EMU: 16.1 cm, the width of the text
+_FOOTNOTES = (
+    "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
+)
+_RELATIONSHIP = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/"
+_MUTED, _FONT = "4D5767", "Calibri"
+_SIZES = {1: 20, 2: 15, 3: 12.5, 4: 11.5, 5: 11}
+_SMALL = '<w:sz w:val="18"/>'
+_SUPERSCRIPT = '<w:vertAlign w:val="superscript"/>'
+_BULLETS_ID, _NUMBERS_ID = 900, 901
+_BULLET_SIGNS = "•◦▪"
+# A field that Word fills in: its start, with the instruction, and its end.
+_FIELD = (
+    '<w:r><w:fldChar w:fldCharType="begin"{}/></w:r>'
+    '<w:r><w:instrText xml:space="preserve"> {} </w:instrText></w:r>'
+    '<w:r><w:fldChar w:fldCharType="separate"/></w:r>'
+)
+_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
+_PAGE_BREAK = '<w:p><w:r><w:br w:type="page"/></w:r></w:p>'
+_NOTES = (
+    '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>'
+    "<w:footnotes {namespaces}>"
+    '<w:footnote w:type="separator" w:id="0"><w:p><w:r><w:separator/></w:r></w:p>'
+    '</w:footnote><w:footnote w:type="continuationSeparator" w:id="1"><w:p><w:r>'
+    "<w:continuationSeparator/></w:r></w:p></w:footnote>{notes}</w:footnotes>"
+)
+
+
+class WordDocumentBuilder:
+    """Builds the paper as a Word document."""
+
+    def __init__(self, facts: FrontMatter, pictures: Sequence[Picture]) -> None:
+        self.document: Any = Document()
+        self.facts = facts
+        self.pictures = {each.name: each for each in pictures}
+        self._picture_ids = count(1)
+        self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
+
+    def write(self, content: PageContent) -> None:
+        """Write the cover, table of contents, body and footnotes."""
+        facts, setter = self.facts, NodeBuilder(parse_html(content.edged))
+        title, lines = setter.cover(content.header)
+        text = self.writer.blocks(setter.body())
+        first = [_styled("Title", self.writer.line(title or [facts.title or UNTITLED]))]
+        first += [
+            _styled("CoverLine" if at else "Subtitle", self.writer.line(line))
+            for at, line in enumerate(lines)
+        ]
+        is_booklet = facts.layout == PublicationKind.BOOKLET
+        if content.depth:
+            first += [_PAGE_BREAK, _contents(self.writer.headings, content.depth)]
+        if facts.layout != PublicationKind.POSITION and not is_booklet:
+            first.append(_PAGE_BREAK)
+        self._fill("".join([*first, text]))
+        if is_booklet:
+            self.document.styles["Heading 1"].paragraph_format.page_break_before = True
+        self._add_notes()
+        _number_lists(self.document, self.writer.numberings)
+        _apply_layout(self.document, facts.language)
+        self._head_and_foot()
+        self._describe()
+
+    def packed(self) -> bytes:
+        """Return the file's bytes, without timestamps so that they are reproducible."""
+        original, packed = io.BytesIO(), io.BytesIO()
+        self.document.save(original)
+        with zipfile.ZipFile(original) as before, zipfile.ZipFile(packed, "w") as after:
+            for name in before.namelist():
+                part = zipfile.ZipInfo(name)
+                part.compress_type = zipfile.ZIP_DEFLATED
+                after.writestr(part, before.read(name))
+        return packed.getvalue()
+
+    def _fill(self, markup: str) -> None:
+        # Insert the markup as text before parsing: moving 100,000 elements between
+        # documents takes minutes.
+        part = self.document.part
+        filled = _markup(part.element).replace(_BODY, _BODY + markup, 1)
+        part._element = parse_xml(filled)  # noqa: SLF001 - parts have no other way in
+        self.document = part.document
+        _link(part, self.writer.links)
+
+    def _add_notes(self) -> None:
+        markup = _NOTES.format(namespaces=NAMESPACES, notes="".join(self.writer.notes))
+        name, main = PackURI("/word/footnotes.xml"), self.document.part
+        part = Part(name, _FOOTNOTES, markup.encode(), main.package)
+        main.relate_to(part, f"{_RELATIONSHIP}footnotes")
+        _link(part, self.writer.note_links)
+
+    def _draw(self, name: str, alt: str) -> str:
+        """Return the markup for an image, no wider than the text."""
+        image = self.pictures[name]
+        width, height = size_of(image)
+        display_width = min(_WIDTH, width * 9525)
+        if image.is_uploaded:
+            display_width = round(printed_width(image) * 36_000)
+        picture = self.document.part.new_pic_inline(
+            io.BytesIO(image.content),
+            display_width,
+            round(display_width * height / max(width, 1)),
+        )
+        # python-docx derives the id from the document's images, but the document is
+        # still empty.
+        number = next(self._picture_ids)
+        picture.docPr.attrib.update(
+            {"id": str(number), "name": f"Picture {number}", "descr": alt}
+        )
+        return f"<w:r><w:drawing>{_markup(picture)}</w:drawing></w:r>"
+
+    def _head_and_foot(self) -> None:
+        section = self.document.sections[0]
+        section.different_first_page_header_footer = True
+        section.header.paragraphs[0].text = self.facts.title or UNTITLED
+        line, page = section.footer.paragraphs[0], _FIELD.format("", "PAGE")
+        for element in _element(f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_END}</w:p>"):
+            line._p.append(element)  # noqa: SLF001 - fields have no other way in
+        line.add_run(f" · {self.facts.foot}" if self.facts.foot else "")
+
+    def _describe(self) -> None:
+        facts, properties = self.facts, self.document.core_properties
+        properties.title, properties.subject = facts.title or UNTITLED, facts.subtitle
+        properties.author, properties.last_modified_by = facts.group, facts.group
+        properties.keywords, properties.language = facts.licence, facts.language
+        properties.comments, properties.version = "", facts.version
+        day = facts.as_of or _NO_DATE
+        properties.created = properties.modified = datetime.combine(day, time())
+
+
+def _styled(style: str, words: str) -> str:
+    return f'<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr>{words}</w:p>'
+
+
+def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
+    """Return a pre-filled table of contents field; Word adds the page numbers."""
+    begin = _FIELD.format(' w:dirty="true"', rf'TOC \o "1-{depth}" \h \z \u')
+    entries = [
+        f'<w:hyperlink w:anchor="{name}" w:history="1">'
+        f'<w:r><w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r></w:hyperlink>'
+        for level, name, text in headings
+        if level <= depth
+    ] or [""]
+    levels = [level for level, _, _ in headings if level <= depth] or [1]
+    entries[0] = begin + entries[0]
+    entries[-1] += _END
+    lines = [
+        _styled(f"TOC{level}", entry)
+        for level, entry in zip(levels, entries, strict=True)
+    ]
+    return "".join([_styled("TOCHeading", "<w:r><w:t>Contents</w:t></w:r>"), *lines])
+
+
+def _apply_layout(document: Any, language: str) -> None:
+    """Set the document's styles, language and page size."""
+    styles = document.styles
+    _set_fonts(styles)
+    for markup in _custom_styles():
+        styles.element.append(_element(markup))
+    defaults = styles.element.find(qn("w:docDefaults"))
+    properties = defaults.find(qn("w:rPrDefault")).find(qn("w:rPr"))
+    for existing in properties.findall(qn("w:lang")):
+        properties.remove(existing)
+    properties.append(_element(f'<w:lang {{}} w:val="{language}"/>'))
+    section = document.sections[0]
+    section.page_width, section.page_height = Mm(210), Mm(297)
+    section.left_margin = section.right_margin = Mm(24)
+    section.top_margin = section.bottom_margin = Mm(25)
+
+
+def _number_lists(document: Any, starts: list[int]) -> None:
+    """Add one bullet list definition, and a numbered one for each start value."""
+    definitions = [_abstract(_BULLETS_ID), _abstract(_NUMBERS_ID)]
+    for list_id, start in enumerate([None, *starts], BULLETS):
+        kind = _BULLETS_ID if start is None else _NUMBERS_ID
+        overrides = "".join(
+            f'<w:lvlOverride w:ilvl="{level}"><w:startOverride w:val="{start}"/>'
+            "</w:lvlOverride>"
+            for level in range(0 if start is None else 9)
+        )
+        inside = f'<w:abstractNumId w:val="{kind}"/>{overrides}'
+        definitions.append(f'<w:num {{}} w:numId="{list_id}">{inside}</w:num>')
+    numbering = document.part.numbering_part.element
+    del numbering[:]
+    numbering.extend(map(_element, definitions))
+
+
+def _set_fonts(styles: Any) -> None:
+    accent, muted = RGBColor.from_string(ACCENT), RGBColor.from_string(_MUTED)
+    normal = styles["Normal"]
+    normal.font.name, normal.font.size = _FONT, Pt(11)
+    normal.paragraph_format.space_after = Pt(6)
+    for level, size in _SIZES.items():
+        style = styles[f"Heading {level}"]
+        style.font.name, style.font.size = _FONT, Pt(size)
+        style.font.bold, style.font.italic = True, False
+        style.font.color.rgb = accent
+        style.paragraph_format.space_before = Pt(size)
+        style.paragraph_format.space_after = Pt(4)
+    for name, size, colour in (("Title", 30, accent), ("Subtitle", 14, muted)):
+        font = styles[name].font
+        font.name, font.size, font.italic = _FONT, Pt(size), False
+        font.color.rgb = colour
+    styles["Quote"].font.color.rgb = muted
+    for name in ("Header", "Footer"):
+        styles[name].font.size, styles[name].font.color.rgb = Pt(8.5), muted
+
+
+def _custom_styles() -> list[str]:
+    small = '<w:spacing w:before="20" w:after="20"/>'
+    shade = '<w:shd w:val="clear" w:color="auto" w:fill="F3F6FA"/>'
+    monospace = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas"/><w:sz w:val="19"/>'
+    contents = '<w:spacing w:after="40"/><w:ind w:left="{}"/>'
+    muted = f'<w:color w:val="{_MUTED}"/>'
+    link = f'<w:color w:val="{ACCENT}"/><w:u w:val="single"/>'
+    return [
+        _paragraph(BOX, "Box", BOX_SHAPE),
+        _paragraph(BOX_FACTS, "Box Facts", BOX_SHAPE, muted + _SMALL),
+        _paragraph("CoverLine", "Cover Line", "", muted),
+        _paragraph("Listing", "Listing", shade, monospace),
+        _paragraph("TableText", "Table Text", small, _SMALL),
+        _paragraph("FootnoteText", "footnote text", small, _SMALL, custom=0),
+        *(
+            _paragraph(f"TOC{each}", f"toc {each}", contents.format(indent), custom=0)
+            for each, indent in ((1, 0), (2, 280), (3, 560))
+        ),
+        _character("Hyperlink", "Hyperlink", link),
+        _character("FootnoteReference", "footnote reference", _SUPERSCRIPT),
+    ]
+
+
+def _paragraph(
+    identity: str, name: str, shape: str, text: str = "", custom: int = 1
+) -> str:
+    return (
+        f'<w:style {{}} w:type="paragraph" w:customStyle="{custom}" '
+        f'w:styleId="{identity}"><w:name w:val="{name}"/><w:basedOn w:val="Normal"/>'
+        f"<w:qFormat/><w:pPr>{shape}</w:pPr><w:rPr>{text}</w:rPr></w:style>"
+    )
+
+
+def _character(identity: str, name: str, text: str) -> str:
+    return (
+        f'<w:style {{}} w:type="character" w:styleId="{identity}">'
+        f'<w:name w:val="{name}"/><w:rPr>{text}</w:rPr></w:style>'
+    )
+
+
+def _abstract(identity: int) -> str:
+    levels = "".join(_level(at, is_bullets=identity == _BULLETS_ID) for at in range(9))
+    return (
+        f'<w:abstractNum {{}} w:abstractNumId="{identity}">'
+        f'<w:multiLevelType w:val="multilevel"/>{levels}</w:abstractNum>'
+    )
+
+
+def _level(level: int, *, is_bullets: bool) -> str:
+    form = "bullet" if is_bullets else "decimal"
+    bullet = _BULLET_SIGNS[level % len(_BULLET_SIGNS)]
+    text = bullet if is_bullets else f"%{level + 1}."
+    indent = (level + 1) * 360
+    return (
+        f'<w:lvl w:ilvl="{level}"><w:start w:val="1"/><w:numFmt w:val="{form}"/>'
+        f'<w:lvlText w:val="{text}"/><w:lvlJc w:val="left"/>'
+        f'<w:pPr><w:ind w:left="{indent}" w:hanging="360"/></w:pPr></w:lvl>'
+    )
+
+
+def _element(markup: str) -> Any:
+    return parse_xml(markup.replace("{}", NAMESPACES, 1))
+
+
+def _markup(element: Any) -> str:
+    return str(import_module("lxml.etree").tostring(element, encoding="unicode"))
+
+
+def _link(part: Any, links: Mapping[str, str]) -> None:
+    kind = f"{_RELATIONSHIP}hyperlink"
+    for address, name in links.items():
+        part.rels.add_relationship(kind, address, name, is_external=True)

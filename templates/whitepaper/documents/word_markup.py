@@ -1,0 +1,298 @@
+"""Renders the paper's nodes as WordprocessingML (ECMA-376)."""
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+from urllib.parse import quote, urlsplit
+from xml.sax.saxutils import escape
+
+from templates.whitepaper.documents.nodes import Node
+from templates.whitepaper.documents.pages import ACCENT
+from templates.whitepaper.documents.word import END, OWN
+
+NAMESPACES = (
+    'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '
+    'xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"'
+)
+BULLETS = 1
+BOX, BOX_FACTS = "Box", "BoxFacts"
+_BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
+BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
+_EDGES = {"own": OWN, "own.end": END}
+# The first two footnote ids belong to the separator lines.
+_FIRST_NOTE = 2
+# XML 1.0 forbids these characters, even when escaped.
+_FORBIDDEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+_NUMBER = re.compile(r".*\D")
+_IN_ADDRESS = ":/?#[]@!$&'()*+,;=%-._~"
+# In the order that Word's schema requires.
+_MARKS = {
+    "link": '<w:rStyle w:val="Hyperlink"/>',
+    "code": '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>',
+    "strong": "<w:b/>",
+    "em": "<w:i/>",
+    "s": "<w:strike/>",
+    "sup": '<w:vertAlign w:val="superscript"/>',
+    "sub": '<w:vertAlign w:val="subscript"/>',
+}
+_DEEPEST_LIST = 8
+_LINE = 'w:val="single" w:sz="4" w:space="0" w:color="C9D1DD"'
+
+_RULE = f"<w:p><w:pPr><w:pBdr><w:bottom {_LINE}/></w:pBdr></w:pPr></w:p>"
+_LINE_BREAK = "<w:r><w:br/></w:r>"
+
+Draw = Callable[[str, str], str]
+Marks = frozenset[str]
+_NONE: Marks = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
+class ParagraphContext:
+    """A paragraph's style and, if it is in a list, its position there."""
+
+    style: str = ""
+    list_id: int = 0
+    level: int = -1
+    is_first: bool = False
+
+
+class WordWriter:
+    """Renders nodes as markup, and collects the links, notes and lists they use."""
+
+    def __init__(self, draw: Draw, *, snapshot: str = "") -> None:
+        self.snapshot = snapshot
+        # Relationship ids by URL: for the body, the footnotes and the current part.
+        self.links, self.note_links = dict[str, str](), dict[str, str]()
+        self._links = self.links
+        self.notes: list[str] = []
+        self.note_numbers: dict[str, int] = {}
+        self.numberings: list[int] = []
+        self.names: dict[str, str] = {}
+        self.headings: list[tuple[int, str, str]] = []
+        # Each renderer takes the paragraph context or the marks, then the node's
+        # arguments.
+        self._blocks: dict[str, Callable[..., str]] = {
+            "par": self._paragraph,
+            "heading": self._heading,
+            "list": lambda place, items: self._list(place, BULLETS, items),
+            "enum": self._numbered,
+            "quote": lambda _, body: self.blocks(body, ParagraphContext("Quote")),
+            "listing": self._listing,
+            "rule": lambda _: _RULE,
+            "box": self._box,
+            "picture": lambda place, name, alt: _paragraph_xml(draw(name, alt), place),
+            "table": self._table,
+        }
+        self._words: dict[str, Callable[..., str]] = {
+            "strong": lambda marks, words: self.line(words, marks | {"strong"}),
+            "em": lambda marks, words: self.line(words, marks | {"em"}),
+            "s": lambda marks, words: self.line(words, marks | {"s"}),
+            "sup": lambda marks, words: self.line(words, marks - {"sub"} | {"sup"}),
+            "sub": lambda marks, words: self.line(words, marks - {"sup"} | {"sub"}),
+            "code": lambda marks, text: _run(text, marks | {"code"}),
+            "plain": lambda marks, words: self.line(words, marks),
+            "break": lambda _: _LINE_BREAK,
+            "picture": lambda _, name, alt: draw(name, alt),
+            "anchor": lambda _, anchor: self.bookmark(anchor),
+            "link": self._link,
+            "ref": lambda marks, to, words: self._ref(
+                self.line(words, marks | {"link"}), to
+            ),
+            "note": self._note,
+            "again": self._again,
+        }
+
+    def blocks(
+        self, nodes: Sequence[Node], place: ParagraphContext | None = None
+    ) -> str:
+        """Render block nodes."""
+        place = place or ParagraphContext()
+        parts, was_table = [], False
+        for node in nodes:
+            is_table = node[0] == "table"
+            # Word merges two tables that have no paragraph between them.
+            if is_table and was_table:
+                parts.append("<w:p/>")
+            parts.append(self._blocks[node[0]](place, *node[1:]))
+            was_table = is_table
+            place = replace(place, is_first=False) if place.is_first else place
+        return "".join(parts)
+
+    def line(self, nodes: Sequence[Node], marks: Marks = _NONE) -> str:
+        """Render inline nodes."""
+        return "".join(
+            _run(node, marks)
+            if isinstance(node, str)
+            else self._words[node[0]](marks, *node[1:])
+            for node in nodes
+        )
+
+    def name_of(self, anchor: str) -> str:
+        """Return the bookmark name for an id; Word allows 40 letters and digits."""
+        number = len(self.names) + 1
+        edge = _EDGES.get(anchor.partition(":")[0])
+        name = f"{edge}_{self.snapshot}_{number}" if edge else f"place{number}"
+        return self.names.setdefault(anchor, name)
+
+    def bookmark(self, anchor: str) -> str:
+        """Return a bookmark that links can point to."""
+        name = self.name_of(anchor)
+        number = _NUMBER.sub("", name)
+        return (
+            f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>'
+            f'<w:bookmarkEnd w:id="{number}"/>'
+        )
+
+    def _paragraph(self, place: ParagraphContext, words: list[Node]) -> str:
+        first = words[0] if words else ""
+        if first[:1] == ["anchor"] and first[1].partition(":")[0] in _EDGES:
+            return self.bookmark(first[1])  # between two paragraphs
+        return _paragraph_xml(self.line(words), place)
+
+    def _heading(
+        self, place: ParagraphContext, level: int, anchor: str, words: list[str]
+    ) -> str:
+        anchor = anchor or f"heading-{len(self.headings)}"
+        self.headings.append((level, self.name_of(anchor), "".join(words)))
+        shape = BOX_SHAPE if place.style == BOX else ""
+        marked = self.bookmark(anchor) + self.line(words)
+        return _paragraph_xml(marked, ParagraphContext(f"Heading{level}"), shape)
+
+    def _box(self, _: ParagraphContext, kind: str, body: list[Node]) -> str:
+        """Render a box; a practice's key facts follow its heading."""
+        if kind != "case" or [node[0] for node in body[:2]] != ["heading", "par"]:
+            return self.blocks(body, ParagraphContext(BOX))
+        parts = (body[:1], BOX), (body[1:2], BOX_FACTS), (body[2:], BOX)
+        return "".join(
+            self.blocks(nodes, ParagraphContext(style)) for nodes, style in parts
+        )
+
+    def _numbered(
+        self, place: ParagraphContext, start: int, items: list[list[Node]]
+    ) -> str:
+        self.numberings.append(start)
+        return self._list(place, BULLETS + len(self.numberings), items)
+
+    def _list(
+        self, place: ParagraphContext, list_id: int, items: list[list[Node]]
+    ) -> str:
+        level = min(place.level + 1, _DEEPEST_LIST)
+        inside = ParagraphContext("ListParagraph", list_id, level, is_first=True)
+        return "".join(self._item(item, inside) for item in items)
+
+    def _item(self, item: list[Node], place: ParagraphContext) -> str:
+        anchors = [node for node in item if node[0] == "anchor"]
+        blocks = [node for node in item if node[0] != "anchor"] or [["par", []]]
+        if blocks[0][0] != "par":
+            blocks.insert(0, ["par", []])
+        first = ["par", [*anchors, *blocks[0][1]]]
+        return self.blocks([first, *blocks[1:]], place)
+
+    def _listing(self, _: ParagraphContext, text: str) -> str:
+        lines = [_run(line, _NONE) for line in text.split("\n")]
+        return _paragraph_xml(_LINE_BREAK.join(lines), ParagraphContext("Listing"))
+
+    def _table(self, _: ParagraphContext, *rest: Any) -> str:
+        widths, sides, _size, head, cells = rest
+        shares, count = [_share(width) for width in widths], len(head)
+        percent = [round(5000 * share / sum(shares)) for share in shares]
+        grid = "".join(f'<w:gridCol w:w="{round(each * 1.85)}"/>' for each in percent)
+
+        def row(nodes: list[list[Node]], marks: Marks = _NONE, kind: str = "") -> str:
+            inside = "".join(
+                f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/></w:tcPr>'
+                f'<w:p><w:pPr><w:pStyle w:val="TableText"/><w:jc w:val="{side}"/>'
+                f"</w:pPr>{self.line(words, marks)}</w:p></w:tc>"
+                for words, width, side in zip(nodes, percent, sides, strict=True)
+            )
+            return f"<w:tr><w:trPr><w:cantSplit/>{kind}</w:trPr>{inside}</w:tr>"
+
+        rows = [row(head, frozenset({"strong"}), "<w:tblHeader/>")]
+        rows += [row(cells[at : at + count]) for at in range(0, len(cells), count)]
+        return f"<w:tbl>{_TABLE}<w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
+
+    def _link(self, marks: Marks, url: str, words: list[Node]) -> str:
+        address = _safe_url(url)
+        if address is None:
+            return self.line(words, marks)
+        name = self._links.setdefault(address, f"link{len(self._links) + 1}")
+        inside = self.line(words, marks | {"link"})
+        return f'<w:hyperlink r:id="{name}" w:history="1">{inside}</w:hyperlink>'
+
+    def _ref(self, inside: str, anchor: str) -> str:
+        name = self.name_of(anchor)
+        return f'<w:hyperlink w:anchor="{name}" w:history="1">{inside}</w:hyperlink>'
+
+    def _note(self, _: Marks, anchor: str, blocks: list[Node]) -> str:
+        identity = len(self.notes) + _FIRST_NOTE
+        self.note_numbers[anchor] = len(self.notes) + 1
+        self._links = self.note_links
+        body = self.blocks(blocks or [["par", []]], ParagraphContext("FootnoteText"))
+        self._links = self.links
+        # The footnote number goes at the start of the first paragraph.
+        body = body.replace("</w:pPr>", f"</w:pPr>{_NOTE_NUMBER}", 1)
+        self.notes.append(f'<w:footnote w:id="{identity}">{body}</w:footnote>')
+        return (
+            f"<w:r>{_NOTE_STYLE}"
+            f'<w:footnoteReference w:id="{identity}"/></w:r>{self.bookmark(anchor)}'
+        )
+
+    def _again(self, _: Marks, anchor: str) -> str:
+        number = self.note_numbers.get(anchor)
+        superscript = _run(str(number), frozenset({"sup"}))
+        return self._ref(superscript, anchor) if number else ""
+
+
+_TABLE = (
+    '<w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>'
+    f"<w:top {_LINE}/><w:bottom {_LINE}/><w:insideH {_LINE}/></w:tblBorders>"
+    '<w:tblLayout w:type="autofit"/>'
+    '<w:tblLook w:val="0020" w:firstRow="1" w:lastRow="0" w:firstColumn="0" '
+    'w:lastColumn="0" w:noHBand="1" w:noVBand="1"/></w:tblPr>'
+)
+_NOTE_STYLE = '<w:rPr><w:rStyle w:val="FootnoteReference"/></w:rPr>'
+_NOTE_NUMBER = (
+    f"<w:r>{_NOTE_STYLE}<w:footnoteRef/></w:r>"
+    '<w:r><w:t xml:space="preserve"> </w:t></w:r>'
+)
+
+
+def escape_xml(text: str) -> str:
+    """Escape text for XML, dropping characters that it forbids."""
+    return escape(_FORBIDDEN.sub("", text))
+
+
+def _run(text: str, marks: Marks) -> str:
+    properties = "".join(_MARKS[mark] for mark in _MARKS if mark in marks)
+    properties = f"<w:rPr>{properties}</w:rPr>" if properties else ""
+    return f'<w:r>{properties}<w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r>'
+
+
+def _paragraph_xml(words: str, place: ParagraphContext, shape: str = "") -> str:
+    properties = f'<w:pStyle w:val="{place.style}"/>' if place.style else ""
+    properties += shape
+    if place.list_id and place.is_first:
+        properties += (
+            f'<w:numPr><w:ilvl w:val="{place.level}"/>'
+            f'<w:numId w:val="{place.list_id}"/></w:numPr>'
+        )
+    elif place.list_id:
+        properties += f'<w:ind w:left="{(place.level + 1) * 360}"/>'
+    return f"<w:p><w:pPr>{properties}</w:pPr>{words}</w:p>"
+
+
+def _share(width: float) -> float:
+    """Return a column's relative width; a negative input is a character count."""
+    return width if width > 0 else float(max(-width, 2)) ** 0.7
+
+
+def _safe_url(url: str) -> str | None:
+    """Return a URL that Word accepts, or None: an invalid one corrupts the file."""
+    try:
+        parts = urlsplit(url)
+    except ValueError:
+        return None
+    if parts.scheme == "mailto" or parts.netloc:
+        return quote(url, safe=_IN_ADDRESS)
+    return None

@@ -1,0 +1,170 @@
+"""Computes the heading levels and list numbers that Word shows, which mammoth drops.
+
+Each list item is prefixed with its level and label as text (``ITEM``).
+"""
+
+import re
+from collections.abc import Iterator
+from string import ascii_lowercase
+
+from bot.domain.whitepaper.losses import Loss, LossKind
+from templates.whitepaper.documents.word_package import (
+    W,
+    WordPackage,
+    Xml,
+    add,
+    child,
+    number,
+    run_of,
+    text_of,
+    value,
+)
+
+_EDGE = "\U000f0009"
+ITEM = re.compile(f"{_EDGE}(?P<level>[0-8])(?P<label>[^{_EDGE}]*){_EDGE}")
+_HEADING = re.compile(r"heading ?([1-9])", re.IGNORECASE)
+_BODY_LEVEL, _DEEPEST_HEADING = 9, 6
+_LEVELS = 9
+_PLACEHOLDER = re.compile(r"%([1-9])")
+_WORD = re.compile(r"[^\W\d_ivxIVX]{2}")
+_ROMAN = dict(
+    zip(
+        (1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1),
+        ("m", "cm", "d", "cd", "c", "xc", "l", "xl", "x", "ix", "v", "iv", "i"),
+        strict=True,
+    )
+)
+_KNOWN = {"bullet", "none", "decimal", "decimalZero"}
+_KNOWN |= {case + kind for case in ("lower", "upper") for kind in ("Letter", "Roman")}
+
+
+def write_labels(package: WordPackage) -> Iterator[Loss]:
+    """Mark every heading and list item of the file, and remove its numbering."""
+    for story in package.stories:
+        lists = _ListCounter(package)
+        for paragraph in [*story.iter(f"{W}p")]:
+            if (properties := child(paragraph, "pPr")) is None:
+                continue
+            item, heading = lists.count(paragraph), _heading_level(paragraph, package)
+            level, label, form = item or (0, "", "none")
+            if form not in _KNOWN:
+                yield Loss(LossKind.NUMBERING, f"{label} {text_of(paragraph)}")
+            if heading:
+                properties.clear()
+                add(properties, "pStyle", f"Heading{heading}")
+                if _WORD.search(label):  # "Annex A" is part of the title
+                    properties.addnext(run_of(story, f"{label} "))
+                elif label and text_of(paragraph):
+                    yield Loss(LossKind.HEADING_NUMBER, f"{label} {text_of(paragraph)}")
+            elif label or form == "bullet":
+                properties.clear()
+                properties.addnext(run_of(story, f"{_EDGE}{level}{label}{_EDGE}"))
+    for part in package.parts("numbering"):
+        del part[:]
+
+
+def _heading_level(paragraph: Xml, package: WordPackage) -> int:
+    """Return a paragraph's level in Word's navigation pane; 0 for body text."""
+    styles = package.styles(value(paragraph, "pPr", "pStyle"))
+    for each in (paragraph, *styles):
+        name = value(each, "name") or ""
+        if name.lower().startswith(("toc", "title", "subtitle")):
+            return 0
+        if named := _HEADING.fullmatch(name):
+            return min(int(named[1]), _DEEPEST_HEADING)
+        if (outline := value(each, "pPr", "outlineLvl")) is not None:
+            level = number(outline, _BODY_LEVEL)
+            return min(level + 1, _DEEPEST_HEADING) if level < _BODY_LEVEL else 0
+    return 0
+
+
+class _ListCounter:
+    """Counts list items as Word does (ECMA-376 part 1, 17.9)."""
+
+    def __init__(self, package: WordPackage) -> None:
+        self._package = package
+        definitions = [each for part in package.parts("numbering") for each in part]
+        self._lists = {e.get(f"{W}numId"): e for e in definitions if e.tag == f"{W}num"}
+        self._abstract = {
+            e.get(f"{W}abstractNumId"): e
+            for e in definitions
+            if e.tag == f"{W}abstractNum"
+        }
+        # Lists with one abstract definition share their counters.
+        self._counters: dict[Xml, dict[int, int]] = {}
+        self._begun: set[tuple[str | None, int]] = set()
+
+    def count(self, paragraph: Xml) -> tuple[int, str, str] | None:
+        """Count a paragraph; return its level, label and number format, if any."""
+        identity, level = self._place(paragraph)
+        if (definition := self._level(identity, level)) is None:
+            return None
+        counters = self._counters.setdefault(self._definition(identity), {})
+        override = value(self._override(identity, level), "startOverride")
+        start = number(override or value(definition, "start"), 1)
+        restarts = override is not None and (identity, level) not in self._begun
+        self._begun.add((identity, level))
+        counters[level] = start if restarts else counters.get(level, start - 1) + 1
+        for deeper in [each for each in counters if each > level]:
+            if value(self._level(identity, deeper), "lvlRestart") != "0":
+                del counters[deeper]
+
+        def counted(match: re.Match[str]) -> str:
+            other = self._level(identity, at := int(match[1]) - 1)
+            count = counters.setdefault(at, number(value(other, "start"), 1))
+            is_legal = child(definition, "isLgl") is not None
+            return _formatted(count, "decimal" if is_legal else _format(other))
+
+        form, text = (
+            _format(definition),
+            (value(definition, "lvlText") or f"%{level + 1}.")[:50],
+        )
+        label = "" if form == "bullet" else _PLACEHOLDER.sub(counted, text)
+        return level, label.strip() if label.strip(" .") else "", form
+
+    def _place(self, paragraph: Xml) -> tuple[str | None, int]:
+        """Return the list and the level that a paragraph or its style names."""
+        style = value(paragraph, "pPr", "pStyle")
+        places = (paragraph, *self._package.styles(style))
+        identity, level = (
+            next(filter(None, (value(e, "pPr", "numPr", name) for e in places)), None)
+            for name in ("numId", "ilvl")
+        )
+        return identity, min(number(level), _LEVELS - 1)
+
+    def _definition(self, identity: str | None) -> Xml | None:
+        abstract = self._abstract.get(value(self._lists.get(identity), "abstractNumId"))
+        for style in self._package.styles(value(abstract, "numStyleLink"))[:1]:
+            linked = self._lists.get(value(style, "pPr", "numPr", "numId"))
+            abstract = self._abstract.get(value(linked, "abstractNumId"))
+        return abstract
+
+    def _override(self, identity: str | None, level: int) -> Xml | None:
+        return _at_level(self._lists.get(identity), "lvlOverride", level)
+
+    def _level(self, identity: str | None, level: int) -> Xml | None:
+        override = child(self._override(identity, level), "lvl")
+        default = _at_level(self._definition(identity), "lvl", level)
+        return default if override is None else override
+
+
+def _at_level(parent: Xml | None, name: str, level: int) -> Xml | None:
+    children = () if parent is None else parent.iterchildren(W + name)
+    return next((e for e in children if number(e.get(f"{W}ilvl")) == level), None)
+
+
+def _format(level: Xml | None) -> str:
+    return value(level, "numFmt") or "decimal"
+
+
+def _formatted(count: int, form: str) -> str:
+    text = {"none": "", "decimalZero": f"{count:02}"}.get(form, str(count))
+    if form.endswith("Letter") and 0 < count < max(_ROMAN):
+        times, letter = divmod(count - 1, len(ascii_lowercase))
+        text = ascii_lowercase[letter] * (times + 1)
+    elif form.endswith("Roman") and count > 0:
+        text = ""
+        for amount, numeral in _ROMAN.items():
+            times, count = divmod(count, amount)
+            text += numeral * times
+    return text.upper() if form.startswith("upper") else text

@@ -1,0 +1,165 @@
+"""Opens a .docx file: its XML parts, its relationships and its styles (ECMA-376)."""
+
+import posixpath
+import zipfile
+from collections.abc import Iterator
+from importlib import import_module
+from io import BytesIO
+from typing import Any
+
+from bot.domain.whitepaper.markers import import_error
+from templates.whitepaper.documents.word import MAIN, require_readable
+
+# An lxml element. lxml comes with the optional Word libraries.
+Xml = Any
+_SCHEMAS = "http://schemas.openxmlformats.org/"
+W = f"{{{_SCHEMAS}wordprocessingml/2006/main}}"
+R = f"{{{_SCHEMAS}officeDocument/2006/relationships}}"
+A = f"{{{_SCHEMAS}drawingml/2006/main}}"
+M = f"{{{_SCHEMAS}officeDocument/2006/math}}"
+VAL = f"{W}val"
+# "Strict Open XML" is the same format under other namespaces.
+_STRICT = {
+    f"http://purl.oclc.org/ooxml/{family}/{name}": f"{_SCHEMAS}{family}/2006/{name}"
+    for family, names in {
+        "wordprocessingml": ["main"],
+        "officeDocument": ["relationships", "math"],
+        "drawingml": ["main", "wordprocessingDrawing", "picture", "chart", "diagram"],
+    }.items()
+    for name in names
+}
+_NOT_WORD = (
+    "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."
+)
+
+
+class WordPackage:
+    """An open Word file. Changes to its XML trees are in ``packed()``."""
+
+    def __init__(self, data: bytes) -> None:
+        with zipfile.ZipFile(BytesIO(data)) as file:
+            require_readable(file)
+            self._files = {name: file.read(name) for name in file.namelist()}
+        self._trees: dict[str, Xml] = {}
+        self.main = next(self._targets("", "officeDocument"), MAIN)
+        if self.main not in self._files or self.document.tag != f"{W}document":
+            raise import_error(_NOT_WORD)
+        styles = (each for part in self.parts("styles") for each in part)
+        self._styles = {each.get(f"{W}styleId"): each for each in styles}
+        self._styles.pop(None, None)
+        self._chains: dict[str | None, list[Xml]] = {}
+
+    @property
+    def document(self) -> Xml:
+        """The main document part."""
+        return self._tree(self.main)
+
+    @property
+    def stories(self) -> list[Xml]:
+        """The parts with the paper's text: the main text and its notes."""
+        return [self.document, *self.parts("footnotes"), *self.parts("endnotes")]
+
+    def parts(self, kind: str) -> list[Xml]:
+        """Return the parts of one relationship type, such as "header"."""
+        names = [*self._targets(self.main, kind)] or [f"word/{kind}.xml"]
+        return [self._tree(e) for e in dict.fromkeys(names) if e in self._files]
+
+    def part(self, relationship: str) -> Xml | None:
+        """Return the part that the main text refers to by this id."""
+        name = next(self._targets(self.main, identity=relationship), None)
+        return self._tree(name) if name else None
+
+    def styles(self, identity: str | None) -> list[Xml]:
+        """Return a style and those it is based on, the most specific first."""
+        if identity not in self._chains:
+            chain, name = dict[str | None, Xml](), identity
+            while name in self._styles and name not in chain:
+                chain[name] = self._styles[name]
+                name = value(chain[name], "basedOn")
+            self._chains[identity] = [*chain.values()]
+        return self._chains[identity]
+
+    def packed(self) -> bytes:
+        """Return the file's bytes, including any changes."""
+        etree, output = import_module("lxml.etree"), BytesIO()
+        with zipfile.ZipFile(output, "w") as file:
+            for name, content in self._files.items():
+                tree = self._trees.get(name)
+                file.writestr(name, content if tree is None else etree.tostring(tree))
+        return output.getvalue()
+
+    def _tree(self, name: str) -> Xml:
+        if name not in self._trees:
+            etree, content = import_module("lxml.etree"), self._files[name]
+            for strict, usual in _STRICT.items():
+                content = content.replace(strict.encode(), usual.encode())
+            parser = etree.XMLParser(
+                resolve_entities=False, remove_comments=True, remove_pis=True
+            )
+            self._trees[name] = etree.fromstring(content, parser)
+        return self._trees[name]
+
+    def _targets(self, part: str, kind: str = "", identity: str = "") -> Iterator[str]:
+        folder, name = posixpath.split(part)
+        listed = posixpath.join(folder, "_rels", f"{name}.rels")
+        for each in self._tree(listed) if listed in self._files else ():
+            is_kind = kind and each.get("Type", "").endswith(f"/{kind}")
+            if is_kind or each.get("Id") == identity:
+                path = posixpath.join(folder, each.get("Target", ""))
+                if (target := posixpath.normpath(path).lstrip("/")) in self._files:
+                    yield target
+
+
+def child(element: Xml, *path: str) -> Xml | None:
+    """Return the element at a path of WordprocessingML names."""
+    for name in path:
+        if element is not None:
+            element = next(element.iterchildren(W + name), None)
+    return element
+
+
+def value(element: Xml, *path: str) -> str | None:
+    """Return the ``w:val`` of the element at a path."""
+    target = child(element, *path)
+    return None if target is None else target.get(VAL)
+
+
+def number(text: str | None, default: int = 0) -> int:
+    """Parse an integer of up to six digits, or return the default."""
+    digits = (text or "").partition(".")[0]
+    return int(digits[:6]) if digits.isdecimal() else default
+
+
+def is_on(toggle: Xml | None) -> bool:
+    """Whether a property such as ``w:vanish`` is there and not switched off."""
+    return toggle is not None and toggle.get(VAL) not in {"0", "false", "off"}
+
+
+def add(parent: Xml, name: str, val: str | None = None) -> Xml:
+    """Append a WordprocessingML element and return it."""
+    element = parent.makeelement(W + name, {} if val is None else {VAL: val})
+    parent.append(element)
+    return element
+
+
+def run_of(beside: Xml, text: str) -> Xml:
+    """Return a new run of plain text for the document that ``beside`` is in."""
+    run = beside.makeelement(f"{W}r")
+    add(run, "t").text = text
+    return run
+
+
+def replace_element(element: Xml, *others: Xml) -> None:
+    """Replace an element with others, or remove it if none are given."""
+    if (parent := element.getparent()) is not None:
+        for each in others:
+            element.addprevious(each)
+        parent.remove(element)
+
+
+def text_of(element: Xml) -> str:
+    """Return all text in an element, with a space between paragraphs."""
+    breaks = (f"{W}p", f"{A}p", f"{W}tab", f"{W}br")
+    nodes = element.iter(f"{W}t", f"{W}delText", f"{M}t", f"{A}t", *breaks)
+    texts = (" " if each.tag in breaks else each.text or "" for each in nodes)
+    return " ".join("".join(texts).split())

@@ -1,0 +1,405 @@
+"""Applies the edits in a Word file to the Markdown draft it was exported from.
+
+The original edition is exported to Word and parsed in the same way as the edited file,
+so every difference is an edit. Untouched paragraphs keep their original Markdown.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from itertools import count
+
+from markdown_it.token import Token
+
+from bot.domain.common.text import shortened
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper.diff import DiffRange, pair_paragraphs
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.markers import Region, split, with_bodies
+from bot.domain.whitepaper.pasted_text import as_markdown
+from bot.domain.whitepaper.reimport import GeneratedEdit, is_prompt, without_prompt
+from templates.whitepaper.documents.handwritten import (
+    FOOTNOTE_DEFINITION,
+    markdown_parser,
+)
+from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_blocks import (
+    INLINE_FOOTNOTE,
+    WordBlock,
+    WordText,
+    letters,
+)
+from templates.whitepaper.documents.word_reader import (
+    ImageCollector,
+    WordFile,
+    read_word,
+)
+
+_HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
+_UNKNOWN_AUTHOR = "Someone"
+_CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
+_ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
+_SIDES = re.compile(r"\|[ :|-]+\|")
+_PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
+_NEW_NOTE = "note"
+_NOTE_SIGNS = re.compile(r"[\s\\*_<>/]+")
+_DIGITS = re.compile(r"\d+")
+_EXCERPT = 60
+# The original edition as parsed from Word, and its chart names by alt text.
+OriginalEdition = tuple[WordText, Mapping[str, str]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WordReimport:
+    """The draft with the edits applied, plus suggestions, losses and new images."""
+
+    markdown: str
+    notes: tuple[GeneratedEdit, ...]
+    losses: tuple[Loss, ...]
+    pictures: tuple[Picture, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class BlockEdits:
+    """Changed blocks by index, and added blocks by the index they precede."""
+
+    changed: dict[int, Sequence[WordBlock]] = field(default_factory=dict)
+    added: dict[int, list[WordBlock]] = field(default_factory=dict)
+
+    def take(self, start: int, end: int) -> "BlockEdits":
+        """Remove the edits in a range, and return them indexed from its start."""
+        changed = self.changed.keys() & range(start, end)
+        added = self.added.keys() & range(start, end + 1)
+        return BlockEdits(
+            {at - start: self.changed.pop(at) for at in sorted(changed)},
+            {at - start: self.added.pop(at) for at in added},
+        )
+
+    def texts(
+        self, start: int, end: int, pieces: Sequence[WordBlock] = ()
+    ) -> list[str]:
+        """Return the new texts in a range; with ``pieces``, unchanged ones too."""
+        found = list[WordBlock]()
+        for at in range(start, end):
+            found += [
+                *self.added.get(at, ()),
+                *self.changed.get(at, pieces[at : at + 1]),
+            ]
+        return [each.text for each in (*found, *self.added.get(end, ()))]
+
+
+def apply_word_edits(
+    data: bytes, markdown: str, sent: OriginalEdition | None = None
+) -> WordReimport:
+    """Apply a Word file's edits to the edition it was exported from.
+
+    ``sent`` is the parsed original edition, if the caller already has it.
+
+    Raises:
+        ImportRejectedError: The file cannot be read.
+    """
+    base, drawn = sent or parse_original(markdown)
+    album = ImageCollector(markdown, dict(drawn))
+    file, old = read_word(data, album), base.pieces
+    spans, edits = [*_spans(old, file.plain.pieces)], BlockEdits()
+    for span in spans:
+        new = file.plain.pieces[span.new_start : span.new_end]
+        if span.start == span.end:
+            edits.added.setdefault(span.start, []).extend(new)
+        else:
+            edits.changed[span.start] = new
+    places, bodies = _locations(markdown, old), {}
+    regions = [part for part in split(markdown) if isinstance(part, Region)]
+    for region, (start, end) in zip(regions, base.own, strict=True):
+        places[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
+        if start == end and start and is_prompt(prompt := old[start - 1].text):
+            typed = "\n\n".join(edits.take(start - 1, end).texts(0, 1))
+            text = label_footnotes(without_prompt(typed, prompt))
+        else:
+            text = _apply_edits(region.body, old[start:end], edits.take(start, end))
+        bodies[region.key] = text if text or start < end else region.body
+    notes = [
+        replace(
+            places[at], before=_as_comment_text([old[at]]), after=_as_comment_text(new)
+        )
+        for at, new in sorted(edits.changed.items())
+    ]
+    # Text added outside the editable regions is kept as unplaced text.
+    rest = [_as_comment_text(new) for _, new in sorted(edits.added.items())]
+    moved = [
+        places[_original_index(spans, at)] for at in range(len(file.plain.pieces) + 1)
+    ]
+    return WordReimport(
+        markdown="\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n",
+        notes=(*notes, *suggestions(file, moved)),
+        losses=tuple(_new_losses(file, base)),
+        pictures=tuple(album.new.values()),
+    )
+
+
+@lru_cache(maxsize=1)
+def parse_original(markdown: str) -> OriginalEdition:
+    """Parse the original edition; cached, as several people often edit the same one."""
+    album = ImageCollector(markdown)
+    written = render_docx(markdown, pictures=album.dots())
+    return read_word(written.content, album).plain, album.drawn
+
+
+def _locations(markdown: str, pieces: Sequence[WordBlock]) -> list[GeneratedEdit]:
+    """Return the location of each block, and of anything after the last one."""
+    anchors = {
+        letters(each["words"]): each["anchor"] for each in _HEADING.finditer(markdown)
+    }
+    locations, place = [], GeneratedEdit()
+    for piece in pieces:
+        if piece.level and piece.words in anchors:
+            place = place.below([anchors[piece.words]])
+        locations.append(place)
+    return [*locations, place]
+
+
+def _as_comment_text(pieces: Iterable[WordBlock]) -> str:
+    """Return blocks as text for a comment, with footnotes in brackets."""
+    return "\n\n".join(INLINE_FOOTNOTE.sub(" (\\1)", each.text) for each in pieces)
+
+
+def suggestions(
+    file: WordFile, places: Sequence[GeneratedEdit]
+) -> Iterator[GeneratedEdit]:
+    """Yield tracked changes and comments with their authors.
+
+    ``places`` holds the location of each block, and of anything after the last one.
+    """
+    plain, accepted = file.plain.pieces, file.accepted.pieces
+    spans = [*_spans(plain, accepted)] if file.tracked else []
+    deleted = {
+        _as_comment_text(plain[e.start : e.end]): e
+        for e in spans
+        if e.new_start == e.new_end
+    }
+    inserted = {
+        _as_comment_text(accepted[e.new_start : e.new_end])
+        for e in spans
+        if e.start == e.end
+    }
+    for start, end, new_start, new_end in spans:
+        old, new = plain[start:end], accepted[new_start:new_end]
+        words = letters("".join(each.text for each in (*old, *new)))
+        people = {by for by, theirs in file.tracked if theirs and theirs in words}
+        people = people or {by for by, _ in file.tracked}
+        by, before, after = (
+            ", ".join(sorted(people)),
+            _as_comment_text(old),
+            _as_comment_text(new),
+        )
+        note = replace(
+            places[start], before=before, after=after, by=by or _UNKNOWN_AUTHOR
+        )
+        if not old and after in deleted:
+            where = f"to after: {_excerpt(accepted[new_start - 1])}"
+            where = where if new_start else "to the beginning."
+            yield replace(note, before=after, after="", said=f"Move this {where}")
+        elif new or before not in inserted:
+            yield note
+    commented = {
+        e: (at, [piece]) for at, piece in enumerate(plain) for e in piece.remarks
+    }
+    for start, _, new_start, new_end in spans:
+        for piece in accepted[new_start:new_end]:
+            commented = dict.fromkeys(piece.remarks, (start, [piece])) | commented
+    for remark in file.remarks:
+        (at, pieces), by = commented.get(remark, (0, [])), remark.by or _UNKNOWN_AUTHOR
+        if remark.text:
+            yield replace(
+                places[at], before=_as_comment_text(pieces), said=remark.text, by=by
+            )
+
+
+def _excerpt(piece: WordBlock) -> str:
+    return shortened(" ".join(_as_comment_text([piece]).lstrip("#").split()), _EXCERPT)
+
+
+def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
+    """Yield the file's losses, except for the contents and footers that we wrote."""
+
+    def words(text: str) -> str:
+        return _DIGITS.sub("", letters(text))  # ignore page numbers
+
+    headings = (e.words for e in (*base.pieces, *file.plain.pieces) if e.level)
+    ours = {*map(words, (*headings, *(e.text for e in base.losses), "", "Contents"))}
+    for loss in file.losses:
+        is_boilerplate = loss.kind in {LossKind.CONTENTS, LossKind.MARGIN}
+        if words(loss.text) not in ours if is_boilerplate else loss not in base.losses:
+            yield loss
+
+
+def _original_index(spans: Sequence[DiffRange], at: int) -> int:
+    """Return the original index of a block in the edited file."""
+    moved = 0
+    for span in spans:
+        if at < span.new_start:
+            break
+        if at < span.new_end:
+            return span.start
+        moved = span.end - span.new_end
+    return at + moved
+
+
+def _spans(old: Sequence[WordBlock], new: Sequence[WordBlock]) -> Iterator[DiffRange]:
+    """Yield the smallest ranges of old blocks and the new ones that replace them."""
+    words = [each.words for each in old], [each.words for each in new]
+    return pair_paragraphs(
+        [each.key for each in old], [each.key for each in new], words
+    )
+
+
+# --- Applying edits to one hand-written section ---
+
+
+def _apply_edits(body: str, pieces: Sequence[WordBlock], edits: BlockEdits) -> str:
+    """Return the text with its edits applied; ``pieces`` are its original blocks.
+
+    Blocks are located in the Markdown by their letters. Unedited ones are kept
+    character for character, and edited ones are rewritten.
+    """
+    if not edits.changed and not edits.added:
+        return body
+    body = _without_pictures(body, [pieces[at] for at in edits.changed])
+    blocks = _locate_blocks(body, pieces)
+    if blocks is None:
+        return label_footnotes("\n\n".join(edits.texts(0, len(pieces), pieces)))
+    lines, output, at, seen = body.split("\n"), list[str](), 0, 0
+    for start, end, first, last in blocks:
+        output += lines[at:start]
+        for text in edits.texts(seen, first):
+            output += [text, ""]
+        # Additions at the block's boundaries go before or after it.
+        added = {e: new for e, new in edits.added.items() if first < e < last}
+        if added or not edits.changed.keys().isdisjoint(range(first, last)):
+            text = "\n\n".join(
+                BlockEdits(edits.changed, added).texts(first, last, pieces)
+            )
+            output += _keep_alignment(lines[start:end], text) if text else []
+            # Delete the blank line after a deleted paragraph too.
+            at = end + (not text and lines[end : end + 1] == [""])
+        else:
+            output += lines[start:end]
+            at = end
+        seen = last
+    for text in edits.texts(seen, len(pieces)):
+        output += ["", text]
+    return label_footnotes("\n".join(output + lines[at:]), body, pieces)
+
+
+def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
+    """Remove changed standalone images, which have no letters to be located by."""
+    for name in _PICTURE.findall("".join(e.text for e in changed if not e.words)):
+        body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
+    return body
+
+
+def _keep_alignment(before: Sequence[str], text: str) -> list[str]:
+    """Split a text into lines, keeping a table's original column alignment."""
+    lines = text.split("\n")
+    is_table = len(before) > 1 and _SIDES.fullmatch(before[1]) is not None
+    if is_table and len(lines) > 1 and lines[1].count("|") == before[1].count("|"):
+        lines[1] = before[1]
+    return lines
+
+
+# --- Locating blocks in the Markdown ---
+
+
+def _locate_blocks(body: str, pieces: Sequence[WordBlock]) -> list[DiffRange] | None:
+    """Map line ranges to Word blocks, or return None if they cannot be matched."""
+    normalised = as_markdown(body)
+    if normalised.count("\n") != body.count("\n"):
+        return None
+    spans, at, lines = list[DiffRange](), 0, body.split("\n")
+    for start, end, words in _blocks(normalised):
+        while words and at < len(pieces) and not pieces[at].words:
+            at += 1  # an image
+        first, remaining = at, words
+        while remaining and at < len(pieces) and remaining.startswith(pieces[at].words):
+            remaining = remaining.removeprefix(pieces[at].words)
+            at += 1
+        if remaining:
+            return None
+        if words:
+            # The blank line after a list is not part of it.
+            filled = "\n".join(lines[start:end]).rstrip().count("\n") + 1
+            spans.append(DiffRange(start, start + filled, first, at))
+    # Uncited footnotes come last.
+    notes = {
+        letters(match["text"] or "") for match in FOOTNOTE_DEFINITION.finditer(body)
+    }
+    return spans if all(each.words in {"", *notes} for each in pieces[at:]) else None
+
+
+def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
+    """Yield each block's line range and letters, ignoring footnotes and comments."""
+    tokens = markdown_parser().parse(body)
+    line_range, words = (0, 0), list[str]()
+    for token in tokens:
+        if token.level == 0 and token.nesting >= 0 and token.map:
+            line_range, words = (token.map[0], token.map[1]), []
+        words += _token_texts(token)
+        if token.level == 0 and token.nesting <= 0:
+            yield *line_range, letters(_ASIDE.sub("", "".join(words)))
+
+
+def _token_texts(token: Token) -> Iterator[str]:
+    if token.type in {"fence", "code_block"}:
+        yield f"{token.info} {token.content}"
+    before = ""
+    for child in token.children or ():
+        is_raised = before == "<sup>" and child.content.isdigit()
+        if child.type in {"text", "code_inline"} and not is_raised:
+            yield child.content
+        before = child.content
+
+
+# --- Footnotes: inline in Word, defined below the text in Markdown ---
+
+
+def label_footnotes(text: str, body: str = "", pieces: Sequence[WordBlock] = ()) -> str:
+    """Label inline footnotes, and drop those that are no longer cited.
+
+    ``body`` is the text before editing, and ``pieces`` are its original Word blocks.
+    """
+    definitions = {
+        match["label"]: match for match in FOOTNOTE_DEFINITION.finditer(body)
+    }
+    by_words = {
+        _note_words(e["text"]): label for label, e in definitions.items() if label
+    }
+    inline_notes = (
+        words for each in pieces for words in INLINE_FOOTNOTE.findall(each.text)
+    )
+    labels = {
+        e: by_words[key] for e in inline_notes if (key := _note_words(e)) in by_words
+    }
+    free = (
+        e for number in count(1) if (e := f"{_NEW_NOTE}{number}") not in definitions
+    )
+    new = dict[str, str]()
+
+    def cited(match: re.Match[str]) -> str:
+        if match[1] not in labels:
+            labels[match[1]] = next(free)
+            new[labels[match[1]]] = match[1]
+        return f"[^{labels[match[1]]}]"
+
+    text = INLINE_FOOTNOTE.sub(cited, text)
+    before = {match["label"] for match in _CITED.finditer(body)}
+    uncited = before - {match["label"] for match in _CITED.finditer(text)}
+    text = FOOTNOTE_DEFINITION.sub(
+        lambda match: "" if match["label"] in uncited else match[0], text
+    )
+    notes = "\n".join(f"[^{label}]: {words}" for label, words in new.items())
+    return f"{text.rstrip()}\n\n{notes}\n" if notes else text
+
+
+def _note_words(text: str) -> str:
+    return _NOTE_SIGNS.sub("", text)

@@ -1,0 +1,221 @@
+"""Progress and result messages for drafting, publishing and exporting the paper."""
+
+from collections.abc import Sequence
+
+from bot.domain.whitepaper import Edition, EditionState, Snapshot
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from templates.common.files import OutgoingFile, UploadOutcome
+from templates.common.messages import Post, paragraph, truncate_list
+from templates.common.text import mrkdwn
+from templates.common.typesetter import Replacement
+from templates.common.words import count, long_date
+from templates.whitepaper.documents import PaperDraft
+from templates.whitepaper.documents.export import file_name
+from templates.whitepaper.documents.pages import ExportedFile
+
+_SHOWN = 8
+
+
+def draft_started(snapshot: Snapshot) -> Post:
+    """Report that work has started."""
+    printable = sum(practice.is_printable for practice in snapshot.practices)
+    return paragraph(
+        f"Creating a draft of the white paper with {count(printable, 'practice')} and "
+        f"{count(len(snapshot.adopted), 'recommendation')}…"
+    )
+
+
+def posting_in_channel(channel: str) -> Post:
+    """Tell the user which channel the draft will be posted in."""
+    return paragraph(f"I'll post it in <#{channel}>, the group's channel.")
+
+
+def file_comment(edition: Edition) -> str:
+    """Return the comment above the files, which notifications also show."""
+    state = "published" if edition.is_published else "drafted"
+    day = long_date(edition.as_of)
+    return f"Edition {edition.version} of the white paper, {state} on {day}."
+
+
+_AFTER_UPLOAD = {
+    UploadOutcome.REFUSED: (
+        "I'm not allowed to upload files here. The edition has been saved, and your "
+        "Convenor administrator can download it with `convenor whitepaper draft`."
+    ),
+    UploadOutcome.UNCERTAIN: (
+        "Slack didn't confirm the upload. If the files are missing, run `/whitepaper "
+        "draft` again to get the same edition."
+    ),
+}
+
+
+def draft_ready(
+    draft: PaperDraft, upload: UploadOutcome, changes: str, trouble: str = ""
+) -> Post:
+    """Announce a draft: its contents, its changes and how to use its files."""
+    use = "Read the PDF. To make changes, edit the Word file and send it back to me."
+    lines = [
+        f"*Edition {draft.version}* of the white paper: {_contents(draft)}.",
+        f"*What changed:* {mrkdwn(changes)}" if changes else "",
+        _AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use,
+    ]
+    return paragraph("\n".join(filter(None, lines)))
+
+
+def published(draft: PaperDraft, upload: UploadOutcome, trouble: str = "") -> Post:
+    """Announce a published edition."""
+    use = "The PDF is ready to share."
+    return paragraph(
+        f":page_facing_up: *Edition {draft.version} of the white paper has been "
+        f"published:* {mrkdwn(draft.document.title)}\nIt contains {_contents(draft)}. "
+        f"{_AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use}"
+    )
+
+
+def _contents(draft: PaperDraft) -> str:
+    counts = draft.counts
+    origin = f" from {count(counts.countries, 'country', 'countries')}"
+    return (
+        f"{count(counts.practices, 'practice')}{origin if counts.countries else ''}, "
+        f"{count(counts.recommendations, 'recommendation')}"
+    )
+
+
+def bullets(lines: Sequence[str]) -> list[str]:
+    """Return the first mrkdwn lines as bullets, with a count of the rest."""
+    return [f"• {line}" for line in truncate_list(lines, _SHOWN)]
+
+
+def draft_failed(sentence: str) -> Post:
+    """Report why a draft could not be created."""
+    return paragraph(f"I couldn't create the white paper. {mrkdwn(sentence)}")
+
+
+def interrupted() -> Post:
+    """Report that the bot was stopped before it could upload the files."""
+    return paragraph(
+        "I was interrupted, so the files may be missing, but no text has been lost. "
+        "Use `/whitepaper draft` to try again or `/whitepaper export` to get the "
+        "latest edition."
+    )
+
+
+def publication_ready(
+    kind: PublicationKind, draft: PaperDraft, upload: UploadOutcome
+) -> Post:
+    """Announce a position paper, booklet or slide deck."""
+    hints = {
+        UploadOutcome.DONE: (
+            "To make changes, edit the white paper or the practice itself."
+        ),
+        UploadOutcome.REFUSED: (
+            "I'm not allowed to upload files here. Your Convenor administrator can "
+            f"get them with `convenor whitepaper draft --publication {kind}`."
+        ),
+        UploadOutcome.UNCERTAIN: (
+            "Slack didn't confirm the upload. If the files are missing, please try "
+            "again."
+        ),
+    }
+    return paragraph(
+        f"*{kind.word}*, based on edition {draft.version}. {hints[upload]}"
+    )
+
+
+def sending_by_dm(edition: Edition, form: ExportFormat) -> Post:
+    """Tell a user who asked in a channel that the file will arrive by DM."""
+    return paragraph(
+        f"{_name(edition, form)} is on its way to you in a direct message."
+    )
+
+
+def export_started(edition: Edition, form: ExportFormat) -> Post:
+    """Report that work has started."""
+    return paragraph(f"{_name(edition, form)} is being prepared…")
+
+
+def export_uploading(edition: Edition, form: ExportFormat) -> Post:
+    """Report that the file is being uploaded."""
+    return paragraph(f"{_name(edition, form)} is ready. Uploading…")
+
+
+def no_canvas(edition: Edition) -> Post:
+    """Report that HTML is sent because canvases are unavailable."""
+    return paragraph(
+        "I can't create a canvas in this workspace, so I'll send you edition "
+        f"{edition.version} as HTML…"
+    )
+
+
+def canvas_ready(edition: Edition, *, is_shared: bool) -> Post:
+    """Say where the canvas is; ``is_shared`` means it is the channel's canvas."""
+    where = "Only you can see it. You'll find it under Files in Slack."
+    if is_shared:
+        where = "It's the canvas of the group's channel, so everyone there can see it."
+    return paragraph(f"{_name(edition, ExportFormat.CANVAS)} is ready. {where}")
+
+
+def file_of(
+    edition: Edition, form: ExportFormat, written: ExportedFile
+) -> OutgoingFile:
+    """Return the exported edition as a file to upload."""
+    return OutgoingFile(
+        name=file_name(edition.version, form),
+        title=f"White paper, edition {edition.version}",
+        content=written.content,
+        description=f"Edition {edition.version} of the white paper as {form.word}",
+    )
+
+
+def export_result(
+    edition: Edition,
+    form: ExportFormat,
+    *,
+    upload: UploadOutcome,
+    written: ExportedFile,
+) -> Post:
+    """Report the upload's result and any characters that had to be replaced."""
+    results = {
+        UploadOutcome.DONE: f"{_name(edition, form)}.",
+        UploadOutcome.REFUSED: (
+            "I'm not allowed to upload files here. Your Convenor administrator can "
+            f"get the edition with `convenor whitepaper draft --format {form}`."
+        ),
+        UploadOutcome.UNCERTAIN: (
+            f"{_name(edition, form)} is ready, but Slack didn't confirm the upload. "
+            "If it's missing, please try again."
+        ),
+    }
+    return paragraph(results[upload] + _replaced(written.replaced))
+
+
+def export_failed(edition: Edition, form: ExportFormat, sentence: str) -> Post:
+    """Report why the export failed."""
+    return paragraph(
+        f"{_name(edition, form)} couldn't be created. {mrkdwn(sentence)}\nEdition "
+        f"{edition.version} itself isn't affected."
+    )
+
+
+def no_direct_message() -> Post:
+    """Report that the file cannot be sent by DM."""
+    return paragraph(
+        "I can't send you a direct message, and files in a channel aren't private. "
+        "Please allow direct messages from Convenor and try again."
+    )
+
+
+def _name(edition: Edition, form: ExportFormat) -> str:
+    is_withdrawn = edition.state is EditionState.WITHDRAWN
+    mark = " (withdrawn)" if is_withdrawn else ""
+    return f"*Edition {edition.version}*{mark} of the white paper as {form.word}"
+
+
+def _replaced(replaced: tuple[Replacement, ...]) -> str:
+    if not replaced:
+        return ""
+    shown = truncate_list(
+        [f"{each.character} as {each.words}" for each in replaced], _SHOWN
+    )
+    characters, listed = count(len(replaced), "character"), mrkdwn("; ".join(shown))
+    return f"\nThe PDF's fonts don't support {characters}, so I wrote {listed}."

@@ -1,0 +1,275 @@
+"""Views of the outline: the section list, section cards and the chair's modals."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.views import View
+
+from bot.domain.whitepaper import Section, SectionMode, SectionState
+from bot.domain.whitepaper.outline import (
+    NewSectionOptions,
+    OutlineTemplate,
+    OutlineView,
+    SectionCard,
+    SectionSettings,
+)
+from bot.domain.whitepaper.sections import TITLE_LIMIT, StoredSection, next_states
+from templates.common import forms, pagination
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    row,
+)
+from templates.common.text import mrkdwn
+from templates.common.words import count, long_date
+
+FEATURE = "outline"
+SHOW = "outline_show"
+LIST = "outline_list"
+WRITE = "outline_write"
+HISTORY = "outline_history"
+COMMENTS = "outline_comments"
+SETTINGS = "outline_settings"
+UP = "outline_up"
+DOWN = "outline_down"
+LOCK = "outline_lock"
+UNLOCK = "outline_unlock"
+REMOVE = "outline_remove"
+RESTORE = "outline_put_back"
+REMOVED = "outline_removed"
+ADD = "outline_add"
+START = {template: f"outline_start_{template}" for template in OutlineTemplate}
+STEP = {
+    SectionState.DRAFT: "outline_to_draft",
+    SectionState.IN_REVIEW: "outline_to_review",
+    SectionState.AGREED: "outline_to_agreed",
+}
+NEW = "outline_new"
+CHANGE = "outline_change"
+MODES: Mapping[str, str] = {
+    SectionMode.GENERATED: "Automatic, from the group's records",
+    SectionMode.HANDWRITTEN: "Written by the group",
+    SectionMode.MIXED: "Automatic, plus your own text",
+}
+_MODE = {
+    SectionMode.GENERATED: "automatic",
+    SectionMode.HANDWRITTEN: "written by the group",
+    SectionMode.MIXED: "automatic plus own text",
+}
+STATES = {
+    SectionState.EMPTY: ":white_circle: empty",
+    SectionState.DRAFT: ":pencil2: draft",
+    SectionState.IN_REVIEW: ":eyes: in review",
+    SectionState.AGREED: ":white_check_mark: agreed",
+}
+_STEP = {
+    SectionState.DRAFT: "Back to draft",
+    SectionState.IN_REVIEW: "Ready for review",
+    SectionState.AGREED: "Mark as agreed",
+}
+_SWITCH_WARNING = (
+    "All your text will be kept. Empty sections that aren't in this outline will be "
+    "removed, but you can restore them."
+)
+_TEMPLATES = (
+    "*Standard*: summary, recommendations, practices, about the group. *Long*: adds "
+    "the methodology, charts, the meeting log and other annexes. *Short*: key issues, "
+    "practices, propositions. Readers never see empty sections."
+)
+_OWNER_LEFT = (
+    ":warning: This section's owner has left the group. Please choose a new one."
+)
+_ROWS = 40
+
+
+def outline_list(found: OutlineView, *, offset: int = 0) -> Post:
+    """List the sections by page, with the chair's outline buttons."""
+    page = pagination.ListPage(found.cards, offset)
+    head = f"*White paper outline*: {count(page.total, 'section')}{page.shown}"
+    if waiting := sum(each.kept.needs_owner for each in found.cards):
+        head += f"\n:bust_in_silhouette: Sections without an owner: {waiting}"
+    lines = [_line(each, at) for at, each in enumerate(page.entries, page.first + 1)]
+    both = zip(lines, page.entries, strict=True)
+    return Post.of(
+        head,
+        [pagination.row(line, SHOW, each.kept.id) for line, each in both],
+        row(*page.buttons(FEATURE)),
+        [_outline_buttons(found), forms.note(_TEMPLATES)] if found.may_change else None,
+        text=fallback_text(head, *lines),
+    )
+
+
+def _line(card: SectionCard, place: int | None = None) -> str:
+    part = card.kept.section
+    number, lock_icon = f"{place}. " if place else "", " :lock:" if part.locked else ""
+    due = f"due {long_date(part.due_on)}" if part.due_on else ""
+    if due and card.is_overdue:
+        due = f":hourglass: {due}, overdue"
+    mode = "theme introduction" if part.is_opening else _MODE[part.mode]
+    facts = filter(None, [state_of(part), mode, _owner(card), due])
+    return (
+        f"*{number}{mrkdwn(part.title)}*{lock_icon} `{part.key}`\n{' · '.join(facts)}"
+    )
+
+
+def _outline_buttons(outline: OutlineView) -> Iterator[ButtonElement]:
+    yield button("Add section", ADD)
+    for template, action_id in START.items():
+        text = f"Use {template} outline"
+        yield button(
+            text,
+            action_id,
+            sure=Confirm(f"{text}?", _SWITCH_WARNING, "Use outline", "Cancel"),
+        )
+    if outline.removed:
+        yield button(f"Removed sections ({len(outline.removed)})", REMOVED)
+
+
+def title_of(kept: StoredSection) -> str:
+    """Return the title of a section in bold."""
+    return f"*{mrkdwn(kept.section.title)}*"
+
+
+def state_of(part: Section) -> str:
+    """Return a section's status; a generated section is never shown as empty."""
+    if not part.is_protected and part.state is SectionState.EMPTY:
+        return ""
+    return STATES[part.state]
+
+
+def _owner(card: SectionCard) -> str:
+    if card.kept.has_lost_owner:
+        return ":warning: needs a new owner"
+    if card.owner:
+        return mrkdwn(card.owner)
+    return "needs an owner" if card.kept.needs_owner else ""
+
+
+def section_card(
+    found: SectionCard, outline: OutlineView, *, said: str = "", waiting: int = 0
+) -> Post:
+    """Show a section and the reader's actions; ``said`` is a notice shown above."""
+    places = {each.kept.id: at for at, each in enumerate(outline.cards, start=1)}
+    place = places.get(found.kept.id)
+    head = _line(found, place)
+    if said:
+        head = f"{mrkdwn(said)}\n{head}"
+    if found.kept.section.is_removed:
+        head += (
+            "\nThis section has been removed from the paper. Its text has been kept."
+        )
+    if waiting:
+        head += f"\n:speech_balloon: Comments waiting for a reply: {waiting}"
+    leading = _management_buttons(found, place, leads=outline.may_change)
+    return Post.of(head, row(*_text_buttons(found)), leading, text=fallback_text(head))
+
+
+def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
+    part, value = card.kept.section, card.kept.id
+    if card.may_write and part.is_protected and not (part.is_removed or part.locked):
+        yield button("Edit text", WRITE, value, style="primary")
+    yield button("Text and history", HISTORY, value)
+    yield button("Comments", COMMENTS, value)
+
+
+def _management_buttons(
+    card: SectionCard, place: int | None, *, leads: bool
+) -> Iterator[ButtonElement]:
+    part, value = card.kept.section, card.kept.id
+    if part.is_removed:
+        yield from [button("Restore section", RESTORE, value)] if leads else ()
+        return
+    for state in next_states(card.kept) if card.may_write else ():
+        word = "Reopen" if part.state is SectionState.AGREED else _STEP[state]
+        if leads or state is not SectionState.AGREED:
+            yield button(word, STEP[state], value, part.revision)
+    if leads:
+        yield button("Settings", SETTINGS, value)
+        yield button("Move up", UP, value, place)
+        yield button("Move down", DOWN, value, place)
+        yield button(*(("Unlock", UNLOCK) if part.locked else ("Lock", LOCK)), value)
+        yield button("Remove", REMOVE, value)
+
+
+def removed_sections(found: OutlineView) -> Post:
+    """List the removed sections."""
+    if not found.removed:
+        return paragraph("No sections have been removed.")
+    rows = [
+        pagination.row(title_of(each), SHOW, each.id) for each in found.removed[:_ROWS]
+    ]
+    more = len(found.removed) - _ROWS
+    rest = forms.note(f"And {more} more, which will appear as you restore these.")
+    head = "*Removed sections*. Their text has been kept."
+    return Post.of(head, rows, rest if more > 0 else None)
+
+
+def new_section_modal(
+    about: RecordModalState, found: NewSectionOptions, templates: Sequence[str]
+) -> View:
+    """Return the modal for a new section."""
+    blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
+    if standard := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in found.known}:
+        label = "Standard section"
+        blocks.append(forms.menu("known", label, standard, None))
+    # Without a custom template there is nothing to generate.
+    modes = MODES if templates else {str(by_hand): MODES[by_hand]}
+    hint = "If you selected a standard section, this replaces its title."
+    blocks += [
+        forms.text("title", "Or enter a title", None, limit=TITLE_LIMIT, hint=hint),
+        forms.menu(
+            "mode",
+            "Content",
+            modes,
+            by_hand,
+            hint="Doesn't apply to standard sections.",
+        ),
+    ]
+    if names := {name: name for name in templates}:
+        label = "Template for automatic content"
+        blocks.append(forms.menu("template", label, names, None))
+    if places := {str(each.id): each.section.title for each in found.sections}:
+        last = str(found.sections[-1].id)
+        blocks.append(forms.menu("after", "Insert after", places, last))
+    return forms.modal(NEW, about, blocks, title="Add section", submit="Add")
+
+
+def settings_modal(about: RecordModalState, found: SectionSettings) -> View:
+    """Return the modal for a section's settings."""
+    part, kept = found.kept.section, found.kept
+    blocks: list[Content] = [
+        forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
+        forms.menu("mode", "Content", MODES, part.mode, required=True),
+    ]
+    if part.is_protected and part.has_words:
+        options = {"yes": "Hide the existing text (you can restore it later)"}
+        blocks.append(forms.menu("aside", "If you switch to automatic", options, None))
+    if kept.has_lost_owner:
+        blocks.append(forms.note(_OWNER_LEFT))
+    blocks.append(forms.user_select("person", "Owner", found.user_id))
+    if clusters := {str(each.id): each.name for each in found.clusters}:
+        current, hint = (
+            str(kept.owner_cluster_id),
+            "To assign a cluster, leave the owner field above empty.",
+        )
+        chosen = current if current in clusters else None
+        label = "Or assign to a cluster"
+        blocks.append(forms.menu("cluster", label, clusters, chosen, hint=hint))
+    blocks.append(forms.date_picker("due", "Due date", part.due_on))
+    blocks.append(
+        forms.note(
+            f"In commands, you can always refer to this section as `{part.key}`."
+        )
+    )
+    return forms.modal(CHANGE, about, blocks, title="Section settings")
+
+
+def section_removed(kept: StoredSection) -> Post:
+    """Confirm that a section was removed, with a button to restore it."""
+    text = f"{title_of(kept)} has been removed. Its text and comments have been kept."
+    return paragraph(text, button("Restore section", RESTORE, kept.id))

@@ -1,0 +1,320 @@
+"""Views for editing a section: its modal, revision history and diffs."""
+
+from collections.abc import Iterable, Iterator
+
+from slack_sdk.models.blocks import (
+    Block,
+    ButtonElement,
+    RichTextBlock,
+    RichTextElementParts,
+    RichTextSectionElement,
+)
+from slack_sdk.models.views import View
+
+from bot.domain.whitepaper.diff import DiffKind, DiffSegment
+from bot.domain.whitepaper.markers import with_section_markers
+from bot.domain.whitepaper.sections import (
+    FORM_LIMIT,
+    REASON_LIMIT,
+    TITLE_LIMIT,
+    Revision,
+    RevisionDiff,
+    SectionEditView,
+    SectionHistory,
+    SectionSaveResult,
+    StoredSection,
+    UnsavedText,
+)
+from templates.common import forms, pagination
+from templates.common.files import DeliveryMessages, OutgoingFile
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Content,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    row,
+    section,
+)
+from templates.common.text import mrkdwn, split_for_sections, truncate, utf16_length
+from templates.common.times import reader_time
+from templates.whitepaper.documents import describe_gaps
+from templates.whitepaper.outline import COMMENTS, STATES, WRITE, state_of, title_of
+
+EDIT = "section_edit"
+DIFF = "section_diff"
+RESTORE = "section_restore"
+FILE = "section_file"
+DISCARD = "section_discard"
+FEATURE = "section"
+_PARTS = 4
+_PIECES = 20
+_SAME = 160
+_DIFF = 6000
+_ELEMENT = 2500
+_HINT = (
+    "You can use Markdown. Start headings with ###. For more than 3000 characters, "
+    "edit the section as a file."
+)
+_DEFAULT_TEXT_NOTICE = (
+    "I drafted this from the practices and recommendations. Once you save it, I'll "
+    "stop updating it. To go back to my version, clear the text and save."
+)
+_STALE = (
+    ":warning: *Someone else saved this section while you were editing.* Their "
+    "version is shown here and yours is in the field below. Combine them and select "
+    "*Save* again."
+)
+_UNSAVED_NOTICE = (
+    ":memo: This is your unsaved text from last time. Select *Save* to use it, or "
+    "close the form."
+)
+
+
+def edit_modal(
+    about: RecordModalState,
+    kept: StoredSection,
+    *,
+    unsaved: UnsavedText | None,
+    is_stale: bool,
+    composed: str = "",
+) -> View:
+    """Return the modal for editing a section, with any unsaved text restored.
+
+    ``is_stale`` means someone else has saved since, so their text is shown too.
+    ``composed`` is the default text printed while the section is empty.
+    """
+    body = unsaved.body if unsaved else kept.body or composed
+    reason = unsaved.reason if unsaved else ""
+    title = truncate(mrkdwn(kept.section.title), TITLE_LIMIT)
+    blocks: list[Content] = [f"*{title}*"]
+    if is_stale:
+        blocks += [_STALE, *_text(kept.body, "Their version:")]
+    elif unsaved:
+        blocks.append(_UNSAVED_NOTICE)
+        if unsaved.base_revision != kept.section.revision:
+            blocks += _text(
+                kept.body, "The section has been edited since. Current version:"
+            )
+    elif composed:
+        blocks.append(forms.note(_DEFAULT_TEXT_NOTICE))
+    hint = "Shown in the section's history."
+    blocks += [
+        forms.text("body", "Text", body, limit=FORM_LIMIT, lines=True, hint=_HINT),
+        forms.text(
+            "reason", "Reason for the change", reason, limit=REASON_LIMIT, hint=hint
+        ),
+    ]
+    return forms.modal(EDIT, about, blocks, title="Edit section")
+
+
+def _text(body: str, head: str) -> list[Block]:
+    """Show a text verbatim, without parsing any markup."""
+    if not body.strip():
+        return [forms.note(f"{head} (empty)")]
+    parts = [body[at : at + _ELEMENT] for at in range(0, len(body), _ELEMENT)]
+    more = (
+        [forms.note("The rest of the text isn't shown.")]
+        if len(parts) > _PIECES
+        else []
+    )
+    shown = (_rich([_part(each)]) for each in parts[:_PIECES])
+    return [forms.note(head), *shown, *more]
+
+
+def _part(
+    text: str, *, bold: bool = False, strike: bool = False
+) -> RichTextElementParts.Text:
+    style = RichTextElementParts.TextStyle(bold=bold, strike=strike)
+    return RichTextElementParts.Text(text=text, style=style if bold or strike else None)
+
+
+def _rich(parts: Iterable[RichTextElementParts.Text]) -> RichTextBlock:
+    return RichTextBlock(elements=[RichTextSectionElement(elements=list(parts))])
+
+
+def fits(editing: SectionEditView) -> bool:
+    """Whether the text fits into a Slack input field."""
+    body = editing.unsaved.body if editing.unsaved else editing.kept.body
+    return utf16_length(body) <= FORM_LIMIT
+
+
+def too_long(kept: StoredSection) -> Post:
+    """Explain how to edit a text that is too long for a modal."""
+    return paragraph(
+        f"{title_of(kept)} has {utf16_length(kept.body)} characters, and Slack forms "
+        f"only allow {FORM_LIMIT}. I'll send it to you as a file. Edit the text "
+        "between the two markers, then upload it with `/whitepaper import`."
+    )
+
+
+def saved(result: SectionSaveResult) -> Post:
+    """Confirm a saved text, with any warnings for its author."""
+    part = result.kept.section
+    title, state = mrkdwn(part.title), STATES[part.state]
+    lines = [f"*{title}* has been saved as revision {part.revision}. Status: {state}."]
+    if result.was_agreed:
+        lines.append(
+            "The previous text had been agreed, so the section is back in review "
+            "until the chair marks it as agreed again."
+        )
+    lines += [f":warning: {mrkdwn(each)}" for each in describe_gaps(result.remarks)]
+    value = f"{result.kept.id}:{part.revision}"
+    return paragraph(
+        "\n".join(lines),
+        button("Edit text", WRITE, result.kept.id),
+        button("View changes", DIFF, value),
+    )
+
+
+def history(found: SectionHistory, *, offset: int = 0) -> Post:
+    """Show a section's text and one page of its revisions, newest first."""
+    part = found.kept.section
+    facts = [state_of(part), f"revision {part.revision}", mrkdwn(found.owner)]
+    head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
+    page = pagination.ListPage(found.revisions, offset)
+    rows = [_revision(found, each) for each in page.entries]
+    paging = row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
+    return Post.of(
+        head,
+        _body(found),
+        _action_buttons(found),
+        rows,
+        paging,
+        text=fallback_text(head),
+    )
+
+
+def _body(history: SectionHistory) -> Content:
+    body = history.kept.body
+    if not history.kept.section.is_protected:
+        return [
+            forms.note(
+                "This section is filled in automatically from the group's records."
+            )
+        ]
+    if not body.strip():
+        return [forms.note("This section hasn't been written yet.")]
+    pieces, more = (
+        split_for_sections(body),
+        forms.note("Select *Download* for the full text."),
+    )
+    return map(mrkdwn, pieces[:_PARTS]), more if len(pieces) > _PARTS else None
+
+
+def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
+    part, value = history.kept.section, history.kept.id
+    if history.may_write and part.is_protected and not part.locked:
+        yield button("Edit text", WRITE, value)
+    if history.unsaved is not None:
+        yield button("Discard my unsaved text", DISCARD, value)
+    yield button("Download", FILE, value)
+    yield button("Comments", COMMENTS, value)
+
+
+def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
+    by, newest = (
+        history.authors.get(revision.author_id or 0, ""),
+        history.kept.section.revision,
+    )
+    facts = [
+        f"*Revision {revision.number}*",
+        reader_time(revision.written_at),
+        mrkdwn(by),
+    ]
+    lines = [" · ".join(filter(None, facts)), mrkdwn(revision.reason)]
+    value = f"{history.kept.id}:{revision.number}"
+    buttons = [button("View changes", DIFF, value)]
+    if history.may_write and revision.number != newest:
+        buttons.append(button("Restore", RESTORE, value, newest))
+    return [section("\n".join(filter(None, lines))), *row(*buttons)]
+
+
+def difference(found: RevisionDiff) -> Post:
+    """Show a revision's diff: deletions struck through, additions in bold."""
+    head = f"{title_of(found.kept)}: changes in revision {found.revision.number}"
+    changes = [each for each in found.pieces if each.change is not DiffKind.SAME]
+    if not changes:
+        return paragraph(f"{head}: none.")
+    # A text version for screen readers and notifications.
+    labels = {DiffKind.ADDED: "Added", DiffKind.REMOVED: "Removed"}
+    words = "\n".join(
+        f"{labels[change]}: {mrkdwn(truncate(text.strip(), 200))}"
+        for change, text in changes
+        if text.strip()
+    )
+    note = forms.note("~removed~   *added*")
+    return Post.of(
+        head, note, _rich(_diff_elements(found.pieces)), text=fallback_text(head, words)
+    )
+
+
+def _diff_elements(
+    pieces: Iterable[DiffSegment],
+) -> Iterator[RichTextElementParts.Text]:
+    """Shorten unchanged text, and stop before the message gets too long."""
+    remaining, half = _DIFF, _SAME // 2
+    for change, full_text in pieces:
+        is_long = change is DiffKind.SAME and len(full_text) > _SAME
+        text = f"{full_text[:half]} … {full_text[-half:]}" if is_long else full_text
+        if (remaining := remaining - len(text)) < 0:
+            yield _part(" … download the section to see the rest.")
+            return
+        yield _part(
+            text, bold=change is DiffKind.ADDED, strike=change is DiffKind.REMOVED
+        )
+
+
+def restored(result: SectionSaveResult, number: int) -> Post:
+    """Confirm that an older revision has been restored."""
+    part = result.kept.section
+    return paragraph(
+        f"*{mrkdwn(part.title)}*: revision {number} has been restored as revision "
+        f"{part.revision}. The previous text is still in the history."
+    )
+
+
+def discarded(kept: StoredSection) -> Post:
+    """Confirm that an unsaved text has been discarded."""
+    return paragraph(f"Your unsaved text for {title_of(kept)} has been discarded.")
+
+
+def file_of(kept: StoredSection) -> OutgoingFile:
+    """Return a section as a Markdown file, between the same markers as in a draft."""
+    part = kept.section
+    return OutgoingFile(
+        name=f"section-{part.key}-r{part.revision}.md",
+        title=part.title,
+        content=f"{with_section_markers(part)}\n".encode(),
+        description=f"{part.title}, revision {part.revision}",
+    )
+
+
+def file_progress(kept: StoredSection) -> DeliveryMessages:
+    """Return the progress messages for sending a section as a file."""
+    title, draft = (
+        title_of(kept),
+        "the Markdown file of the latest draft (`/whitepaper draft`).",
+    )
+    done = (
+        f"Here's {title}, revision {kept.section.revision}. Edit the text between the "
+        "two markers without changing the markers themselves, then upload the file "
+        "with `/whitepaper import`."
+    )
+    unsure = (
+        "Slack didn't confirm the upload. If the file is missing, please try again."
+    )
+    return DeliveryMessages(
+        making=f"Sending {title} as a file…",
+        done=done,
+        refused=(
+            f"I'm not allowed to upload files here, so I can't send {title}. You'll "
+            f"find it in {draft}"
+        ),
+        uncertain=f"{done}\n{unsure}",
+        nowhere=(
+            "I can't send you a direct message, and files in a channel aren't "
+            f"private. You'll find the text in {draft}"
+        ),
+    )

@@ -1,0 +1,1 @@
+from support.scenario_fixtures import *  # noqa: F403

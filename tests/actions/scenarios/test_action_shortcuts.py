@@ -1,0 +1,169 @@
+"""A message becomes an action item: once, with its address, whoever saves it."""
+
+from datetime import date
+
+import pytest
+from sqlmodel import select
+
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Sig
+from storage.group import sigs
+from storage.tables import ActionItemRow
+
+from support.groups import TEAM, seat
+from support.scenarios_forms import fill, typed_in
+from support.scenarios_meetings import CHANNEL, say, seated
+
+TEXT = "@other send the figures to Riga\nThe ministry waits for them."
+
+
+@pytest.fixture
+def people(slack, convenor):
+    return seated(slack, convenor)
+
+
+def stored(convenor):
+    with convenor.deps.db.read() as session:
+        return session.exec(select(ActionItemRow)).all()
+
+
+def choose(slack, person, message, words):
+    """Choose the shortcut and wait until the modal says something."""
+    assert person.message_shortcut("save_as_action", message.channel, message.ts).ok
+    slack.wait_until(lambda: words in str(person.view))
+    return person.view
+
+
+def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
+    member, other, *_ = people
+    message = other.say(CHANNEL, TEXT)
+
+    view = choose(slack, member, message, "'text': 'Action'")
+    assert typed_in(view, "title") == "send the figures to Riga"
+    assert "The ministry waits" in typed_in(view, "detail")
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+    again = choose(slack, other, message, "already been saved as *A-1*")
+
+    (row,) = stored(convenor)
+    assert row.permalink.endswith(f"/archives/CSIG/p{message.ts.replace('.', '')}")
+    assert row.owner_person_id == row.said_by_id
+    assert "send the figures to Riga" in str(again)
+    other.close_view()
+    card = say(slack, member, "/action", "show A-1", "send the figures")
+    assert "this message> from <@UOTHER>" in str(card.blocks)
+    assert slack.complaints == []
+
+
+@pytest.mark.time_machine("2026-11-25T12:00+00:00")  # a Wednesday
+def test_what_a_message_says_of_a_due_date_stands_in_the_form(slack, convenor, people):
+    member, other, *_ = people
+    message = other.say(CHANNEL, "Please send the figures by Friday")
+
+    view = choose(slack, member, message, "” as the due date")
+    assert typed_in(view, "title") == "Please send the figures"
+    assert "2026-11-27" in str(view["blocks"])
+    assert typed_in(view, "detail") == "Please send the figures by Friday"
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    (row,) = stored(convenor)
+    assert (row.title, row.due_on) == ("Please send the figures", date(2026, 11, 27))
+    assert row.detail == "Please send the figures by Friday"
+    assert slack.complaints == []
+
+
+@pytest.mark.time_machine("2026-12-18T20:00+00:00")  # a Friday
+def test_todays_own_name_may_mean_either_day_and_is_asked_about(
+    slack, convenor, people
+):
+    member, other, *_ = people
+    message = other.say(CHANNEL, "Please send the figures by Friday")
+
+    view = choose(slack, member, message, "select it below")
+    assert typed_in(view, "title") == "Please send the figures by Friday"
+    fill(slack, member, {"due_on": "2026-12-25", "title": "Please send the figures"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    (row,) = stored(convenor)
+    assert (row.title, row.due_on) == ("Please send the figures", date(2026, 12, 25))
+    assert slack.complaints == []
+
+
+def test_a_date_that_reads_two_ways_is_asked_about_and_not_guessed(
+    slack, convenor, people
+):
+    member, other, *_ = people
+    message = other.say(CHANNEL, "Ask @member for the list by 03/04")
+
+    view = choose(slack, member, message, "select it below")
+    assert typed_in(view, "title") == "Ask @member for the list by 03/04"
+    assert "initial_date" not in str(view["blocks"])
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    (row,) = stored(convenor)
+    assert row.due_on is None
+    assert row.owner_person_id is not None
+
+
+def test_a_message_of_a_channel_without_the_bot_keeps_its_text(slack, convenor, people):
+    member = people[0]
+    slack.workspace.add_channel(
+        id="CSECRET", members=["UMEMBER"], private=True, bot_is_member=False
+    )
+    message = member.say("CSECRET", "Find a room")
+
+    choose(slack, member, message, "not in that channel")
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    assert [(row.title, row.permalink) for row in stored(convenor)] == [
+        ("Find a room", "")
+    ]
+
+
+def test_a_message_that_was_deleted_meanwhile_saves_nothing(slack, convenor, people):
+    member, other, *_ = people
+    message = other.say(CHANNEL, TEXT)
+    slack.faults.refuse("message_not_found", method="chat.getPermalink")
+
+    choose(slack, member, message, "message has been deleted")
+
+    assert stored(convenor) == []
+
+
+def test_a_message_that_only_names_somebody_asks_what_is_to_be_done(
+    slack, convenor, people
+):
+    member, other, *_ = people
+    message = other.say(CHANNEL, "@member")
+
+    view = choose(slack, member, message, "This message only mentions a person")
+
+    assert not typed_in(view, "title")
+    fill(slack, member, {"title": "Book the room"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+
+def test_whoever_is_in_two_groups_says_which_one(slack, convenor, people):
+    member = people[0]
+    with convenor.deps.db.begin() as session:
+        added = sigs.add(session, Sig(name="Second group"))
+        sigs.bind(session, added.id, team_id=TEAM, channel_id="CELSE")
+    seat(convenor.deps.db, "CELSE", "UMEMBER", Role.MEMBER)
+    slack.workspace.add_channel(id="CTHIRD", members=["UMEMBER"])
+    message = member.say("CTHIRD", "Find a room by 19 February 2031")
+
+    choose(slack, member, message, "Which group is it for?")
+    fill(slack, member, {"group": "Second group"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: "'text': 'Action'" in str(member.view))
+    assert typed_in(member.view, "detail") == "Find a room by 19 February 2031"
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    assert [row.sig_id for row in stored(convenor)] == [added.id]
+    assert slack.complaints == []

@@ -1,0 +1,113 @@
+"""The form of a message: Slack takes it, and says what was read out of the message."""
+
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from bot.domain.actions.drafts import (
+    ActionDraft,
+    MessageDraft,
+    SourceMessage,
+    find_due_date,
+    parse_message,
+)
+from bot.domain.common.dates import DateContext
+from bot.domain.common.text import normalise
+from bot.domain.group.models import Sig
+from bot.playground import validation as playground_validation
+from templates.actions import previews
+
+GROUPS = (Sig(id=1, name="First"), Sig(id=2, name="Second"))
+WRITTEN = date(2026, 11, 19)  # a Thursday
+
+
+def a_reading(line, *, later=0):
+    today = DateContext(day=WRITTEN + timedelta(days=later))
+    until = find_due_date(line, written=DateContext(day=WRITTEN), today=today)
+    due_on = getattr(until.found.reading, "day", None)
+    draft = ActionDraft(
+        title=line, due_on=due_on, permalink="https://slack.example.org/p1"
+    )
+    return MessageDraft(draft=draft, until=until)
+
+
+READ = {
+    ("Find a room", 0): "",
+    ("Send it by Friday", 0): (
+        "I took “by Friday” as the due date: Friday 20 November 2026."
+    ),
+    ("Send it by Friday", 4): (
+        "I took “by Friday” as the due date. When the message was written, that meant "
+        "Friday 20 November 2026. That date has passed, so I've used Friday 27 "
+        "November 2026. Please check it."
+    ),
+    ("Send it by tomorrow 17:00", 0): (
+        "I took “by tomorrow 17:00” as the due date: Friday 20 November 2026. I've "
+        "left the time in the title."
+    ),
+}
+ASKED = {
+    ("Send it by 03/04", 0): (
+        "“by 03/04” could mean Thursday 4 March 2027 or Saturday 3 April 2027. If "
+        "there's a due date, select it below."
+    ),
+    ("Send it by Friday. Thanks!", 0): (
+        "“by Friday” could mean Friday 20 November 2026. If there's a due date, "
+        "select it below."
+    ),
+    ("Send it by 1 November", 0): (
+        "“by 1 November” is in the past: Sunday 1 November 2026. If there's a "
+        "due date, select it below."
+    ),
+    ("Send it by 31 April", 0): (
+        "“by 31 April” isn't a valid date: April 2027 has 30 days. If there's a due "
+        "date, select it below."
+    ),
+}
+
+
+@pytest.mark.parametrize(("line", "later"), [*READ, *ASKED])
+def test_the_form_says_what_was_read_and_asks_what_is_open(line, later):
+    found = a_reading(line, later=later)
+
+    assert previews.due_date_note(found) == READ.get((line, later), "")
+    assert previews.form_warning(found) == ASKED.get((line, later), "")
+
+
+@settings(max_examples=60)
+@given(
+    text=st.text(min_size=1, max_size=4000).filter(normalise)
+    | st.sampled_from(['"' * 4000, "\\\n" * 2000, "<@U1> " * 600, "🇪🇪" * 2000]),
+    name=st.text(max_size=80),
+)
+def test_a_message_that_waits_for_its_group_fits_whatever_it_says(text, name):
+    said = parse_message(
+        {"text": text, "ts": "1795046400.000100", "user": "U1"},
+        names=lambda _: name,
+        permalink="https://slack.example.org/archives/C1/p1795046400000100",
+    )
+
+    view = previews.which_group(GROUPS, said, source="message:T1:C1:1.1").to_dict()
+
+    playground_validation.check_view(view, kind="modal")
+    kept = previews.read_group(view).said
+    assert kept.written_at == said.written_at
+    assert (kept.author, kept.permalink) == (said.author, said.permalink)
+    assert kept.whole[:300] == said.whole[:300]
+
+
+def test_a_short_message_comes_back_as_it_was():
+    said = SourceMessage(
+        line="<@U2|b> Send it",
+        whole="@b\nSend it",
+        written_at=datetime(2026, 11, 19, 8, tzinfo=UTC),
+        named=("U2",),
+        author="U1",
+        permalink="https://slack.example.org/p1",
+    )
+
+    view = previews.which_group(GROUPS, said, source="message:1").to_dict()
+
+    assert previews.read_group(view).said == said

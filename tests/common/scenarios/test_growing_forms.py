@@ -1,0 +1,187 @@
+"""Forms that start small: what they ask, what they fill, and the way to all of it."""
+
+from datetime import timedelta
+
+import pytest
+from sqlmodel import select
+
+from bot.services.group.form_drafts import delete_expired
+from storage import meetings
+from storage.group import sigs
+from storage.tables import UnsentFormRow
+
+from support.groups import TEAM
+from support.scenarios_forms import asked_in, unfold
+from support.scenarios_meetings import a_planned_meeting, posted
+
+pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
+CHANNEL = "CSIG"
+SMALL = ["title", "day", "time", "join_url", "repeats"]
+
+
+@pytest.fixture
+def chair(slack, convenor):
+    return slack.person("UCHAIR")
+
+
+def opened(slack, person, text):
+    assert person.command("/meeting", text, channel=CHANNEL).ok
+    slack.wait_until(lambda: person.view is not None)
+    return person.view
+
+
+def last_time(convenor, **details):
+    """Store the meeting after which the next one is modelled."""
+    db = convenor.deps.db
+    with db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+    return a_planned_meeting(db, sig.id, convenor.deps.clock(), **details)
+
+
+def newest(convenor):
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        return meetings.last(session, sig.id)
+
+
+def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, chair):
+    last_time(convenor, duration_minutes=45, join_url="https://example.org/room")
+
+    view = opened(slack, chair, "schedule")
+
+    assert asked_in(view) == SMALL
+    assert "Details: UTC time, 45 minutes, Online" in str(view["blocks"])
+    chair.fill({"day": "2027-02-09", "time": "14:00", "repeats": "once"})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: newest(convenor).number == 2)
+    made = newest(convenor)
+    assert (made.duration_minutes, made.zone) == (45, "UTC")
+    assert made.join_url == "https://example.org/room"
+
+
+def test_more_options_keep_what_was_typed(slack, chair):
+    opened(slack, chair, "schedule")
+    chair.fill({"title": "Kick-off", "day": "2027-02-09", "repeats": "weeks"})
+
+    unfold(slack, chair)
+
+    assert len(asked_in(chair.view)) == 15
+    state = chair.view["state"]["values"]
+    assert state["title"]["value"]["value"] == "Kick-off"
+    assert state["day"]["value"]["selected_date"] == "2027-02-09"
+    assert state["repeats"]["value"]["selected_option"]["value"] == "weeks"
+    assert state["duration"]["value"]["value"] == "90"
+
+
+def test_a_mistake_in_what_is_not_shown_is_shown_with_it(slack, convenor, chair):
+    last_time(convenor, duration_minutes=1)  # as an older file had it
+    opened(slack, chair, "schedule")
+    chair.fill({"title": "Kick-off", "day": "2020-02-09", "time": "14:00"})
+
+    chair.submit()
+
+    blocks = chair.view["blocks"]
+    names = [block["block_id"] for block in blocks]
+    for name in ("duration", "day"):
+        assert ":warning:" in str(blocks[names.index(name) - 1])
+    assert chair.view["state"]["values"]["title"]["value"]["value"] == "Kick-off"
+    chair.fill({"duration": "60"})
+    chair.submit()
+    assert str(chair.view["blocks"]).count(":warning:") == 1
+    chair.fill({"day": "2027-02-09"})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
+
+
+def test_the_whole_form_still_notices_who_was_quicker(slack, convenor, chair):
+    last_time(convenor)
+    opened(slack, chair, "move M-1")
+    assert "duration" not in asked_in(chair.view)
+    chair.fill({"title": "Mine"})
+    with convenor.deps.db.begin() as session:
+        session.connection().exec_driver_sql(
+            "UPDATE meeting SET title = 'Theirs', version = version + 1"
+        )
+
+    unfold(slack, chair)
+    chair.fill({"duration": "30"})
+    assert chair.submit().errors == {}
+
+    slack.wait_until(lambda: "while you were typing" in str(chair.view))
+    state = chair.view["state"]["values"]
+    assert state["title"]["value"]["value"] == "Mine"
+    assert state["duration"]["value"]["value"] == "30"
+    assert newest(convenor).title == "Theirs"
+
+
+def test_a_poll_is_asked_with_a_title_and_the_times_that_suit(slack, convenor, chair):
+    view = opened(slack, chair, "poll")
+
+    assert asked_in(view) == ["title", "times"]
+    assert "Details: 1 h, Online" in str(view["blocks"])
+    chair.fill({"title": "Kick-off"})
+    assert chair.submit().errors == {}
+    question = posted(slack, chair, "Poll 1: Kick-off")
+    assert len([each for each in question.blocks if "<!date^" in str(each)]) == 5
+
+
+def typed_in(person, name):
+    (state,) = person.view["state"]["values"][name].values()
+    return state.get("value") or state.get("selected_date")
+
+
+def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, chair):
+    opened(slack, chair, "schedule")
+    chair.fill({"title": "Kick-off", "day": "2027-02-09"})
+    unfold(slack, chair)
+    chair.fill({"place": "Riga"})
+    chair.close_view()
+    view = opened(slack, chair, "schedule")
+    assert "Kick-off, 2027-02-09, Riga" in str(view["blocks"][0])
+    assert typed_in(chair, "title") != "Kick-off"
+
+    assert chair.press(view, "Restore draft").ok
+    slack.wait_until(lambda: "place" in asked_in(chair.view))
+
+    typed = [typed_in(chair, name) for name in ("title", "day", "place")]
+    assert typed == ["Kick-off", "2027-02-09", "Riga"]
+    chair.fill({"time": "14:00"})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
+    assert chair.submit().errors == {}
+    posted(slack, chair, "has been scheduled")
+    slack.wait_until(lambda: unsent(convenor) == [{}])
+    assert "an unsaved draft" not in str(opened(slack, chair, "schedule"))
+
+
+def unsent(convenor):
+    with convenor.deps.db.read() as session:
+        return [row.typed for row in session.exec(select(UnsentFormRow))]
+
+
+def test_what_is_typed_into_the_form_of_one_meeting_is_not_for_another(
+    slack, convenor, chair
+):
+    last_time(convenor)
+    last_time(convenor, title="Second")
+    opened(slack, chair, "move M-1")
+    chair.fill({"title": "Mine"})
+    chair.close_view()
+
+    other = opened(slack, chair, "move M-2")
+    assert "an unsaved draft" not in str(other)
+    chair.close_view()
+    assert "an unsaved draft" in str(opened(slack, chair, "move M-1"))
+
+
+def test_what_nobody_goes_on_with_is_deleted_after_a_month(slack, convenor, chair):
+    opened(slack, chair, "schedule")
+    chair.fill({"title": "Kick-off"})
+    slack.wait_until(lambda: unsent(convenor))
+    db, now = convenor.deps.db, convenor.deps.clock()
+
+    for days, left in ((29, 1), (31, 0)):
+        delete_expired(db, lambda days=days: now + timedelta(days=days))
+        assert len(unsent(convenor)) == left

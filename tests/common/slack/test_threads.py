@@ -1,0 +1,204 @@
+"""Who presses something in a thread is answered there, and nobody else sees it."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from slack_sdk import WebClient
+from slack_sdk.models.blocks import ActionsBlock, ButtonElement
+
+from bot.metrics import InFlight
+from bot.playground.server import Playground
+from bot.settings import load
+from bot.slack import bolt, workspaces
+from bot.slack.listeners import Listeners
+from bot.slack.replies import open_view, reply, update_view
+from bot.slack.socket_mode import SocketConnection
+from bot.slack.workspaces import SingleWorkspace
+from templates.common.forms import RecordModalState, modal
+from templates.common.messages import Post, section, sentence
+
+from playground.kit import client_of
+
+CHANNEL, PRIVATE = "CSIG", "CPRIVATE"
+
+
+def a_form(args, title="First"):
+    channel = (args.body.get("channel") or {}).get("id") or CHANNEL
+    about = RecordModalState(nonce="n", channel=channel, record_id=1)
+    return modal("form", about, [section("A form")], title=title, submit="Send")
+
+
+def bind(app):
+    on = Listeners(app, rights=lambda _: None)
+    on.action("say", then=lambda args: reply(args, sentence("Answered.")))
+    on.action("turn", then=lambda args: reply(args, sentence("Next."), instead=True))
+    on.action("open", then=lambda args: open_view(args, a_form(args)))
+    on.action("again", then=lambda args: update_view(args, a_form(args, "Again")))
+
+    def take(args):
+        if args.body["view"]["title"]["text"] == "Second":
+            args.ack()
+        else:
+            args.ack(response_action="update", view=a_form(args, "Second"))
+
+    def then(args):
+        if args.body["view"]["title"]["text"] == "Second":
+            reply(args, sentence("Sent."))
+
+    on.view("form", take=take, then=then)
+
+
+@pytest.fixture(scope="module")
+def slack():
+    with Playground() as playground:
+        space = playground.workspace
+        for user in ("U1", "U2"):
+            space.add_user(id=user)
+        space.add_channel(id=CHANNEL, members=["U1", "U2"])
+        space.add_channel(
+            id=PRIVATE, members=["U1", "U2"], private=True, bot_is_member=False
+        )
+        settings = load(
+            None,
+            slack_bot_token=playground.bot_token,
+            slack_app_token=playground.app_token,
+            slack_api_url=playground.api_url,
+            database_url="sqlite://",
+        )
+        with ThreadPoolExecutor(4) as pool:
+            app = bolt.create_app(
+                settings, SingleWorkspace(client_of(playground)), pool
+            )
+            bind(app)
+            connection = SocketConnection(
+                app,
+                app_token=playground.app_token,
+                web_client=workspaces.client(settings),
+                before_connecting=lambda: None,
+                in_flight=InFlight(),
+            )
+            connection.start()
+            playground.wait_for_bot()
+            yield playground
+            connection.stop(drain_seconds=1)
+
+
+@pytest.fixture
+def client(slack):
+    return WebClient(slack.bot_token, base_url=slack.api_url)
+
+
+def buttons():
+    names = ("say", "turn", "open")
+    elements = [ButtonElement(text=name, action_id=name) for name in names]
+    return Post(text="Press", blocks=[ActionsBlock(elements=elements)]).arguments()
+
+
+def posted(slack, client, channel, *, in_thread=True):
+    """Post something with buttons; return it as a member sees it, and its thread."""
+    thread = None
+    if in_thread:
+        thread = client.chat_postMessage(channel=channel, text="Head")["ts"]
+    ts = client.chat_postMessage(channel=channel, thread_ts=thread, **buttons())["ts"]
+    person = slack.person("U1")
+    return next(m for m in person.messages(channel) if m.ts == ts), thread
+
+
+def answer(slack, text, channel=CHANNEL):
+    """Wait for an answer to the member, and return it."""
+
+    def find():
+        said = [m for m in slack.person("U1").messages(channel) if m.text == text]
+        return said[-1:] if said and said[-1].ts not in known else None
+
+    known = slack.seen = getattr(slack, "seen", set())
+    (found,) = slack.wait_until(find)
+    known.add(found.ts)
+    return found
+
+
+@pytest.mark.parametrize("in_thread", [True, False])
+def test_the_answer_is_where_the_button_is(slack, client, in_thread):
+    message, thread = posted(slack, client, CHANNEL, in_thread=in_thread)
+
+    slack.person("U1").press(message, "say")
+
+    said = answer(slack, "Answered.")
+    assert said.thread_ts == thread
+    assert said.ephemeral
+    assert all(m.ts != said.ts for m in slack.person("U2").messages(CHANNEL))
+
+
+def test_a_button_of_an_answer_in_a_thread_is_answered_there_too(slack, client):
+    _, thread = posted(slack, client, CHANNEL)
+    client.chat_postEphemeral(
+        channel=CHANNEL,
+        user="U1",
+        thread_ts=thread,
+        text="x",
+        blocks=buttons()["blocks"],
+    )
+
+    slack.person("U1").press(slack.person("U1").messages(CHANNEL)[-1], "say")
+
+    assert answer(slack, "Answered.").thread_ts == thread
+
+
+def test_a_list_in_a_thread_still_turns_its_pages_in_place(slack, client):
+    _, thread = posted(slack, client, CHANNEL)
+    client.chat_postEphemeral(
+        channel=CHANNEL,
+        user="U1",
+        thread_ts=thread,
+        text="x",
+        blocks=buttons()["blocks"],
+    )
+    shown = slack.person("U1").messages(CHANNEL)[-1]
+
+    slack.person("U1").press(shown, "turn")
+
+    assert answer(slack, "Next.").ts == shown.ts
+
+
+def test_a_form_remembers_its_thread_to_its_last_step(slack, client):
+    person = slack.person("U1")
+    message, thread = posted(slack, client, CHANNEL)
+
+    person.press(message, "open")
+    slack.wait_until(lambda: person.view is not None)
+    assert person.submit().errors == {}
+    assert person.view["title"]["text"] == "Second"
+    person.submit()
+
+    assert answer(slack, "Sent.").thread_ts == thread
+
+
+def test_where_the_bot_may_not_post_the_answer_comes_as_before(slack, client):
+    space = slack.workspace
+    space.channels[PRIVATE].members.append(slack.bot_user_id)
+    message, _ = posted(slack, client, PRIVATE)
+    space.channels[PRIVATE].members.remove(slack.bot_user_id)
+
+    slack.person("U1").press(message, "say")
+
+    assert answer(slack, "Answered.", PRIVATE).ephemeral
+
+
+def test_in_a_direct_message_too(slack, client):
+    message, _ = posted(slack, client, slack.workspace.direct_channel("U1").id)
+
+    slack.person("U1").press(message, "say")
+
+    answer(slack, "Answered.", message.channel)
+    calls = [call for call in slack.calls if call.method == "chat.postEphemeral"]
+    assert all(call.args["channel"] != message.channel for call in calls)
+
+
+@pytest.mark.parametrize("error", ["restricted_action", "nobody_has_heard_of_it"])
+def test_a_refusal_in_the_thread_leaves_nobody_without_an_answer(slack, client, error):
+    message, _ = posted(slack, client, CHANNEL)
+    slack.faults.refuse(error, method="chat.postEphemeral")
+
+    slack.person("U1").press(message, "say")
+
+    assert answer(slack, "Answered.").thread_ts is None

@@ -1,0 +1,334 @@
+"""A cluster of the sample group takes part by e-mail only."""
+
+import json
+import logging
+import re
+from collections import Counter
+from datetime import timedelta
+from urllib.request import Request, urlopen
+
+import pytest
+from aiosmtpd.controller import Controller
+from pydantic import SecretStr
+
+from bot.cli import doctor
+from bot.services import exchange, polls, practices, surveys
+from bot.services.email import subscriptions
+from bot.services.group import members
+from bot.services.meetings import guests, rsvps
+from bot.services.scheduling import creation
+from bot.web.middleware import PER_MINUTE
+
+from support.clocks import Clock
+from support.exchange_files import CORPUS
+from support.groups import TEAM, a_cluster
+from support.mail_server import FROM, Postbox, calendar_of, free_port
+from support.processes import wait_for
+from support.scenarios_forms import seen
+from support.time_travel import tick
+from support.web_client import links_in, listening, served, visit
+from who_may.poll_doings import FORM
+from who_may.walking import dump
+
+CHANNEL, ADDRESS = "CSIG", "office@example.org"
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+@pytest.fixture
+def postbox():
+    return Postbox()
+
+
+@pytest.fixture
+def port():
+    with listening() as found:
+        yield found
+
+
+@pytest.fixture
+def settings(settings, postbox, port):
+    server = Controller(postbox, hostname="127.0.0.1", port=free_port())
+    server.start()
+    more = {
+        "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{server.port}"),
+        "convenor_mail_from": FROM,
+        "convenor_url": f"http://127.0.0.1:{port.getsockname()[1]}",
+    }
+    yield settings.model_copy(update=more)
+    server.stop()
+
+
+class Group:
+    def __init__(self, convenor, postbox):
+        self.bot, self.postbox, self.deps = convenor, postbox, convenor.deps
+        origin = members.Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
+        self.chair = members.find(self.deps.db, origin)
+        a_cluster(self.deps.db, self.chair.sig.id, "MT")
+        (self.cluster,) = self.do(members.role_form, user_id="").clusters
+
+    def do(self, use_case, **arguments):
+        return use_case(*self.deps.given, self.chair, **arguments)
+
+    def mails(self):
+        tick(self.bot)
+        return self.postbox.read()
+
+    def link(self, purpose):
+        found = [links_in(each).get(purpose) for each in self.mails()]
+        return [*filter(None, found)][-1]
+
+    def day(self, days):
+        return str(self.deps.clock().date() + timedelta(days))
+
+    def invite(self):
+        typed = {"name": "Island Office", "cluster": self.cluster.key, "email": ADDRESS}
+        self.do(subscriptions.invite, typed=typed)
+
+    def poll(self):
+        days = {
+            "deadline_day": self.day(6),
+            "day_1": self.day(20),
+            "day_2": self.day(21),
+        }
+        values = FORM | days | {"title": "Monthly call"}
+        return self.do(polls.open_poll, nonce=self.day(0), values=values)
+
+    def ask(self, text, kind="question"):
+        values = {"text": text, "until": self.day(8), "kind": kind}
+        return self.do(surveys.ask, nonce=text, values=values).call
+
+
+@pytest.fixture
+def group(convenor, postbox, port):
+    with served(convenor, port):
+        yield Group(convenor, postbox)
+
+
+@pytest.fixture
+def agreed(group):
+    group.invite()
+    assert "now subscribed" in visit(group.link("agree"), do="send").text
+    return group
+
+
+@pytest.mark.parametrize(
+    ("kind", "body"),
+    [
+        ("application/x-www-form-urlencoded", "List-Unsubscribe=One-Click"),
+        (
+            "multipart/form-data; boundary=b",
+            (
+                '--b\r\nContent-Disposition: form-data; name="List-Unsubscribe"\r\n\r\n'
+                "One-Click\r\n--b--\r\n"
+            ),
+        ),
+    ],
+)
+def test_a_mail_program_unsubscribes_with_one_click(agreed, kind, body):
+    agreed.poll()
+    mail, source = agreed.mails()[-1], agreed.postbox.mails[-1].content.decode()
+    address = links_in(mail)["settings"]
+    assert f"List-Unsubscribe: <{address}>\r\n" in source
+    assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
+    assert visit(address).status == 200  # opening it changes nothing
+
+    urlopen(Request(address, body.encode(), {"Content-Type": kind})).close()  # noqa: S310 - ours
+
+    assert ADDRESS not in str(dump(agreed.deps.db))
+
+
+def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
+    group = agreed
+    caplog.set_level(logging.DEBUG, "bot")
+    exchange.import_file(*group.deps.given, CORPUS)
+    for _ in range(12):
+        poll = group.poll()
+        link, slot = group.link("poll"), poll.slots[1].id
+        said = visit(link).hidden | {f"slot_{slot}": "yes"}
+        assert visit(link, do="send", **said).status == 200
+        assert (
+            group.cluster.key not in group.do(polls.close, poll_id=poll.id).tally.silent
+        )
+        meeting = group.do(polls.decide, poll_id=poll.id, slot_id=slot).meeting_ref
+        assert calendar_of(group.mails()[-1]).get_param("method") == "REQUEST"
+        # The answer to the poll is the reply; without one, the summary asks for it.
+        assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
+        with group.deps.db.begin() as session:
+            session.connection().exec_driver_sql("DELETE FROM rsvp")
+        clock.later(days=16)  # a Monday
+        assert visit(group.link("meeting"), do="yes").status == 200
+        assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
+        clock.later(days=12)
+
+    subjects = Counter(re.split("[:?]", each["Subject"])[0] for each in group.mails())
+    assert subjects == {
+        "Would you like to take part by email": 1,
+        "Which dates suit you": 12,
+        "Invitation": 12,
+        "Your weekly digest": 12,
+    }
+    assert {each["To"] for each in group.mails()} == {ADDRESS}
+    assert ADDRESS not in caplog.text
+    assert slack.complaints == []
+
+
+def test_a_practice_goes_from_the_call_to_the_reviewers(agreed, clock):
+    call = agreed.ask("remote care", "practices")
+    link = agreed.link("call")
+    idea = {"do": "send", "what": "Nurses call patients", "result": "Fewer visits."}
+    refused = visit(link, **idea | {"what": ""})
+    assert (refused.status, "Fewer visits.</textarea>" in refused.text) == (422, True)
+    assert "contact details" in visit(link, **idea | {"what": f"Ask {ADDRESS}"}).text
+    assert ["P-1" in visit(link, **idea).text for _ in range(2)] == [True, True]
+    assert len(agreed.do(surveys.get_survey, call_id=call.id).call.practices) == 1
+
+    clock.later(days=4)
+    page = visit(link := agreed.link("practice"))
+    for _ in range(10):
+        if "name" in page.hidden:
+            choice = re.search(r'type="radio" name="text" value="(.*?)"', page.text)
+            text = choice[1] if choice else "Two nurses and a telephone."
+            page = visit(link, do="send", text=text, **page.hidden)
+    assert "may be published" in page.text
+    visit(link, do="send", **page.hidden)
+
+    made = agreed.do(practices.find, number=1)
+    assert (made.status, made.cluster_id) == ("submitted", agreed.cluster.id)
+    assert made.consent.publish
+
+
+def test_nothing_comes_before_a_yes_and_opening_a_link_is_none(group):
+    group.invite()
+    group.invite()
+    assert "Who is responsible" in visit(group.link("agree")).text
+    group.poll()
+
+    assert len(group.mails()) == 1
+
+
+def test_only_the_silent_are_reminded_once(agreed, clock):
+    agreed.ask("First?")
+    visit(agreed.link("call"), do="send", text="Money")
+    agreed.ask("Second?")
+    for _ in range(10):
+        subjects = [each["Subject"].split()[-1] for each in agreed.mails()]
+        clock.later(days=1)
+
+    assert (subjects.count("First?"), subjects.count("Second?")) == (1, 2)
+
+
+def test_a_link_has_one_purpose_ends_and_can_be_taken_back(agreed, clock):
+    agreed.ask("What helps?")
+    link = agreed.link("call")
+    ended = visit(link[:-4])
+    assert ended.status == 410
+    for other in (link.replace("call-", "data-"), link.replace("call-1", "call-2")):
+        assert visit(other)[:2] == ended[:2]
+    assert "replying on their behalf" in visit(link).text
+
+    visit(agreed.link("settings"), do="renew")
+    assert visit(link)[:2] == ended[:2]
+    link = agreed.link("call")
+    assert visit(link).status == 200
+    clock.later(days=10)
+    late = visit(link, do="send", text="Too late, and still mine")
+    assert (late.status, "still mine" in late.text) == (410, True)
+    clock.later(days=14)
+    assert visit(link)[:2] == ended[:2]
+
+
+def test_what_people_wrote_stays_text(agreed):
+    agreed.ask("<b>Bold</b> =?utf-8?q?a=0D=0ABcc:_x?=")
+    mail = agreed.mails()[-1]
+
+    assert "=0D=0ABcc" in mail["Subject"]
+    assert "<b>" not in visit(links_in(mail)["call"]).source
+
+
+def test_who_stops_is_sent_nothing_more(agreed):
+    visit(link := agreed.link("settings"), do="nothing")
+    agreed.poll()
+
+    assert len(agreed.mails()) == 1
+    assert visit(link).status == 410
+    assert agreed.do(subscriptions.subscriptions).others == []
+
+
+def test_a_guest_answers_sees_their_data_and_has_it_deleted(group):
+    terms = {"sponsor": str(group.cluster.id), "organisation": "Harbour hospital"}
+    terms |= {"purpose": "Pharmacy", "expires_on": group.day(60)}
+    group.do(guests.invite, typed=terms | {"name": "Head Pharmacist", "email": ADDRESS})
+    once = {"day": group.day(9), "time": "10:00", "repeats": "once"}
+    group.do(
+        creation.schedule, nonce="one", typed=group.do(creation.form_defaults) | once
+    )
+    visit(group.link("meeting"), do="maybe")
+    assert ADDRESS not in visit(group.link("settings"), do="data").text
+
+    link = group.link("data")
+    assert "answer: maybe" in visit(link).text
+    visit(link, do="send", name="Chief Pharmacist", may_reminders="no")
+    stored = json.loads(visit(link, do="file").source)["data"]
+    (person,) = stored["Slack id, name and time zone"]
+    assert (person["display_name"], person["is_reminded"]) == (
+        "Chief Pharmacist",
+        False,
+    )
+    assert "secret" not in str(stored)
+    assert "What will be deleted" in visit(link, do="preview").text
+    assert "has been deleted" in visit(link, do="erase").text
+
+    assert visit(link, do="erase").status == 410
+    tick(group.bot)
+    assert not re.search(f"Pharmac|Harbour|{ADDRESS}", str(dump(group.deps.db)))
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_an_address_is_given_in_slack(group, slack, is_own):
+    chair = slack.person("UCHAIR")
+    chair.command("/sig", "mail", channel=CHANNEL)
+    slack.wait_until(lambda: seen(chair, CHANNEL, "weekly digest by email"))
+    (shown,) = seen(chair, CHANNEL, "weekly digest by email")
+    chair.press(shown, "Subscribe" if is_own else "Add someone without Slack")
+    slack.wait_until(lambda: chair.view)
+    chair.fill({} if is_own else {"name": "Office", "cluster": group.cluster.key})
+    chair.fill({"email": "office"})
+    assert [*chair.submit().errors] == ["email"]
+    chair.fill({"email": ADDRESS})
+    assert chair.submit().errors == {}
+
+    assert visit(group.link("agree")).status == 200
+    chair.command("/sig", "mail", channel=CHANNEL)
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "weekly digest by email")) == 2)
+    chair.press(seen(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails")
+    wait_for(
+        lambda: (
+            not (found := group.do(subscriptions.subscriptions)).own
+            and not found.others
+        )
+    )
+
+
+def test_strangers_get_headers_limits_and_no_other_routes(group, settings, clock):
+    url = settings.convenor_url
+    for path in ("/", "/docs", "/slack/events"):
+        assert visit(url + path).status == 404
+    assert "default-src 'none'" in visit(url).headers["Content-Security-Policy"]
+    assert visit(f"{url}/answer/x", text="x" * 200_000).status == 413
+    statuses = [visit(f"{url}/answer/x").status for _ in range(PER_MINUTE)]
+
+    assert statuses[-2:] == [410, 429]
+    assert visit(f"{url}/healthz").status == 200
+    clock.later(minutes=1)
+    assert visit(f"{url}/answer/x").status == 410
+
+
+def test_the_doctor_opens_a_link(group, settings):
+    wrong = settings.model_copy(update={"convenor_url": f"{settings.convenor_url}/no"})
+
+    assert [each.advice for each in doctor._address(settings)] == [None]
+    assert "must forward" in next(doctor._address(wrong)).advice

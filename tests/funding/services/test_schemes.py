@@ -1,0 +1,89 @@
+"""Funding schemes: in files, and in the paper of groups that have some."""
+
+import json
+from datetime import date
+
+import pytest
+
+from bot.domain.common.errors import ImportRejectedError
+from bot.domain.funding import FundingScheme
+from bot.services import exchange
+from storage import funding
+from templates.whitepaper import documents
+
+from support.exchange_files import CORPUS, the_corpus
+from support.factories import NOW
+from support.factories_paper import AS_OF, a_snapshot
+from support.paper_readers import Page
+
+GIVEN = {
+    "id": "eic",
+    "name": "EIC Accelerator",
+    "country": "EE",
+    "eligible": "Small companies",
+    "starts_on": "2026-01-01",
+    "ends_on": "2026-12-31",
+    "website": "https://example.org",
+    "budget": 5,
+}
+
+
+def clock():
+    return NOW
+
+
+def in_a_file(**changes):
+    schemes_given = {"funding_schemes": [GIVEN | changes]}
+    return json.dumps(the_corpus() | schemes_given).encode()
+
+
+def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
+    sig = exchange.import_file(database, clock, CORPUS).sig
+    exchange.export(database, sig.id, tmp_path)
+    before = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
+
+    exchange.import_file(database, clock, in_a_file())
+    exchange.export(database, sig.id, tmp_path)
+
+    after = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
+    assert "funding_schemes" not in before
+    assert after == before | {"funding_schemes": [GIVEN]}
+    with database.read() as session:
+        (kept,) = funding.ROWS.all(session, sig.id)
+    assert (kept.slug, kept.ends_on) == ("eic", date(2026, 12, 31))
+
+
+@pytest.mark.parametrize(
+    ("change", "said"),
+    [
+        (
+            {"ends_on": "2025-01-01"},
+            "ends_on: The end date can't be before the start date.",
+        ),
+        ({"country": "Greece"}, "country: This code isn't in the right format."),
+        ({"website": "ftp://example.org"}, "website: Please enter an address"),
+        ({"name": ""}, "name: This is empty."),
+        ({"eligible": "x" * 301}, "eligible: That's 301 characters; the limit is 300."),
+    ],
+)
+def test_a_file_with_a_wrong_one_is_refused(sqlite_database, change, said):
+    with pytest.raises(ImportRejectedError) as refused:
+        exchange.import_file(sqlite_database, clock, in_a_file(**change))
+
+    assert [said in problem for problem in refused.value.problems] == [True]
+
+
+def test_a_paper_prints_them_last_and_is_the_same_without_any():
+    named = FundingScheme(slug="b", name="B | <b>x</b>", ends_on=date(2026, 12, 31))
+    other = FundingScheme(
+        slug="a", name="a", country="EE", website="https://example.org"
+    )
+    without = documents.build_draft(a_snapshot(), as_of=AS_OF)
+    paper = documents.build_draft(a_snapshot(schemes=(named, other)), as_of=AS_OF)
+
+    assert "funding schemes" not in without.markdown
+    last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]
+    assert last.endswith(": funding schemes {#sec-annex_schemes}")
+    (table,) = [t for t in Page(paper.html).tables if "Who can apply" in t[0]]
+    assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
+    assert table[1][1] == "Estonia"

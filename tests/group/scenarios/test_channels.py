@@ -1,0 +1,329 @@
+"""What happens to channels, as Slack tells it, and what those who lead are told."""
+
+from contextlib import suppress
+
+import pytest
+from slack_sdk import WebClient
+from sqlmodel import select
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.group.models import SigState
+from bot.slack.workspaces import Workspace
+from handlers.group.setup import refresh_channels
+from storage.common import outbox
+from storage.group import sigs as sig_rows
+from storage.tables import OutboxRow
+
+from support.scenarios_forms import seen
+from support.setup_forms import an_admin, set_up, subscribe, texts, told
+
+HOME, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
+
+
+@pytest.fixture
+def settings(settings):
+    """No channel in the settings: groups are set up in Slack alone."""
+    return settings.model_copy(update={"convenor_channel": None, "convenor_chairs": ()})
+
+
+@pytest.fixture
+def admin(slack, convenor):
+    """An admin who has set a group up in the home channel and leads it."""
+    subscribe(slack)
+    space = slack.workspace
+    space.add_channel(id=NEW, members=["UADMIN", "UMEMBER"], bot_is_member=False)
+    space.add_channel(id=PRIVATE, members=["UADMIN"], private=True, bot_is_member=False)
+    admin = an_admin(slack)
+    set_up(slack, admin, HOME)
+    slack.wait_until(lambda: seen(admin, HOME, "has been set up in this channel"))
+    return admin
+
+
+def test_a_channel_is_greeted_once_with_what_to_do(slack, convenor, admin):
+    slack.admin.invite_bot(NEW)
+    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
+    slack.redeliver_last()
+    slack.admin.remove_bot(NEW)
+    slack.admin.invite_bot(NEW).wait()
+    slack.admin.invite_bot(PRIVATE)
+    slack.wait_until(lambda: seen(admin, PRIVATE, "I'm Convenor"))
+
+    assert in_all(convenor, MessageKind.BOT_GREETING) == 2
+    (greeting,) = texts(admin, NEW)
+    assert "A workspace admin or owner can start a group" in greeting
+
+
+def test_the_home_of_a_group_is_not_greeted(slack, convenor, admin):
+    slack.admin.remove_bot(HOME)
+    slack.wait_until(lambda: told(admin, "I'm no longer in the channel"))
+
+    slack.admin.invite_bot(HOME)
+    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+
+    assert in_all(convenor, MessageKind.BOT_GREETING) == 0
+
+
+def test_other_people_who_join_are_not_greeted(slack, convenor, admin):
+    slack.person("UGUEST").join(NEW)
+
+    assert in_all(convenor, MessageKind.BOT_GREETING) == 0
+
+
+def test_who_joins_the_channel_of_a_group_is_greeted_once_and_alone(
+    slack, convenor, admin
+):
+    newcomer = slack.person("UNEW")
+    for name in ("UGUEST", "USTRANGER", "UNEW", "UADMIN"):
+        slack.person(name).leave(HOME)
+    for name in ("UGUEST", "USTRANGER", "UADMIN", "UNEW"):
+        slack.person(name).join(HOME)
+    slack.redeliver_last()
+
+    slack.wait_until(newcomer.direct_messages)
+    (greeting,) = newcomer.direct_messages()
+
+    assert "Welcome to" in greeting.text
+    newcomer.press(greeting, "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    assert newcomer.view["callback_id"] == "members_welcome"
+    assert in_all(convenor, MessageKind.MEMBER_GREETING) == 1
+
+
+def test_archived_told_once_and_moved_to_another_channel(slack, convenor, admin):
+    slack.admin.invite_bot(NEW)
+    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
+
+    slack.admin.archive(HOME)
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.redeliver_last()
+    assert "type `/sig setup` in another channel" in told(admin, "has been archived")[0]
+
+    admin.command("/sig", "setup", channel=NEW)
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    (offer,) = seen(admin, NEW, "like to move a group here")
+    assert offer.ephemeral
+    admin.press(offer, "Move here")
+
+    slack.wait_until(lambda: seen(admin, NEW, "with all its data"))
+    slack.wait_until(lambda: seen(admin, NEW, "Prevention SIG has been set up"))
+    assert home(convenor) == NEW
+    assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
+
+
+def test_what_was_to_be_said_waits_until_the_channel_is_back(slack, convenor, admin):
+    slack.admin.archive(HOME)
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    say_again(convenor)
+
+    convenor.tick()
+    assert convenor.problems() == []
+    slack.admin.unarchive(HOME)
+    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+    slack.wait_until(
+        lambda: len(seen(admin, HOME, "has been set up in this channel")) == 2
+    )
+
+    assert told(admin, "couldn't be delivered") == []
+
+
+@pytest.mark.parametrize(
+    "way",
+    [
+        ("delete", "has been deleted", MessageKind.CHANNEL_DELETED),
+        ("remove_bot", "no longer in the channel", MessageKind.CHANNEL_LEFT),
+        ("archive", "has been archived", MessageKind.CHANNEL_ARCHIVED),
+    ],
+)
+def test_however_the_channel_is_lost_those_who_lead_hear_once(
+    slack, convenor, admin, way
+):
+    happens, said, kind = way
+    getattr(slack.admin, happens)(HOME)
+
+    slack.wait_until(lambda: told(admin, said))
+    slack.redeliver_last()
+    assert in_all(convenor, kind) == 1
+    assert state(convenor) is SigState.ARCHIVED
+    assert slack.person("UMEMBER").direct_messages() == []
+
+
+def test_events_in_the_wrong_order_end_with_what_is_true(slack, convenor, admin):
+    archived = slack.admin.archive(HOME)
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.admin.unarchive(HOME)
+    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+
+    slack.courier.redeliver(archived)
+    slack.event("channel_archive", channel=HOME).wait()
+
+    assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
+    assert state(convenor) is SigState.ACTIVE
+
+
+def test_a_group_follows_its_channel_to_another_id(slack, convenor, admin):
+    slack.admin.change_id(HOME, "CRENAMED")
+    slack.wait_until(lambda: home(convenor) == "CRENAMED")
+
+    slack.admin.rename("CRENAMED", "another-name")
+    admin.command("/sig", "setup", channel="CRENAMED")
+
+    slack.wait_until(lambda: admin.view is not None)
+    assert "Prevention SIG" in str(admin.view)  # the settings of the same group
+
+
+def test_that_others_can_read_the_channel_is_told_once(slack, convenor, admin):
+    slack.admin.share(HOME, with_team="TOTHER")
+    slack.wait_until(lambda: told(admin, "now shared with another workspace"))
+    slack.redeliver_last()
+    slack.admin.unshare(HOME, with_team="TOTHER")
+    slack.wait_until(lambda: not group(convenor).is_shared)
+
+    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+
+
+def test_a_slow_answer_about_a_channel_does_not_undo_a_later_one(
+    slack, convenor, admin
+):
+    class Slow(WebClient):
+        def conversations_info(self, **asked):
+            answer = super().conversations_info(**asked)
+            slack.admin.unshare(HOME, with_team="TOTHER")
+            with suppress(TimeoutError):  # the event may overtake this answer
+                slack.wait_until(lambda: not group(convenor).is_shared, 1)
+            return answer
+
+    slack.admin.share(HOME, with_team="TOTHER")
+    slack.wait_until(lambda: told(admin, "now shared with another workspace"))
+
+    client = Slow(slack.bot_token, slack.api_url)
+    refresh_channels(Workspace(client, group(convenor).team_id), convenor.deps)
+
+    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+    slack.wait_until(lambda: not group(convenor).is_shared)
+
+
+def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, admin):
+    slack.wait_until(lambda: admin.view is None)
+    admin.command("/sig", "setup", channel="CSIG")
+    slack.wait_until(lambda: admin.view is not None)
+    admin.fill({"name": "Shared SIG"})
+
+    assert "shared with another workspace" in str(admin.view)
+    admin.submit()
+    slack.wait_until(lambda: seen(admin, "CSIG", "has been set up in this channel"))
+    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 0
+
+
+def test_while_slack_does_not_answer_the_event_itself_counts(slack, convenor, admin):
+    slack.faults.refuse("internal_error", method="conversations.info")
+
+    slack.admin.archive(HOME)
+
+    slack.wait_until(lambda: told(admin, "has been archived"))
+
+
+def test_what_happened_while_the_bot_was_off_is_noticed_at_the_start(
+    slack, convenor, admin, start
+):
+    convenor.close()
+    slack.workspace.channels[HOME].archived = True
+
+    again = start()
+
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    assert state(again) is SigState.ARCHIVED
+
+
+def test_a_lost_group_is_found_when_somebody_types_in_its_channel(
+    slack, convenor, admin
+):
+    slack.admin.remove_bot(HOME)
+    slack.wait_until(lambda: told(admin, "no longer in the channel"))
+    slack.installation.events = set()
+    slack.admin.invite_bot(HOME)
+
+    admin.command("/sig", "setup", channel=HOME)
+
+    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+
+
+def test_a_member_cannot_press_the_offer_of_another(slack, convenor, admin):
+    slack.admin.invite_bot(NEW)
+    slack.admin.archive(HOME)
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    admin.command("/sig", "setup", channel=NEW)
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    slack.workspace.users["UADMIN"].is_admin = False
+    demote(convenor)
+
+    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
+
+    slack.wait_until(lambda: seen(admin, NEW, "can move it"))
+    assert home(convenor) == HOME
+
+
+def test_a_group_of_the_settings_that_moved_stays_moved(slack, admin, settings, start):
+    configured = settings.model_copy(update={"convenor_channel": HOME})
+    start(configured).close()
+    slack.admin.invite_bot(NEW)
+    bot = start(configured)
+    slack.admin.archive(HOME)
+    slack.wait_until(lambda: told(admin, "has been archived"))
+    admin.command("/sig", "setup", channel=NEW)
+    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
+    slack.wait_until(lambda: home(bot) == NEW)
+    slack.workspace.channels[HOME].archived = False
+    bot.close()
+
+    again = start(configured)
+    again.set_up()
+
+    assert home(again) == NEW
+    assert len(groups(again)) == 1
+
+
+def groups(convenor):
+    with convenor.deps.db.read() as session:
+        return sig_rows.all_sigs(session)
+
+
+def group(convenor):
+    (only,) = groups(convenor)
+    return only
+
+
+def home(convenor):
+    return group(convenor).channel_id
+
+
+def state(convenor):
+    return group(convenor).state
+
+
+def demote(convenor):
+    with convenor.deps.db.begin() as session:
+        session.connection().exec_driver_sql("UPDATE membership SET role = 'member'")
+
+
+def say_again(convenor):
+    """Put another message for the channel into the outbox."""
+    sig, now = group(convenor), convenor.deps.clock()
+    message = OutboxMessage(
+        key="again",
+        kind=MessageKind.GROUP_SET_UP,
+        sig_id=sig.id,
+        object_id=sig.id,
+        recipient=HOME,
+        due_at=now,
+    )
+    with convenor.deps.db.begin() as session:
+        outbox.enqueue(session, message)
+
+
+def in_all(convenor, kind):
+    """Let everything that was begun come to its end; count what was ever to be said."""
+    assert convenor.close()
+    with convenor.deps.db.read() as session:
+        query = select(OutboxRow).where(OutboxRow.kind == kind)
+        return len(session.exec(query).all())

@@ -1,0 +1,295 @@
+"""Views of people: within Slack's limits, escaped, and read back as written."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import RetentionPeriods
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.guests import InvitationForm
+from bot.domain.group.members import (
+    ClusterProposal,
+    GuestNotice,
+    MemberCard,
+    MemberEntry,
+    ProposalNotice,
+    ProposedCluster,
+    Roster,
+)
+from bot.domain.group.models import Person, ProposalState, Sig
+from bot.playground import validation as playground_validation
+from storage.common import personal_data
+from templates.group import labels as group_labels
+from templates.group import member_modals, members
+from templates.overview import privacy
+
+from support.factories import a_member
+
+NASTY = "<!channel> & *bold* <https://evil.example|x>"
+SIG = Sig(id=1, name=NASTY, channel_id="C1")
+CLUSTER = Cluster(id=7, key="x", name=NASTY * 3, country="EE")
+
+
+def an_entry(number=1, role=Role.MEMBER, **changes):
+    member = a_member(number, role, 7)
+    limits = {"purpose": NASTY, "expires_on": date(2027, 3, 8), "meetings": (4,)}
+    if role is Role.EXTERNAL:
+        member = replace(member, place=replace(member.place, **limits))
+    values = {"member": member, "organisation": NASTY * 4, "sponsor": CLUSTER}
+    return MemberEntry(**(values | changes))
+
+
+def view_of(view):
+    return (
+        playground_validation.check_view(view.to_dict(), kind="modal") or view.to_dict()
+    )
+
+
+def is_harmless(post):
+    text = post.text + str([block.to_dict() for block in post.blocks])
+    return "<!channel>" not in text and "<https://evil" not in text
+
+
+def test_every_role_has_a_word():
+    assert set(group_labels.ROLES) == set(Role)
+
+
+@pytest.mark.parametrize("number", [0, 98, 99, 250])
+@pytest.mark.parametrize("chairs", [None, (), (Person(id=1, user_id="U1"),)])
+def test_the_welcome_fits_whatever_the_group_is(number, chairs):
+    clusters = [replace(CLUSTER, id=n + 1) for n in range(number)]
+    about = member_modals.MemberModalState(sig_id=1, asked={"command": "/practice"})
+
+    view = view_of(
+        member_modals.welcome(
+            about, group=NASTY, clusters=clusters, chairs=chairs, is_new=bool(number)
+        )
+    )
+
+    sections = [b["text"]["text"] for b in view["blocks"] if b["type"] == "section"]
+    assert "<!channel>" not in str(sections)
+    assert member_modals.read_about(view) == about
+
+
+def test_what_is_too_long_to_keep_is_dropped_and_known_to_be():
+    about = member_modals.MemberModalState(sig_id=1, asked={"text": "x" * 5000})
+
+    view = view_of(member_modals.not_listed(about))
+
+    assert member_modals.read_about(view).asked == {}
+
+
+def test_the_notice_says_everything_that_it_must():
+    parts = privacy.privacy_texts.notice(
+        "Group", personal_data.uses(), RetentionPeriods()
+    )
+    said = privacy.notice(parts, [Person(id=1, user_id="U1")]).text
+
+    for words in (
+        "responsible",
+        "Slack ID",
+        "role",
+        "cluster",
+        "time zone",
+        "what you enter",
+        "Why",
+        "How long",
+        "rights",
+        "<@U1>",
+    ):
+        assert words in said
+    assert "the group's chair" in privacy.notice(parts, []).text
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [
+        ("7", member_modals.ClusterSelection(cluster_id=7)),
+        (member_modals.UNLISTED, member_modals.ClusterSelection(is_unlisted=True)),
+        (member_modals.NONE, member_modals.ClusterSelection()),
+    ],
+)
+def test_a_choice_is_read(value, expected):
+    state = {"cluster": {"value": {"selected_option": {"value": value}}}}
+
+    assert member_modals.read_chosen({"state": {"values": state}}) == expected
+    assert member_modals.read_chosen({}) == member_modals.ClusterSelection()
+
+
+@pytest.mark.parametrize("offset", [0, 15, 30, 999])
+def test_a_page_of_long_names_fits_and_is_harmless(offset):
+    entries = tuple(
+        an_entry(number, Role.EXTERNAL if number > 20 else Role.MEMBER, cluster=CLUSTER)
+        for number in range(1, 40)
+    )
+    roster = Roster(entries=entries, may_manage=True, may_invite=True)
+
+    post = members.listing(roster, SIG, offset=offset, only="latvia")
+
+    blocks = [block.to_dict() for block in post.blocks]
+    playground_validation.check_blocks(blocks)
+    shown = str(blocks).count("• ")
+    assert shown == min(15, 39 - min(offset, 30))
+    assert is_harmless(post)
+
+
+def test_nobody_found_says_how_to_see_everybody():
+    post = members.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
+
+    assert "/sig members" in post.text
+
+
+def test_the_buttons_of_a_card_are_those_the_reader_may_press():
+    member, external = an_entry(), an_entry(2, Role.EXTERNAL)
+
+    def buttons(card):
+        found = [block.to_dict() for block in members.card(card).blocks]
+        return [e["text"]["text"] for b in found for e in b.get("elements", ())]
+
+    assert buttons(MemberCard(entry=member)) == []
+    assert buttons(MemberCard(entry=member, may_invite=True)) == []
+    assert buttons(MemberCard(entry=member, may_manage=True)) == ["Edit", "Remove"]
+    assert buttons(MemberCard(entry=external, may_invite=True)) == ["Edit"]
+    assert is_harmless(members.card(MemberCard(entry=external, may_manage=True)))
+
+
+def test_somebody_without_an_account_is_named_by_role():
+    role_only = an_entry()
+    role_only = replace(
+        role_only,
+        member=replace(role_only.member, person=Person(id=1)),
+    )
+
+    post = members.card(MemberCard(entry=role_only, may_manage=True))
+
+    assert "Member (not linked to a Slack account)" in post.text
+
+
+def test_externals_without_an_account_are_told_apart_and_not_named():
+    def external(number, **changes):
+        entry = an_entry(number, Role.EXTERNAL, **changes)
+        person = Person(id=number, display_name="Somebody's name")
+        place = replace(entry.member.place, expires_on=None)
+        member = replace(entry.member, person=person, place=place)
+        return replace(entry, member=member)
+
+    estonia = replace(CLUSTER, name="Estonia")
+    roster = Roster(
+        entries=(
+            external(1, organisation="", kind="care_provider", sponsor=estonia),
+            external(2, organisation="Region", kind="public_authority", sponsor=None),
+            external(3, organisation="", kind="other", sponsor=estonia),
+            external(4, organisation="", sponsor=None),
+        ),
+        may_manage=False,
+        may_invite=False,
+    )
+
+    text = members.listing(roster, SIG).text
+
+    assert "Somebody" not in text
+    assert [line for line in text.splitlines() if line.startswith("•")] == [
+        ("• Guest (not linked to a Slack account) — care provider, invited by Estonia"),
+        "• Guest (not linked to a Slack account) — Region, public authority",
+        "• Guest (not linked to a Slack account) — invited by Estonia",
+        "• Guest (not linked to a Slack account)",
+    ]
+
+
+def test_an_external_with_an_account_is_shown_with_what_they_represent():
+    entry = an_entry(2, Role.EXTERNAL, organisation="Hospital", kind="care_provider")
+    entry = replace(entry, sponsor=replace(CLUSTER, name="Estonia"))
+    roster = Roster(entries=(entry,), may_manage=False, may_invite=False)
+
+    line = members.listing(roster, SIG).text.splitlines()[-1]
+    card = members.card(MemberCard(entry=entry)).text
+
+    assert line == (
+        "• <@U2> — Guest, Hospital, care provider, invited by Estonia, "
+        "until 8 March 2027"
+    )
+    assert "Type of organisation: care provider" in card
+
+
+@pytest.mark.parametrize("name", ["The Health SIG", "Digitalisation SIG"])
+def test_the_welcome_reads_well_with_any_name(name):
+    about = member_modals.MemberModalState(sig_id=1)
+
+    view = member_modals.welcome(
+        about, group=name, clusters=None, chairs=(), is_new=True
+    )
+
+    said = view.to_dict()["blocks"][0]["text"]["text"]
+    assert said.startswith(f"*Welcome to {name}.* ")
+
+
+@pytest.mark.parametrize("entry", [None, an_entry(), an_entry(role=Role.EXTERNAL)])
+@pytest.mark.parametrize("number", [0, 1, 100, 101])
+def test_forms_fit_and_know_what_they_are_about(entry, number):
+    clusters = tuple(replace(CLUSTER, id=n + 1) for n in range(number))
+    about = member_modals.MemberModalState(
+        sig_id=1, user="U1", team="T1", zone="UTC", version=3
+    )
+    form = InvitationForm(
+        sponsors=clusters or (CLUSTER,),
+        usual_end=date(2027, 5, 1),
+        latest_end=date(2028, 5, 1),
+        entry=entry,
+    )
+
+    for view in (
+        member_modals.select_person(about),
+        member_modals.change(about, entry=entry, clusters=clusters),
+        member_modals.invite(about, form),
+    ):
+        assert member_modals.read_about(view_of(view)) == about
+
+
+def a_proposal(state):
+    proposed = ProposedCluster(
+        name=NASTY, country="LT", website="https://x.example/<!channel>"
+    )
+    proposal = ClusterProposal(
+        id=2, sig_id=1, person_id=1, cluster=proposed, state=state
+    )
+    person = Person(id=1, user_id="U1")
+    return ProposalNotice(
+        sig=SIG,
+        proposal=proposal,
+        proposer=person,
+        cluster=CLUSTER if state is ProposalState.ACCEPTED else None,
+        decided_by=None if state is ProposalState.OPEN else person,
+    )
+
+
+@pytest.mark.parametrize("state", ProposalState)
+def test_messages_about_a_proposal_are_harmless(state):
+    news = a_proposal(state)
+
+    for view in (members.proposed, members.decided, members.decided_for_actor):
+        post = view(news)
+        playground_validation.check_blocks([b.to_dict() for b in post.blocks])
+        assert is_harmless(post)
+    asked = str([block.to_dict() for block in members.proposed(news).blocks])
+    assert ("Confirm cluster" in asked) is (state is ProposalState.OPEN)
+
+
+def test_messages_about_externals_are_harmless():
+    guest = GuestNotice(sig=SIG, entry=an_entry(9, Role.EXTERNAL))
+
+    for post in (
+        members.invited(guest),
+        members.access_expiring(guest),
+        members.access_extended(guest.entry, is_longer=True),
+        members.invitation_sent(guest.entry),
+        members.confirm_leaving(SIG),
+    ):
+        playground_validation.check_blocks([b.to_dict() for b in post.blocks])
+        assert is_harmless(post)
+
+
+def test_the_values_of_buttons_are_read_back():
+    assert members.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
+    assert members.read_page("15:health: valley") == (15, "health: valley")

@@ -1,0 +1,195 @@
+"""Tables as people keep them: found on their sheets, and their columns told apart."""
+
+import io
+import zipfile
+from datetime import date, time
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bot.domain.common.dates import cells, times
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.imports.spreadsheets.rows import RowReader
+from bot.uploads import spreadsheets, workbooks
+from templates.practices import offline_form
+
+from support.sample_tables import bytes_of, examples, read, saved, tables_of, workbook
+
+PRACTICES = [["Title", "Country", "Results"], ["Ward", "Malta", "Fewer visits"]]
+ACTIONS = [["Action", "Owner", "Due"], ["Write to Bern", "chair", "15.3.2027"]]
+ASKED = offline_form.questions(())
+
+
+def practices_in(data):
+    (table,) = tables_of(data)
+    return [RowReader(table, e, date(2026, 11, 24)).practice(ASKED) for e in table.rows]
+
+
+@pytest.mark.parametrize(
+    "name", ["tables.json", "tables_more.json", "tables_third.json"]
+)
+def test_nearly_all_columns_and_rows_are_matched(name):
+    columns, rows = [], []
+    for each in examples(name):
+        kind, fields, titles = read(each)
+        assert kind == each["kind"], each["name"]
+        columns += [a == b for a, b in zip(fields, each["columns"], strict=False)]
+        rows += [title.strip() in titles for title in each["titles"]]
+
+    assert sum(columns) >= 0.95 * len(columns)
+    assert sum(rows) >= 0.95 * len(rows)
+
+
+@pytest.mark.parametrize(
+    "way", ["xlsx", "docx", "csv;cp1250", "tsv utf-16", "markdown"]
+)
+def test_values_are_read_and_what_is_not_is_kept(way):
+    rows = [
+        ["Projekt", "Land", "Beginn", "Ende", "Budget", "Merkwürdiges"],
+        ["A", "Czech Republic", "Mar-21", "15/03/2022", "1.200.000,00 €", ""],
+        ["B", "The Netherlands", "soon", "01/02/2023", "", "It rained all year"],
+    ]
+    one, other = practices_in(saved(rows, way))
+
+    assert (one.country, one.start, one.end) == ("CZ", "2021-03", "2022-03-15")
+    assert (one.funding.total, one.funding.currency) == (1_200_000, "EUR")
+    assert (other.country, other.end) == ("NL", "2023-02-01")
+    assert other.description == "Beginn: soon\n\nMerkwürdiges: It rained all year"
+
+
+def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
+    rows = [
+        ["Title", "Country", "Start", "Budget"],
+        ["A", "Malta", date(2021, 3, 1), 9000],
+    ]
+    book = workbook([*rows, ["B", "", "", "=D2*2"], ["Hidden", "Malta"]])
+    sheet = book.active
+    sheet["C2"].number_format, sheet["D2"].number_format = "mmm-yy", '#,##0 "€"'
+    sheet.merge_cells("B2:B3")
+    sheet.row_dimensions[4].hidden = True
+    sheet["A900000"].number_format = "0"
+    data = bytes_of(book)
+
+    one, other = practices_in(data)
+    assert (one.start, one.funding.total) == ("2021-03", 9000)
+    assert (other.country, other.funding) == ("MT", None)
+    assert tables_of(data)[0].left == ["row 4 is hidden"]
+    assert workbooks.sheets(data)[0].notes == [
+        "Formulas without a result were skipped: D3."
+    ]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        pytest.param([*PRACTICES, [], ["To do"], *ACTIONS], id="below"),
+        pytest.param(
+            [[*a, "", *b] for a, b in zip(PRACTICES, ACTIONS, strict=True)], id="beside"
+        ),
+    ],
+)
+def test_two_tables_on_a_sheet(rows):
+    found = [(e.kind, e.column("title")) for e in tables_of(saved(rows, "xlsx"))]
+
+    assert found == [("practices", ["Ward"]), ("actions", ["Write to Bern"])]
+
+
+def packed(content):
+    made = io.BytesIO()
+    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as file:
+        file.writestr("xl/worksheets/sheet1.xml", content)
+    return made.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("make", "words"),
+    [
+        (lambda: b"\xd0\xcf\x11\xe0" + bytes(99), "without a password"),
+        (lambda: saved(PRACTICES, "xlsx")[:900], "can't open"),
+        (lambda: packed("nothing"), "can't open"),
+        (lambda: packed(bytes(11_000_000)), "too large"),
+        (lambda: packed('<mergeCell ref="A1:XFD999999"/>'), "in parts"),
+        (
+            lambda: saved(PRACTICES + PRACTICES[1:] * 600, "pasted"),
+            "This table has 601 rows, but I can only read 500 at a time",
+        ),
+    ],
+)
+def test_what_cannot_be_read_says_why(make, words):
+    assert workbooks.is_table(make())
+    with pytest.raises(InvalidInputError, match=words):
+        spreadsheets.read(make())
+
+
+@given(
+    st.lists(
+        st.text(st.characters(categories=["L", "N", "P", "Zs"])), min_size=6, max_size=6
+    )
+)
+def test_whatever_stands_in_a_row_it_is_read_or_said_to_stay_out(row):
+    head = ["Title", "Country", "Start", "Budget", "Stage", "Links"]
+    usual = [["Ward", "Malta", "2021", "9000 €", "Pilot", "example.org"]] * 3
+    data = saved([head, *usual, [f"a {row[0]}", *row[1:]]], "pasted")
+
+    assert len(practices_in(data)) + len(tables_of(data)[0].left) == 4
+
+
+@pytest.mark.parametrize(
+    ("cell", "others", "expected"),
+    [
+        ("03/04/2027", [], ("2027-04-03", True)),
+        ("03/04/2027", ["15/04/2027"], ("2027-04-03", False)),
+        ("03/04/27", ["04/15/27"], ("2027-03-04", False)),
+        ("3. 4. 2027 r.", [], ("2027-04-03", False)),
+        ("8. dubna 2027", [], ("8. April 2027", False)),
+    ],
+)
+def test_a_column_tells_whether_day_or_month_comes_first(cell, others, expected):
+    assert cells.normalise_cell(cell, others) == expected
+
+
+@pytest.mark.parametrize(
+    "cell", ["14:00", "14h", "2 pm", "14.00 uur", "14-16", "15.03.2027 14:00"]
+)
+def test_a_time_in_a_cell(cell):
+    assert times.read_times(cell).hours[0] == time(14)
+
+
+@pytest.mark.parametrize("cell", ["90", "90 min", "1,5 uur", "1h30", "01:30"])
+def test_a_duration_in_a_cell(cell):
+    assert times.parse_minutes(cell) == 90
+
+
+@pytest.mark.parametrize(
+    ("cell", "hours"),
+    [
+        ("2:00-4:00 pm", [14, 16]),
+        ("2-4pm", [14, 16]),
+        ("11 to 1 pm", [11, 13]),
+        ("14-16h", [14, 16]),
+        ("15.3.2027, 14 bis 16 Uhr", [14, 16]),
+        ("9-11:00", [9, 11]),
+        ("2027-03-15 - 16:00", [16]),
+        ("March 15 - 16:00", [16]),
+    ],
+)
+def test_what_ends_a_span_of_time_counts_for_its_beginning(cell, hours):
+    assert times.read_times(cell).hours == tuple(map(time, hours))
+
+
+@pytest.mark.parametrize(
+    ("start", "budget"),
+    [
+        ("2021/03/15", "45\N{NO-BREAK SPACE}000"),
+        ("2021. 3. 15.", "45000.20"),
+        ("44270", "44.999,90 €"),
+        ("20210315", "45 000,00"),
+        ("2021-03-15", "4.5E+04"),
+    ],
+)
+def test_days_and_amounts_as_programs_write_them(start, budget):
+    rows = [["Title", "Start", "Budget (EUR)"], ["Ward", start, budget]]
+    (one,) = practices_in(saved(rows, "pasted"))
+
+    assert (one.start, one.funding.total) == ("2021-03-15", 45_000)

@@ -1,0 +1,149 @@
+"""The tables that people take out of Slack come back, changed."""
+
+import csv
+import io
+
+from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.common.permissions import Role
+from storage import actions, practices
+from storage.group import members, sigs
+from storage.group.directory import directory
+
+from support.groups import TEAM, seat
+from support.scenarios_forms import seen, share
+
+CHANNEL = "CSIG"
+
+
+def direct(person, words):
+    return [each for each in person.direct_messages() if words in each.text]
+
+
+def taken_out(slack, person, command, text, name):
+    """Let somebody take a table out of Slack, and return its rows."""
+    before = len(person.direct_messages())
+    assert person.command(command, text, channel=CHANNEL).ok
+    slack.wait_until(
+        lambda: any(
+            file.name == name
+            for message in person.direct_messages()[before:]
+            for file in message.files
+        )
+    )
+    file = next(
+        file
+        for message in person.direct_messages()[before:]
+        for file in message.files
+        if file.name == name
+    )
+    return person.download(file).decode("utf-8-sig")
+
+
+def rows_of(text):
+    return list(csv.reader(io.StringIO(text)))
+
+
+def saved(rows):
+    text = io.StringIO()
+    csv.writer(text, delimiter=";").writerows(rows)
+    return text.getvalue()
+
+
+def bring(slack, person, name, text, answer):
+    """Give a file to the bot alone, and return its answer."""
+    place, before = (
+        slack.workspace.direct_channel(person.id).id,
+        len(direct(person, answer)),
+    )
+    person.upload(place, name, text.encode("utf-16"))
+    slack.wait_until(lambda: len(direct(person, answer)) > before)
+    return direct(person, answer)[-1]
+
+
+def held(convenor):
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        return {each.title: each for each in actions.all_actions(session, sig.id)}
+
+
+def title(convenor):
+    with convenor.deps.db.read() as session:
+        return practices.get(session, 1, 1).content.title
+
+
+def test_action_items_are_changed_in_a_spreadsheet(slack, convenor):
+    member = slack.person("UMEMBER")
+    with convenor.deps.db.begin() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        who = directory(session, sig.id)
+        owner = who.people[members.find_person(session, TEAM, member.id).id]
+        for title in ("Thing 1", "Thing 2"):
+            item = ActionItem(number=0, title=title, owner=owner)
+            actions.add(session, sig.id, item)
+    rows = rows_of(taken_out(slack, member, "/action", "export", "actions.csv"))
+    column = rows[0].index
+    mine = next(row for row in rows if row[column("What")] == "Thing 1")
+    mine[column("State")], mine[column("Evidence")] = "done", "They said yes"
+    rows.append(["", "Write to Bern", *[""] * (len(rows[0]) - 2)])
+
+    post = bring(slack, member, "actions (1).csv", saved(rows), "New: Write to Bern")
+    assert "State: open → done" in post.text
+    assert "Thing 2" not in post.text
+    member.press(post, "Save")
+    slack.wait_until(lambda: direct(member, "has been saved."))
+
+    now = held(convenor)
+    assert now["Thing 1"].status is ActionStatus.DONE
+    assert now["Thing 1"].evidence == "They said yes"
+    assert now["Thing 2"].status is ActionStatus.OPEN
+    assert len(now) == 3
+
+    member.press(bring(slack, member, "actions.csv", saved(rows), "New: Write"), "Save")
+    slack.wait_until(lambda: len(direct(member, "has been saved.")) > 1)
+    assert held(convenor) == now
+    assert slack.complaints == []
+
+
+def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
+    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    share(slack, member, channel=CHANNEL)
+    rows = rows_of(taken_out(slack, member, "/practice", "export csv", "practices.csv"))
+    rows[1][rows[0].index("Title")] = "Remote heart check at sea"
+
+    refused = bring(slack, other, "practices.csv", saved(rows), "practices.csv")
+    assert "Only" in refused.text
+    assert "Save" not in str(refused.blocks)
+    post = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
+    member.press(post, "Save")
+    slack.wait_until(lambda: direct(member, "P-1 has been saved."))
+
+    assert title(convenor) == "Remote heart check at sea"
+    again = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
+    assert "no changes to import" in again.text
+
+    given = taken_out(slack, member, "/practice", "export json", "practices.json")
+    given = given.replace(" at sea", " on board")
+    member.press(bring(slack, member, "practices.json", given, " on board"), "Save")
+    slack.wait_until(lambda: len(direct(member, "P-1 has been saved.")) == 2)
+    assert title(convenor) == "Remote heart check on board"
+
+    member.command("/practice", "import", channel=CHANNEL)
+    slack.wait_until(lambda: member.view is not None)
+    old = member.new_file("practices.csv", saved(rows).encode())
+    member.fill({"file": [old]})
+    assert member.submit().errors == {}
+    slack.wait_until(
+        lambda: seen(member, CHANNEL, "P-1 has changed since this spreadsheet")
+    )
+    assert slack.complaints == []
+
+
+def test_the_text_to_read_says_which_file_can_be_changed(slack, convenor):
+    member = slack.person("UMEMBER")
+    share(slack, member, channel=CHANNEL)
+    text = taken_out(slack, member, "/practice", "export md", "practices.md")
+
+    said = bring(slack, member, "practices.md", text, "This export is read-only")
+
+    assert "`/practice export csv`" in said.text

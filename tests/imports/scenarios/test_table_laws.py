@@ -1,0 +1,214 @@
+"""Two laws of importing a table, each tried on tables made from a seed."""
+
+# ruff: noqa: S311 - seeded on purpose
+
+import re
+from datetime import date, datetime, timedelta
+from random import Random
+
+import pytest
+from openpyxl.comments import Comment
+from openpyxl.styles import Font
+
+from bot.services.group import setup
+from bot.services.imports.spreadsheets import apply_plan, for_operator
+from bot.uploads import spreadsheets
+from templates.imports.spreadsheets import plain_text
+
+from support.clocks import Clock
+from support.meeting_group import plan as plan_meeting
+from support.sample_tables import bytes_of, saved, workbook
+from who_may.walking import dump
+
+SEEDS = range(8)
+WAYS = ["xlsx", "docx", "csv;", "csv,", "tsv utf-16", "markdown"]
+MODES = {"online": "online", "in_person": "in person", "hybrid": "hybrid"}
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+def imported(convenor, data, meanwhile=lambda: None):
+    """Preview a file, store the plan as Slack does, save it, and return the preview."""
+    db, clock = convenor.deps.given
+    chair = for_operator(db, setup.only(db, None), None)
+    plan = spreadsheets.plan(db, clock, chair, data)
+    stored = spreadsheets.to_json(plan)
+    meanwhile()
+    result = apply_plan(db, clock, chair, plan=spreadsheets.from_json(stored))
+    assert result == plan
+    return plain_text(plan)
+
+
+def part(preview, heading):
+    found = re.findall(rf"(?m)^{heading}\n((?:  .*\n?)*)", preview)
+    return [line.strip() for each in found for line in each.splitlines()]
+
+
+def a_day(random):
+    day = date(2027, 2, 1) + timedelta(random.randrange(300))
+    serial = str((day - date(1899, 12, 30)).days)
+    written = (f"{day}", f"{day:%d.%m.%Y}", f"{day:%-d %B %Y}", f"{day:%a %d/%m/%Y}")
+    return random.choice([*written, *written, serial, "soon"])
+
+
+def a_meeting(random, at):
+    hour = random.randrange(7, 16)
+    times = ["{}:00", "{}:30-17:00", "{}:00 UTC", "{}h", "{}:15 UK time", "{}:00 tbc"]
+    return [
+        random.choice([f"Call {at}", f"Board {at}", ""]),
+        a_day(random),
+        random.choice(times).format(hour),
+        random.choice(["", "", "30 min", "2 h"]),
+        random.choice(["", "", "Ghent", "online", "Tartu and Teams"]),
+        random.choice(["", "", f"https://meet.example.org/{at}"]),
+    ]
+
+
+def in_words(meeting):
+    start = datetime.fromisoformat(meeting.starts_local)
+    facts = (
+        f"{meeting.title}: {start:%-d %B %Y, %H:%M} Brussels time",
+        f"{meeting.duration_minutes} minutes",
+        *(MODES[meeting.mode], meeting.place, meeting.join_url),
+    )
+    return ", ".join(filter(None, facts))
+
+
+def an_action(random, at):
+    return [
+        f"Write report {at}",
+        random.choice(["Chair", "", "Somebody else"]),
+        random.choice([a_day(random), "tomorrow", "next week", ""]),
+        random.choice(["", "open", "done", "waiting"]),
+    ]
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_meetings_are_saved_as_the_preview_showed_them(convenor, clock, seed):
+    random, db = Random(seed), convenor.deps.db
+    rows = [["Meeting", "Date", "Time", "Duration", "Place", "Link"]]
+    rows += [a_meeting(random, at) for at in range(12)]
+
+    def meanwhile():
+        plan_meeting(db, setup.only(db, None).id, title="Other", place="Elsewhere")
+        clock.later(days=1)
+
+    preview = imported(convenor, saved(rows, random.choice(WAYS)), meanwhile)
+
+    stored = [in_words(each) for each in dump(db)["meeting"] if each.title != "Other"]
+    assert stored
+    assert sorted(stored) == sorted(part(preview, "Will be saved"))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_actions_are_saved_as_the_preview_showed_them(convenor, clock, seed):
+    random = Random(seed)
+    rows = [["Action", "Owner", "Due", "Status"]]
+    rows += [an_action(random, at) for at in range(12)]
+
+    data = saved(rows, random.choice(WAYS))
+    preview = imported(convenor, data, lambda: clock.later(days=1))
+
+    shown = part(preview, "Will be saved")
+    stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda e: e.number)
+    assert stored
+    for line, item in zip(shown, stored, strict=True):
+        title, owner, due = re.fullmatch(r"(.*): (.*?)(?:, due (.*))?", line).groups()
+        assert (title, due) == (
+            item.title,
+            item.due_on and f"{date.fromisoformat(item.due_on):%-d %B %Y}",
+        )
+        assert (owner == "no owner yet") == (item.owner_person_id is None)
+
+
+TABLES = {
+    "meetings": {
+        "Meeting": ["Call {}"],
+        "Date": ["{day}", "{day} {}", "{}"],
+        "Time": ["10:00", "10:00 {}"],
+        "Place": ["", "Room {}"],
+        "Link": ["", "https://example.org/{}", "{}"],
+    },
+    "actions": {
+        "Action": ["Write to {}"],
+        "Owner": ["Chair", "{}", "Chair and {}"],
+        "Due": ["{day}", "{day} {}", "{}"],
+        "Status": ["open", "open", "{}"],
+        "Notes": ["", "See {}"],
+    },
+    "practices": {
+        "Practice": ["Ward {}"],
+        "Country": ["Malta", "Malta", "{}"],
+        "Start": ["2021", "15.3.2021 {}", "{}"],
+        "Budget": ["9000 €", "9000 €", "{}"],
+        "Description": ["It helps {}"],
+    },
+    "members": {
+        "Cluster": ["Health {}"],
+        "Country": ["Malta"],
+        "City": ["", "Town {}"],
+        "Website": ["example.org", "example.org", "{}"],
+    },
+}
+WORD = re.compile(r"qz[a-p]{4}")
+
+
+def a_table(random, kind, word):
+    columns = [*TABLES[kind].items()]
+    more = random.choices(["Xq", "Xq", ""], k=random.randrange(3))
+    columns += [(heading, ["", "Something about {}"]) for heading in more]
+    rows = [[heading for heading, _ in columns]]
+    for day in range(1, 9):
+        # The first rows are regular, so that the columns are what their headings say.
+        cells = (ways[0] if day < 5 else random.choice(ways) for _, ways in columns)
+        rows.append([e.format(word(), day=f"{day}.3.2027") for e in cells])
+    above = [[f"List {word()}"], []] * random.randrange(2)
+    below = [[], [f"Footnote {word()}"]] * random.randrange(2)
+    return [*above, *rows, *below], len(above)
+
+
+def with_excel_features(random, rows, head, word):
+    book = workbook(rows)
+    sheet = book.active
+    row, other, third = random.sample(range(head + 2, head + 10), 3)
+    sheet.cell(row, 1).font = Font(strike=True)
+    sheet.cell(other, 1).hyperlink = f"https://example.org/{word()}"
+    sheet.cell(other, 2).comment = Comment("A remark", "Anna")
+    sheet.row_dimensions[third].hidden = True
+    return bytes_of(book)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", TABLES)
+def test_every_word_of_a_table_is_saved_or_named(convenor, kind, seed):
+    random = Random(f"{kind} {seed}")
+
+    def word():
+        return "qz" + "".join(random.choices("abcdefghijklmnop", k=4))
+
+    rows, head = a_table(random, kind, word)
+    way = random.choice(["xlsx", "xlsx", "csv;", "docx"])
+    is_excel = way == "xlsx"
+    data = (
+        with_excel_features(random, rows, head, word) if is_excel else saved(rows, way)
+    )
+
+    preview = imported(convenor, data)
+
+    stored = str(dump(convenor.deps.db))
+    named = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
+    left_out = "\n".join(part(preview, "Skipped"))
+    assert len(part(preview, "Will be saved")) > 1
+    assert ("Cell comments were skipped" in preview) is is_excel
+    for number, row in enumerate(rows, start=1):
+        for at, cell in enumerate(row):
+            heading = rows[head][at] or f"Column {at + 1}"
+            is_named = re.search(
+                rf"(?m)^Row {number}\b|row {number} is hidden", left_out
+            )
+            is_named = is_named or f"“{heading}”" in left_out.partition("\n")[0]
+            for each in WORD.findall(cell):
+                assert each in stored or each in named or is_named, (cell, preview)

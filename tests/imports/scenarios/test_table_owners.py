@@ -1,0 +1,75 @@
+"""Owners in tables of actions, as people write them."""
+
+import csv
+import io
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from storage import actions
+from storage.group import sigs
+from templates.actions.files import COLUMNS
+
+from support.groups import TEAM, seat
+
+CHANNEL = "CSIG"
+NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UNEW": "Anna Kairys"}
+
+
+@pytest.fixture
+def send(slack, convenor):
+    """Return what sends the chair's table, and waits for its preview."""
+    for (user, name), country in zip(NAMES.items(), ("EE", "PT", "LT"), strict=True):
+        slack.workspace.users[user].real_name = name
+        seat(convenor.deps.db, CHANNEL, user, Role.MEMBER, country)
+    chair = slack.person("UCHAIR")
+
+    def sending(columns, rows, answer):
+        text = io.StringIO()
+        table = csv.DictWriter(text, columns)
+        table.writeheader()
+        table.writerows(rows)
+        place = slack.workspace.direct_channel(chair.id).id
+        chair.upload(place, "actions.csv", text.getvalue().encode())
+        return slack.wait_until(
+            lambda: [e for e in chair.direct_messages() if answer in str(e.blocks)]
+        )[-1]
+
+    return sending
+
+
+def owners(convenor):
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        return [each.owner for each in actions.all_actions(session, sig.id)]
+
+
+@pytest.mark.parametrize(
+    ("columns", "title"), [(("Task", "Owner", "Due"), "Task"), (COLUMNS, "What")]
+)
+def test_a_first_name_and_all(slack, convenor, send, columns, title):
+    rows = [
+        {title: "Book the room", "Owner": "Piet"},
+        {title: "Fill in the survey", "Owner": "All"},
+    ]
+    preview = send(columns, rows, "Fill in the survey")
+    (save,) = (
+        element["text"]["text"]
+        for block in preview.blocks
+        for element in block.get("elements", ())
+        if element.get("style") == "primary"
+    )
+
+    slack.person("UCHAIR").press(preview, save)
+
+    slack.wait_until(lambda: len(owners(convenor)) == 4)
+    piet, *clusters = owners(convenor)
+    assert (piet, len(set(clusters))) == (f"{TEAM}.UOTHER", 3)
+
+
+def test_a_name_that_fits_two_is_pointed_out(convenor, send):
+    rows = [{"What": "Book the room", "Owner": "Anna"}]
+
+    send(COLUMNS, rows, "could be Anna Tamm or Anna Kairys")
+
+    assert owners(convenor) == []

@@ -1,0 +1,140 @@
+"""`convenor meeting import`, as an operator runs it."""
+
+import json
+from datetime import datetime
+
+import pytest
+from typer.testing import CliRunner
+
+from bot.cli import app
+from bot.domain.common.permissions import Role
+from bot.domain.meetings import MinutesStatus
+from storage import actions, meetings
+
+from support.factories_meetings import a_meeting
+from support.people import Group
+
+NOTES = """Monthly call, 10 March 2026
+Present: Estonia, Zora Quill
+
+Decision: The fee stays.
+Latvia will ask the board.
+
+Actions:
+- Estonia to send the slides by 20 March
+- All: fill in the survey
+- Zora to book the room
+"""
+FOUND = {
+    "meeting": "M-1",
+    "present": ["Estonia", "Zora Quill"],
+    "decisions": [{"text": "The fee stays", "selected": True}],
+    "actions": [
+        {"text": text, "owner": owner, "due": due, "selected": selected}
+        for text, owner, due, selected in [
+            ("Send the slides", "Estonia", "2026-03-20", True),
+            ("Fill in the survey", "all", "2099-01-13", True),
+            ("Book the room", "Zora", "2099-01-13", True),
+            ("Ask the board", "Latvia", "2099-01-13", False),
+        ]
+    ],
+}
+
+
+@pytest.fixture
+def group(sqlite_database):
+    group = Group(sqlite_database)
+    group.add(Role.CHAIR, "UCHAIR")
+    with sqlite_database.begin() as session:
+        for start in ("2026-03-10T14:00", "2099-01-13T14:00"):
+            meeting = a_meeting(datetime.fromisoformat(start))
+            meetings.add(session, group.sig.id, meeting)
+    return group
+
+
+@pytest.fixture
+def run(sqlite_url, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def running(text, *options, typed="", url=sqlite_url, encoding="utf-8"):
+        (tmp_path / "notes.txt").write_text(text, encoding=encoding)
+        words = ["meeting", "import", "notes.txt", "--database-url", url, *options]
+        return CliRunner().invoke(app, words, input=typed)
+
+    return running
+
+
+def stored(group, load, *args):
+    with group.database.read() as session:
+        return load(session, group.sig.id, *args)
+
+
+@pytest.mark.parametrize("options", [(), ("--dry-run",), ("--dry-run", "--yes")])
+def test_json_shows_what_was_found_and_saves_nothing(group, run, options):
+    result = run(NOTES, "--json", *options)
+
+    assert json.loads(result.stdout) == FOUND
+    assert stored(group, actions.all_actions) == ()
+
+
+def test_it_previews_asks_and_saves_once(group, run):
+    declined = run(NOTES, typed="n\n")
+    assert "[x] Book the room (Zora - not in the group; due" in declined.stdout
+    assert "[ ] Ask the board" in declined.stdout
+    assert stored(group, actions.all_actions) == ()
+
+    assert "1 new decision, 3 new actions" in run(NOTES, typed="y\n").stdout
+    assert "already up to date" in run(NOTES, "--yes").stdout
+
+    owners = [each.owner for each in stored(group, actions.all_actions)]
+    assert owners == ["ee", "ee", "lv", None]
+    meeting = stored(group, meetings.find, 1)
+    assert meeting.minutes_status is MinutesStatus.CIRCULATED
+    assert (meeting.attendance.present, len(meeting.decisions)) == (("ee",), 1)
+
+
+def test_notes_of_an_unscheduled_meeting_add_it(group, run):
+    result = run(NOTES.replace("10 March", "10 February"), "--json", "--yes")
+
+    assert json.loads(result.stdout)["meeting"] == "M-3"
+    assert len(stored(group, meetings.find, 3).decisions) == 1
+
+
+def test_an_attendance_report_in_utf_16(group, run):
+    report = "Name\tFirst Join\tLast Leave\nOlga Ersatz (Latvia)\t10:00\t11:00\n"
+
+    result = run(report, "--meeting", "M-1", "--yes", encoding="utf-16")
+
+    assert "Attendance saved for M-1: 1 cluster present." in result.stdout
+    assert stored(group, meetings.find, 1).attendance.present == ("lv",)
+
+
+@pytest.mark.parametrize(
+    ("text", "options", "error"),
+    [
+        ("", (), "no text"),
+        (NOTES, ("--meeting", "M-2"), "M-2 does not exist or has not taken"),
+        (NOTES, ("--meeting", "M-9"), "M-9 does not exist or has not taken"),
+        (f"Notes of M-2\n{NOTES}", (), "seem to be for M-2"),
+    ],
+)
+def test_bad_input_is_refused_even_with_yes(group, run, text, options, error):
+    result = run(text, "--yes", *options)
+
+    assert (result.exit_code, error in result.stderr) == (1, True)
+    assert stored(group, actions.all_actions) == ()
+
+
+def test_notes_can_be_tried_before_there_is_a_group(run, tmp_path):
+    url = f"sqlite:///{tmp_path}/none.db"
+
+    found = json.loads(run(NOTES, "--dry-run", "--json", url=url).stdout)
+
+    assert (found["meeting"], found["present"]) == (None, FOUND["present"])
+    assert [each["owner"] for each in found["actions"]][:3] == [
+        "Estonia",
+        "All",
+        "Zora",
+    ]
+    assert run(NOTES, "--yes", url=url).exit_code == 1
+    assert not (tmp_path / "none.db").exists()

@@ -1,0 +1,278 @@
+"""The tables of practices and action items come back: only what was typed is news."""
+
+import csv
+import io
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.reimport import is_table
+from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.practices import Funding
+from templates.actions import files as action_files
+from templates.imports import reimport
+from templates.practices import exports as practice_files
+from templates.practices import offline_form
+
+from support.factories import a_content, a_practice
+
+TODAY = date(2026, 12, 18)
+PARTIES = {"cl-pl": "Klaster Łódź", "cl-ee": "Connected Health Cluster"}
+THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
+ACTIONS = [
+    ActionView(
+        action=ActionItem(
+            number=3,
+            title="=1+1 for Łódź",
+            owner="cl-pl",
+            due_on=date(2027, 2, 1),
+            detail="Two\nlines",
+            version=4,
+        ),
+        action_id=3,
+        owner="Klaster Łódź",
+    ),
+    ActionView(action=ActionItem(number=5, title="Ask Évora", version=2), action_id=5),
+]
+PRACTICES = [
+    a_practice(
+        number=7,
+        key="P-7",
+        revision=2,
+        content=a_content(
+            title="Zdalne badania w Łodzi",
+            start="2024-03",
+            themes=("telehealth", "skills"),
+            funding=Funding(total=1_200_000, currency="EUR", eu=500_000, grant="101"),
+            problem="**Far**\n\n- from a clinic",
+            formatted=("problem",),
+        ),
+    ),
+    a_practice(number=9, key="P-9", content=a_content(title="Élan", country="FR")),
+]
+
+
+def of_actions(data):
+    return action_files.read(data, ACTIONS, PARTIES, today=TODAY)
+
+
+def of_practices(data):
+    return practice_files.read(data, PRACTICES, DEFAULT_THEMES)
+
+
+TABLES = {
+    "actions": (of_actions, action_files.table(ACTIONS, TODAY)),
+    "practices": (of_practices, practice_files.to_csv(PRACTICES, THEMES)),
+}
+
+
+COLUMNS = {"actions": action_files.COLUMNS, "practices": practice_files.COLUMNS}
+
+
+def rows(data):
+    return list(csv.reader(io.StringIO(data.decode("utf-8-sig"), newline="")))
+
+
+def saved(table, encoding="utf-8-sig", **dialect):
+    text = io.StringIO()
+    csv.writer(text, **dialect).writerows(table)
+    return text.getvalue().encode(encoding)
+
+
+def typed(data, row, column, text):
+    """Return a table in which somebody typed into one cell."""
+    table = rows(data)
+    table[row][table[0].index(column)] = text
+    return table
+
+
+def as_excel_shows_dates(table):
+    def shown(cell):
+        try:
+            return f"{date.fromisoformat(cell):%d/%m/%Y}"
+        except ValueError:
+            return cell
+
+    return [list(map(shown, row)) for row in table]
+
+
+WAYS = {
+    "as it is": lambda data: data,
+    "semicolons": lambda data: saved(rows(data), delimiter=";"),
+    "unicode text": lambda data: saved(rows(data), "utf-16", delimiter="\t"),
+    "windows in warsaw": lambda data: saved(rows(data), "cp1250", delimiter=";"),
+    "columns the other way round": lambda data: saved([r[::-1] for r in rows(data)]),
+    "a title above": lambda data: saved([["Our list"], [], *rows(data)]),
+    "another order": lambda data: saved([rows(data)[0], *rows(data)[:0:-1]]),
+    "dates of a spreadsheet": lambda data: saved(as_excel_shows_dates(rows(data))),
+    "on its side": lambda data: saved(zip(*rows(data), strict=True)),
+    "fewer rows and columns": lambda data: saved([r[:4] for r in rows(data)[:2]]),
+}
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("kind", TABLES)
+def test_what_was_written_says_nothing_new(kind, way):
+    read, data = TABLES[kind]
+
+    assert way == "on its side" or is_table(WAYS[way](data), COLUMNS[kind])
+    found = read(WAYS[way](data))
+
+    assert (found.changes, found.problems, found.notes) == ([], [], [])
+    assert "has no changes to import" in reimport.plain_text("a.csv", found)
+
+
+@pytest.mark.parametrize(
+    ("column", "text", "values"),
+    [
+        ("What", "Another title", {"title": "Another title"}),
+        ("Details", "", {"detail": ""}),
+        ("Due", "15 January 2027", {"due_on": date(2027, 1, 15)}),
+        ("Due", "", {"due_on": None}),
+        ("Due", "next Friday", {"due_on": date(2026, 12, 25)}),
+        ("State", "Done", {"status": ActionStatus.DONE}),
+        ("Owner", "connected health cluster", {"owner": "cl-ee"}),
+        ("With", "Connected Health Cluster", {"co_owners": ("cl-ee",)}),
+        ("Evidence", "=1+1", {"evidence": "=1+1"}),
+    ],
+)
+def test_a_cell_that_was_typed_changes_its_action_item(column, text, values):
+    found = of_actions(saved(typed(TABLES["actions"][1], 1, column, text)))
+
+    assert found.problems == []
+    (change,) = found.changes
+    assert (change.record.number, change.values) == (3, values)
+    assert f"{column}: " in reimport.plain_text("a.csv", found)
+
+
+@pytest.mark.parametrize(
+    ("column", "text", "values"),
+    [
+        ("Title", "Další", {"title": "Další"}),
+        ("Country", "Czech Republic", {"country": "CZ"}),
+        ("Start", "March 2023", {"start": "2023-03"}),
+        ("Themes", "Skills and workforce", {"themes": ("skills",)}),
+        ("What problem does it solve?", "*", {"problem": "*", "formatted": ()}),
+        (
+            "Funding",
+            "2.000.000 €, of which EUR 500,000 from the EU, Horizon, grant 101",
+            {
+                "funding": Funding(
+                    total=2_000_000,
+                    currency="EUR",
+                    eu=500_000,
+                    programme="Horizon",
+                    grant="101",
+                )
+            },
+        ),
+    ],
+)
+def test_a_cell_that_was_typed_changes_its_practice(column, text, values):
+    table = typed(TABLES["practices"][1], 1, column, text)
+
+    found = of_practices(saved(table, "cp1250", delimiter=";"))
+
+    assert found.problems == []
+    (change,) = found.changes
+    assert change.record.number == 7
+    assert change.values == {"content": replace(PRACTICES[0].content, **values)}
+
+
+def test_a_form_is_no_such_table():
+    group = "State, Practice and Title"
+    files = offline_form.files(offline_form.questions(DEFAULT_THEMES), group=group)
+
+    for file in files:
+        assert not is_table(file.content, practice_files.COLUMNS)
+
+
+def test_a_row_without_a_name_is_a_new_record():
+    new = {"What": "Call Riga", "Due": "15.01.2027", "Title": "Ring", "Country": "LV"}
+    for read, data in TABLES.values():
+        table = rows(data)
+        found = read(saved([*table, [new.get(name, "") for name in table[0]]]))
+
+        assert found.problems == []
+        (change,) = found.changes
+        assert change.record is None
+        assert "New: " in reimport.plain_text("a.csv", found)
+
+
+@pytest.mark.parametrize(
+    ("kind", "column", "text", "said"),
+    [
+        ("actions", "Due", "31 April", "Cell F2, Due: “31 April” isn't a valid date"),
+        ("actions", "State", "perhaps", "Cell G2, State: Enter one of: open,"),
+        ("actions", "Owner", "Narnia", "Cell D2, Owner: I can't find a cluster"),
+        ("actions", "What", "x" * 201, "Cell B2, What: That's 201 characters"),
+        ("practices", "Country", "Narnia", "Country: I don't recognise “Narnia”."),
+        ("practices", "Start", "2021-02-30", "Start: “2021-02-30” isn't a valid date"),
+    ],
+)
+def test_what_cannot_be_read_is_named_by_its_cell(kind, column, text, said):
+    read, data = TABLES[kind]
+
+    (problem,) = read(saved(typed(data, 1, column, text))).problems
+
+    assert said in str(problem)
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "change"),
+    [("actions", "A-3", ("What", "Mine")), ("practices", "P-7", ("Title", "Mine"))],
+)
+def test_what_somebody_else_saved_meanwhile_stays(kind, name, change):
+    read, data = TABLES[kind]
+    table = typed(data, 1, *change)
+    table[1][-1] = "1"
+
+    found = read(saved(table))
+
+    assert (found.changes, found.problems) == ([], [])
+    assert found.notes[0].startswith(f"{name} has changed since this spreadsheet was")
+
+
+def test_what_a_table_cannot_change_is_said():
+    found = of_practices(saved(typed(TABLES["practices"][1], 1, "State", "accepted!")))
+
+    assert found.changes == []
+    assert found.notes == [
+        (
+            "P-7: changes to State weren't imported; change that on the practice's "
+            "card (/practice show)."
+        )
+    ]
+
+
+@pytest.mark.parametrize(
+    ("change", "said"),
+    [
+        (lambda table: [row[1:] for row in table], "The “Action” column is missing"),
+        (lambda table: [*table, ["A-99", "x"]], "“A-99”, or you don't have access"),
+        (lambda table: [*table, ["A-5", "x"]], "A-5 appears twice"),
+    ],
+)
+def test_what_is_no_such_table_gets_one_sentence(change, said):
+    with pytest.raises(InvalidInputError, match=said):
+        of_actions(saved(change(rows(TABLES["actions"][1]))))
+
+
+def test_a_table_that_was_changed_in_many_ways_says_what_was_typed():
+    table = typed(TABLES["actions"][1], 1, "Due", "15 January 2027")
+    data = saved([row[::-1] for row in table], "utf-16", delimiter="\t")
+    (change,) = of_actions(data).changes
+    assert change.values == {"due_on": date(2027, 1, 15)}
+
+    table = typed(TABLES["practices"][1], 1, "Country", "Czech Republic")
+    places = [table[0].index(name) for name in ("Practice", "Title", "Country")]
+    fewer = [[row[place] for place in places] for row in table]
+    (change,) = of_practices(saved(fewer, "cp1250", delimiter=";")).changes
+    assert change.values["content"] == replace(PRACTICES[0].content, country="CZ")
+
+    table = typed(TABLES["actions"][1], 2, "State", "in progress")
+    (change,) = of_actions(saved(as_excel_shows_dates(table), delimiter=";")).changes
+    assert change.values == {"status": ActionStatus.IN_PROGRESS}

@@ -1,0 +1,174 @@
+"""The visible text of the files that people send, whatever they are called."""
+
+from email.message import EmailMessage
+from io import BytesIO
+from zipfile import ZipFile
+
+import docx
+import pptx
+import pypdf
+import pytest
+import typst
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls
+from docx.shared import Pt
+
+from bot.documents import read_text
+from bot.domain.common.errors import InvalidInputError
+
+PROSE = " ".join(["A nurse is on call by video for the care homes of the county."] * 5)
+OLE = b"\xd0\xcf\x11\xe0"
+
+
+def saved(document):
+    file = BytesIO()
+    (document.write if isinstance(document, pypdf.PdfWriter) else document.save)(file)
+    return file.getvalue()
+
+
+def zipped(name):
+    file = BytesIO()
+    with ZipFile(file, "w") as archive:
+        archive.writestr(name, "<a/>")
+    return file.getvalue()
+
+
+def pdf(source):
+    return typst.compile(source.encode(), ignore_system_fonts=True)
+
+
+def protected(password):
+    writer = pypdf.PdfWriter(clone_from=BytesIO(pdf(PROSE)))
+    writer.encrypt(password, "owner", algorithm="AES-256")
+    return saved(writer)
+
+
+def test_word_keeps_headings_lists_and_tables():
+    document = docx.Document()
+    document.add_heading("Night nurses", 0)
+    document.add_heading("Results", 2)
+    document.add_paragraph("Fewer calls", "List Bullet")
+    document.add_paragraph("At night", "List Bullet 2")
+    label, value = document.add_table(1, 2).rows[0].cells
+    label.text, value.text = "Partners", "Homes"
+    value.add_paragraph("Hospital")
+    document.sections[0].header.paragraphs[0].text = "Letterhead"
+
+    assert read_text("wrong.pdf", saved(document)) == (
+        "# Night nurses\n\n## Results\n\n- Fewer calls\n  - At night\n\n"
+        "| Partners | Homes; Hospital |"
+    )
+
+
+def test_word_leaves_out_hidden_and_deleted_text():
+    document = docx.Document()
+    document.styles["Emphasis"].font.hidden = True
+    paragraph = document.add_paragraph("Seen")
+    paragraph.add_run(" hidden").font.hidden = True
+    paragraph.add_run(" hidden by its style", "Emphasis")
+    for tag in ("del", "moveFrom", "ins"):
+        run = f'<w:r><w:t xml:space="preserve"> {tag}</w:t></w:r>'
+        paragraph._p.append(parse_xml(f"<w:{tag} {nsdecls('w')}>{run}</w:{tag}>"))
+
+    assert read_text("a.docx", saved(document)) == "Seen ins"
+
+
+def test_large_and_bold_lines_in_word_are_headings():
+    document = docx.Document()
+    document.add_paragraph().add_run("Night nurses").font.size = Pt(20)
+    document.add_paragraph().add_run("Solution").bold = True
+    document.add_paragraph(PROSE)
+
+    text = read_text("a.docx", saved(document))
+
+    assert text == f"# Night nurses\n\n### Solution\n\n{PROSE}"
+
+
+def test_slides_come_in_order_without_hidden_slides_and_notes():
+    deck = pptx.Presentation()
+    for title in ("Night nurses", "Hidden", "Results"):
+        slide = deck.slides.add_slide(deck.slide_layouts[1])
+        slide.shapes.title.text = title
+        slide.notes_slide.notes_text_frame.text = "Private"
+    deck.slides[1]._element.set("show", "0")
+    slide.placeholders[1].text = "Fewer calls\nAt night"
+    slide.placeholders[1].text_frame.paragraphs[1].level = 1
+
+    text = read_text("a.pptx", saved(deck))
+
+    assert text == "# Night nurses\n\n## Results\n\n- Fewer calls\n  - At night"
+
+
+def test_a_pdf_gets_its_paragraphs_back_without_headers_and_page_numbers():
+    source = (
+        '#set page(header: [Example Hospital], numbering: "1 / 1")\n'
+        f"= Night nurses\n{PROSE}\n\n{PROSE}\n#pagebreak()\n"
+        f"{PROSE}\n\n- Fewer calls\n- Calm nights\n\n"
+        "#table(columns: (5cm, 5cm), [Country], [Estonia])"
+    )
+
+    assert read_text("a", pdf(source)) == (
+        f"# Night nurses\n\n{PROSE}\n\n{PROSE}\n\n{PROSE}\n\n"
+        "- Fewer calls\n- Calm nights\n\n| Country | Estonia |"
+    )
+
+
+def test_a_ruled_table_in_a_pdf_keeps_its_rows_when_cells_wrap_or_are_empty():
+    cells = f"[1], [{PROSE}], [Ada], [May], [2], [Book a room], [], [June]"
+
+    text = read_text("a", pdf(f"#table(columns: (1cm, 6cm, 2cm, 2cm), {cells})"))
+
+    assert text == f"| 1 | {PROSE} | Ada | May |\n| 2 | Book a room |  | June |"
+
+
+def test_a_pdf_that_opens_without_a_password_is_read():
+    assert read_text("a.pdf", protected("")) == PROSE
+
+
+@pytest.mark.parametrize("is_html", [False, True])
+def test_an_email_is_its_subject_and_body(is_html):
+    message = EmailMessage()
+    message["Subject"] = "Nachtpflege für Heime"
+    body = "Grüße (https://example.org)\n\n- Eins\n- Zwei"
+    message.set_content(body, charset="latin-1")
+    if is_html:
+        message.add_alternative(
+            '<style>p {}</style><div style="display:none">Preview</div><table><tr><td>'
+            '<p><a href="https://example.org">Grüße</a></p><ul><li>Eins<li>Zwei</ul>',
+            subtype="html",
+        )
+    message.add_attachment(b"x", "application", "pdf", filename="a.pdf")
+
+    assert read_text("a", bytes(message)) == f"# Nachtpflege für Heime\n\n{body}"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+def test_text_comes_back_as_written(encoding):
+    text = "From: Ada\nSubject: Grüße\n\n# Größere Häuser\tfür Ältere"
+
+    assert read_text("a.docx", text.replace("\n", "\r\n").encode(encoding)) == text
+
+
+@pytest.mark.parametrize(
+    ("make", "sentence"),
+    [
+        (lambda: b" \n", "no text in this file"),
+        (lambda: saved(docx.Document()), "no text in this file"),
+        (lambda: saved(docx.Document())[:500], "damaged"),
+        (lambda: pdf(PROSE)[:500], "PDF is damaged"),
+        (lambda: pdf("#rect()"), "scan"),
+        (lambda: protected("secret"), "password-protected"),
+        (lambda: OLE + "EncryptedPackage".encode("utf-16-le"), "password-protected"),
+        (lambda: OLE + "__substg1.0_".encode("utf-16-le"), r"Outlook .* as \.eml"),
+        (lambda: OLE, r"\.doc, .* save it as"),
+        (lambda: zipped("content.xml"), r"\.odt, .* save it as"),
+        (lambda: zipped("other"), "zip files"),
+        (lambda: b"{\\rtf1 a}", r"\.rtf"),
+        (lambda: b"\x89PNG", "an image"),
+    ],
+)
+def test_what_cannot_be_read_gets_a_reason(make, sentence):
+    with pytest.raises(InvalidInputError, match=sentence) as raised:
+        read_text("a.docx", make())
+
+    assert set(raised.value.fields) == {"file"}

@@ -1,0 +1,55 @@
+"""A short run of the fuzzer, and what its long runs found."""
+
+from contextlib import closing
+
+import pytest
+
+from bot.domain.common.content import ContentKind
+from bot.sandbox import Sandbox, run
+from bot.uploads.classification import classify
+
+from support.costly_files import FILES
+from tools import fuzz_cases
+from tools.fuzz_targets import TARGETS, target
+
+# Inputs that crashed a parser: its target, a piece of the sample, and its replacement.
+CRASHES = [("word-table", "<w:body>", "<w:body")]
+# Inputs whose cost was quadratic, at a size at which that would take hours.
+QUADRATIC = [("markdown", "€", "\u00a0" * 500_000)]
+
+
+@pytest.fixture(scope="module")
+def small():
+    with closing(Sandbox(megabytes=500)) as sandbox:
+        yield sandbox
+
+
+@pytest.mark.parametrize("name", TARGETS)
+def test_a_damaged_sample_is_read_or_refused_with_a_sentence(name):
+    seeds = range(3 if name == "word-return" else 20)  # that one is slow
+
+    found = {seed: run(fuzz_cases.crash_of_seed, name, seed) for seed in seeds}
+
+    assert found == dict.fromkeys(found)
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new"), CRASHES + QUADRATIC, ids=lambda each: ascii(each[:20])
+)
+def test_a_finding_stays_fixed(name, old, new):
+    sample = target(name).sample
+    assert old in sample
+
+    assert run(fuzz_cases.crash, name, sample.replace(old, new, 1).encode()) is None
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [
+        ("merged-cells.xlsx", ContentKind.TABLE),
+        ("wide-form.csv", ContentKind.FORM),
+        ("empty-lines.csv", ContentKind.TABLE),
+    ],
+)
+def test_small_files_that_cost_too_much_now_fit_in_half_the_memory(small, name, kind):
+    assert small.run(classify, name, FILES[name]()).kind is kind

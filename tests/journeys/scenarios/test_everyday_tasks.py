@@ -1,0 +1,150 @@
+"""What members and chairs do every month, with as few presses as it takes.
+
+`pytest -s` on this file prints what each task asks:
+presses, and fields that were filled in. A command that is typed is no press.
+"""
+
+from datetime import timedelta
+
+import pytest
+
+from bot.cli import demo
+from bot.cli.demo_group import CHANNEL
+from bot.cli.story import SimulatedClock
+from bot.domain.common.clock import system_clock
+
+MOST_PRESSES = 3
+MOST_FIELDS = 3
+SCREEN = "*Next meeting:*"
+
+
+class Hand:
+    """Somebody's mouse and keyboard; what they do is counted."""
+
+    def __init__(self, stage, user_id):
+        self.slack, self.person = stage.slack, stage.person(user_id)
+        self.presses = self.fields = 0
+
+    def type(self, text, answer=""):
+        """Type a command; wait for a message with these words, or for a form."""
+        command, _, rest = text.partition(" ")
+        return self._do(
+            lambda: self.person.command(command, rest, channel=CHANNEL), answer
+        )
+
+    def press(self, message, button, answer=""):
+        self.presses += 1
+        return self._do(lambda: self.person.press(message, button), answer)
+
+    def send(self, answer="", **values):
+        """Fill in the form that is open and send it."""
+        self.fields += len(values)
+        self.presses += 1
+        self.person.fill(
+            {name.replace("_", " "): text for name, text in values.items()}
+        )
+        return self._do(self.person.submit, answer)
+
+    def _do(self, act, answer):
+        before = {(m.ts, m.text) for m in self.person.messages(CHANNEL)}
+        outcome = act()
+        assert outcome.ok, outcome
+        assert outcome.errors == {}
+
+        def new():
+            if not answer:
+                return self.person.view
+            return next((m for m in self._messages(before) if answer in m.text), None)
+
+        return self.slack.wait_until(new)
+
+    def _messages(self, before):
+        """Return what is new, or says something else now."""
+        found = self.person.messages(CHANNEL)
+        return [m for m in found if (m.ts, m.text) not in before]
+
+
+def share_an_idea(hand):
+    hand.press(hand.type("/sig", SCREEN), "Share a practice")
+    hand.send(
+        "has been shared as an idea",
+        **{"What do you do?": "Nurses call patients at home"},
+    )
+
+
+def answer_a_poll(hand):
+    hand.press(hand.type("/sig", SCREEN), "Vote")
+    first = next(b for b in hand.person.view["blocks"] if b["type"] == "input")
+    hand.send("Thank you", **{first["label"]["text"]: "Yes"})
+
+
+def say_yes_to_a_meeting(hand):
+    hand.press(hand.type("/sig", SCREEN), "Attending", "You're attending")
+
+
+def find_a_practice(hand):
+    hand.type("/practice find prescriptions", "P-")
+
+
+def see_what_i_owe(hand):
+    hand.type("/sig", "*Needs your attention*")
+
+
+def say_that_it_is_done(hand):
+    hand.press(hand.type("/sig", SCREEN), "Done", "is done")
+
+
+def schedule_the_monthly_call(hand):
+    hand.type("/meeting schedule")
+    day = (system_clock() + timedelta(days=40)).date().isoformat()
+    hand.send(**{"Date (or first date of the series)": day, "Start time": "11:00"})
+    hand.send("has been scheduled")
+
+
+def ask_for_a_date(hand):
+    hand.type("/meeting poll")
+    hand.send("*Poll 2: Board*", **{"Meeting title": "Board"})
+
+
+def call_for_practices(hand):
+    hand.type("/sig ask practices about remote monitoring")
+    hand.send()
+    hand.send("*Survey for all clusters:*")
+
+
+def draft_the_paper(hand):
+    hand.type("/whitepaper draft", "*Edition")
+
+
+TASKS = {
+    share_an_idea: "UFRANCE",
+    answer_a_poll: "UFRANCE",
+    say_yes_to_a_meeting: "UDENMARK",
+    find_a_practice: "UDENMARK",
+    see_what_i_owe: "USECRETARIAT",
+    say_that_it_is_done: "USECRETARIAT",
+    schedule_the_monthly_call: "UCHAIR",
+    ask_for_a_date: "UCHAIR",
+    call_for_practices: "UCHAIR",
+    draft_the_paper: "UCHAIR",
+}
+
+
+@pytest.fixture(scope="module")
+def stage(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("demo")
+    with demo.running(folder, watch=SimulatedClock(system_clock)) as stage:
+        yield stage
+
+
+@pytest.mark.parametrize("task", TASKS, ids=lambda task: task.__name__)
+def test_it_takes_three_presses_at_most(stage, task):
+    hand = Hand(stage, TASKS[task])
+
+    task(hand)
+
+    print(  # noqa: T201 - for whoever asks with -s
+        f"{task.__name__:26} {hand.presses} presses, {hand.fields} fields"
+    )
+    assert hand.presses <= MOST_PRESSES
+    assert hand.fields <= MOST_FIELDS

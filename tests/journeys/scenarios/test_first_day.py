@@ -1,0 +1,296 @@
+"""A new group's first day, through Slack alone, starting from an empty workspace."""
+
+import io
+from datetime import timedelta
+
+import docx
+import pptx
+import pytest
+import typst
+
+from bot.cli import demo, first_day
+from bot.cli.story import SimulatedClock
+from bot.domain.common.clock import system_clock
+
+from support.scenarios_forms import asked_in, typed_in
+
+CHANNEL = "CSIG"
+PRINT = {"publish": ["publish"]}
+SECTIONS = (
+    ("Challenge", "Patients travelled an hour for a ten-minute check."),
+    ("Solution", "Home nurses film the wound while a specialist joins by video."),
+    ("Results", "Hospital visits fell by a third in 2025."),
+)
+UNCLEAR = (
+    "The weather was fine on Tuesday and the train from the coast arrived a little "
+    "late, so that we all had lunch together at the station before going on."
+)
+
+
+def word_file(title, place):
+    document = docx.Document()
+    document.add_heading(title, 0)
+    document.add_paragraph(f"Location: {place}")
+    for heading, text in SECTIONS:
+        document.add_heading(heading, 1)
+        document.add_paragraph(text)
+    document.save(data := io.BytesIO())
+    return data.getvalue()
+
+
+def pdf_file(title, place):
+    parts = [f"= {title}", f"Location: {place}"]
+    parts += [f"== {heading}\n{text}" for heading, text in SECTIONS]
+    return typst.compile("\n\n".join(parts).encode())
+
+
+def slides(title, place):
+    deck = pptx.Presentation()
+    for heading, text in ((title, f"Location: {place}"), *SECTIONS):
+        slide = deck.slides.add_slide(deck.slide_layouts[1])
+        slide.shapes.title.text, slide.placeholders[1].text = heading, text
+    deck.save(data := io.BytesIO())
+    return data.getvalue()
+
+
+class Day:
+    """The empty workspace, and what its people do in it."""
+
+    def __init__(self, stage):
+        self.stage, self.slack = stage, stage.slack
+        people = (stage.person(each.user_id) for each in first_day.PEOPLE)
+        self.chair, self.bruno, self.clara, self.david, self.eva, _ = people
+
+    def form(self, person, callback_id):
+        self.stage.view(person, f"'callback_id': '{callback_id}")
+        return person.view
+
+    def submit(self, person, callback_id, values):
+        self.form(person, callback_id)
+        person.fill(values)
+        assert person.submit().errors == {}
+
+    def type(self, person, command, text=""):
+        assert person.command(command, text, channel=CHANNEL).ok
+
+    def direct(self, person):
+        return self.slack.workspace.direct_channel(person.id).id
+
+    def told(self, person, *parts):
+        return self.stage.newest(person.direct_messages, *parts)
+
+    def home(self, person, part):
+        person.open_home()
+        self.slack.wait_until(lambda: part in str(person.home))
+        return person.home
+
+    def set_up(self):
+        self.type(self.chair, "/sig", "setup")
+        self.submit(self.chair, "sig_setup", {"name": "Digital Health SIG"})
+        return self.stage.answer(self.chair, "Get started")
+
+    def add_cluster(self, person, name, country):
+        self.submit(person, "members_welcome", {"cluster": "unlisted"})
+        self.submit(person, "members_not_listed", {"name": name, "country": country})
+
+    def join(self, person, name, country):
+        person.press(
+            self.stage.message(person, "has been set up in this channel"), "Start"
+        )
+        self.add_cluster(person, name, country)
+
+    def share_file(self, person, name, data, title):
+        person.upload(self.direct(person), name, data)
+        person.press(
+            self.told(person, "looks like a practice", title), "Check and share"
+        )
+        self.submit(person, "practice_idea", PRINT)
+
+    def share(self, person, title):
+        self.type(person, "/practice")
+        said = {"title": title, "what": "We call people.", "result": "Fewer come back."}
+        self.submit(person, "practice_idea", said | PRINT)
+
+    def paper(self, *passages):
+        def found():
+            files = (f for m in self.chair.messages(CHANNEL) for f in m.files)
+            texts = (self.chair.download(f) for f in files if f.name.endswith(".md"))
+            return [
+                e for e in map(bytes.decode, texts) if all(p in e for p in passages)
+            ]
+
+        return self.slack.wait_until(found)[-1]
+
+
+@pytest.fixture
+def empty(tmp_path):
+    with demo.running_empty(tmp_path, watch=SimulatedClock(system_clock)) as stage:
+        yield Day(stage)
+        assert stage.slack.complaints == []
+
+
+@pytest.fixture
+def day(empty):
+    """A group that has been set up, and which one member has joined."""
+    empty.set_up()
+    empty.join(empty.bruno, "Example Health Porto", "PT")
+    return empty
+
+
+def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
+    day, chair = empty, empty.chair
+    checklist = day.set_up()
+    chair.press(checklist, "Schedule")
+    first = (day.stage.watch.now() + timedelta(weeks=2)).date().isoformat()
+    day.submit(chair, "meeting_schedule", {"day": first, "time": "14:00"})
+    while chair.view is not None:
+        assert chair.submit().errors == {}
+    chair.press(checklist, "Invite")
+    day.stage.answer(chair, "I've sent 5 invitations")
+    for person, character in zip(
+        (day.bruno, day.clara, day.david), first_day.PEOPLE[1:], strict=False
+    ):
+        person.press(day.told(person, "Welcome to"), "Start")
+        day.add_cluster(person, character.cluster, character.country)
+    chair.press(checklist, "Ask")
+    day.submit(chair, "call_new", {})
+    day.submit(chair, "call_send", {})
+    places = {
+        "Calls after discharge": "Porto, Portugal",
+        "Digital discharge letters": "Bremen, Germany",
+        "Wound care by video": "Odense, Denmark",
+        "A second opinion for nurses": "Kiel, Germany",
+        "Fewer journeys to the clinic": "Braga, Portugal",
+    }
+    typed, pasted, in_word, in_pdf, in_slides = places
+
+    day.type(day.bruno, "/practice")
+    form = day.form(day.bruno, "practice_idea")
+    assert asked_in(form) == ["title", "what", "where", "result", "publish"]
+    assert not form["state"]["values"]["publish"]["value"]["selected_options"]
+    said = {
+        "title": typed,
+        "what": "We call.",
+        "where": places[typed],
+        "result": "Good",
+    }
+    day.submit(day.bruno, "practice_idea", said | PRINT)
+    lines = (pasted, f"Location: {places[pasted]}", *map("\n".join, SECTIONS))
+    day.clara.say(day.direct(day.clara), "\n".join(lines))
+    day.clara.press(day.told(day.clara, "looks like a practice"), "Check and share")
+    day.submit(day.clara, "practice_idea", PRINT)
+    for person, name, make, title in (
+        (day.david, "wounds.docx", word_file, in_word),
+        (day.clara, "nurses.pdf", pdf_file, in_pdf),
+        (day.bruno, "clinic.pptx", slides, in_slides),
+    ):
+        day.share_file(person, name, make(title, places[title]), title)
+    day.type(chair, "/whitepaper", "draft")
+    waiting = day.stage.answer(chair, "5 practices waiting for your approval")
+    chair.press(waiting, "Accept and update draft")
+
+    paper = day.paper(*places)
+    headings = [line for line in paper.splitlines() if line.startswith("#")]
+    for title, place in places.items():
+        assert any(title in each for each in headings), title
+        assert place in paper
+    assert "Get started" not in str(day.home(chair, "Confirm cluster"))
+    day.type(chair, "/sig", "ask list")
+    day.stage.answer(chair, "3 of 3")
+    everything = [*chair.messages(CHANNEL), *chair.direct_messages()]
+    everything += day.bruno.direct_messages()
+    assert "reviewer" not in str([(e.text, e.blocks) for e in everything]).lower()
+
+
+def test_home_and_the_command_show_the_same_inbox(day):
+    day.share(day.bruno, "Calls after discharge")
+
+    day.type(day.chair, "/practice", "review")
+
+    listed = day.stage.answer(day.chair, "Needs your decision")
+    home = day.home(day.chair, "Calls after discharge")
+    for part in ("(2)", "Calls after discharge", "Example Health Porto", "no vote yet"):
+        assert part in listed.text
+        assert part in str(home)
+    day.chair.press(home, "Confirm cluster")
+    day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
+    day.chair.press(day.chair.home, "Accept")
+    day.told(day.bruno, "has been accepted")
+
+
+def test_the_chairs_own_correction_is_printed_without_a_further_step(day):
+    day.share(day.bruno, "Cals after discharge")
+    day.chair.press(day.stage.message(day.chair, "has been submitted"), "Accept")
+    day.told(day.bruno, "has been accepted")
+
+    day.type(day.chair, "/practice", "edit P-1")
+    day.submit(day.chair, "practice_step_1", {"title": "Calls after discharge"})
+    day.submit(day.chair, "practice_step_2", {})
+
+    day.told(day.bruno, "An editor has updated", "will use the new text")
+    day.type(day.chair, "/whitepaper", "draft")
+    assert "Cals" not in day.paper("Calls after discharge")
+
+
+def test_a_text_after_the_command_fills_in_the_form_and_is_kept_whole(day):
+    story = " ".join(f"Sentence {number} about the pilot." for number in range(400))
+
+    day.type(day.bruno, "/practice", f"Review of medication at home\n{story}")
+
+    form = day.form(day.bruno, "practice_idea")
+    assert typed_in(form, "title") == "Review of medication at home"
+    assert typed_in(form, "what") == story
+    assert typed_in(form, "where") == "Portugal"
+
+
+def test_a_link_becomes_the_address_of_a_practice(day):
+    link = "https://projects.example.org/wound-care"
+
+    day.bruno.say(day.direct(day.bruno), link)
+    day.bruno.press(day.told(day.bruno, "looks like a practice"), "Check and share")
+    day.submit(day.bruno, "practice_idea", {"what": "Wound care by video"})
+
+    day.type(day.bruno, "/practice", "show P-1")
+    day.stage.answer(day.bruno, "Wound care by video", link)
+
+
+def test_what_is_unclear_is_asked_about_and_not_lost(day):
+    day.bruno.say(day.direct(day.bruno), UNCLEAR)
+
+    question = day.told(day.bruno, "What is this?")
+    assert "white paper" not in str(question.blocks)  # members may not import one
+    day.bruno.press(question, "A practice")
+
+    assert typed_in(day.form(day.bruno, "practice_idea"), "what") == UNCLEAR
+
+
+@pytest.mark.parametrize("is_file", [True, False])
+def test_a_newcomer_joins_and_what_they_sent_is_read(day, is_file):
+    eva, title = day.eva, "Wound care by video"
+    if is_file:
+        eva.upload(day.direct(eva), "care.docx", word_file(title, "Odense, Denmark"))
+    else:
+        eva.say(day.direct(eva), "\n".join((title, *map("\n".join, SECTIONS))))
+
+    eva.press(day.told(eva, "Please join"), "Join and continue")
+    day.add_cluster(eva, "Sample Zorg", "NL")
+
+    day.told(eva, "looks like a practice", title)
+
+
+def test_a_scanned_pdf_gets_a_sentence_that_says_so(day):
+    picture = typst.compile(b"#rect(width: 10cm, height: 10cm, fill: black)")
+
+    day.bruno.upload(day.direct(day.bruno), "scan.pdf", picture)
+
+    assert "table" not in day.told(day.bruno, "scan").text
+
+
+def test_the_same_file_again_is_the_same_practice(day):
+    title = "Wound care by video"
+    data = word_file(title, "Odense, Denmark")
+    day.share_file(day.bruno, "care.docx", data, title)
+
+    day.bruno.upload(day.direct(day.bruno), "care (1).docx", data)
+
+    day.told(day.bruno, "already shared this as *P-1*")

@@ -1,0 +1,115 @@
+"""A first paper through Slack: one delivery, its title, the check and its buttons."""
+
+from bot.domain.common.permissions import Role
+
+from support.groups import seat
+from support.scenarios_forms import seen, share
+from support.scenarios_papers import CHANNEL, draft
+
+SENTENCE = "Regions should let vouchers be spent abroad."
+
+
+def answer(slack, person, words, channel=CHANNEL):
+    slack.wait_until(lambda: seen(person, channel, words))
+    return seen(person, channel, words)[-1]
+
+
+def opened(slack, person):
+    """Return what the form that opens has in its text fields."""
+    slack.wait_until(lambda: person.view is not None)
+    inputs = (each for each in person.view["blocks"] if each["type"] == "input")
+    return {each["block_id"]: each["element"].get("initial_value") for each in inputs}
+
+
+def save(person, **typed):
+    person.fill(typed)
+    assert person.submit().errors == {}
+
+
+def with_a_practice(slack):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share(slack, member, channel=CHANNEL)
+    chair.command("/practice", "accept P-1", channel=CHANNEL)
+    answer(slack, chair, "has been accepted")
+    return chair
+
+
+def suffixes(message):
+    return [each.name.rpartition(".")[2] for each in message.files]
+
+
+def test_a_draft_is_one_message_and_its_check_sets_the_title(slack, convenor):
+    chair = slack.person("UCHAIR")
+    draft(slack, chair)
+
+    message = answer(slack, chair, "*Edition 0.1*")
+    thread = [each for each in chair.messages(CHANNEL) if each.thread_ts == message.ts]
+    assert suffixes(message) == ["pdf", "docx", "md"]
+    assert [suffixes(each) for each in thread if each.ts != message.ts] == [["html"]]
+    assert not seen(chair, CHANNEL, "Creating a draft")
+
+    check = answer(slack, chair, "Editor's check")
+    assert check.ephemeral
+    chair.press(check, "Set title")
+    assert "hite paper" in opened(slack, chair)["title"]
+    save(chair, title="Care that travels", subtitle="Lessons", contact="a@example.org")
+    answer(slack, chair, "Care that travels")
+
+    paper = draft(slack, chair)["md"]
+    assert "# Care that travels {#title-page}\n\nLessons\n" in paper
+    assert "**Contact:** a@example.org" in paper
+    assert slack.complaints == []
+
+
+def test_the_summary_and_a_theme_are_written_from_their_composed_text(slack, convenor):
+    chair = with_a_practice(slack)
+    draft(slack, chair)
+
+    chair.press(answer(slack, chair, "Editor's check"), "Write summary")
+    start = opened(slack, chair)["body"]
+    assert "This paper describes one practice from Estonia." in start
+    save(chair, body=f"Care must travel. {start}")
+    chair.command("/whitepaper", "edit theme-telehealth", channel=CHANNEL)
+    assert opened(slack, chair)["body"].startswith(
+        "The practice presented under this theme"
+    )
+    save(chair, body="Distance matters.")
+
+    paper = draft(slack, chair)["html"]
+    assert "Care must travel." in paper
+    assert paper.count("This paper describes") == 1
+    assert "Distance matters." in paper
+    assert "The practice presented under this theme" not in paper
+    assert slack.complaints == []
+
+
+def test_a_sentence_becomes_a_recommendation_and_gets_its_evidence(slack, convenor):
+    chair, member = with_a_practice(slack), slack.person("UOTHER")
+    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER, "EE")
+
+    member.command("/whitepaper", f"recommend {SENTENCE}", channel=CHANNEL)
+    assert opened(slack, member)["statement"] == SENTENCE
+    save(member)
+    direct = slack.workspace.direct_channel(chair.id).id
+    chair.press(answer(slack, chair, "New recommendation", direct), "Decide")
+    slack.wait_until(lambda: "recommendation_adopt" in str(chair.messages(direct)))
+    chair.press(chair.messages(direct)[-1], "Adopt…")
+    opened(slack, chair)
+    save(chair, reason="Agreed in March.")
+
+    chair.command("/whitepaper", "publish", channel=CHANNEL)
+    question = answer(slack, chair, "Publish edition 1.0?")
+    chair.press(question, "Add evidence")
+    opened(slack, chair)
+    save(chair, evidence=["P-1"])
+    chair.press(question, "Publish anyway")
+
+    message = answer(slack, member, "white paper has been published")
+    paper = member.download(message.files[2]).decode()
+    assert suffixes(message) == ["pdf", "docx", "md"]
+    assert "1 practice from 1 country, 1 recommendation" in message.text
+    assert "**Addressed to:** Regional authorities." in paper
+    assert "**Evidence:** Remote heart check in villages ([P-1](#p-1))." in paper
+    assert "To be written" not in paper
+    assert not seen(member, CHANNEL, "has reworded")
+    assert slack.complaints == []

@@ -1,0 +1,74 @@
+"""Holidays of a country, and those that only some of its regions have."""
+
+from datetime import date
+
+import holidays as library
+import pytest
+
+from bot.domain.common.countries import from_nuts_prefix
+from bot.domain.common.nuts import NEWEST, codes
+from bot.domain.meetings.holidays import next_working_day, on, places
+
+# Whoever asks for these regions has all countries of the Union with regional holidays.
+REGIONAL = [
+    ("DE21H", date(2027, 5, 27), "Corpus Christi"),
+    ("DE30", date(2027, 3, 8), "Women's Day"),
+    ("DE271", date(2028, 8, 8), "Augsburg Peace Festival"),
+    ("DED", date(2027, 11, 17), "Repentance and Prayer Day"),
+    ("ES51", date(2027, 9, 11), "National Day of Catalonia"),
+    ("ES211", date(2027, 3, 29), "Easter Monday"),
+    ("FI200", date(2027, 6, 9), "Åland's Autonomy Day"),
+    ("FRF11", date(2027, 3, 26), "Good Friday"),
+    ("FRF33", date(2028, 12, 26), "Saint Stephen's Day"),
+    ("FRY40", date(2027, 12, 20), "Abolition of Slavery"),
+    ("ITH10", date(2027, 5, 17), "Pentecost Monday"),
+    ("PT200", date(2027, 5, 17), "Day of the Autonomous Region of the Azores"),
+    ("PT3", date(2028, 12, 26), "1st Octave"),
+]
+
+
+@pytest.mark.parametrize(("region", "day", "name"), REGIONAL)
+def test_a_region_has_holidays_that_its_country_lacks(region, day, name):
+    country = from_nuts_prefix(region)
+
+    (found,) = on(day, places([country], [region]))
+
+    assert (found.name, found.country) == (name, country)
+    assert on(day, places([country], [country])) == ()
+
+
+def test_only_the_region_is_named_where_only_it_has_the_day_off():
+    among = places(["BE", "DE"], ["DE21H", "DEA1", "DEA2", "FRF11", None, "", "XX99"])
+
+    assert among == ("BE", "DE", "DE-BY", "DE-NW")
+    assert [each.where for each in on(date(2027, 5, 27), among)] == [
+        "Bayern, Germany",
+        "Nordrhein-Westfalen, Germany",
+    ]
+    assert [each.where for each in on(date(2027, 12, 25), among)] == [
+        "Belgium",
+        "Germany",
+    ]
+    assert next_working_day(date(2027, 5, 26), among) == date(2027, 5, 28)
+
+
+def test_every_region_that_differs_from_its_country_is_known():
+    # What the library says of these is the feast of one town, or of a country's
+    # territory that has no region of its own.
+    towns = {"IT", "PT"}
+    nowhere = {"Barcelona", "BL", "MF", "NC", "PF", "PM", "TF", "WF"}
+    known = {place for code in codes(NEWEST) for place in places([code[:2]], [code])}
+    union = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE LT LU LV MT NL PL RO SE SI SK"
+    supported = library.list_supported_countries()
+
+    for country in union.split():
+        usual = set(library.country_holidays(country, years=range(2025, 2031)))
+        for part in supported.get(country, ()):
+            own = library.country_holidays(
+                country, subdiv=part, years=range(2025, 2031)
+            )
+            if set(own) != usual and part not in nowhere:
+                assert f"{country}-{part}" in known
+    assert {place for place in known if place[:2] in towns and "-" in place} == {
+        *("IT-BZ", "PT-20", "PT-30"),
+    }

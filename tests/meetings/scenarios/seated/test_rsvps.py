@@ -1,0 +1,190 @@
+"""Answers to invitations, as the people of a group meet them."""
+
+from datetime import timedelta
+
+import pytest
+from slack_sdk import WebClient
+from sqlmodel import select
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.meetings import MeetingStatus, Rsvp
+from storage.common import outbox
+from storage.tables import OutboxRow, RsvpRow
+from templates.common.forms import read_values
+from templates.common.messages import Post, section
+from templates.meetings import rsvps
+
+from support.meeting_group import change, guest
+from support.processes import wait_for
+from support.scenarios_forms import seen
+from support.time_travel import tick
+from who_may.walking import dump
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def card(slack, meeting):
+    """A message in the channel with the buttons; pressed by whoever is given."""
+    client = WebClient(slack.bot_token, base_url=slack.api_url)
+    post = Post(text="Come?", blocks=[section("Come?"), rsvps.buttons(meeting)])
+    client.chat_postMessage(channel=CHANNEL, **post.arguments())
+
+    def press(user, button, words):
+        person = slack.person(user)
+        (message,) = [m for m in person.messages(CHANNEL) if m.text == "Come?"]
+        before = len(seen(person, CHANNEL, words))
+        person.press(message, button)
+        slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
+        return seen(person, CHANNEL, words)[-1]
+
+    return press
+
+
+def answers(db):
+    with db.read() as session:
+        return {row.person_id: row.answer for row in session.exec(select(RsvpRow))}
+
+
+def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
+    first = card("UMEMBER", "Attending", "Thank you. You're attending.")
+    assert first.ephemeral
+    assert "*Attending: 1 of 2 clusters*." in first.text
+    assert "quorum" not in first.text
+    second = card("UOTHER", "Attending", "Thank you.")
+    assert "*Attending: 1 of 2 clusters*" in second.text
+    third = card("UTHIRD", "Maybe", "You might attend")
+    assert "*Attending: 1 of 2 clusters*, 1 maybe." in third.text
+    assert "*Attending:* Cluster EE" in third.text
+    assert "*Maybe:* Cluster DK" in third.text
+
+    assert sorted(answers(db).values()) == [Rsvp.MAYBE, Rsvp.YES, Rsvp.YES]
+    public = [m for m in slack.person("UCHAIR").messages(CHANNEL) if not m.ephemeral]
+    assert not any("UMEMBER" in m.text for m in public)
+    assert slack.complaints == []
+
+
+def test_an_answer_can_be_changed_until_the_meeting_begins(db, card, sig, meeting):
+    card("UMEMBER", "Attending", "You're attending")
+    changed = card("UMEMBER", "Not attending", "You're not attending")
+    assert "*Attending: 0 of 2 clusters*" in changed.text
+    assert "*Not attending:* Cluster EE" in changed.text
+
+    change(db, sig.id, meeting, status=MeetingStatus.HELD)
+    refused = card(
+        "UMEMBER", "Attending", "M-1 has ended, so you can't change your reply."
+    )
+    assert "The chair records attendance" in refused.text
+    change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
+    card("UMEMBER", "Attending", "M-1 has been cancelled, so there's no need to reply.")
+    assert list(answers(db).values()) == [Rsvp.NO]
+
+
+def test_somebody_else_goes(slack, db, card, meeting):
+    member = slack.person("UMEMBER")
+    (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
+    member.press(message, "Send a substitute")
+    slack.wait_until(lambda: member.view is not None)
+    errors = member.submit().errors
+    assert errors == {
+        "represented_by": "Select your substitute above, or enter their name."
+    }
+    member.fill({"person": "UMEMBER"})
+    assert "That's you." in member.submit().errors["person"]
+    member.fill({"person": None, "represented_by": "our <!channel> manager"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: seen(member, CHANNEL, "as your substitute"))
+
+    (told,) = seen(member, CHANNEL, "Thank you.")
+    assert "our &lt;!channel&gt; manager as your substitute" in told.text
+    assert "*Attending: 1 of 2 clusters*" in told.text
+    member.press(told, "View replies")
+    slack.wait_until(lambda: seen(member, CHANNEL, "is sending"))
+    (listed,) = seen(member, CHANNEL, "is sending")
+    assert listed.ephemeral
+    assert "<@UMEMBER> (Cluster EE)" in listed.text
+
+
+def test_an_external_sees_numbers_and_no_names(slack, db, sig, card, meeting):
+    guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
+    card("UMEMBER", "Attending", "Thank you.")
+
+    told = card("UEXT", "Attending", "Thank you.")
+
+    assert "*Attending: 1 of 2 clusters*" in told.text
+    assert "Cluster EE" not in told.text
+    assert "Plus 1 not representing" in told.text
+    assert "View replies" not in str(told.blocks)
+
+
+def test_an_external_who_is_not_invited_is_refused(db, card, sig, meeting):
+    guest(db, CHANNEL, "UEXT", meetings=(99,))
+    card("UEXT", "Attending", "find a meeting M-1 that you're invited to.")
+    card("USTRANGER", "Attending", "Guests need an invitation from a member cluster")
+
+    assert answers(db) == {}
+
+
+def test_ones_own_answer_and_the_forecast_by_command(slack, card, meeting):
+    watcher = slack.person("UWATCH")
+    watcher.command("/meeting", "rsvp", channel=CHANNEL)
+    slack.wait_until(lambda: seen(watcher, CHANNEL, "You haven't replied yet."))
+    (shown,) = seen(watcher, CHANNEL, "You haven't replied yet.")
+    assert "*No reply yet:* Cluster DK, Cluster EE" in shown.text
+    watcher.press(shown, "Attending")
+    slack.wait_until(lambda: seen(watcher, CHANNEL, "Thank you."))
+
+    (told,) = seen(watcher, CHANNEL, "Thank you.")
+    # An observer speaks for no cluster.
+    assert "No replies yet." in told.text
+    watcher.command("/meeting", "rsvp M-77", channel=CHANNEL)
+    slack.wait_until(lambda: seen(watcher, CHANNEL, "find a meeting M-77"))
+
+
+def test_many_answers_change_the_announcement_once(db, sig, card, meeting, convenor):
+    with db.begin() as session:
+        announced = OutboxMessage(
+            key="announced",
+            kind=MessageKind.MEETING_ANNOUNCED,
+            sig_id=sig.id,
+            object_id=meeting.id,
+            recipient=CHANNEL,
+            due_at=convenor.deps.clock(),
+        )
+        outbox.enqueue(session, announced)
+        row = session.exec(select(OutboxRow).where(OutboxRow.key == "announced")).one()
+        row.state, row.ts, row.channel_id = "sent", "1.1", CHANNEL
+    for button in ("Attending", "Not attending", "Maybe", "Attending"):
+        card("UMEMBER", button, "Thank you.")
+
+    with db.read() as session:
+        query = select(OutboxRow).where(OutboxRow.kind == MessageKind.MEETING_ANSWERS)
+        refreshed = session.exec(query).all()
+    # Four answers within some seconds, which may lie around one turn of the clock.
+    assert 1 <= len(refreshed) <= 2
+
+
+def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
+    chair, member, third = map(slack.person, ("UCHAIR", "UMEMBER", "UTHIRD"))
+    chair.command("/meeting", "remind", channel=CHANNEL)
+    slack.wait_until(lambda: member.direct_messages() and third.direct_messages())
+    member.press(member.direct_messages()[0], "Attending")
+    wait_for(lambda: dump(convenor.deps.db)["rsvp"])
+
+    chair.command("/meeting", "remind the others", channel=CHANNEL)
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I'll remind 1 cluster"))
+    tick(convenor)
+
+    assert len(third.direct_messages()) == 1
+
+
+def test_a_wish_to_move_fills_the_form(slack, meeting):
+    chair, day = slack.person("UCHAIR"), meeting.starts_local.date()
+    chair.command("/meeting", "move to Thursday at 10:00", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+
+    typed = read_values(chair.view)
+    assert (typed["day"], typed["time"]) == (
+        str(day + timedelta(3 - day.weekday())),
+        "10:00",
+    )

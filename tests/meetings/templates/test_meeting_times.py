@@ -1,0 +1,92 @@
+"""A time is read once, on the reader's clock, unless it is another day elsewhere."""
+
+from dataclasses import replace
+from datetime import datetime
+
+import pytest
+
+from bot.domain.group.models import Sig
+from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings.views import (
+    MeetingChange,
+    MeetingFilter,
+    MeetingList,
+    MeetingView,
+    ScheduledMeetings,
+)
+from bot.playground import validation as playground_validation
+from templates.meetings import cards
+from templates.meetings import messages as meeting_messages
+from templates.scheduling import modals as scheduling_modals
+from templates.scheduling.modals import MeetingModalState
+
+from support.factories_meetings import a_meeting
+
+# The clocks of Europe have gone forward, not all of the others.
+WALL = datetime(2026, 3, 30, 10)  # noqa: DTZ001 - wall time
+THERE = "10:00 Brussels time"
+ABOUT = MeetingModalState(sig_id=1, nonce="n")
+MEETING = replace(a_meeting(WALL), status=MeetingStatus.SCHEDULED)
+CHANGED = MeetingChange(meeting=MEETING, is_stale=True)
+PRIVATE = {
+    "card": lambda reader: cards.card(MeetingView(meeting=MEETING), reader=reader),
+    "list": lambda reader: cards.listing(
+        MeetingList(which=MeetingFilter.COMING, meetings=(MEETING,)), reader=reader
+    ),
+    "saved": lambda reader: meeting_messages.saved(
+        MeetingChange(meeting=MEETING), reader=reader
+    ),
+    "scheduled": lambda reader: meeting_messages.scheduled(
+        ScheduledMeetings(meetings=(MEETING,), sig=Sig(name="Group")), reader=reader
+    ),
+    "ended": lambda reader: meeting_messages.ended(
+        MeetingChange(meeting=MEETING, called_off=(MEETING,)), reader=reader
+    ),
+}
+FORMS = {
+    "change": scheduling_modals.edit_modal,
+    "cancel": scheduling_modals.cancel_modal,
+}
+
+
+@pytest.mark.parametrize("name", sorted(PRIVATE))
+@pytest.mark.parametrize(
+    ("reader", "times"),
+    [
+        ("Europe/Brussels", 0),
+        ("Europe/Tallinn", 0),
+        ("Pacific/Honolulu", 1),  # it is still yesterday there
+        ("Nowhere/Else", 1),
+        (None, 0),
+    ],
+)
+def test_a_private_answer_says_a_time_once_where_the_day_is_the_same(
+    name, reader, times
+):
+    post = PRIVATE[name](reader)
+
+    playground_validation.check_message(post.arguments())
+    assert post.text.count("<!date^") == 1 or name == "list"
+    assert str(post.content()["blocks"]).count("<!date^") == 1
+    assert str(post.content()["blocks"]).count(THERE) == times
+
+
+@pytest.mark.parametrize("name", sorted(FORMS))
+def test_a_form_says_a_time_once_where_the_day_is_the_same(name):
+    here = str(FORMS[name](ABOUT, CHANGED, reader="Europe/Brussels").to_dict())
+    away = str(FORMS[name](ABOUT, CHANGED, reader="Pacific/Honolulu").to_dict())
+
+    assert "<!date^" in here
+    assert THERE not in here
+    assert THERE in away
+
+
+@pytest.mark.parametrize(
+    "say",
+    [meeting_messages.announced, meeting_messages.moved, meeting_messages.cancelled],
+)
+def test_a_channel_reads_a_time_once(say):
+    text = say(MeetingView(meeting=MEETING)).text
+
+    assert text.count("<!date^") == 1
+    assert THERE not in text

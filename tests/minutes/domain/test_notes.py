@@ -1,0 +1,436 @@
+"""Meeting notes in the forms that people and call tools write. All are invented."""
+
+from datetime import date
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bot.domain.group.clusters import Cluster
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.notes import (
+    TextKind,
+    looks_like_notes,
+    match_existing,
+    parse_notes,
+)
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS
+
+from support.factories import a_member
+
+HELD_ON = date(2027, 1, 12)
+PRESENT = "Present: Anna Example (THC), Piet van Proef\n\n"
+SLIDES = [(("Anna",), "Send the slides")]
+
+
+def parse(text, group=None):
+    return parse_notes(text, held_on=HELD_ON, group=group)
+
+
+def ticked(text, group=None):
+    return [(a.owners, a.text) for a in parse(text, group).actions if a.selected]
+
+
+def decided(text):
+    return [each.text for each in parse(text).decisions if each.selected]
+
+
+def people(attendees):
+    return [(each.name, each.organisation) for each in attendees]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ACTION: Anna to send the slides",
+        "*Action item:*\u00a0Anna will send the slides.",
+        "• **Action Point**: Anna to send the slides",
+        "The talk went well. ACTION Anna to send the slides",
+        "ACTION - Anna - send the slides",
+        "Action 3 (Anna): send the slides",
+        "Action for Anna: send the slides",
+        "ACTION on Anna: to send the slides",
+        "[Action Anna] Send the slides",
+        "AI: Anna to send the slides",
+        "AI(Anna): send the slides",
+        "TODO: send the slides (Anna)",
+        "Send the slides. (Action Anna)",
+        "Good talk. Anna will send the slides. Action: Anna",
+        "Anna will send the slides.\nACTION: Anna",
+        "Good talk (action: Anna to send the slides) and more",
+        "- [ ] Anna: send the slides",
+        "Next steps\nAnna to send the slides\nSummary\nA good talk",
+        "# 5. Summary of new action items\n1. Send the slides - Anna\n# AOB\n- None",
+        "Actions:\n• Send the slides → Anna\n\nThe chair closed the meeting.",
+        "To do:\n- Send the slides\n  - Owner: Anna",
+        "Next steps\n\nAnna\n\n- Send the slides\n\nSummary\n\nA good talk",
+        "Actions\n- Anna\n  - Send the slides",
+        "Actions:\n\nAnna: send the slides\n\nOther business\n\nPay the fee",
+        "# Next steps for the survey\n- It is late\n- Anna to send the slides",
+        "| No. | Action | Who |\n| 1 | Send the slides | Anna |",
+        "Task\tOwner\nSend the slides\tAnna",
+        "Action item | Description\n--|--\n2.1 | Anna to send the slides",
+        "| Item | Notes | Action |\n| 1 | Good talk. Send the slides. | Anna |",
+        "> ACTION: Anna to send the slides",
+        "# Actions\n\nAnna to send the slides\n\nNext meeting: 9 February\n- Leiden",
+    ],
+)
+def test_forms_of_an_action(text):
+    assert ticked(text) == SLIDES
+
+
+@pytest.mark.parametrize(
+    ("text", "owner"),
+    [
+        ("Actions à mener :\n- Anna : envoyer les diapositives", "Anna"),
+        ("Prochaines étapes\n- Anna enverra les diapositives", "Anna"),
+        ("Nächste Schritte\n1. Anna schickt die Folien", "Anna"),
+        ("Aufgaben:\n- Folien schicken (Verantwortlich: Anna)", "Anna"),
+        ("Actiepunten\n- Anna stuurt de dia's", "Anna"),
+        ("Actie iedereen: enquête invullen", "iedereen"),
+        ("Próximos pasos:\n- Anna enviará las diapositivas", "Anna"),
+        ("| Tarea | Responsable |\n| Cuestionario | Todos |", "Todos"),
+    ],
+)
+def test_other_languages(text, owner):
+    assert [owners for owners, _ in ticked(PRESENT + text)] == [(owner,)]
+
+
+@pytest.mark.parametrize(
+    ("line", "owners"),
+    [
+        ("Anna, Piet & THC to plan it", ("Anna", "Piet", "THC")),
+        ("Anna and Will: plan it", ("Anna", "Will")),
+        ("@Anna Example plan it", ("@Anna Example",)),
+        ("Each cluster to plan it", ("Each cluster",)),
+        ("Jan to plan it", ("Jan",)),
+        ("Plan it (Jan)", ("Jan",)),
+        ("Talk to Anna", ()),
+        ("Invite Anna to the workshop", ()),
+        ("Survey to be sent out", ()),
+        ("Budget: ask for a bigger budget", ()),
+    ],
+)
+def test_owners_as_written(line, owners):
+    assert ticked(f"Actions:\n- {line}")[0][0] == owners
+
+
+def test_the_group_tells_names_from_other_words():
+    care = Cluster(id=1, key="hc", name="Health & Care Delta", country="NL")
+    group = OwnerIndex([a_member(1, display_name="Uwe Muster")], [care])
+    text = "Aufgaben:\n- Uwe prüft den Vertrag\n- Health & Care Delta: Raum buchen"
+    assert [owners for owners, _ in ticked(text, group)] == [
+        ("Uwe",),
+        ("Health & Care Delta",),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("line", "text", "due"),
+    [
+        ("Anna to send it by 26 January", "Send it", date(2027, 1, 26)),
+        ("Anna to send it by Friday", "Send it", date(2027, 1, 15)),
+        ("Anna to send it by 03/04", "Send it", date(2027, 4, 3)),
+        ("Anna to send it by March", "Send it", date(2027, 3, 31)),
+        ("Send it (Anna, 5 Feb)", "Send it", date(2027, 2, 5)),
+        ("Anna - send it - 5 Feb", "Send it", date(2027, 2, 5)),
+        ("Send it. Owner: Anna, Due: 2027-02-05", "Send it", date(2027, 2, 5)),
+        ("Anna to send it by 5 January", "Send it", date(2027, 1, 5)),
+        ("Anna to send it, deadline: M6", "Send it, deadline: M6", None),
+        ("Anna to read the minutes of 3 March", "Read the minutes of 3 March", None),
+    ],
+)
+def test_due_dates(line, text, due):
+    (action,) = parse(f"ACTION: {line}").actions
+    assert (action.owners, action.text, action.due) == (("Anna",), text, due)
+
+
+def test_due_dates_count_from_the_date_in_the_notes():
+    notes = parse("Minutes of M-4, 1 December 2026\nACTION: Anna to ask by Friday")
+    assert (notes.meeting, notes.held_on) == (4, date(2026, 12, 1))
+    assert notes.actions[0].due == date(2026, 12, 4)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "AI: a lively debate on its use in hospitals",
+        "Task 3.2: Dissemination is on track",
+        "The COST Action: a network that we may join",
+        "The call to action: join us",
+        "Action items: none",
+        "Agenda\n1. Welcome\n2. Next steps\n\nWelcome to the new members",
+        "Agreed.\nThe budget was presented",
+        "Actions:\n- ~Ask the board~\n- [x] Book the room\n- Pay the fee (done)",
+    ],
+)
+def test_nothing_is_ticked(text):
+    assert (ticked(text), decided(text)) == ([], [])
+
+
+def test_guesses_from_prose_are_offered_unticked():
+    notes = parse("We agreed that the fee stays. Anna will ask the board. It rained.")
+    assert [(d.text, d.selected) for d in notes.decisions] == [
+        ("We agreed that the fee stays", False)
+    ]
+    assert [(a.owners, a.text, a.selected) for a in notes.actions] == [
+        (("Anna",), "Ask the board", False)
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Decision: The fee stays.",
+        "RESOLVED that the fee stays",
+        "It was AGREED that the fee stays.",
+        "Agreed that the fee stays",
+        "Décision : the fee stays",
+        "Beschluss 2: The fee stays",
+        "Besluiten\n- The fee stays",
+        "Acuerdos:\n1. The fee stays",
+        "It was agreed:\n- the fee stays",
+        "| No. | Decision |\n| D1 | The fee stays |",
+        "Decisions and actions\n- The fee stays\n- Anna to send the slides",
+        "Decision: The fee stays\n\n# Decisions\n- The fee stays",
+    ],
+)
+def test_forms_of_a_decision(text):
+    assert decided(text) == ["The fee stays"]
+
+
+def test_the_recaps_of_teams_and_meet():
+    teams = "Follow-up tasks:\n• Survey: Send it to all. (Anna Example, PP)"
+    meet = "Suggested next steps\n- [ ] [The group] Survey: Fill it in.\nCheck these."
+    assert ticked(teams) == [(("Anna Example", "PP"), "Survey: Send it to all")]
+    assert ticked(meet) == [(("The group",), "Survey: Fill it in")]
+
+
+def test_last_months_actions_are_a_review():
+    notes = parse(
+        "Review of action items\n"
+        "- A-3 Piet to book the room - done\n"
+        "- Anna to ask the board\n"
+        "  - This has been completed\n"
+        "- Draft the survey: not done yet\n"
+        "\n2. Survey\nACTION: Anna to send the slides"
+    )
+    assert [(a.text, a.number, a.is_done, a.is_review) for a in notes.actions] == [
+        ("Book the room", 3, True, True),
+        ("Ask the board", None, True, True),
+        ("Draft the survey", None, False, True),
+        ("Send the slides", None, False, False),
+    ]
+    assert [action.selected for action in notes.actions] == [False] * 3 + [True]
+
+
+def test_a_closing_list_repeats_nothing_but_two_owners_make_two_actions():
+    notes = parse(
+        "ACTION: Anna to send the slides by Friday\n\n"
+        "Actions:\n- Anna to send her slides\n- Piet to send the slides"
+    )
+    assert [(a.owners, a.due) for a in notes.actions] == [
+        (("Anna",), date(2027, 1, 15)),
+        (("Piet",), None),
+    ]
+
+
+@pytest.mark.parametrize(
+    "quote",
+    ["On Monday, Piet wrote:\n>", "From: Piet\nSent: 11 January 2027 10:00\n\n"],
+)
+def test_an_e_mail_is_unwrapped_and_what_it_quotes_is_left_out(quote):
+    text = (
+        "From: Anna\nDate: 13 January 2027 09:12\nSubject: Notes\n\n"
+        "ACTION: Anna to send the slides of the workshop on procurement to all\n"
+        f"members\n\n{quote} ACTION: Piet to book the room"
+    )
+    whole = "Send the slides of the workshop on procurement to all members"
+    assert ticked(text) == [(("Anna",), whole)]
+    assert parse(text).held_on is None
+    assert ticked(f"See below\n\n{quote} ACTION: Anna to send the slides") == SLIDES
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Present: Anna Example (THC) and Piet van Proef (Delta). Apologies: Jo Doe",
+        "Teilnehmer*innen: Anna Example, THC; Piet van Proef, Delta\nAbwesend: Jo Doe",
+        "Présent·e·s\n- Anna Example, THC\n- Piet van Proef - Delta\nExcusés : Jo Doe",
+        "Attendees\n- THC: Anna Example\n- Delta: Piet van Proef\n- [ ] Jo Doe",
+        (
+            "# Attendees\n\n(AE) Anna Example, THC\n\nPiet van Proef <p@example.org>"
+            " (Delta)\n\nApologies were received from Jo Doe.\n\nWelcome"
+        ),
+        (
+            "| Attendees | Anna Example (THC); Piet van Proef (Delta) |\n"
+            "| Regrets | Jo Doe |"
+        ),
+        (
+            "Participants\n| Cluster | Name | Present |\n| THC | Anna Example | x |\n"
+            "| Delta | Piet van Proef | x |\n| | Jo Doe | no |"
+        ),
+    ],
+)
+def test_attendance(text):
+    notes = parse(text)
+    assert people(notes.present) == [
+        ("Anna Example", "THC"),
+        ("Piet van Proef", "Delta"),
+    ]
+    assert people(notes.absent) == [("Jo Doe", "")]
+    assert (notes.actions, notes.decisions) == ((), ())
+
+
+TEAMS_REPORT = (
+    "1. Summary\nMeeting title\tSIG\nMeeting duration\t1h\n\n2. Participants\n"
+    "Name\tFirst Join\tLast Leave\tIn-Meeting Duration\tEmail\n"
+    "Example, Anna\t1/12/27\t1/12/27\t1h\ta@example.org\n"
+    "Piet van Proef (External)\t1/12/27\t1/12/27\t1h\t\n\n"
+    "3. In-Meeting Activities\nName\tJoin Time\nSomebody Else\t1/12/27\n"
+)
+ZOOM_REPORT = (
+    "Meeting ID,Topic,User Email,Duration (Minutes),Participants\n1,SIG,a,60,2\n\n"
+    "Name (Original Name),User Email,Total Duration (Minutes),Guest\n"
+    "Anna Example,a@example.org,60,No\nPiet van Proef,,20,Yes\nPiet van Proef,,9,Yes\n"
+)
+TURNS = ["Anna Example", "Piet van Proef", "Anna Example"]
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        (TEAMS_REPORT, TextKind.ATTENDANCE_REPORT),
+        (ZOOM_REPORT, TextKind.ATTENDANCE_REPORT),
+        *(
+            (start + "".join(map(turn.format, TURNS)), TextKind.TRANSCRIPT)
+            for start, turn in [
+                ("WEBVTT\n", "\n00:00:01.000 --> 00:00:04.000\n{}: I will ask\n"),
+                ("WEBVTT\n", "\n00:01.000 --> 00:04.000\n<v {}>Action: ask</v>\n"),
+                ("Meeting recording\n", "\n{}   0:04\nI will ask\n"),
+                ("", "[{}] 10:00:04\nI will ask\n\n"),
+                ("", "00:00:04\t{}: I will ask\n"),
+                ("", "{} 00:04 I will ask\n"),
+            ]
+        ),
+    ],
+)
+def test_reports_and_transcripts_give_names_only(text, kind):
+    notes = parse(text)
+    assert (notes.kind, notes.actions) == (kind, ())
+    assert [each.name for each in notes.present] == TURNS[:2]
+    assert looks_like_notes(text) == 1
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        "10:00 Anna: hello\n10:05 Piet: news\n10:10 Anna: more\n10:20 Anna: bye\n",
+        "| Topic | Name | Duration |\n| Survey | Piet | 10 min |\n",
+    ],
+)
+def test_minutes_with_times_are_no_transcript_or_report(start):
+    assert ticked(f"{start}\nActions:\n- Anna to send the slides") == SLIDES
+
+
+@pytest.mark.parametrize(
+    ("text", "is_notes"),
+    [
+        (f"Call on 12 January 2027\n{PRESENT}We talked about the survey.", True),
+        ("Next steps\nAnna to send the slides", True),
+        ("", False),
+        ("Telecare pilot\nWe ran it in 2025.\nNext steps\n- Scale it up", False),
+        ("Policy paper\n\nRecommendations\n- Member States should fund pilots", False),
+        ("| Action | Who |\n| Send the slides | Anna |\n| Pay | Piet |", False),
+    ],
+)
+def test_telling_notes_from_other_texts(text, is_notes):
+    assert (looks_like_notes(text) >= 0.5) is is_notes
+
+
+@pytest.mark.parametrize(
+    ("text", "key"),
+    [
+        ("Send the slides", 1),
+        ("Send the sildes", 1),
+        ("Sending slides to the members", 1),
+        ("Draft chapter 2 of the paper", 2),
+        ("Send the minutes", None),
+        ("Draft chapter 3", None),
+        ("", None),
+    ],
+)
+def test_matching_an_existing_item(text, key):
+    assert match_existing([text], {1: "Send the slides", 2: "Draft chapter 2"}) == [key]
+
+
+def test_an_existing_item_goes_to_its_closest_text_only():
+    texts = ["Send the slides to Anna", "Send the slides"]
+    assert match_existing(texts, {1: "Send the slides"}) == [None, 1]
+
+
+@pytest.mark.parametrize("separator", ["\n", " "])
+def test_too_many_items_are_cut_and_say_so(separator):
+    notes = parse(
+        separator.join(f"ACTION: Pay bill {n}." for n in range(MAX_ITEMS * 2))
+    )
+    assert (len(notes.actions), notes.is_truncated) == (MAX_ITEMS, True)
+
+
+PIECES = [
+    *"\n\n\n\t |:,;()[]*~#-•@",
+    *("Action", "ACTION", "AI", "Actions", "Decision", "Present", "Owner", "Due"),
+    *("Anna", " to ", " by ", "3 March", "31/12", "A-1", "done", "Name", "é", "İ", "ß"),
+]
+
+
+@given(st.lists(st.sampled_from(PIECES), max_size=40).map("".join) | st.text())
+def test_any_text_is_read(text):
+    notes = parse(text)
+    assert all(len(a.text) <= MAX_ITEM_LENGTH for a in notes.actions + notes.decisions)
+    assert 0 <= looks_like_notes(text) <= 1
+
+
+@pytest.mark.parametrize(
+    ("text", "held_on"),
+    [
+        ("Notes of the call on 12 January", HELD_ON),
+        ("Notes of the call on 15 December", date(2026, 12, 15)),
+        ("SIG\nDate: 03/01/2027\nNext meeting: 9 February 2027", date(2027, 1, 3)),
+        ("Action: Send the slides\nOwner: Anna\nDeadline: 26 January", None),
+        ("Anna will send the slides by 26 January 2027", None),
+        ("Actions\n- Slides, 26 January 2027", None),
+    ],
+)
+def test_the_date_of_the_meeting_is_no_due_date(text, held_on):
+    assert parse(text).held_on == held_on
+
+
+def test_an_action_is_reported_done_by_its_number_anywhere():
+    notes = parse("A-13 done\nA-14: done\nIt is sent, so A-15 is done.\nA-16 not done")
+    assert [(a.number, a.is_done, a.selected) for a in notes.actions] == [
+        (13, True, False),
+        (14, True, False),
+        (15, True, False),
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Actions:\n- Anna to send the slides; Piet to book the room",
+        "ACTION: Anna to send the slides. Piet will book the room.",
+        "Actions\n1)\tAnna\tSend the slides\n2)\tPiet\tBook the room",
+        "Action: Send the slides\nOwner: Anna\n\nAction: Book the room\nWho: Piet",
+    ],
+)
+def test_two_actions(text):
+    assert ticked(text) == [*SLIDES, (("Piet",), "Book the room")]
+
+
+def test_first_names_on_two_lines_of_a_cell_are_two_owners():
+    table = "| Action | Who |\n| Plan it | Anna Piet |\n| Pay it | Anna Example |"
+    assert [owners for owners, _ in ticked(PRESENT + table)] == [
+        ("Anna", "Piet"),
+        ("Anna Example",),
+    ]

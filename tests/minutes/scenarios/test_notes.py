@@ -1,0 +1,586 @@
+"""From notes to posted minutes and tracked actions, as people do it in Slack."""
+
+import json
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+
+from bot.domain.actions import ActionStatus
+from bot.domain.common.permissions import Role
+from bot.domain.meetings import MeetingStatus, MinutesStatus
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.scheduling import commands as scheduling_commands
+from storage import actions, meetings, minutes
+from storage.group import clusters, sigs
+
+from support.clocks import Clock
+from support.factories_meetings import a_meeting
+from support.groups import TEAM, seat
+from support.time_travel import tick
+
+CHANNEL = "CSIG"
+FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)
+SECOND = datetime(2027, 1, 12, 13, tzinfo=UTC)
+NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UNEW": "Anna Kairys"}
+NOTES = """Monthly meeting, 8 December 2026
+
+Present: Anna Tamm, Piet Sousa, Zora Quill
+
+# Licence
+We compared <b>three</b> licences.
+- open ones
+  - with credit
+Decision: The paper is published under CC BY.
+
+# Actions
+- Piet to send the slides by 18 December
+- All: report the figures for 2026
+- Anna Tamm to book a room
+"""
+
+
+@pytest.fixture
+def clock():
+    return Clock(FIRST - timedelta(days=1))
+
+
+class Group:
+    """A chair, three clusters with one person each, and a running bot."""
+
+    def __init__(self, slack, convenor, clock):
+        self.slack, self.convenor, self.clock = slack, convenor, clock
+        self.db, self.chair = convenor.deps.db, slack.person("UCHAIR")
+        for (user, name), country in zip(
+            NAMES.items(), ("EE", "PT", "LT"), strict=True
+        ):
+            slack.workspace.users[user].real_name = name
+            seat(self.db, CHANNEL, user, Role.MEMBER, country)
+        with self.db.read() as session:
+            self.sig = sigs.by_channel(session, TEAM, CHANNEL)
+
+    def schedule(self, *starts, **changes):
+        with self.db.begin() as session:
+            work = UnitOfWork(session=session, sig=self.sig, now=self.clock())
+            for start in starts:
+                wall = (start + timedelta(hours=1)).replace(tzinfo=None)
+                scheduling_commands.create(work, a_meeting(wall, **changes))
+
+    def at(self, moment):
+        self.clock.moment = moment
+        tick(self.convenor)
+
+    def stored(self, load, *args):
+        with self.db.read() as session:
+            return load(session, self.sig.id, *args)
+
+    def meeting(self, number=1):
+        return self.stored(meetings.find, number)
+
+    def actions(self):
+        return self.stored(actions.all_actions)
+
+    def minutes(self, number=1):
+        with self.db.read() as session:
+            return minutes.versions(session, self.meeting(number).id)
+
+    def wait(self, person, words):
+        """Wait for a message with these words, and return the latest."""
+        self.slack.wait_until(lambda: shown(person, words))
+        return shown(person, words)[-1]
+
+    def paste(self, text, person=None, answer="Check the"):
+        person = person or self.chair
+        before = len(shown(person, answer))
+        assert person.command("/meeting", f"minutes\n{text}", channel=CHANNEL).ok
+        self.slack.wait_until(lambda: len(shown(person, answer)) > before)
+        return shown(person, answer)[-1]
+
+    def save(self, preview, label="Save and post minutes"):
+        before = len(shown(self.chair, "Check the"))
+        self.chair.press(preview, label)
+        self.slack.wait_until(lambda: len(shown(self.chair, "Check the")) < before)
+        tick(self.convenor)
+
+    def open(self, person, message, button):
+        person.press(message, button)
+        self.slack.wait_until(lambda: person.view is not None)
+
+
+def words_of(message):
+    return json.dumps(message.blocks, ensure_ascii=False) + message.text
+
+
+def shown(person, words):
+    found = (*person.messages(CHANNEL), *person.direct_messages())
+    return [each for each in found if words in words_of(each)]
+
+
+def block_of(message, words):
+    (found,) = (e for e in message.blocks if words in e.get("text", {}).get("text", ""))
+    return found
+
+
+@pytest.fixture
+def empty(slack, start, clock):
+    return Group(slack, start(), clock)
+
+
+@pytest.fixture
+def group(empty):
+    """The first of two meetings has just ended; nobody started or ended it."""
+    empty.schedule(FIRST, SECOND, join_url="https://meet.example.org/sig")
+    empty.at(FIRST - timedelta(minutes=14))
+    empty.at(FIRST + timedelta(hours=2))
+    return empty
+
+
+def test_one_paste_and_one_press_make_minutes_decisions_and_actions(group, slack):
+    preview = group.paste(NOTES)
+    assert "M-1" in words_of(preview)
+    assert "*Not recognised:* Zora Quill" in words_of(preview)
+    assert group.actions() == ()
+
+    group.save(preview)
+
+    meeting = group.meeting()
+    assert meeting.minutes_status is MinutesStatus.CIRCULATED
+    assert len(meeting.attendance.present) == 2
+    assert len(meeting.attendance.absent) == 1
+    assert [e.text for e in meeting.decisions] == ["The paper is published under CC BY"]
+    slides, *figures, room = group.actions()
+    assert (slides.owner, slides.due_on) == (f"{TEAM}.UOTHER", date(2026, 12, 18))
+    assert {e.owner for e in figures} == {e.key for e in group.stored(clusters.active)}
+    assert room.due_on == SECOND.date()
+    body = group.minutes()[-1].body
+    assert "**A-2 to A-4** Report the figures for 2026 (all 3 clusters" in body
+    assert "### Licence" in body
+    assert "- open ones\n    - with credit" in body
+    assert "<b>" not in body
+    assert "(member" not in body
+    group.wait(slack.person("UNEW"), "Minutes of M-1")
+    (told,) = shown(slack.person("UOTHER"), "new action")
+    assert "2 new actions from M-1" in told.text
+    slack.person("UOTHER").press(told, "Done", value=f"{group.sig.id}:1")
+    slack.wait_until(lambda: group.actions()[0].status is ActionStatus.DONE)
+
+
+def test_the_same_notes_twice_change_nothing(group, slack):
+    first, second = group.paste(NOTES), group.paste(NOTES)
+    group.save(first)
+    before = group.actions()
+
+    group.save(second)
+    group.save(group.paste(NOTES))
+
+    assert group.actions() == before
+    assert len(group.meeting().decisions) == len(group.minutes()) == 1
+    assert len(shown(slack.person("UNEW"), "Minutes of M-1")) == 1
+    assert len(shown(slack.person("UOTHER"), "new action")) == 1
+
+
+def test_corrected_notes_update_what_was_saved(group):
+    group.save(group.paste(NOTES))
+    corrected = (
+        NOTES.replace(
+            "Piet to send the slides by 18", "Anna Tamm to send the slides by 21"
+        )
+        .replace("CC BY.", "CC BY 4.0.")
+        .replace("- Anna Tamm to book a room\n", "")
+    )
+
+    preview = group.paste(corrected)
+    group.chair.choose(preview, block_of(preview, "a room")["block_id"], ["on"])
+    group.save(preview)
+
+    slides, *_, room = group.actions()
+    assert len(group.actions()) == 5
+    assert (slides.owner, slides.due_on) == (f"{TEAM}.UMEMBER", date(2026, 12, 21))
+    assert room.status is ActionStatus.CANCELLED
+    assert [e.text[-9:] for e in group.meeting().decisions] == ["CC BY 4.0"]
+    assert "room" not in group.minutes()[-1].body
+
+
+def test_last_months_actions_are_offered_as_done(group):
+    group.save(group.paste(NOTES))
+    group.at(SECOND + timedelta(hours=2))
+
+    preview = group.paste(
+        "Review of actions\n- Piet to send the slides: done\n"
+        "- Anna Tamm to book a room: still open\n\n"
+        "New actions\n- Piet to draft the survey"
+    )
+    assert "Mark A-1 as done" in words_of(preview)
+    group.save(preview)
+
+    assert [e.number for e in group.actions() if not e.is_open] == [1]
+    assert [e.title for e in group.actions() if e.meeting == 2] == ["Draft the survey"]
+    assert "Completed since the last meeting\n\n- **A-1**" in group.minutes(2)[-1].body
+
+
+def test_items_can_be_unticked_corrected_added_and_asked_about(group, slack):
+    chair = group.chair
+    preview = group.paste(
+        "Action: Anna to call the hospital\nAction: Piet to sing\nAction: Zora to write"
+    )
+    chair.choose(preview, block_of(preview, "Sing")["block_id"], [])
+    chair.choose(preview, "notes_owner", f"{TEAM}.UNEW")
+    preview = group.wait(chair, "<@UNEW>")
+    chair.choose(preview, "notes_correct", "2")
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({"text": "Write the invitation", "owners": [f"{TEAM}.UOTHER"]})
+    assert chair.submit().errors == {}
+    group.open(chair, group.wait(chair, "Write the invitation"), "Add an item")
+    chair.fill({"kind": "decision", "text": "We meet in Porto."})
+    assert chair.submit().errors == {}
+
+    preview = group.wait(chair, "We meet in Porto.")
+    assert len(shown(chair, "Check the")) == 1
+    group.save(preview)
+
+    assert [(e.title, e.owner) for e in group.actions()] == [
+        ("Call the hospital", f"{TEAM}.UNEW"),
+        ("Write the invitation", f"{TEAM}.UOTHER"),
+    ]
+    assert [e.text for e in group.meeting().decisions] == ["We meet in Porto."]
+
+
+def test_the_message_after_the_meeting_takes_a_file(group):
+    chair = group.chair
+    assert group.meeting().status is MeetingStatus.HELD
+
+    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    chair.fill({"file": [chair.new_file("notes.md", NOTES.encode())]})
+    assert chair.submit().errors == {}
+    group.save(group.wait(chair, "Check the minutes"))
+
+    assert group.minutes()[-1].reason == "From notes.md"
+    group.at(FIRST + timedelta(days=9))
+    assert not shown(chair, "no minutes yet")
+
+
+def test_two_reminders_follow_and_no_more(group):
+    for days in range(1, 30):
+        group.at(FIRST + timedelta(days=days))
+
+    asked = shown(group.chair, "No minutes needed")
+    assert ["last reminder" in each.text for each in asked] == [False, False, True]
+
+
+@pytest.mark.parametrize(
+    ("button", "answer", "status"),
+    [
+        ("No minutes needed", "won't ask again", MeetingStatus.HELD),
+        ("It didn't take place", "marked as cancelled", MeetingStatus.CANCELLED),
+    ],
+)
+def test_either_other_answer_ends_the_reminders(group, button, answer, status):
+    group.chair.press(group.wait(group.chair, "Do you have notes"), button)
+    group.wait(group.chair, answer)
+
+    group.at(FIRST + timedelta(days=4))
+
+    assert group.meeting().status is status
+    assert not shown(group.chair, "no minutes yet")
+
+
+def test_did_not_take_place_can_be_undone(group):
+    chair = group.chair
+    chair.press(group.wait(chair, "Do you have notes"), "It didn't take place")
+    chair.press(group.wait(chair, "marked as cancelled"), "Undo")
+    group.wait(chair, "has been marked as held again")
+
+    group.at(FIRST + timedelta(hours=3))
+
+    assert group.meeting().status is MeetingStatus.HELD
+
+
+def test_replies_in_the_thread_go_through_the_preview(empty, slack):
+    chair, piet = empty.chair, slack.person("UOTHER")
+    empty.schedule(FIRST)
+    empty.at(FIRST)
+    chair.command("/meeting", "start", channel=CHANNEL)
+    head = empty.wait(piet, "reply in this thread")
+    piet.say(CHANNEL, "Action: @member to send the survey", thread_ts=head.ts)
+    piet.say(CHANNEL, "The hospital liked the pilot.", thread_ts=head.ts)
+
+    chair.command("/meeting", "end", channel=CHANNEL)
+    empty.save(empty.wait(chair, "Check the minutes"))
+
+    assert [(e.title, e.owner) for e in empty.actions()] == [
+        ("Send the survey", f"{TEAM}.UMEMBER")
+    ]
+    assert empty.minutes()[-1].body.count("The hospital liked the pilot.") == 1
+
+
+def test_a_transcript_gives_the_attendance_and_is_not_stored(group):
+    transcript = (
+        "WEBVTT\n\n00:00:01.000 --> 00:00:04.000\n<v Anna Kairys>A secret</v>\n\n"
+        "00:00:05.000 --> 00:00:09.000\n<v Piet Sousa>I will send it</v>\n"
+    )
+    group.save(group.paste(NOTES))
+    chair = group.chair
+    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    chair.fill({"file": [chair.new_file("call.vtt", transcript.encode())]})
+    chair.submit()
+    preview = group.wait(chair, "Check the attendance")
+    assert "recap" in words_of(preview)
+
+    group.save(preview, "Save attendance")
+
+    body = group.minutes()[-1].body
+    assert len(group.meeting().attendance.present) == 3
+    assert body.partition("## Present")[2].partition("##")[0].count("- ") == 3
+    assert "### Licence" in body
+    assert "secret" not in body
+
+
+def test_notes_without_a_meeting_add_one(empty):
+    preview = empty.paste(NOTES.replace("8 December", "1 December"))
+    assert "saving will add one" in words_of(preview)
+
+    empty.save(preview)
+
+    meeting = empty.meeting()
+    assert meeting.starts_local.date() == date(2026, 12, 1)
+    assert meeting.status is MeetingStatus.HELD
+    assert len(empty.actions()) == 5
+
+
+def test_notes_of_another_day_can_be_moved_to_the_right_meeting(group):
+    chair = group.chair
+    preview = group.paste(NOTES.replace("8 December", "3 November"))
+    assert "no meeting on 3 November 2026" in words_of(preview)
+
+    group.open(chair, preview, "Change")
+    chair.fill({"meeting": "1"})
+    assert chair.submit().errors == {}
+    group.save(group.wait(chair, "but M-1 was on 8 December 2026"))
+
+    assert len(group.stored(meetings.all_meetings)) == 2
+    assert group.meeting().decisions
+
+
+def test_approved_minutes_are_not_replaced(group):
+    with group.db.begin() as session:
+        approved = replace(group.meeting(), minutes_status=MinutesStatus.APPROVED)
+        meetings.change(session, group.sig.id, approved)
+
+    preview = words_of(group.paste(NOTES))
+
+    assert "have been approved" in preview
+    assert "notes_save" not in preview
+
+
+def test_a_member_can_pass_notes_on_to_the_chair(group, slack):
+    piet = slack.person("UOTHER")
+
+    piet.press(group.paste(NOTES, piet, "Shall I forward your notes"), "Forward notes")
+    group.chair.press(group.wait(group.chair, "has sent you notes"), "Review notes")
+    group.save(group.wait(group.chair, "Check the minutes"))
+
+    assert len(group.actions()) == 5
+
+
+def test_empty_notes_are_answered(group):
+    chair = group.chair
+    chair.command("/meeting", "minutes", channel=CHANNEL)
+    group.slack.wait_until(lambda: chair.view is not None)
+
+    chair.submit()
+
+    group.wait(chair, "no text to read")
+
+
+def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
+    chair = group.chair
+    prose = "The clusters compared their pilots at some length. " * 60
+    pages = [
+        f"# Topic {n}\n{prose}\nAction: Piet to check pilot {n}\n" for n in range(100)
+    ]
+    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    chair.fill({"file": [chair.new_file("long.txt", "\n".join(pages).encode())]})
+    chair.submit()
+
+    chair.press(group.wait(chair, "items 1 to 12 of 100"), "Next")
+    group.save(group.wait(chair, "items 13 to 24 of 100"))
+
+    assert len(group.actions()) == 100
+    assert group.minutes()[-1].body.count(prose.strip()) == 100
+    group.wait(group.slack.person("UOTHER"), "100 new actions")
+    group.wait(chair, "Select Read minutes to see the rest")
+
+
+@pytest.mark.parametrize(
+    ("line", "button", "owners"),
+    [
+        ("Piet to send the slides by 26 January", "Save", ["UOTHER"]),
+        ("PS: send the slides", "Save", ["UOTHER"]),
+        ("Anna to send the slides", "action_save_for_1", ["UNEW"]),
+        ("Estonia to send the slides", "Save", ["UMEMBER"]),
+        ("All: send the slides", "Save", list(NAMES)),
+    ],
+)
+def test_the_action_command_knows_owners_by_name(group, slack, line, button, owners):
+    group.chair.command("/action", line, channel=CHANNEL)
+
+    group.chair.press(group.wait(group.chair, "Is this right?"), button)
+
+    for user in owners:
+        assert "action_done" in words_of(group.wait(slack.person(user), "a new action"))
+    assert [e.title for e in group.actions()] == ["send the slides"] * len(owners)
+
+
+def test_an_action_for_all_is_one_line_with_a_count(group, slack):
+    group.chair.command("/action", "All: send the figures", channel=CHANNEL)
+    group.chair.press(group.wait(group.chair, "Is this right?"), "Save")
+    piet = slack.person("UOTHER")
+
+    piet.press(group.wait(piet, "a new action"), "Done")
+
+    group.wait(piet, "3 clusters, 1 done")
+    group.chair.command("/action", "list", channel=CHANNEL)
+    listed = group.wait(group.chair, "still open:")
+    assert json.dumps(listed.blocks).count("send the figures") == 1
+
+
+def test_a_missing_link_is_pointed_out_and_set_in_one_field(empty):
+    chair = empty.chair
+    empty.schedule(SECOND)
+    empty.at(SECOND - timedelta(days=3))
+
+    empty.open(chair, empty.wait(chair, "has no join link"), "Add join link")
+    assert len(chair.view["blocks"]) == 1
+    chair.fill({"join_url": "https://meet.example.org/late"})
+    assert chair.submit().errors == {}
+    empty.at(SECOND - timedelta(minutes=14))
+
+    assert "https://meet.example.org/late" in empty.wait(chair, "Starting soon").text
+
+
+def test_a_meeting_that_only_counted_as_held_can_still_be_moved(group):
+    chair = group.chair
+    chair.command("/meeting", "move M-1", channel=CHANNEL)
+    group.slack.wait_until(lambda: chair.view is not None)
+
+    chair.fill({"day": "2026-12-15"})
+
+    assert chair.submit().errors == {}
+    group.at(FIRST + timedelta(days=4))
+    assert group.meeting().status is MeetingStatus.SCHEDULED
+    assert not shown(chair, "no minutes yet")
+
+
+def test_the_link_of_a_series_is_set_by_one_command(empty):
+    chair = empty.chair
+    chair.command("/meeting", "schedule", channel=CHANNEL)
+    empty.slack.wait_until(lambda: chair.view is not None)
+    assert "Join link" in json.dumps(chair.view["blocks"])
+    chair.fill({"day": "2026-12-15", "time": "14:00"})
+    chair.submit()
+    assert "no join link" in json.dumps(chair.view["blocks"])
+    chair.submit()
+    empty.wait(chair, "Add join link")
+
+    chair.command(
+        "/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL
+    )
+    empty.wait(chair, "rest of the series")
+    empty.at(SECOND)
+
+    links = [each.join_url for each in empty.stored(meetings.all_meetings)]
+    assert links == ["https://meet.example.org/a?b=1&c=2"] * 4
+
+
+def test_a_cluster_that_was_absent_reads_what_it_missed_on_monday(group, slack):
+    group.save(group.paste(NOTES))
+    absent = slack.person("UNEW")
+
+    for days in (2, 6, 9, 13):
+        group.at(FIRST + timedelta(days=days))
+
+    (summary,) = shown(absent, "Your cluster missed")
+    assert "published under CC BY" in words_of(summary)
+    assert "Report the figures" in words_of(summary)
+    assert not shown(slack.person("UOTHER"), "Your cluster missed")
+
+
+def test_after_the_summary_nothing_else_is_asked_that_week(empty, slack):
+    piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=8)
+    empty.schedule(SECOND)
+    empty.at(monday - timedelta(days=1))
+    empty.at(monday)
+
+    empty.chair.command("/meeting", "remind", channel=CHANNEL)
+    empty.wait(empty.chair, "I'll remind 3 clusters")
+    empty.at(monday + timedelta(days=1))
+
+    (summary,) = piet.direct_messages()
+    piet.press(summary, "Attending")
+    empty.wait(piet, "Attending: 1 of 3")
+    assert shown(piet, "This week in")
+
+
+def test_without_a_summary_the_first_nudge_of_a_week_is_sent(empty, slack):
+    piet, tuesday = slack.person("UOTHER"), FIRST + timedelta(days=7)
+    empty.at(tuesday)
+    empty.schedule(SECOND)
+    sent = []
+
+    for days in (0, 1, 2):
+        empty.at(tuesday + timedelta(days=days))
+        empty.chair.command("/meeting", "remind", channel=CHANNEL)
+        slack.wait_until(lambda n=days: len(shown(empty.chair, "I'll remind")) > n)
+        tick(empty.convenor)
+        sent.append(len(piet.direct_messages()))
+
+    assert sent == [1, 1, 1]
+
+
+def test_an_action_is_assigned_by_name_and_two_matches_are_a_question(group):
+    chair = group.chair
+    group.save(group.paste("Decision: we go on\nAction: book a room"))
+    assert "action_assign" in words_of(group.wait(chair, "has no owner yet"))
+
+    chair.command("/action", "assign A-1 Anna", channel=CHANNEL)
+    assert "Anna Tamm" in group.wait(chair, "Do you mean").text
+    chair.command("/action", "assign A-1 Anna Kairys", channel=CHANNEL)
+
+    group.wait(chair, "is now assigned to <@UNEW>")
+
+
+def test_a_few_words_ask_for_the_minutes_and_are_no_notes(group):
+    group.save(group.paste(NOTES))
+
+    group.chair.command("/meeting", "minutes of M-1", channel=CHANNEL)
+
+    assert "Add notes" in words_of(group.wait(group.chair, "minutes_approve"))
+
+
+def test_notes_pasted_into_the_chat_are_recognised(group):
+    channel = group.wait(group.chair, "Do you have notes").channel
+
+    group.chair.say(channel, NOTES.replace("Piet to", "@other to"))
+    group.save(group.wait(group.chair, "Check the minutes"))
+
+    assert group.actions()[0].owner == f"{TEAM}.UOTHER"
+
+
+def test_a_deferred_question_arrives_inside_the_next_summary(empty, slack):
+    piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=15)
+    empty.schedule(SECOND)
+    empty.at(monday - timedelta(days=1))
+    empty.at(monday)
+    empty.clock.moment += timedelta(days=1)
+    piet.command("/practice", "", channel=CHANNEL)
+    slack.wait_until(lambda: piet.view is not None)
+    piet.fill({"title": "Vouchers", "what": "Start-ups test their product."})
+    assert piet.submit().errors == {}
+
+    for hours in range(48, 24 * 15, 12):
+        empty.at(monday + timedelta(hours=hours))
+
+    unasked = [e for e in piet.direct_messages() if not e.ephemeral]
+    assert all("This week in" in each.text for each in unasked)
+    assert len(unasked) == 3
+    assert any("is still an idea" in words_of(each) for each in unasked)

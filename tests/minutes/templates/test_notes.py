@@ -1,0 +1,57 @@
+"""The preview of notes and the minutes made of them, whatever people write."""
+
+from datetime import date
+
+from bot.domain.meetings import Attendance
+from bot.domain.minutes import MinutesSource, MinutesVersion
+from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
+from templates import minutes
+from templates.minutes import document, preview
+
+from support.factories_meetings import a_meeting
+from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
+
+TODAY = date(2026, 12, 8)
+WRITTEN = [*TEXTS, *MORE_TEXTS, "long & " * 300]
+
+
+def the_fullest(text):
+    item = NotesItem(
+        kind=NotesItemKind.ACTION,
+        text=text,
+        owners=("a",),
+        written=text,
+        candidates={"a": f"A {text}", "b": f"B {text}"},
+    )
+    draft = NotesDraft(
+        token="t",
+        text=text,
+        held_on=TODAY,
+        attendance=Attendance(present=("a",), apologies=("b",)),
+        strangers=(text,) * 30,
+        items=(item,) * 40,
+        is_truncated=True,
+    )
+    names = {"a": text, "b": text}
+    meeting = a_meeting(title=text)
+    return NotesPreview(
+        sig_id=1, draft=draft, today=TODAY, meeting=meeting, names=names
+    )
+
+
+def test_the_fullest_preview_fits_and_shows_text_as_text():
+    posts = [preview.preview(the_fullest(text), at=20) for text in WRITTEN]
+
+    assert_slack_shows_text(posts=posts)
+
+
+def test_posted_notes_show_text_as_text():
+    record = MinutesSource(group="Group", meeting=a_meeting())
+    posts = []
+    for text in WRITTEN:
+        body = document.compose(record, f"# {text}\n- {text}\na\t{text}\nb\tc\n{text}")
+        version = MinutesVersion(revision=1, body=body, sha256="")
+        written = MinutesSource(group="Group", meeting=a_meeting(), versions=(version,))
+        posts.append(minutes.public((written, 1)))
+
+    assert_slack_shows_text(posts=posts)

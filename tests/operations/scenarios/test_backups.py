@@ -1,0 +1,124 @@
+"""Nightly backups happen unasked, and a failure reaches everybody who can act on it."""
+
+import fcntl
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner
+
+from bot import web
+from bot.cli import app
+from bot.settings import load_without_slack
+from storage.common import archives
+
+from support.clocks import Clock
+from support.processes import environment_of
+from support.setup_forms import told
+
+FAILED = "nightly backup has failed"
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+@pytest.fixture
+def database_url(migrated_sqlite, tmp_path, monkeypatch):
+    monkeypatch.delenv("CONVENOR_BACKUPS")
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "data").mkdir()
+    (tmp_path / "data/convenor.db").write_bytes(migrated_sqlite.read_bytes())
+    return f"sqlite:///{tmp_path}/data/convenor.db"
+
+
+@pytest.fixture
+def folder(tmp_path):
+    return tmp_path / "data/backups"
+
+
+def metrics(convenor):
+    site = web.create(convenor, slack_over_http=False, on_started=id, on_stopped=id)
+    (route,) = (each for each in site.routes if each.path == "/metrics")
+    lines = route.endpoint(None).body.decode().splitlines()
+    return {name: float(value) for name, value in map(str.split, _gauges(lines))}
+
+
+def _gauges(lines):
+    return [each for each in lines if each.startswith("convenor_") and "{" not in each]
+
+
+def doctor(slack, database_url):
+    values = environment_of(slack, database_url) | {"PORT": "0"}
+    return CliRunner().invoke(app, ["doctor"], env=values)
+
+
+def test_a_backup_is_made_without_any_setting(convenor, folder, clock):
+    convenor.tick()
+
+    (file,) = folder.iterdir()
+    assert archives.read_manifest(file).rows["sig"] == 1
+    assert folder.stat().st_mode & 0o077 == file.stat().st_mode & 0o077 == 0
+    figures = metrics(convenor)
+    assert figures["convenor_last_backup_timestamp_seconds"] == clock().timestamp()
+
+
+@pytest.mark.parametrize(
+    ("url", "setting", "expected"),
+    [
+        ("sqlite:///convenor.db", "", Path("backups")),
+        ("sqlite:////srv/data/c.db?timeout=1", "", Path("/srv/data/backups")),
+        ("postgresql:///convenor", "", Path("backups")),
+        ("sqlite:///convenor.db", "/mnt/safe", Path("/mnt/safe")),
+        ("sqlite:///convenor.db", "OFF", None),
+    ],
+)
+def test_where_backups_go(monkeypatch, url, setting, expected):
+    monkeypatch.setenv("DATABASE_URL", url)
+    monkeypatch.setenv("CONVENOR_BACKUPS", setting)
+
+    assert load_without_slack(None).backup_folder == expected
+
+
+def test_a_failure_is_shown_until_it_is_fixed_and_the_chair_hears_once(
+    slack, convenor, database_url, folder, clock
+):
+    convenor.tick()
+    last_good = clock().timestamp()
+    folder.rename("moved")
+    folder.write_text("in the way")
+    for _ in range(3):
+        clock.later(days=1)
+        convenor.tick()
+
+    slack.wait_until(lambda: told(slack.person("UCHAIR"), FAILED))
+    assert len(told(slack.person("UCHAIR"), FAILED)) == 1
+    assert metrics(convenor)["convenor_backup_failed"] == 1
+    assert metrics(convenor)["convenor_last_backup_timestamp_seconds"] == last_good
+    assert "isn't writable" in doctor(slack, database_url).output
+    folder.unlink()
+    assert "The last one failed" in doctor(slack, database_url).output
+
+    clock.later(hours=1)
+    convenor.tick()
+
+    assert metrics(convenor)["convenor_backup_failed"] == 0
+    assert "✓ Nightly backups" in doctor(slack, database_url).output
+
+
+def test_leftovers_go_but_not_a_running_backup_or_foreign_files(start, folder):
+    old = folder / ".a1b2c3d4/convenor-2026-01-01.zip"
+    foreign = folder / ".personal/convenor-notes.zip"
+    killed, running = (folder / f".convenor-{name}.partial" for name in "ab")
+    for each in (old, foreign, killed, running):
+        each.parent.mkdir(parents=True, exist_ok=True)
+        each.touch()
+
+    with running.open("wb") as opened:
+        fcntl.flock(opened, fcntl.LOCK_EX)
+        start().tick()
+
+    assert not old.parent.exists()
+    assert not killed.exists()
+    assert running.exists()
+    assert foreign.exists()

@@ -1,0 +1,292 @@
+"""Starting, stopping, dying and coming back; as real processes where one dies."""
+
+import contextlib
+import json
+import signal
+import socket
+import sqlite3
+import time
+import urllib.error
+import urllib.request
+from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import quote
+
+import pytest
+from pydantic import SecretStr
+from slack_sdk.signature import SignatureVerifier
+
+from bot import app as composition
+from bot.cli.run import serve
+from bot.delivery.worker import LEASE
+from bot.domain.common.clock import system_clock
+from bot.playground.faults import errors_of
+from bot.playground.server import Playground
+from bot.settings import SettingsError
+from bot.slack import socket_mode
+
+from support.bot_process import ASKED
+from support.clocks import RunningClock
+from support.processes import ROOT, environment_of, free_port, get, process, wait_for
+from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share
+
+CHANNEL = "CSIG"
+NOBODY = (0, "")
+ANOTHER = STEP_1 | {"title": "Shorter waits", "summary": "Two desks, not one."}
+
+
+@pytest.fixture
+def environment(slack, sqlite_url):
+    known = environment_of(slack, sqlite_url, channel=CHANNEL)
+    return known | {"PORT": str(free_port())}
+
+
+@pytest.fixture
+def closing():
+    """Close bots at the end of a test, also when it fails."""
+    with contextlib.ExitStack() as stack:
+        yield lambda convenor: stack.callback(convenor.close) and convenor
+
+
+def address(environment, path):
+    return f"http://127.0.0.1:{environment['PORT']}{path}"
+
+
+def test_it_waits_for_a_slack_that_is_not_there_yet_and_ends_cleanly(
+    environment, tmp_path
+):
+    port = free_port()
+    late = Playground(port=port)
+    environment["SLACK_API_URL"] = f"http://127.0.0.1:{port}/api/"
+    began = time.monotonic()
+    with process(["-m", "bot", "run"], environment, tmp_path) as bot:
+        wait_for(lambda: get(address(environment, "/healthz")) == (200, "ok"))
+        started_in = time.monotonic() - began
+        status, body = get(address(environment, "/readyz"))
+        assert (status, json.loads(body)["ready"]) == (503, False)
+
+        with late:
+            late.workspace.add_channel(id=CHANNEL, name="sig", members=[])
+            late.wait_for_bot()
+            wait_for(lambda: get(address(environment, "/readyz"))[0] == 200)
+            assert get(address(environment, "/healthz")) == (200, "ok")
+            began = time.monotonic()
+
+            bot.send_signal(signal.SIGTERM)
+
+            assert bot.wait() == 0
+            # Who stops it grants ten seconds, on a machine that starts it in as many.
+            assert time.monotonic() - began < max(10, started_in)
+
+
+def test_requests_are_counted_without_who_and_what(slack, environment, tmp_path):
+    counted = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
+    member, figures = slack.person("UCHAIR"), address(environment, "/metrics")
+    with process(["-m", "bot", "run"], environment, tmp_path):
+        slack.wait_for_bot()
+        member.command("/practice", "help", channel=CHANNEL)
+        member.command("/practice", "show P-404", channel=CHANNEL)
+
+        for line in (counted % "done", counted % "refused", "convenor_ready 1.0"):
+            wait_for(lambda line=line: line in get(figures)[1])
+        assert not [each for each in ("UCHAIR", "P-404") if each in get(figures)[1]]
+
+
+def test_what_runs_when_it_is_stopped_is_finished_and_its_loudest_log_tells_no_text(
+    slack, environment, tmp_path
+):
+    environment["LOG_LEVEL"] = "DEBUG"
+    member = slack.person("UMEMBER")
+    script = str(ROOT / "tests/support/bot_process.py")
+    with process([script, "run"], environment, tmp_path) as bot:
+        slack.wait_for_bot()
+        share(slack, member, channel=CHANNEL)
+        slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+        open_form(slack, member, channel=CHANNEL)
+        member.fill(ANOTHER)
+        assert member.submit().errors == {}
+        member.fill(STEP_2)
+        path = environment["DATABASE_URL"].removeprefix("sqlite:///")
+        holding = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
+        holding.execute("BEGIN IMMEDIATE")
+        heard = []
+
+        with ThreadPoolExecutor(1) as pool:
+            known = len(slack.deliveries)
+            submission = pool.submit(member.submit)
+            slack.wait_until(lambda: len(slack.deliveries) > known)
+            while heard.count(ASKED) < len(slack.deliveries):
+                heard.append(bot.stdout.readline().strip())
+            bot.send_signal(signal.SIGTERM)
+            wait_for(lambda: get(address(environment, "/healthz")) == NOBODY)
+            holding.execute("ROLLBACK")
+            outcome = submission.result()
+        holding.close()
+        output, _ = bot.communicate()
+
+    assert bot.returncode == 0
+    assert (outcome.ok, outcome.errors) == (True, {})
+    typed = (STEP_1["title"], ANOTHER["title"], STEP_2["evidence"])
+    for private in (*typed, slack.bot_token, "UMEMBER"):
+        assert private not in "\n".join([*heard, output])
+
+
+def test_killed_between_commit_and_announcement_it_announces_once(
+    slack, environment, settings, tmp_path, closing
+):
+    member = slack.person("UMEMBER")
+    with process(["-m", "bot", "run"], environment, tmp_path) as bot:
+        slack.wait_for_bot()
+        open_form(slack, member, channel=CHANNEL)
+        member.fill(STEP_1)
+        member.submit()
+        member.fill(STEP_2)
+        slack.faults.latency(3600, method="chat.postMessage")
+        assert member.submit().ok
+        bot.send_signal(signal.SIGKILL)
+        bot.wait()
+    assert seen(member, CHANNEL, "has been submitted") == []
+
+    slack.faults.clear()
+    later = RunningClock(ahead=2 * LEASE)
+    convenor = closing(composition.build(settings, clock=later))
+    convenor.start()
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+
+    posted = [m for m in seen(member, CHANNEL, "P-1") if not m.ephemeral]
+    assert len(posted) == 1
+
+
+def test_a_port_that_is_taken_is_one_line(settings):
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        chosen = settings.model_copy(update={"host": "127.0.0.1", "port": port})
+
+        with pytest.raises(SettingsError, match=r"\AHOST .* PORT \d+: .* in use.*\Z"):
+            serve(chosen)
+
+
+def test_a_token_that_slack_refuses_is_said_plainly(slack, settings, caplog, closing):
+    wrong = settings.model_copy(update={"slack_bot_token": SecretStr("xoxb-wrong")})
+    convenor = closing(composition.build(wrong))
+
+    convenor.start()
+
+    said = "Slack rejected the token (invalid_auth). Run: convenor doctor"
+    slack.wait_until(lambda: said in caplog.messages)
+    assert convenor.problems() == ["Slack is not connected"]
+
+
+def test_a_start_is_tried_again_whatever_slack_answers(slack, start, monkeypatch):
+    for name in ("_FIRST_RETRY_SECONDS", "_LAST_RETRY_SECONDS"):
+        monkeypatch.setattr(socket_mode, name, 0.001)
+    for method in ("auth.test", "apps.connections.open"):
+        for error in (*errors_of(method), "an_error_that_nobody_has_heard_of"):
+            if error != "ratelimited":  # for which the SDK itself waits
+                slack.faults.refuse(error, method=method)
+
+    convenor = start()
+
+    slack.wait_until(lambda: not convenor.problems())
+
+
+def test_a_channel_that_is_not_there_moves_no_group(slack, settings, start, caplog):
+    member = slack.person("UMEMBER")
+    convenor = start()
+    share(slack, member, channel=CHANNEL)
+    convenor.close()
+
+    start(settings.model_copy(update={"convenor_channel": "CNOWHERE"}))
+
+    member.command("/practice", "list", channel=CHANNEL)
+    slack.wait_until(lambda: seen(member, CHANNEL, "*1 practice*"))
+    assert "Channel CNOWHERE: Slack returned channel_not_found" in caplog.text
+
+
+def test_a_database_that_is_busy_at_the_start_is_waited_for(
+    slack, settings, sqlite_url, closing, caplog
+):
+    path = sqlite_url.removeprefix("sqlite:///")
+    with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as holding:
+        convenor = closing(composition.build(settings))
+        holding.execute("BEGIN IMMEDIATE")
+        convenor.start()
+        slack.wait_until(lambda: [c for c in slack.calls if c.method == "auth.test"])
+        slack.wait_until(lambda: "the database is busy" in caplog.text)
+        assert convenor.problems() != []
+    slack.wait_for_bot()
+
+
+# slack_sdk leaves the socket of a refused handshake to the garbage collector.
+@pytest.mark.filterwarnings("ignore:unclosed <socket:ResourceWarning")
+def test_a_deaf_socket_is_replaced(slack, start, monkeypatch):
+    monkeypatch.setattr(socket_mode, "PING_SECONDS", 0.3)
+    convenor = start()
+    slack.wait_until(lambda: not convenor.problems())
+
+    slack.sockets.deafen()
+    slack.faults.refuse_tickets(2)
+    slack.wait_until(convenor.problems)
+    slack.wait_until(lambda: not convenor.problems())
+
+    member = slack.person("UMEMBER")
+    open_form(slack, member, channel=CHANNEL)
+
+
+def test_over_signed_http_it_serves_the_same(environment, tmp_path):
+    url = address(environment, "/slack/events")
+    with Playground(events_url=url) as slack:
+        slack.workspace.add_user(id="UMEMBER", name="member")
+        slack.workspace.add_channel(id=CHANNEL, name="sig", members=["UMEMBER"])
+        del environment["SLACK_APP_TOKEN"]
+        environment["SLACK_SIGNING_SECRET"] = slack.signing_secret
+        environment["SLACK_API_URL"] = slack.api_url
+        with process(["-m", "bot", "run"], environment, tmp_path) as bot:
+            slack.wait_for_bot()
+            assert echoed(url, "abc", secret=slack.signing_secret) == "abc"
+            assert echoed(url, "abc", secret="another") is None
+            member = slack.person("UMEMBER")
+            share(slack, member, channel=CHANNEL)
+            slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+            now = str(int(system_clock().timestamp()))
+            assert post(url, "secret-body", timestamp=now) == 401
+            for body in ("{", "payload=[]", "payload={", '{"team": 1, "user": 1}'):
+                assert post(url, body, timestamp=now) == 401
+            for odd in ("soon", "", "1" * 5000, "\u0661"):
+                assert post(url, "secret-body", timestamp=odd) == 401
+            assert post(url, "secret-body" * 100_000, timestamp=now) == 413
+            bot.send_signal(signal.SIGTERM)
+            output, _ = bot.communicate()
+
+    assert bot.returncode == 0
+    assert "secret-body" not in output
+    assert STEP_1["title"] not in output
+
+
+def echoed(url, challenge, *, secret):
+    """Ask as Slack does before it trusts a Request URL; return what comes back."""
+    body = json.dumps({"type": "url_verification", "challenge": challenge})
+    signed = SignatureVerifier(secret).generate_signature(
+        timestamp=(now := str(int(system_clock().timestamp()))), body=body
+    )
+    headers = {
+        "Content-Type": "application/json",
+        "X-Slack-Request-Timestamp": now,
+        "X-Slack-Signature": signed,
+    }
+    request = urllib.request.Request(url, body.encode(), headers)  # noqa: S310
+    try:
+        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
+            return json.loads(answer.read())["challenge"]
+    except urllib.error.HTTPError:
+        return None
+
+
+def post(url, body, *, timestamp):
+    stamp = quote(timestamp)
+    headers = {"X-Slack-Request-Timestamp": stamp, "X-Slack-Signature": "v0=00"}
+    request = urllib.request.Request(url, body.encode(), headers)  # noqa: S310
+    try:
+        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
+            return answer.status
+    except urllib.error.HTTPError as error:
+        return error.code

@@ -1,0 +1,52 @@
+"""After a restore the channel gets nothing that it has."""
+
+from datetime import timedelta
+
+import pytest
+
+from bot.jobs import restore
+from bot.services.group import members
+from bot.services.overview import backups
+from bot.services.scheduling import creation
+
+from support.clocks import RunningClock
+from support.groups import TEAM
+from support.processes import wait_for
+from support.time_travel import tick
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def clock():
+    return RunningClock()
+
+
+def test_a_reminder_that_came_after_the_backup_does_not_come_again(
+    slack, start, settings, clock, tmp_path
+):
+    first, chair, file = start(), slack.person("UCHAIR"), tmp_path / "backup.zip"
+    origin = members.Origin(team_id=TEAM, user_id=chair.id, channel_id=CHANNEL)
+    given = (*first.deps.given, members.find(first.deps.db, origin))
+    day = str(clock().date() + timedelta(days=16))
+    once = creation.form_defaults(*given) | {
+        "day": day,
+        "time": "10:00",
+        "repeats": "once",
+    }
+    creation.schedule(*given, nonce="one", typed=once)
+    wait_for(lambda: tick(first) or any(m.files for m in chair.messages(CHANNEL)))
+    backups.write(*first.deps.given, file)
+    announced = len(chair.messages(CHANNEL))
+    clock.later(days=3)
+    tick(first)
+    first.close()
+    assert len(chair.messages(CHANNEL)) == announced + 1
+
+    restore.restore(settings.database_url, clock, file)
+    tick(again := start())
+
+    assert len(chair.messages(CHANNEL)) == announced + 1
+    clock.later(days=9)
+    tick(again)
+    assert len(chair.messages(CHANNEL)) == announced + 2

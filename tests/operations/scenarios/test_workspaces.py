@@ -1,0 +1,308 @@
+"""One installation, several workspaces: adding, using, renewing, removing."""
+
+import http.client
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+
+import pytest
+
+from bot import app as composition
+from bot import web
+from bot.cli import doctor
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Membership, Person, Sig
+from bot.playground.api.oauth import allow
+from bot.playground.server import Playground
+from bot.playground.transport import LoopbackServer
+from bot.settings import SettingsError, load
+from bot.slack.oauth import OAuthWorkspaces
+from storage.group import members, sigs
+
+from support.clocks import RunningClock
+from support.groups import onboard
+from support.processes import wait_for
+from support.refused_scenes import Direct
+from support.scenarios_forms import seen, share
+from support.setup_forms import an_admin, set_up
+from support.time_travel import tick
+from who_may.walking import dump
+
+KEY, NEW_KEY = "k" * 32, "n" * 32
+HOSTED = {
+    "slack_client_id": "1.2",
+    "slack_client_secret": "playground-client",
+    "slack_signing_secret": "playground-signing-secret",
+    "convenor_key": KEY,
+    "convenor_url": "https://convenor.example.eu",
+}
+on_both = pytest.mark.parametrize(
+    "database_url", ["sqlite", "postgresql"], indirect=True
+)
+
+
+@dataclass
+class Host:
+    """A bot for the workspaces A and B; C may not add it."""
+
+    bot: composition.Convenor
+    values: dict
+    url: str
+    slacks: dict[str, Playground]
+
+    def open(self, address, cookie=""):
+        parts = urlsplit(address)
+        with closing(http.client.HTTPConnection(urlsplit(self.url).netloc)) as browser:
+            browser.request(
+                "GET", f"{parts.path}?{parts.query}", None, {"Cookie": cookie}
+            )
+            answer = browser.getresponse()
+            return answer.headers, answer.read().decode()
+
+    def allowed(self, name):
+        """Return where Slack sends the browser back to, and the browser's cookie."""
+        headers, _ = self.open("/slack/install")
+        back = allow(self.slacks[name].site, headers["Location"])
+        return back, headers["Set-Cookie"].partition(";")[0]
+
+    def install(self, name):
+        return self.open(*self.allowed(name))[1]
+
+    def group(self, name):
+        """Add the app and set a group up; return its Slack and its chair."""
+        assert "/sig setup" in self.install(name)
+        slack = self.slacks[name]
+        chair = slack.person(f"U{name}ADMIN")
+        set_up(slack, chair, f"C{name}", name=f"Group {name}")
+        onboard(self.bot.deps.db, f"C{name}", chair.user.id, team=slack.team_id)
+        slack.wait_until(lambda: seen(chair, f"C{name}", f"Group {name}"))
+        return slack, chair
+
+    def remove(self, name):
+        self.slacks[name].admin.uninstall()
+        wait_for(lambda: self.bot.deps.workspaces.of(f"TEAM{name}") is None)
+
+    def names(self):
+        with self.bot.deps.db.read() as session:
+            return [each.name for each in sigs.all_sigs(session)]
+
+    def another(self, **changes):
+        """Return the workspaces as a second process has them."""
+        return OAuthWorkspaces(
+            load(None, **self.values | changes), *self.bot.deps.given
+        )
+
+
+@pytest.fixture
+def database_url(request):
+    return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
+
+
+@pytest.fixture
+def clock():
+    return RunningClock()
+
+
+@pytest.fixture
+def host(database_url, clock):
+    with ExitStack() as stack:
+        slacks = {}
+        for name in "ABC":
+            slack = Playground(
+                team_id=f"TEAM{name}", bot_user_id=f"UBOT{name}", clock=clock
+            )
+            slacks[name] = stack.enter_context(slack)
+            slack.workspace.add_channel(id=f"C{name}")
+            an_admin(slack, f"U{name}ADMIN", channels=[f"C{name}"])
+        slacks["A"].site.neighbours += [slacks["B"].site, slacks["C"].site]
+        values = HOSTED | {
+            "slack_api_url": slacks["A"].api_url,
+            "database_url": database_url,
+            "convenor_workspaces": "TEAMA, TEAMB",
+        }
+        bot = composition.build(load(None, **values), clock=clock)
+        stack.callback(bot.close)
+        bot.set_up()
+        for slack in slacks.values():
+            slack.courier._carrier = Direct(bot.slack)
+        wire = LoopbackServer(host="127.0.0.1", port=0)
+        wire.start(
+            web.create(bot, slack_over_http=True, on_started=int, on_stopped=int)
+        )
+        stack.callback(wire.close)
+        yield Host(bot, values, wire.url, slacks)
+
+
+@on_both
+def test_each_workspace_has_its_own_group_and_no_token_is_stored_as_it_is(host):
+    (first, one), (second, other) = host.group("A"), host.group("B")
+
+    share(second, other, channel="CB")
+    second.wait_until(lambda: seen(other, "CB", "has been submitted"))
+    one.open_home()
+    first.wait_until(lambda: one.home)
+
+    assert not first.said("Remote heart check")
+    assert not first.said("Group B")
+    assert "xoxb" not in str(dump(host.bot.deps.db))
+    assert [each.error for each in first.calls if not each.ok] == []
+
+
+def test_a_channel_without_a_group_is_greeted_in_its_own_workspace(host):
+    host.install("A")
+    host.install("B")
+    slack = host.slacks["B"]
+    slack.workspace.add_channel(id="CNEW", bot_is_member=False)
+
+    slack.admin.invite_bot("CNEW")
+
+    slack.wait_until(lambda: slack.said("/sig setup"))
+
+
+def test_a_guest_of_a_group_does_not_carry_it_into_their_own_workspace(host):
+    host.group("A")
+    host.install("B")
+    slack, guest = host.slacks["B"], host.slacks["B"].person("UBADMIN")
+    with host.bot.deps.db.begin() as session:
+        person = members.add_person(session, Person(team_id="TEAMB", user_id="UBADMIN"))
+        place = Membership(sig_id=1, person_id=person.id, role=Role.EXTERNAL)
+        members.set_membership(session, place)
+
+    guest.command("/practice", "list", channel="CB")
+
+    slack.wait_until(lambda: seen(guest, "CB", "no group in this channel"))
+
+
+def test_an_imported_group_is_not_offered_to_strangers(host):
+    host.install("A")
+    with host.bot.deps.db.begin() as session:
+        imported = sigs.add(session, Sig(name="Imported"))
+        assert sigs.movable(session, "TEAMA") == (imported,)
+
+    host.install("B")
+
+    with host.bot.deps.db.read() as session:
+        assert sigs.movable(session, "TEAMB") == ()
+
+
+def test_what_is_no_installation_changes_nothing_and_says_why(host):
+    back, cookie = host.allowed("A")
+
+    assert "a different browser" in host.open(back)[1]
+    assert "a different browser" in host.open(f"{back}%C3%A4", cookie)[1]
+    assert (
+        "Permission wasn&#39;t granted"
+        in host.open(back.replace("code=", "error="), cookie)[1]
+    )
+    assert "didn&#39;t confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
+    assert "allow TEAMC" in host.install("C")
+    assert not host.bot.deps.workspaces.listed()
+    host.slacks["C"].person("UCADMIN").command("/practice", channel="CC")
+    assert host.slacks["C"].said("/slack/install")
+
+
+@on_both
+def test_a_token_is_renewed_by_one_process_also_after_it_ran_out(host, clock):
+    slack = host.slacks["A"]
+    slack.installation.rotates = True
+    host.install("A")
+    together = threading.Barrier(2)
+
+    def renew(process):
+        (work,) = process.works()
+        together.wait()
+        work()
+
+    for hours in (7, 7, 100):
+        clock.later(hours=hours)
+        with ThreadPoolExecutor(2) as pool:
+            list(pool.map(renew, [host.another(), host.another()]))
+        assert host.another().of("TEAMA").client.auth_test()["ok"]
+    assert [e.ok for e in slack.calls if e.method == "oauth.v2.access"] == [True] * 4
+
+
+def test_a_renewal_that_fails_is_tried_again(host, clock):
+    slack = host.slacks["A"]
+    slack.installation.rotates = True
+    host.install("A")
+    slack.faults.refuse("service_unavailable", method="oauth.v2.access")
+
+    for minutes in (13 * 60, 2):
+        clock.later(minutes=minutes)
+        host.bot.tick()
+
+    assert host.another().of("TEAMA").client.auth_test()["ok"]
+
+
+def test_the_key_is_changed_by_naming_both_once(host):
+    host.install("A")
+    with pytest.raises(SettingsError, match="CONVENOR_KEY can't decrypt"):
+        host.another(convenor_key=NEW_KEY).reencrypt_tokens()
+
+    host.another(convenor_key=f"{NEW_KEY}, {KEY}").reencrypt_tokens()
+
+    assert host.another(convenor_key=NEW_KEY).of("TEAMA").client.auth_test()["ok"]
+
+
+@on_both
+def test_a_workspace_that_removes_the_app_is_erased_after_thirty_days(host, clock):
+    host.group("A")
+    share(*host.group("B"), channel="CB")
+    tick(host.bot)
+    host.remove("B")
+
+    for days in (9, 20):
+        clock.later(days=days)
+        tick(host.bot)
+    assert (host.names(), host.bot.problems()) == (["Group A", "Group B"], [])
+    assert "removed the app" in str([*doctor._hosted(load(None, **host.values))])
+    clock.later(days=2)
+    tick(host.bot)
+
+    assert host.names() == ["Group A"]
+    left = str(dump(host.bot.deps.db))
+    assert not [each for each in ("TEAMB", "UBADMIN", "Remote heart") if each in left]
+
+
+def test_who_comes_back_in_time_has_everything_though_the_event_is_late(host, clock):
+    host.group("A")
+    host.remove("A")
+
+    host.install("A")
+    host.another().doubt("TEAMA")
+    clock.later(days=40)
+    tick(host.bot)
+
+    assert host.names() == ["Group A"]
+
+
+@pytest.mark.parametrize(
+    ("error", "left"), [("account_inactive", []), ("token_revoked", ["Group A"])]
+)
+def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left):
+    slack, _ = host.group("A")
+    slack.faults.refuse(error, 10, method="auth.test")
+
+    for days in (1, 31):
+        clock.later(days=days)
+        tick(host.bot)
+
+    assert host.names() == left
+
+
+@pytest.mark.parametrize(
+    ("changes", "said"),
+    [
+        ({"slack_client_secret": ""}, "needs SLACK_CLIENT_SECRET"),
+        ({"convenor_key": ""}, "needs CONVENOR_KEY"),
+        ({"convenor_key": f"{KEY},short"}, "too short"),
+        ({"convenor_url": None}, "needs CONVENOR_URL"),
+        ({"convenor_channel": "CSIG"}, "only works with a single workspace"),
+        ({"convenor_workspaces": "cebr.slack.com"}, "workspace IDs"),
+    ],
+)
+def test_a_setting_that_is_missing_is_named(changes, said):
+    with pytest.raises(SettingsError, match=said):
+        load(None, **HOSTED | changes)

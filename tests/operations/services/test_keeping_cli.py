@@ -1,0 +1,192 @@
+"""The operator's commands: backups, everything of a group, its end, its site."""
+
+import shutil
+from contextlib import closing
+from pathlib import Path
+from zipfile import ZIP_DEFLATED, ZipFile
+
+import pytest
+from typer.testing import CliRunner
+
+from bot.cli import app
+from bot.services.overview import backups
+from storage import migrate
+from storage.common import archives
+from storage.common.database import open_database
+
+from support.clocks import Clock
+from support.printed_paper import photo
+from support.sample_tables import saved
+from who_may.walking import dump
+
+URL = "sqlite:///convenor.db"
+
+
+@pytest.fixture(autouse=True)
+def folder(sample_sqlite, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("DATABASE_URL", raising=False)
+    shutil.copy(sample_sqlite, "convenor.db")
+
+
+def run(line, *, answer=None, ends=0):
+    done = CliRunner().invoke(app, line, input=answer, catch_exceptions=False)
+    assert done.exit_code == ends, done.output
+    return done.output
+
+
+def rows(table):
+    with closing(open_database(URL)) as database:
+        return dump(database)[table]
+
+
+def sql(statement):
+    with closing(open_database(URL)) as database, database.begin() as session:
+        session.connection().exec_driver_sql(statement)
+
+
+def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
+    before = rows("practice_revision")
+    run("backup backup.zip")
+    assert Path("backup.zip").stat().st_mode & 0o077 == 0
+    assert "Available groups: 1" in run("erase 7", ends=1)
+    assert f"practices {len(rows('practice'))}" in run("erase 1", answer="n\n")
+    assert rows("sig")
+
+    run("erase 1 --yes")
+    run("restore backup.zip", answer="n\n")
+    assert not rows("sig")
+    assert "The previous data has been saved in" in run("restore backup.zip --yes")
+
+    assert rows("practice_revision") == before
+    with closing(open_database(URL)) as database, database.read() as session:
+        count = "SELECT count(*) FROM search_document"
+        assert session.connection().exec_driver_sql(count).scalar()
+
+
+def rewritten(changes):
+    """Return a copy of a fresh backup in which these members are changed."""
+    run("backup good.zip")
+    with ZipFile("good.zip") as good, ZipFile("bad.zip", "w") as bad:
+        for name in good.namelist():
+            bad.writestr(name, changes.get(name, bytes)(good.read(name)))
+    return "bad.zip"
+
+
+@pytest.mark.parametrize(
+    ("member", "change", "said"),
+    [
+        ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "declares"),
+        ("consent.jsonl", lambda _: b"", "but holds 0"),
+        ("sig.jsonl", lambda _: b"[]\n", "damaged"),
+        ("about.json", lambda _: b'{"schema": "0017", "rows": []}', "no archive"),
+        ("about.json", lambda _: b'{"schema": "0017", "rows": {}}', "no archive"),
+        ("about.json", lambda _: b'{"schema": 1, "rows": {"sig": 1}}', "no archive"),
+        ("about.json", lambda _: b'{"name": "another program"}', "no archive"),
+        ("about.json", lambda _: b"[" * 50_000, "no archive"),
+    ],
+)
+def test_an_incomplete_or_foreign_backup_is_refused(member, change, said):
+    before = rows("consent")
+
+    assert said in run(f"restore {rewritten({member: change})} --yes", ends=1)
+
+    assert rows("consent") == before
+
+
+def test_a_backup_writes_over_nothing_else():
+    assert "no archive" in run("backup convenor.db", ends=1)
+    assert rows("sig")
+
+
+def test_everything_goes_into_an_empty_database_only():
+    run("export first --everything")
+    assert "needs an empty" in run("import first/everything.zip", ends=1)
+    run("import first/everything.zip --database-url sqlite:///new.db")
+    run("export second --everything --database-url sqlite:///new.db")
+
+    first, second = (
+        {e.name: e.read_bytes() for e in Path(n).iterdir()} for n in ("first", "second")
+    )
+    assert first == second
+
+
+def test_an_update_makes_a_backup_that_a_later_version_restores():
+    before = rows("practice_revision")
+    migrate.downgrade(URL, "0008")
+    run("migrate")
+    (file,) = Path().glob("convenor-*-before-update-of-0008.zip")
+    assert archives.read_manifest(file).schema == "0008"
+
+    run(f"restore {file} --yes")
+
+    assert rows("practice_revision") == before
+
+
+def test_nightly_backups_go_after_their_days():
+    clock, place = Clock(), Path("backups")
+    run("backup backups/convenor-mine.zip")
+    with closing(open_database(URL)) as database:
+        for _ in range(3):
+            backups.nightly(database, clock, place, days=2)
+            clock.later(days=1)
+
+    assert sorted(each.stem[9:] for each in place.iterdir()) == [
+        "2026-11-22",
+        "2026-11-23",
+        "mine",
+    ]
+
+
+def test_a_table_becomes_drafts_and_they_are_not_kept_for_ever():
+    Path("list.xlsx").write_bytes(
+        saved([["Projet", "Pays"], ["Bus", "France"]], "xlsx")
+    )
+    before = len(rows("practice"))
+    assert "Saved: 1 row" in run("import list.xlsx --yes")
+    sql("UPDATE practice SET updated_at = '2020-01-01 00:00:00'")
+
+    assert "unfinished drafts, after 365 days: 1" in run("retention --dry-run")
+    assert len(rows("practice")) == before + 1
+    run("retention")
+    assert len(rows("practice")) == before
+
+
+def test_the_site_loses_what_is_withdrawn_and_no_file_of_others():
+    Path("ward.jpg").write_bytes(photo())
+    run("whitepaper picture P-1 ward.jpg --alt Ward")
+    sql("UPDATE practice SET status = 'withdrawn' WHERE number > 1")
+    run("site public")
+    assert Path("public/p-1.jpg").exists()
+    Path("public/CNAME").touch()
+
+    sql("UPDATE practice SET status = 'withdrawn'")
+    run("site public")
+
+    assert not [*Path("public").glob("[pb]*")]
+    assert Path("public/CNAME").exists()
+    Path("index.html").touch()
+    assert "not mine" in run("site .", ends=1)
+
+
+@pytest.mark.parametrize("command", ["restore", "import"])
+def test_a_small_archive_that_unpacks_to_gigabytes_of_objects_is_refused(command):
+    run("backup backup.zip")
+    with ZipFile("backup.zip") as good, ZipFile("bomb.zip", "w", ZIP_DEFLATED) as bomb:
+        for name in good.namelist():
+            is_swollen = name == "practice.jsonl"
+            row = b"[" + b"[]," * 30_000_000 + b"0]" if is_swollen else good.read(name)
+            bomb.writestr(name, row)
+    if command == "import":
+        run("erase 1 --yes")
+    before = rows("practice")
+
+    assert "too large or too complex" in run(f"{command} bomb.zip --yes", ends=1)
+    assert rows("practice") == before
+
+
+def test_a_small_export_is_imported_within_the_limits():
+    run("export out")
+
+    assert "Nothing to change" in run("import out/convenor.json")
+    assert "Nothing to change" in run("import out/clusters.csv")

@@ -1,0 +1,111 @@
+"""Parsers run in child processes, and a runaway one costs only its caller."""
+
+import os
+import resource
+import signal
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+
+import pytest
+
+from bot.domain.common.errors import UnavailableError
+from bot.sandbox import LimitExceededError, Sandbox, limited, run_on_text
+
+from support import runaway_functions
+
+
+@pytest.fixture
+def sandbox():
+    with closing(Sandbox(megabytes=400)) as made:
+        yield made
+
+
+def test_a_child_does_the_work_and_is_reused(sandbox):
+    assert sandbox.run(os.getpid) == sandbox.run(os.getpid) != os.getpid()
+    assert sandbox.run(int, "ff", base=16) == 255
+
+
+def test_nested_parsers_share_one_child():
+    first, second = runaway_functions.outer()
+
+    assert first == second != os.getpid()
+
+
+@pytest.mark.parametrize("index", range(len(runaway_functions.ERRORS)))
+def test_errors_arrive_as_they_were_raised(sandbox, index):
+    expected = runaway_functions.ERRORS[index]
+
+    with pytest.raises(type(expected)) as raised:
+        sandbox.run(runaway_functions.fail, index)
+
+    assert str(raised.value) == str(expected)
+    assert vars(expected).items() <= vars(raised.value).items()
+
+
+@pytest.mark.parametrize(
+    "function",
+    [
+        runaway_functions.allocate,
+        runaway_functions.recurse,
+        runaway_functions.answer_too_much,
+    ],
+)
+def test_too_much_memory_is_refused_and_the_next_file_is_read(sandbox, function):
+    with pytest.raises(LimitExceededError, match="too large or too complex") as raised:
+        sandbox.run(function)
+
+    assert set(raised.value.fields) == {"file"}
+    assert sandbox.run(len, b"next") == 4
+
+
+@pytest.mark.parametrize(
+    "function", [runaway_functions.backtrack, runaway_functions.sleep]
+)
+def test_too_much_time_is_refused_and_the_next_file_is_read(function):
+    with closing(Sandbox(seconds=0.3, children=1)) as sandbox:
+        with pytest.raises(LimitExceededError):
+            sandbox.run(function)
+
+        assert sandbox.run(len, b"next") == 4
+
+
+def test_a_stopped_child_is_not_blamed_on_the_file(sandbox):
+    with pytest.raises(UnavailableError, match="send it again"):
+        sandbox.run(runaway_functions.be_stopped)
+
+
+def test_a_child_that_died_while_idle_is_replaced(sandbox):
+    pid = sandbox.run(os.getpid)
+    os.kill(pid, signal.SIGKILL)
+    os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT)
+
+    assert sandbox.run(os.getpid) != pid
+
+
+def test_many_threads_share_two_children_and_get_their_own_answers(sandbox):
+    with ThreadPoolExecutor(10) as pool:
+        answers = [
+            *pool.map(lambda n: sandbox.run(runaway_functions.chatter, n), range(100))
+        ]
+
+    assert [value for value, _ in answers] == [*range(100)]
+    assert len({pid for _, pid in answers}) <= 2
+
+
+def test_only_a_long_text_is_parsed_in_a_child():
+    assert run_on_text(runaway_functions.parser_pid, "short") == os.getpid()
+    assert run_on_text(runaway_functions.parser_pid, "long " * 1000) != os.getpid()
+
+
+@pytest.mark.parametrize(
+    "function", [runaway_functions.backtrack, runaway_functions.allocate]
+)
+def test_a_command_limits_itself_and_then_lifts_the_limits(function, monkeypatch):
+    monkeypatch.setattr("bot.sandbox.CPU_SECONDS", 0.3)
+    before = resource.getrlimit(resource.RLIMIT_AS)
+
+    with pytest.raises(LimitExceededError), limited(0):
+        function()
+
+    assert resource.getrlimit(resource.RLIMIT_AS) == before
+    assert signal.getitimer(signal.ITIMER_PROF) == (0, 0)

@@ -1,0 +1,58 @@
+"""Pages of lists on Home, and when a quorum is in danger."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bot.domain.meetings import AgendaItem
+from bot.domain.meetings.quorum import AttendanceForecast
+from bot.domain.overview.home import SIZES, HomePage, NextMeeting, page_start
+
+from support.factories import NOW
+from support.meeting_group import a_meeting
+
+WEAK = AttendanceForecast(coming=frozenset("a"), silent=frozenset("bcd"), needed=3)
+LOST = AttendanceForecast(coming=frozenset("a"), declined=frozenset("bcd"), needed=3)
+MET = AttendanceForecast(coming=frozenset("abc"), silent=frozenset("d"), needed=3)
+
+
+@given(st.sampled_from(list(SIZES)), st.integers(), st.integers(0, 10_000))
+def test_a_page_begins_at_an_entry_that_is_there(part, offset, total):
+    start = page_start(part, offset, total)
+
+    assert start % SIZES[part] == 0
+    assert 0 <= start < max(total, 1)
+
+
+@given(st.sampled_from(list(SIZES)), st.integers(0, 500))
+def test_turning_pages_shows_every_entry_once(part, total):
+    seen, offset = [], 0
+    while offset is not None:
+        start = page_start(part, offset, total)
+        seen += range(start, min(start + SIZES[part], total))
+        offset = HomePage(part=part, total=total, offset=start).after
+
+    assert seen == list(range(total))
+
+
+@pytest.mark.parametrize(
+    ("forecast", "days", "is_in_danger"),
+    [
+        pytest.param(WEAK, 3, True, id="near and not enough"),
+        pytest.param(WEAK, 10, False, id="there is time"),
+        pytest.param(LOST, 10, True, id="cannot be reached"),
+        pytest.param(MET, 1, False, id="enough"),
+        pytest.param(LOST, -0.01, False, id="it runs"),
+        pytest.param(AttendanceForecast(), 1, False, id="no clusters"),
+    ],
+)
+def test_when_a_quorum_is_in_danger(forecast, days, is_in_danger):
+    meeting = a_meeting(NOW + timedelta(days=days))
+    vote = AgendaItem(position=1, kind="decision", title="Licence", minutes=10)
+    coming = NextMeeting(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
+
+    assert coming.is_in_danger(NOW) is is_in_danger
+    assert not NextMeeting(meeting=meeting, forecast=forecast).is_in_danger(NOW)

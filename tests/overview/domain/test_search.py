@@ -1,0 +1,243 @@
+"""Search: folding, queries, similar words, and the passage that is shown."""
+
+import re
+from dataclasses import fields
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.words import (
+    MAX_QUERY,
+    MAX_WORDS,
+    excerpt,
+    is_query,
+    parse_query,
+    words_of,
+)
+from bot.domain.overview.search import RecordKind, Zone, split_kinds
+from bot.domain.overview.search.glossary import related_words
+from bot.domain.overview.search.similarity import fragments, similarity
+from bot.domain.practices import Attribution, Funding, PracticeContent
+from bot.domain.practices.search import passages
+
+from support.factories import a_content, a_practice
+from support.search_pages import LABELS, hit_of, record_of
+
+
+def test_accents_capitals_scripts_and_punctuation_do_not_matter():
+    assert words_of("Śląskie, ÜLERIIGILINE!") == ["slaskie", "uleriigiline"]
+    assert words_of("Ηλεκτρονική") == words_of("ilektroniki")
+    assert words_of("рецепта") == words_of("retsepta")
+    assert words_of("Cafe\u0301") == words_of("café") == ["cafe"]
+
+
+@pytest.mark.parametrize("typed", ["e-prescription", "ePrescription", "E–Prescription"])
+def test_a_letter_with_a_hyphen_is_found_in_one_word_or_two(typed):
+    assert parse_query(typed).words == ("eprescription",)
+    assert set(words_of("An e-prescription")) >= {"prescription", "eprescription"}
+    assert parse_query("P-7").words == ("p7",)
+
+
+@given(st.text(max_size=MAX_QUERY))
+def test_every_text_is_found_by_its_own_words(text):
+    if is_query(text):
+        query = parse_query(text)
+
+        assert set(query.words) <= set(words_of(query.text))
+
+
+@given(st.text("eE-– xéh1'"), st.text("eE-– xéh1'", min_size=1, max_size=20))
+def test_the_quick_test_for_words_misses_no_passage(text, typed):
+    if is_query(typed) and set(parse_query(typed).words) & set(words_of(text)):
+        content = PracticeContent(title="Title", summary="Summary", evidence=text)
+
+        assert hit_of(a_practice(content=content), typed).field == "evidence"
+
+
+@given(st.text())
+def test_what_is_stored_and_asked_is_ascii_letters_and_digits(text):
+    assert all(word.isascii() and word.isalnum() for word in words_of(text))
+    assert all(len(word) <= 60 for word in words_of(text))
+
+
+def test_a_word_of_three_thousand_letters_is_found_by_its_beginning():
+    assert words_of("x" * 3000) == ["x" * 60]
+    assert words_of("x-" + "y" * 3000)[-1] == parse_query("x-" + "y" * 100).words[0]
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        pytest.param("", "Enter a few words", id="nothing"),
+        pytest.param("?!*", "Enter a few words", id="punctuation"),
+        pytest.param("x" * 201, "up to 200 characters", id="long"),
+        pytest.param(" ".join(map(str, range(13))), "up to 12", id="many words"),
+        pytest.param("\u0301" * 150, "Enter a few words", id="accents alone"),
+    ],
+)
+def test_what_cannot_be_searched_is_answered_with_what_to_do(typed, said):
+    with pytest.raises(InvalidInputError, match=re.escape(said)):
+        parse_query(typed)
+
+
+def test_the_last_word_may_be_a_beginning_when_it_says_something():
+    assert parse_query("digital presc").prefix
+    assert not parse_query("vitamin d3").prefix
+    assert not parse_query("P-123").prefix
+    assert MAX_WORDS == 12
+
+
+def test_each_word_counts_in_its_most_significant_zone():
+    content = a_content(networks=("net",), evidence="Voucher, voucher, VOUCHER.")
+    zones = record_of(a_practice(content=content, cluster_name="Cluster Alpha")).zones()
+
+    expected = {
+        Zone.TITLE: "digital prescriptions p7",
+        Zone.SUMMARY: "dispense",
+        Zone.FACTS: "estonia alpha scanbalt medication eprescription voucher",
+        Zone.BODY: "interactions mandate",
+    }
+    for zone, words in expected.items():
+        assert {zones[word] for word in words.split()} == {zone}
+
+
+# What is chosen from a list has `/practice list`; the author is not what it is about.
+NOT_SEARCHED = {
+    *("language", "nuts", "nuts_version", "scope", "type", "stage", "start", "end"),
+    *("target_groups", "evidence_level", "transfer_readiness", "trl", "twinning_role"),
+    *("attribution", "visibility", "valid_as_of", "submitter_role", "provenance"),
+    *("interest_disclosure", "formatted"),
+}
+
+
+def test_every_field_is_searched_or_is_no_text():
+    names = {field.name for field in fields(PracticeContent)}
+    content = a_content(
+        **{name: f"Word of {name}" for name in names - NOT_SEARCHED}
+        | {
+            "themes": ("one",),
+            "networks": ("two",),
+            "links": ("https://three.example",),
+            "funding": Funding(programme="Four"),
+        }
+    )
+
+    searched = dict(passages(a_practice(content=content, cluster_name="Five"), LABELS))
+    assert names - set(searched) == NOT_SEARCHED
+    assert set(searched) - names == {"cluster"}
+
+
+def test_formatting_is_no_part_of_a_word():
+    content = a_content(
+        evidence="An **e\\-prescription** a [day](https://x.example)",
+        formatted=("evidence",),
+    )
+
+    hit = hit_of(a_practice(content=content), "e-prescription day")
+    assert hit.field == "evidence"
+    assert next(text for text, is_hit in hit.passage if is_hit) == "e-prescription"
+
+
+def test_what_only_describes_the_author_is_not_searched():
+    content = a_content(submitter_role="Beekeeper")
+    words = (
+        record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
+    )
+
+    assert not words & {"beekeeper", "somebody"}
+
+
+def test_the_passage_with_most_of_the_words_is_shown():
+    practice = a_practice(
+        content=a_content(
+            summary="About paper.", evidence="Since 2019 the paper has gone."
+        )
+    )
+
+    hit = hit_of(practice, "paper gone")
+
+    assert hit.field == "evidence"
+    assert [text for text, is_hit in hit.passage if is_hit] == ["paper", "gone."]
+
+
+def test_a_hit_in_the_title_alone_shows_the_summary():
+    hit = hit_of(a_practice(), "pharmacies digital")
+
+    assert hit.field == "summary"
+
+
+def test_an_excerpt_shows_what_stands_around_the_hit():
+    text = f"{'before ' * 40}the Élan {'after ' * 40}"
+
+    parts = excerpt(text, {"elan"})
+
+    assert parts[0][0].startswith("… before")
+    assert parts[1] == ("Élan", True)
+    assert parts[-1][0].endswith("after …")
+    assert sum(len(part) + 1 for part, _ in parts) < 230
+
+
+@given(st.text(min_size=1), st.text(min_size=1, max_size=MAX_QUERY))
+def test_an_excerpt_says_nothing_that_is_not_in_the_text(text, typed):
+    if is_query(typed):
+        shown = [
+            word
+            for part, _ in excerpt(text, set(parse_query(typed).words))
+            for word in part.split()
+        ]
+
+        assert {*shown} <= {*text.split(), "…"}
+
+
+def test_a_question_is_searched_by_its_content_words():
+    assert parse_query("When did we talk about vouchers?").words == ("vouchers",)
+    assert parse_query("IT and AI in care").words == ("it", "ai", "care")
+    assert parse_query("to be").words == ("to", "be")
+
+
+def test_kinds_are_selected_anywhere_in_the_text():
+    kinds, rest = split_kinds("IN:Decision licence in:minutes log-in:failed")
+
+    assert kinds == {RecordKind.DECISION, RecordKind.MINUTES}
+    assert rest.split() == ["licence", "log-in:failed"]
+    with pytest.raises(InvalidInputError, match="in:practices, in:minutes"):
+        split_kinds("licence in:cupboard")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "vouchers voucher",
+        "merging merger",
+        "dorne drone",
+        "hosptial hospital",
+        "diagnostyka diagnostics",
+        "validazione validation",
+        "telemedizinplattform platform",
+    ],
+)
+def test_similar_words_share_a_fragment_and_outrank_unrelated_ones(words):
+    typed, word = words.split()
+
+    assert fragments(typed) & fragments(word)
+    assert similarity(typed, word) > 0.5 > similarity(typed, "meeting")
+
+
+def test_numbers_are_never_similar():
+    assert similarity("2026", "2027") == similarity("p12", "p13") == 0
+
+
+def test_a_compound_is_related_to_each_of_its_parts():
+    assert [each[0] for each in related_words("gesundheitsdaten")] == ["health", "data"]
+    assert "sme" in related_words("companies")[0]
+    assert related_words("beehive") == ()
+
+
+def test_an_anonymous_practice_is_not_found_by_its_cluster_as_its_organisation():
+    content = a_content(organisation="Quayside", attribution=Attribution.ANONYMOUS)
+
+    record = record_of(a_practice(content=content, cluster_name="Quayside"))
+
+    assert "quayside" not in record.zones()

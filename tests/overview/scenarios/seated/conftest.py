@@ -1,0 +1,1 @@
+from support.seated_fixtures import *  # noqa: F403

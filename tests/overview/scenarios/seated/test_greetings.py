@@ -1,0 +1,272 @@
+"""Somebody speaks to the bot: in a channel, in a thread, alone."""
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Sig
+from storage.group import sigs
+
+from support.groups import TEAM, seat
+from support.meeting_group import guest, plan
+from support.scenarios_forms import seen
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def bot(slack):
+    return f"@{slack.workspace.bot.name}"
+
+
+def directly(slack, person, words):
+    """Return what the bot said to somebody alone, once these words are in it."""
+    slack.wait_until(lambda: _of_bot(slack, person, words))
+    return _of_bot(slack, person, words)[-1]
+
+
+def _of_bot(slack, person, words=""):
+    mine = slack.workspace.bot.id
+    said = person.direct_messages()
+    return [m for m in said if m.user == mine and words in m.text]
+
+
+def write(slack, person, text):
+    """Write to the bot alone."""
+    return person.say(slack.workspace.direct_channel(person.id).id, text)
+
+
+def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, meeting):
+    member = slack.person("UMEMBER")
+    member.say(CHANNEL, f"{bot} hello there")
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "your attention"))
+    answer = seen(member, CHANNEL, "your attention")[-1]
+    assert answer.ephemeral
+    assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
+    assert member.press(answer, "More").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "I look after *"))
+    more = seen(member, CHANNEL, "I look after *")[-1]
+    assert member.press(more, "Next meeting").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "1 h 30 min"))
+    assert not seen(slack.person("UOTHER"), CHANNEL, "your attention")
+    assert slack.complaints == []
+
+
+def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+    expected = (
+        ("next meeting", "M-1: Monthly meeting"),
+        ("what about m-1?", "M-1: Monthly meeting"),
+        ("my practices", "practices"),
+        ("P-7", "P-7"),
+        ("actions", "action"),
+        ("A-13", "A-13"),
+        ("D-3", "D-3"),
+        ("/meeting list", "Upcoming meetings"),
+        ("practice import", "Import a completed practice form?"),
+        ("help practice", "`/practice`"),
+        ("help", "your attention"),
+        ("<!channel> & <b>", "not sure what you mean"),
+        ("?", "your attention"),
+    )
+
+    for number, (text, answer) in enumerate(expected, start=1):
+        write(slack, member, text)
+        slack.wait_until(lambda n=number: len(_of_bot(slack, member)) == n)
+        assert answer in _of_bot(slack, member)[-1].text, text
+    assert slack.complaints == []
+
+
+def test_an_answer_in_a_thread_stays_there(slack, bot, sig, meeting):
+    member = slack.person("UMEMBER")
+    head = member.say(CHANNEL, "When do we meet?")
+    member.say(CHANNEL, f"{bot} next meeting", thread_ts=head.ts)
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))
+
+    answer = seen(member, CHANNEL, "M-1: Monthly meeting")[-1]
+    assert (answer.ephemeral, answer.thread_ts) == (True, head.ts)
+
+
+def test_an_event_that_slack_repeats_is_answered_once(slack, sig):
+    slack.faults.duplicate_next(2)
+    member = slack.person("UMEMBER")
+
+    write(slack, member, "hello")
+    directly(slack, member, "your attention")
+    write(slack, member, "next meeting")
+
+    directly(slack, member, "meeting")
+    assert len(_of_bot(slack, member, "your attention")) == 1
+
+
+def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
+    member = slack.person("UMEMBER")
+    channel = slack.workspace.direct_channel("UMEMBER").id
+    event = {"type": "message", "channel": channel, "channel_type": "im"}
+    event |= {"user": "UMEMBER", "text": "hello"}
+    for number, changes in enumerate(
+        (
+            {"bot_id": "B0OTHER"},
+            {"subtype": "message_changed", "message": {}},
+            {"subtype": "message_deleted"},
+            {"edited": {"user": "UMEMBER", "ts": "1.0"}},
+            {"user": slack.workspace.bot.id},
+            {"user": None},
+        )
+    ):
+        told = event | {"ts": f"170000000{number}.000100"} | changes
+        delivery = slack.site.emit({k: v for k, v in told.items() if v})
+        delivery.wait()
+
+    alone = slack.workspace.direct_channel(member.id).id
+    member.upload(alone, "form.txt", b"nothing", comment="hello")
+
+    write(slack, member, "next meeting")
+    directly(slack, member, "meeting")
+    assert not _of_bot(slack, member, "your attention")
+
+
+def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
+    for user in ("UGUEST", "USTRANGER"):
+        person = slack.person(user)
+        person.say(CHANNEL, f"{bot} next meeting")
+        slack.wait_until(lambda p=person: seen(p, CHANNEL, "Guests need an invitation"))
+        assert seen(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
+
+
+def test_an_external_is_told_what_is_theirs(slack, convenor, sig, meeting):
+    guest(convenor.deps.db, CHANNEL, "UEXT", meetings=(9,))
+    person = slack.person("UEXT")
+
+    write(slack, person, "M-1")
+
+    assert directly(slack, person, "invited to")
+
+
+def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
+    newcomer = slack.person("UNEW")
+    newcomer.say(CHANNEL, f"{bot} hi")
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+
+    slack.wait_until(lambda: newcomer.view is not None)
+    assert newcomer.view["callback_id"] == "members_welcome"
+    newcomer.fill({"cluster": "none"})
+    assert newcomer.submit().errors == {}
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
+
+
+def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meeting):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "M-1: Monthly meeting"))
+
+
+def test_what_somebody_new_would_change_is_not_done_unasked(
+    slack, convenor, sig, meeting
+):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "put data protection on the agenda", channel=CHANNEL)
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
+    assert not seen(newcomer, CHANNEL, "data protection")
+
+
+def test_outside_of_a_groups_channel(slack, bot, sig, meeting):
+    newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
+    write(slack, newcomer, "hello")
+    assert directly(slack, newcomer, "You're not in a group yet")
+    newcomer.say("CELSE", f"{bot} hello")
+    slack.wait_until(lambda: seen(newcomer, "CELSE", "You're not in a group yet"))
+
+    member.say("CELSE", f"{bot} next meeting")
+
+    slack.wait_until(lambda: seen(member, "CELSE", "M-1: Monthly meeting"))
+
+
+def test_somebody_in_several_groups_is_asked_which(slack, convenor, sig, meeting):
+    db = convenor.deps.db
+    with db.begin() as session:
+        second = sigs.add(session, Sig(name="Second"))
+        sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
+    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    plan(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    member = slack.person("UMEMBER")
+    write(slack, member, "next meeting")
+    question = directly(slack, member, "Which one do you mean?")
+
+    member.press(question, "Second")
+
+    slack.wait_until(
+        lambda: any("Of the second" in m.text for m in member.direct_messages())
+    )
+    assert slack.complaints == []
+
+
+def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
+    db = convenor.deps.db
+    with db.begin() as session:
+        second = sigs.add(session, Sig(name="Second"))
+        sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
+    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    meeting = plan(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    member = slack.person("UMEMBER")
+    member.open_home()
+    slack.wait_until(lambda: member.home is not None)
+    member.choose(member.home, "home_group", str(second.id))
+    slack.wait_until(lambda: member.home["private_metadata"].startswith('{"g":2'))
+    member.press(member.home, "More")
+    slack.wait_until(lambda: "'Less'" in str(member.home))
+    slack.faults.refuse("fatal_error", method="views.open")
+    member.press(member.home, "Next meeting")
+    card = directly(slack, member, "Of the second")
+
+    member.press(card, "Attending", value=str(meeting.id))
+
+    slack.wait_until(
+        lambda: any("You're attending" in m.text for m in member.direct_messages())
+    )
+
+
+def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
+    member = slack.person("UMEMBER")
+    write(slack, member, "I would like to share a practice of our hospital")
+    question = directly(slack, member, "Share a practice")
+
+    member.press(question, "Yes")
+
+    slack.wait_until(lambda: member.view is not None)
+    assert member.view["callback_id"] == "practice_idea"
+    assert slack.complaints == []
+
+
+def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+    write(slack, member, "when")
+    question = directly(slack, member, "Is it one of these?")
+
+    member.press(question, "Show the white paper's status")
+
+    assert directly(slack, member, "There are no editions yet")
+
+
+def test_a_question_behind_a_command(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+
+    member.command("/meeting", "when is the next call?", channel=CHANNEL)
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))

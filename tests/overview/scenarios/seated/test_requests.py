@@ -1,0 +1,253 @@
+"""Requests in plain words, from the message to the answer or the pre-filled form."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.services.overview import privacy
+
+from support.meeting_group import change, plan
+from support.scenarios_forms import seen
+
+CHANNEL = "CSIG"
+
+
+class Chat:
+    """One person's direct messages with the bot."""
+
+    def __init__(self, slack, user):
+        self.slack, self.person = slack, slack.person(user)
+
+    def answers(self):
+        bot = self.slack.workspace.bot.id
+        return [
+            (m.ts, m.text, m) for m in self.person.direct_messages() if m.user == bot
+        ]
+
+    def _after(self, step):
+        before = {each[:2] for each in self.answers()}
+        step()
+        self.slack.wait_until(lambda: {e[:2] for e in self.answers()} - before)
+        return next(e[2] for e in self.answers() if e[:2] not in before)
+
+    def say(self, text):
+        channel = self.slack.workspace.direct_channel(self.person.id).id
+        return self._after(lambda: self.person.say(channel, text))
+
+    def press(self, message, label):
+        return self._after(lambda: self.person.press(message, label))
+
+    def form(self, text):
+        """Confirm a request, and return the initial values of the form that opens."""
+        self.person.press(self.say(text), "Yes")
+        self.slack.wait_until(lambda: self.person.view is not None)
+        return {
+            block["block_id"]: value.get("value") if isinstance(value, dict) else value
+            for block in self.person.view["blocks"]
+            for name, value in block.get("element", {}).items()
+            if name.startswith("initial_")
+        }
+
+
+@pytest.fixture
+def chair(slack, sig):
+    yield Chat(slack, "UCHAIR")
+    assert slack.complaints == []
+
+
+@pytest.fixture
+def member(slack, sig):
+    yield Chat(slack, "UMEMBER")
+    assert slack.complaints == []
+
+
+def long(day):
+    return f"{day.day} {day:%B %Y}"
+
+
+def test_a_reminder_is_confirmed_and_sent(chair, meeting):
+    question = chair.say("Can you remind everybody that the meeting is tomorrow?")
+
+    assert "Send a reminder about M-1" in question.text
+    assert "I'll remind" in chair.press(question, "Yes").text
+
+
+def test_too_many_notifications(member):
+    offer = member.say("Too many notifications. Stop.")
+    turned_off = member.press(offer, "Turn off")
+    assert "are turned off" in turned_off.text
+
+    resumed = member.press(turned_off, "Resume reminders")
+
+    assert "up to and including" in member.press(resumed, "Pause for 2 weeks").text
+
+
+def test_a_pause_suppresses_reminders_through_its_last_day(convenor, member, sig):
+    now = convenor.deps.clock().replace(hour=12)
+    last = now + timedelta(days=40)
+
+    question = member.say(f"I am on holiday until {last:%-d %B}, please no messages")
+    assert question.text == f"Pause your reminders until {long(last)}?"
+    assert long(last) in member.press(question, "Yes").text
+
+    def is_suppressed(due_at, user="UMEMBER", kind=MessageKind.ACTION_REMINDER):
+        message = OutboxMessage(
+            key="k",
+            kind=kind,
+            sig_id=sig.id,
+            object_id=1,
+            recipient=user,
+            due_at=due_at,
+        )
+        return privacy.is_unwanted(convenor.deps.db, message)
+
+    assert is_suppressed(last)
+    assert is_suppressed(now, kind=MessageKind.CALL_ASKED)
+    assert not is_suppressed(last + timedelta(days=1))
+    assert not is_suppressed(now, user="UOTHER")
+    assert not is_suppressed(now, kind=MessageKind.PRACTICE_ACCEPTED)
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [("whenever", "couldn't read that date"), ("until 1 May 2040", "within the next")],
+)
+def test_a_pause_needs_a_sensible_day(slack, member, text, problem):
+    member.person.command("/sig", f"pause {text}", channel=CHANNEL)
+
+    slack.wait_until(lambda: seen(member.person, CHANNEL, problem))
+
+
+def test_an_agenda_item_keeps_its_topic_and_duration(member, meeting):
+    form = member.form("I want to present our project in next meeting, 10 minutes")
+
+    assert (form["title"], form["minutes"]) == ("our project", "10")
+
+
+def test_a_survey_keeps_its_question_and_deadline(convenor, chair):
+    form = chair.form("ask everyone to send their logo until end of next month")
+
+    assert "send their logo" in form.values()
+    month = convenor.deps.clock().replace(day=1) + timedelta(days=63)
+    assert form["until"] == f"{month.replace(day=1) - timedelta(days=1):%Y-%m-%d}"
+
+
+def test_rescheduling_by_a_week(chair, meeting):
+    form = chair.form("move our next call one week later please")
+
+    later = meeting.starts_local + timedelta(weeks=1)
+    assert (form["day"], form["time"]) == (f"{later:%Y-%m-%d}", f"{later:%H:%M}")
+
+
+def test_scheduling_keeps_topic_date_time_and_duration(convenor, chair):
+    day = convenor.deps.clock() + timedelta(days=30)
+
+    form = chair.form(
+        f"organise a call on vouchers on {day:%-d %B} at 10:00, 45 minutes"
+    )
+
+    assert (form["title"], form["time"]) == ("vouchers", "10:00")
+    assert form["day"] == f"{day:%Y-%m-%d}"
+    assert "45" in str(chair.person.view)
+
+
+def test_a_poll_suggests_days_in_the_month_that_was_named(convenor, chair):
+    month = convenor.deps.clock() + timedelta(days=100)
+
+    chair.form(f"find a date in {month:%B} that suits everyone")
+
+    assert f"{month:%Y-%m}-0" in str(chair.person.view)
+
+
+def test_cancelling_selects_the_meeting_and_keeps_the_reason(convenor, chair, meeting):
+    later = plan(convenor.deps.db, 1, now=convenor.deps.clock(), days=75)
+
+    form = chair.form(f"cancel the {later.starts_local:%B} meeting, the speaker is ill")
+
+    assert chair.person.view["title"]["text"] == "Cancel M-2"
+    assert form["reason"] == "the speaker is ill"
+
+
+def test_no_other_meeting_is_offered_for_cancelling(chair, meeting):
+    month = meeting.starts_local + timedelta(days=100)
+
+    answer = chair.say(f"cancel the {month:%B} meeting")
+
+    assert answer.text.endswith(f"for “{month:%B}”. Show upcoming meetings?")
+
+
+def test_a_reply_is_saved_after_one_press(member, meeting):
+    question = member.say("non ci sarò alla riunione")
+
+    assert "not attending M-1" in question.text
+    assert "not attending" in member.press(question, "Yes").text
+
+
+def test_a_decision_is_found_by_its_topic(slack, chair, meeting):
+    chair.form("we agreed that the paper appears under an open licence")
+    assert chair.person.submit().errors == {}
+    slack.wait_until(lambda: seen(chair.person, CHANNEL, "D-1"))
+
+    assert "D-1" in chair.say("what did we decide about the licence?").text
+    assert "D-1" not in chair.say("what did we decide about the logo?").text
+    assert "D-1" in chair.say("what did I miss?").text
+    assert "D-1" in chair.say("licence").text
+
+
+def test_the_join_link(convenor, chair, sig, meeting):
+    missing = chair.say("where is the link for the meeting?")
+    assert "no join link yet" in missing.text
+    change(convenor.deps.db, sig.id, meeting, join_url="https://meet.example.org/a")
+
+    assert "https://meet.example.org/a" in chair.say("link do spotkania").text
+
+
+def test_who_has_not_answered_covers_whatever_is_open(slack, chair, meeting):
+    assert "Invitation to *M-1" in chair.say("who has not answered yet").text
+    chair.form("ask all clusters how many members they have")
+    assert chair.person.submit().errors == {}
+    assert chair.person.submit().errors == {}
+    slack.wait_until(lambda: seen(chair.person, CHANNEL, "how many members"))
+
+    assert "Survey “how many members" in chair.say("who has not answered yet").text
+    assert "reply to the survey" in chair.say("what is the deadline?").text
+
+
+@pytest.mark.parametrize(
+    ("text", "answer", "button", "then"),
+    [
+        ("what is this bot", "I'm Convenor", "My actions", "action"),
+        ("what did I miss?", "No meetings, decisions or new", "More", "I look after"),
+        ("what is the deadline?", "no deadlines", "Next meeting", "meeting"),
+        ("who has not answered yet", "No survey, poll", "Show the surveys", "survey"),
+        ("who has not contributed?", "No practice in", "All contributions", "coverage"),
+        ("book me a hotel in Riga", "can't help", "Something else", "I look after"),
+        ("millal on järgmine koosolek?", "in English", "Next meeting", "meeting"),
+    ],
+)
+def test_an_empty_group_has_no_dead_ends(chair, text, answer, button, then):
+    message = chair.say(text)
+
+    assert answer in message.text
+    assert then in chair.press(message, button).text
+
+
+def test_an_answer_that_is_a_form_for_the_chair_gets_a_button(convenor, chair, sig):
+    plan(convenor.deps.db, sig.id, now=convenor.deps.clock(), days=-3)
+
+    chair.form("who was present last time?")
+
+    assert "M-1" in str(chair.person.view)
+
+
+def test_a_series_starts_on_its_first_date(chair):
+    form = chair.form("schedule a meeting every second Tuesday of the month at 14h")
+
+    first = date.fromisoformat(form["day"])
+    assert (first.weekday(), (first.day - 1) // 7) == (1, 1)
+    assert (form["time"], form["repeats"]) == ("14:00", "weekday")
+
+
+def test_thanks(member):
+    assert member.say("thanks!").text == "You're welcome!"

@@ -1,0 +1,198 @@
+"""`/sig privacy`: see it, take it, correct it, have it deleted."""
+
+import json
+
+import pytest
+
+from bot.domain.actions.drafts import ActionDraft
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.group.models import Membership, Person
+from bot.services import actions
+from bot.services.group import members
+from storage.group.members import add_person, set_membership
+
+from support.clocks import Clock
+from support.groups import TEAM
+from support.processes import wait_for
+from support.scenarios_forms import open_small_form, seen
+from support.time_travel import tick
+from who_may.walking import dump
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+def answer(slack, person, words, do):
+    before = len(seen(person, CHANNEL, words))
+    do()
+    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
+    return seen(person, CHANNEL, words)[-1]
+
+
+def right(slack, person, label, words=None):
+    """Press a button below the notice; return its answer, or wait for its form."""
+    ask = lambda: person.command("/sig", "privacy", channel=CHANNEL)  # noqa: E731
+    notice = answer(slack, person, "Your rights", ask)
+    if words:
+        return answer(slack, person, words, lambda: person.press(notice, label))
+    person.press(notice, label)
+    return slack.wait_until(lambda: person.view)
+
+
+def do(convenor, user, use_case, **arguments):
+    origin = members.Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
+    who = members.find(convenor.deps.db, origin)
+    return use_case(*convenor.deps.given, who, **arguments)
+
+
+def give_action(convenor, owner, title="Write to the ministry"):
+    due = convenor.deps.clock().date().replace(day=30)
+    draft = ActionDraft(title=title, owner=owner, due_on=due)
+    do(convenor, "UCHAIR", actions.record, draft=draft, source=f"form:{owner}")
+    tick(convenor)
+
+
+def in_channel(slack):
+    return str([(m.text, m.blocks) for m in slack.person("UOTHER").messages(CHANNEL)])
+
+
+def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
+    member = slack.person("UMEMBER")
+    give_action(convenor, "UMEMBER")
+    give_action(convenor, "UOTHER", "Book the room")
+    do(convenor, "UMEMBER", members.leave)
+
+    member.press(
+        right(slack, member, "View my data", "Action items:* Write to the"),
+        "privacy_send",
+    )
+
+    slack.wait_until(lambda: any(each.files for each in member.direct_messages()))
+    text, data = (member.download(f) for m in member.direct_messages() for f in m.files)
+    assert (
+        json.loads(data)["data"]["action items"][0]["title"] == "Write to the ministry"
+    )
+    assert b"title: Write to the ministry" in text
+    assert b"UOTHER" not in data
+
+
+def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
+    member = slack.person("UMEMBER")
+    right(slack, member, "Name and consent")
+    member.fill({"consents": []})
+    answer(slack, member, "Saved.", member.submit)
+    for owner in ("UMEMBER", "UOTHER"):
+        give_action(convenor, owner)
+    clock.later(days=6)
+    tick(convenor)
+
+    def reminders(person):
+        return [e for e in person.direct_messages() if "a new action" not in e.text]
+
+    slack.wait_until(lambda: reminders(slack.person("UOTHER")))
+    assert not reminders(member)
+
+
+def test_deleting_oneself_twice_with_a_form_open(slack, convenor):
+    member = slack.person("UMEMBER")
+    give_action(convenor, "UMEMBER")
+    assert "UMEMBER" in in_channel(slack)
+    first, second = (
+        right(slack, member, "Delete my data", "What will be deleted") for _ in range(2)
+    )
+    assert "action items" in first.text
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill({"what": "Nurses call patients"})
+
+    answer(slack, member, "has been deleted", lambda: member.press(first, "Delete"))
+    answer(
+        slack, member, "hasn't stored any data", lambda: member.press(second, "Delete")
+    )
+    member.submit()
+    tick(convenor)
+
+    assert "UMEMBER" not in in_channel(slack) + str(dump(convenor.deps.db))
+    assert "Write to the ministry" in in_channel(slack)
+    assert "A-1" in str([m.blocks for m in slack.person("UCHAIR").direct_messages()])
+    assert slack.complaints == []
+
+
+def test_the_chair_deletes_somebody_and_a_restart_finishes_it(slack, start):
+    convenor, chair = start(), slack.person("UCHAIR")
+    give_action(convenor, "UOTHER", "Call Island Officer")
+    slack.faults.refuse("service_unavailable", 100, method="conversations.history")
+    right(slack, chair, "Delete someone's data")
+    assert [*chair.submit().errors] == ["account"]
+    chair.fill({"account": "UMEMBER", "names": "Island Officer, Call"})
+    shown = answer(slack, chair, "What will be deleted", chair.submit)
+    answer(slack, chair, "has been deleted", lambda: chair.press(shown, "Delete"))
+    tick(convenor)
+    convenor.close()
+    assert "Island Officer" in in_channel(slack)
+
+    slack.faults.clear()
+    again = start()
+    wait_for(lambda: again.tick() or not dump(again.deps.db)["erasure"])
+
+    assert "Call […]" in in_channel(slack)
+    assert "Island Officer" not in in_channel(slack) + str(dump(again.deps.db))
+
+
+@pytest.mark.parametrize(
+    ("user", "words"),
+    [("UCHAIR", "chair"), ("UNEW", "hasn't stored any data")],
+)
+def test_the_last_chair_and_strangers_are_told_why_not(slack, convenor, user, words):
+    assert (
+        "What will be deleted"
+        not in right(slack, slack.person(user), "Delete my data", words).text
+    )
+
+
+def test_somebody_of_another_workspace_asks_with_a_mention(slack, convenor):
+    db, stranger = convenor.deps.db, slack.person("USTRANGER")
+    with db.begin() as session:
+        new = Person(
+            team_id="TOTHER", user_id=stranger.id, notice_version=NOTICE_VERSION
+        )
+        place = Membership(
+            sig_id=1, person_id=add_person(session, new).id, role=Role.EXTERNAL
+        )
+        set_membership(session, place)
+    words = "@convenor please delete my data"
+
+    notice = answer(
+        slack, stranger, "Your rights", lambda: stranger.say(CHANNEL, words)
+    )
+    shown = answer(
+        slack,
+        stranger,
+        "What will be deleted",
+        lambda: stranger.press(notice, "Delete my data"),
+    )
+    answer(slack, stranger, "has been deleted", lambda: stranger.press(shown, "Delete"))
+
+    assert "TOTHER" not in str(dump(db)["person"])
+
+
+def test_it_is_on_home_too(slack, convenor):
+    member = slack.person("UMEMBER")
+    member.open_home()
+    slack.wait_until(lambda: member.home)
+    member.press(member.home, "More")
+    slack.wait_until(lambda: "My data" in str(member.home))
+    member.press(member.home, "My data")
+    for words, label in (
+        ("Your rights", "Delete my data"),
+        ("What will be deleted", "Delete"),
+    ):
+        slack.wait_until(lambda words=words: words in str(member.view))
+        member.press(member.view, label)
+
+    slack.wait_until(lambda: "has been deleted" in str(member.view))
+    assert "UMEMBER" not in str(dump(convenor.deps.db)["person"])

@@ -1,0 +1,176 @@
+"""Search as its users meet it, over a real WebSocket, on both databases."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.services import exchange
+
+from support.exchange_files import CORPUS
+from support.factories import NOW
+from support.scenarios_forms import STEP_1, ask_more, seen, share, typed_in
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def sample(convenor):
+    """The sample group's practices, in the group of the channel."""
+    exchange.import_file(convenor.deps.db, lambda: NOW, CORPUS)
+
+
+def answers(person):
+    return [message for message in person.messages(CHANNEL) if message.ephemeral]
+
+
+def ask(slack, person, text, command="/practice"):
+    """Type a command and return the answer."""
+    before = len(answers(person))
+    assert person.command(command, text, channel=CHANNEL).ok
+    slack.wait_until(lambda: len(answers(person)) > before)
+    return answers(person)[-1]
+
+
+def names(message):
+    return [line.split("*")[1] for line in message.text.splitlines()[1:]]
+
+
+def test_practices_are_found_read_and_paged(slack, sample):
+    member = slack.person("UMEMBER")
+
+    answer = ask(slack, member, "search ÜLERIIGILINE digiretsept")
+    assert answer.ephemeral
+    assert names(answer)[0] == "P-1"
+    member.press(replace(answer, blocks=answer.blocks[:2]), "Read")
+    slack.wait_until(lambda: member.view is not None)
+    assert member.view["title"]["text"] == "P-1"
+    member.close_view()
+
+    first = ask(slack, member, "search Health")
+    assert "*21 results* for “Health” in practices, 1 to 10." in first.text
+    member.press(first, "Next")
+    slack.wait_until(lambda: "11 to 20." in answers(member)[-1].text)
+    second = answers(member)[-1]
+    assert not set(names(first)) & set(names(second))
+    member.press(second, "Next")
+    slack.wait_until(lambda: "21 to 21." in answers(member)[-1].text)
+    member.press(answers(member)[-1], "Previous")
+    slack.wait_until(lambda: "11 to 20." in answers(member)[-1].text)
+    assert names(answers(member)[-1]) == names(second)
+    assert slack.complaints == []
+
+
+def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
+    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    share(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+
+    answer = ask(slack, other, "search heart villages")
+
+    assert "*1 result* for “heart villages” in practices." in answer.text
+    assert f"P-1 {STEP_1['title']}" in answer.text.replace("*", "")
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        ("search", "Enter a few words"),
+        ("search ?!", "Enter a few words"),
+        ("search " + "long " * 60, "up to 200 characters"),
+        ("search beehive", "No results for “beehive” in practices. Try other"),
+        ('search "NEAR(" OR *', "No results for"),
+    ],
+)
+def test_what_cannot_be_found_is_answered_with_what_to_try(slack, convenor, text, said):
+    assert said in ask(slack, slack.person("UMEMBER"), text).text
+
+
+def test_free_text_becomes_the_beginning_of_a_practice(slack, convenor):
+    member = slack.person("UMEMBER")
+    answer = ask(slack, member, "Remote heart check & more")
+
+    slack.faults.duplicate_next()
+    member.press(answer, "Share as a practice")
+    slack.wait_until(lambda: member.view is not None)
+
+    assert typed_in(member.view, "what") == "Remote heart check & more"
+    assert slack.complaints == []
+
+
+def test_free_text_is_looked_for(slack, sample):
+    member = slack.person("UMEMBER")
+    answer = ask(slack, member, "Paperless prescription")
+
+    member.press(answer, "Search")
+    slack.wait_until(lambda: "*1 result* for" in answers(member)[-1].text)
+
+    assert names(answers(member)[-1])[0] == "P-23"
+
+
+def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, convenor):
+    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    answer = ask(slack, member, "Beehives on hospital roofs")
+    member.press(answer, "Share as a practice")
+    slack.wait_until(lambda: member.view is not None)
+    ask_more(slack, member)
+    member.press(member.view, "Save and finish later")
+    slack.wait_until(lambda: "has been saved" in str(member.view))
+    member.close_view()
+
+    assert "No results" in ask(slack, other, "search beehives").text
+    found = ask(slack, member, "search beehives")
+    member.press(found, "Continue")
+    slack.wait_until(lambda: member.view is not None)
+
+    typed = member.view["state"]["values"]["title"]["value"]["value"]
+    assert typed == "Beehives on hospital roofs"
+
+
+@pytest.mark.parametrize("role", ["UMEMBER", "UCHAIR"])
+def test_every_kind_of_hit_opens(slack, sample, role):
+    person = slack.person(role)
+    for kind in ("minutes", "decisions", "actions", "recommendations", "paper"):
+        answer = ask(slack, person, f"search in:{kind} practices", "/sig")
+        ref, before = names(answer)[0], len(answers(person))
+        title = answer.text.splitlines()[1].replace("*", "").removeprefix(f"{ref} ")
+
+        person.press(replace(answer, blocks=answer.blocks[:2]), "Open")
+        slack.wait_until(lambda before=before: len(answers(person)) > before)
+
+        assert title[:20] in str(answers(person)[-1].blocks), kind
+    assert slack.complaints == []
+
+
+def test_the_field_on_home_shows_hits_that_open(slack, sample):
+    member = slack.person("UMEMBER")
+    ask(slack, member, "list")
+    member.open_home()
+    slack.wait_until(lambda: "search_field" in str(member.home))
+
+    member.choose(member.home, "Search", "A-3")
+    slack.wait_until(lambda: "*1 result* for “A-3”" in str(member.view))
+    member.press(member.view, "Open")
+    slack.wait_until(lambda: "*1 result*" not in str(member.view))
+    assert "A-3" in str(member.view)
+
+    assert slack.complaints == []
+
+
+def test_the_bare_command_offers_a_field_even_in_an_empty_group(slack, convenor):
+    member = slack.person("UMEMBER")
+
+    member.choose(ask(slack, member, "search", "/sig"), "Search", "vouchers")
+
+    slack.wait_until(lambda: "No results for “vouchers”." in answers(member)[-1].text)
+    assert slack.complaints == []
+
+
+def test_a_narrowed_search_can_be_widened_and_labels_nearest_matches(slack, sample):
+    member = slack.person("UMEMBER")
+    answer = ask(slack, member, "search dornes")
+    assert "No exact matches for “dornes” in practices. *Nearest" in answer.text
+
+    member.press(answer, "Search everything")
+
+    slack.wait_until(lambda: "for “dornes”. *Nearest" in answers(member)[-1].text)
+    assert "*Drones*" in answers(member)[-1].text

@@ -1,0 +1,424 @@
+"""A group that has used everything: somebody is deleted, it is moved, it ends."""
+
+import logging
+import shutil
+import zipfile
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+from unicodedata import normalize
+
+import pytest
+import sqlalchemy as sa
+
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import (
+    Consent,
+    PersonIdentifiers,
+    RetentionCategory,
+    RetentionPeriods,
+    full_names,
+)
+from bot.domain.group.models import Membership, Sig
+from bot.jobs import restore
+from bot.jobs.periodic import PeriodicJobs
+from bot.services import exchange, practices, whitepaper
+from bot.services.email import subscriptions
+from bot.services.overview import backups, privacy
+from bot.services.overview.search import search
+from bot.services.practices import images
+from storage.common import archives, personal_data
+from storage.common.database import open_database
+from storage.common.statements import update_rows
+from storage.group import members, sigs
+from storage.overview.privacy import erasure
+from storage.overview.privacy.queries import TEXTS
+from storage.tables import SigRow, metadata
+from storage.tables.personal import DataClass
+from storage.whitepaper import editions
+from templates.common.text import markdown_inline, mrkdwn
+from templates.whitepaper import documents
+
+from support import postgres
+from support.clocks import Clock
+from who_may.building import build
+from who_may.scene import TODAY, Scene, clock
+from who_may.walking import dump
+
+NAME, ADDRESS = "Harbour Quartermaster", "quay@example.org"
+YEAR = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 365))
+
+
+@pytest.fixture(scope="module")
+def built(migrated_sqlite, tmp_path_factory):
+    """The group, with its SQLite file and a backup of it."""
+    folder = tmp_path_factory.mktemp("everything")
+    url = f"sqlite:///{shutil.copy(migrated_sqlite, folder / 'group.db')}"
+    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    scene.do(subscriptions.subscribe, "author", address=ADDRESS)
+    scene.do(images.save, "chair", number=0, alt="Logo", content=bytes(range(256)))
+    backups.write(scene.database, clock, folder / "backup.zip")
+    scene.database.close()
+    return scene, folder
+
+
+@pytest.fixture
+def url(request, built, tmp_path):
+    if getattr(request, "param", "sqlite") == "sqlite":
+        yield f"sqlite:///{shutil.copy(built[1] / 'group.db', tmp_path)}"
+        return
+    with postgres.new_database(request.getfixturevalue("postgresql_server")) as made:
+        archives.load(made, built[1] / "backup.zip")
+        yield made
+
+
+@pytest.fixture
+def scene(built, url):
+    opened = open_database(url, clock=clock)
+    yield replace(built[0], database=opened)
+    opened.close()
+
+
+on_both = pytest.mark.parametrize("url", ["sqlite", "postgresql"], indirect=True)
+
+
+def paper(scene):
+    return documents.build_draft(
+        scene.do(whitepaper.load_snapshot, "chair")[0], as_of=TODAY
+    )
+
+
+def raw_bytes(database):
+    """Return the files in which the database has its tables and indexes."""
+    if database.is_sqlite:
+        file = Path(sa.make_url(database.url).database)
+        return b"".join(map(Path.read_bytes, file.parent.glob(f"{file.name}*")))
+    with database.begin() as session:
+        run = session.connection().exec_driver_sql
+        run("CHECKPOINT")
+        files = (
+            "SELECT pg_read_binary_file(pg_relation_filepath(oid)) FROM pg_class "
+            "WHERE oid >= 16384 AND relfilenode > 0"
+        )
+        return b"".join(run(files).scalars())
+
+
+def finish(database):
+    with database.begin() as session:
+        for each in erasure.unfinished(session):
+            erasure.save_progress(session, each.id, {})
+    assert database.compact()
+
+
+@pytest.mark.parametrize("table", metadata.sorted_tables, ids=str)
+def test_every_column_says_what_it_may_hold(table):
+    assert personal_data.retention_policy(table).use
+    plain = (
+        sa.Enum | sa.Integer | sa.Float | sa.Boolean | sa.Date | sa.DateTime | sa.Time
+    )
+    for column in table.columns:
+        if not isinstance(getattr(column.type, "impl", column.type), plain):
+            assert {*DataClass} & {
+                e
+                for e in personal_data.annotations_of(column)
+                if isinstance(e, DataClass)
+            }, column
+    if any(each.column.table is table for each in personal_data.person_references()):
+        assert personal_data.retention_policy(table).what
+
+
+@on_both
+def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog):
+    caplog.set_level(logging.DEBUG)
+    database, who, months = scene.database, scene.callers["author"], Clock()
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    with database.begin() as session:  # others write about them, wherever one can
+        session.connection().exec_driver_sql("UPDATE edition SET state = 'draft'")
+        for table in personal_data.tables():
+            for column in personal_data.columns_holding(table, DataClass.SAID):
+                if column.name in {"text", "body", "description", "detail", "comment"}:
+                    said = column + f" Ask {NAME}, <@UAUTHOR>, {ADDRESS}."
+                    session.connection().execute(
+                        sa.update(table).values({column: said})
+                    )
+    before = paper(scene)
+    scene.do(whitepaper.save_edition, "chair", edition=before.edition)
+    for _ in range(3):
+        months.later(days=30)
+        PeriodicJobs(database, months).run()
+    traces = (b"uauthor", b"quartermaster", ADDRESS.encode())
+    assert f"**Contributed by:** {NAME}" in before.markdown
+    assert all(each in raw_bytes(database).lower() for each in traces)
+
+    shown = scene.do(privacy.preview, "author", person_id=who.person.id)
+    privacy.erase(database, months, who, person_id=who.person.id)
+    finish(database)
+
+    files = exchange.export(database, None, tmp_path / "export")
+    after = paper(scene)
+    left = b"".join([raw_bytes(database), *map(Path.read_bytes, files)])
+    left += f"{dump(database)}{after.markdown}{caplog.text}".encode()
+    assert [each for each in traces if each in left.lower()] == []
+    assert shown.names == [NAME, ADDRESS]
+    assert {"answers to polls", "comments"} <= shown.goes.keys()
+    assert after.counts.practices == before.counts.practices
+
+
+@on_both
+def test_a_deletion_is_not_finished_while_an_earlier_reader_can_see_it(scene):
+    database, who = scene.database, scene.callers["author"]
+    with database.read() as backup:
+        backup.connection().exec_driver_sql("SELECT * FROM alembic_version").all()
+        privacy.erase(database, clock, who, person_id=who.person.id)
+        assert not database.compact()
+
+    finish(database)
+    assert ADDRESS.encode() not in raw_bytes(database)
+
+
+def test_the_group_works_on_whoever_is_deleted(scene, tmp_path, second_database):
+    chair = scene.callers["chair"].person
+    for each in scene.do(privacy.people, "chair"):
+        if each != chair:
+            scene.do(privacy.erase, "chair", person_id=each.id)
+
+    PeriodicJobs(scene.database, clock).run()
+    file, *_ = exchange.export(scene.database, None, tmp_path / "export")
+    assert scene.do(privacy.people, "chair") == [chair]
+    assert exchange.import_file(second_database, clock, file).is_new_group
+    assert paper(scene).counts.practices > 20
+
+
+def test_a_published_edition_keeps_the_name_as_the_preview_says(scene):
+    who = {"person_id": scene.callers["author"].person.id}
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    edition = scene.do(whitepaper.save_edition, "chair", edition=paper(scene).edition)
+    with scene.database.begin() as session:
+        session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
+
+    assert edition.version in scene.do(privacy.preview, "author", **who).published
+    scene.do(privacy.erase, "author", **who)
+
+    assert scene.do(whitepaper.list_editions, "chair")[0].markdown == edition.markdown
+    assert NAME not in paper(scene).markdown
+
+
+@pytest.mark.parametrize("consent", [Consent.PRINT, Consent.NAME])
+def test_a_consent_is_taken_back_and_given_in_the_same_way(scene, consent):
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    for is_given in (False, True):
+        scene.do(privacy.choose, "author", name=NAME, said={consent: is_given})
+
+        assert scene.do(privacy.choices, "author").said[consent] is is_given
+        assert (NAME in paper(scene).markdown) is is_given
+
+
+@on_both
+def test_a_copy_has_no_secret_and_nothing_of_others(scene):
+    own, chairs = (str(scene.do(privacy.copy, each)) for each in ("author", "chair"))
+    secret = scene.do(subscriptions.subscriptions, "author").own.secret
+
+    assert ADDRESS in own
+    assert secret not in own + repr(scene.do(subscriptions.subscriptions, "author"))
+    assert "@" not in chairs
+    assert "UAUTHOR" not in chairs
+
+
+@on_both
+def test_another_group_keeps_its_own_when_a_person_or_a_group_goes(scene):
+    person = scene.callers["author"].person
+    with scene.database.begin() as session:
+        other = sigs.add(session, Sig(name="Other"))
+        place = Membership(sig_id=other.id, person_id=person.id, role=Role.MEMBER)
+        members.set_membership(session, place)
+    assert scene.do(privacy.preview, "chair", person_id=person.id).is_elsewhere
+
+    scene.do(privacy.erase, "chair", person_id=person.id)
+    privacy.erase_group(scene.database, scene.sig)
+
+    left = {name: len(rows) for name, rows in dump(scene.database).items() if rows}
+    assert left.keys() <= {
+        "sig",
+        "sig_counter",
+        "person",
+        "membership",
+        "inbound",
+        "erasure",
+    }
+    assert (left["sig"], left["person"], left["membership"]) == (1, 1, 1)
+    assert b"prescription" not in raw_bytes(scene.database)
+
+
+@on_both
+def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
+    later, before = Clock(clock() + timedelta(500)), paper(scene).counts.practices
+    with scene.database.begin() as session:
+        session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
+    assert not any(
+        privacy.delete_expired(scene.database, clock, YEAR)[scene.sig].values()
+    )
+    for_ever = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 0))
+    assert privacy.delete_expired(scene.database, later, for_ever) == {scene.sig: {}}
+
+    counted = privacy.count_expired(scene.database, later, YEAR)
+    assert all(counted[scene.sig].values())
+    assert privacy.delete_expired(scene.database, later, YEAR) == counted
+
+    assert not any(
+        privacy.delete_expired(scene.database, later, YEAR)[scene.sig].values()
+    )
+    rows = dump(scene.database)
+    assert [e.recipient for e in rows["outbox"] if e.kind == "retention"] == [
+        "USECRETARIAT"
+    ]
+    assert "UGONE" not in str(rows["person"])
+    assert paper(scene).counts.practices == before
+
+
+@on_both
+def test_everything_is_exported_and_imported_without_loss(scene, tmp_path):
+    first, second, empty = tmp_path / "1.zip", tmp_path / "2.zip", tmp_path / "empty.db"
+    backups.write(scene.database, clock, first, sig_id=scene.sig.id)
+    archives.load(f"sqlite:///{empty}", first)
+    moved = replace(scene, database=open_database(f"sqlite:///{empty}"))
+    backups.write(moved.database, clock, second, sig_id=scene.sig.id)
+
+    assert first.read_bytes() == second.read_bytes()
+    assert paper(moved).markdown == paper(scene).markdown
+    there, here = (
+        {n: len(e) for n, e in dump(s.database).items()} for s in (moved, scene)
+    )
+    moved.database.close()
+    assert there == here | {"inbound": 0}
+    with zipfile.ZipFile(first) as archive:
+        assert {"poll.csv", "practice_review.csv"} < {*archive.namelist()}
+        assert b"secret" not in archive.read("mailbox.jsonl")
+
+
+@on_both
+def test_a_damaged_backup_changes_nothing(scene, url, built, tmp_path):
+    before, damaged = dump(scene.database), tmp_path / "damaged.zip"
+    with (
+        zipfile.ZipFile(built[1] / "backup.zip") as old,
+        zipfile.ZipFile(damaged, "w") as new,
+    ):
+        for name in old.namelist():
+            new.writestr(name, b"{" if name == "poll.jsonl" else old.read(name))
+
+    with pytest.raises(ConvenorError, match="damaged"):
+        restore.restore(url, clock, damaged)
+
+    assert dump(scene.database) == before
+
+
+@pytest.mark.parametrize("written", [str, str.upper, markdown_inline, mrkdwn])
+@pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
+def test_a_name_is_found_however_it_was_written(name, written):
+    assert (
+        PersonIdentifiers(names=[name]).taken_out(f"_{written(name)}_, too")
+        == "_[…]_, too"
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "left"),
+    [
+        (normalize("NFD", "Ask Zoë Müller, café"), "Ask […], café"),
+        (normalize("NFD", "Zoë_Müller_comments.docx"), "[…]_comments.docx"),
+        ("draft-zoe-mueller2.docx", "draft-[…]2.docx"),
+        ("2026ZoeMuller.pdf", "2026[…].pdf"),
+        ("Müller_Zoë.docx", "[…].docx"),
+        (markdown_inline("v2_Zoë_Müller"), markdown_inline("v2_") + "[…]"),
+        (mrkdwn("Zoë_Müller"), "[…]"),
+        ("https://example.org/Zo%C3%AB%20M%C3%BCller/", "https://example.org/[…]/"),
+        ("Zoë\u00a0Mül\u00adler", "[…]"),
+    ],
+)
+@pytest.mark.parametrize("form", ["NFC", "NFD"])
+def test_a_name_is_found_in_old_texts_and_file_names(form, text, left):
+    assert (
+        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).taken_out(text) == left
+    )
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Zoë Müllerová", "Paul Müller, Zoë Berg", "the market", normalize("NFD", "café")],
+)
+def test_other_people_and_words_stay_as_they_are(text):
+    assert PersonIdentifiers(names=["Zoë Müller", "Mark Et"]).taken_out(text) == text
+
+
+@on_both
+def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, url):
+    database, who, other = scene.database, scene.callers["author"], open_database(url)
+    scene.do(privacy.choose, "author", name="Zoë Müller", said={Consent.NAME: True})
+    old, edition = normalize("NFD", "Ask Zoë Müller."), paper(scene).edition
+    with database.begin() as session:
+        session.connection().execute(sa.update(TEXTS).values(problem=old))
+        for number in range(10, 20):
+            draft = replace(edition, version=f"0.{number}", markdown=f"{number} {old}")
+            editions.add(session, scene.sig.id, draft)
+    drafts_left = []
+
+    def count_drafts_and_write(*_):
+        """Runs just before each of the deletion's transactions."""
+        with other.begin() as session:
+            run = session.connection().exec_driver_sql
+            texts = run("SELECT markdown FROM edition").scalars()
+            drafts_left.append(sum(old in each for each in texts))
+            update_rows(session, SigRow, {"objectives": old}, id=scene.sig.id)
+
+    privacy.erase(
+        Watched(database, count_drafts_and_write), clock, who, person_id=who.person.id
+    )
+    other.close()
+    finish(database)
+
+    assert {*drafts_left} == {*range(11)}
+    assert "ller" not in str(dump(database)["sig"])
+    assert "Müller" not in normalize("NFC", str(dump(database)) + paper(scene).markdown)
+    assert not scene.do(search, "chair", words="Müller").hits
+
+
+class Watched:
+    """A database that calls a function before each writing transaction."""
+
+    def __init__(self, database, before):
+        self.read, self._database, self._before = database.read, database, before
+
+    def begin(self):
+        self._before()
+        return self._database.begin()
+
+
+def test_externals_do_not_learn_the_cluster_of_an_anonymous_practice(scene):
+    known = next(e for e in scene.do(practices.listed, "external") if e.is_printable)
+    with scene.database.begin() as session:
+        run = session.connection().execute
+        run(sa.update(TEXTS).values(attribution="anonymous", organisation="A clinic"))
+        run(sa.text("UPDATE organisation SET name = 'Quayside ' || id"))
+
+    def seen_by(who):
+        found = (
+            scene.do(practices.find, who, number=known.number),
+            *scene.do(practices.chosen, who, filters="").practices,
+            *scene.do(practices.export, who).practices,
+        )
+        own = scene.callers[who].person.id
+        return {(e.cluster_key, e.cluster_name) for e in found if e.author_id != own}
+
+    assert seen_by("external") == {(None, None)}
+    assert "Quayside" in str(seen_by("member"))
+    assert not scene.do(search, "external", words="Quayside").hits
+
+
+def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():
+    names = ["Chair", "Hospital pharmacist", "Digital Health", NAME]
+
+    assert full_names(names, common=["Digital health records"]) == [NAME]
+    assert PersonIdentifiers(account="U1").taken_out(["U12", {"a": "<@U1|x>"}]) == [
+        "U12",
+        {"a": "[…]"},
+    ]

@@ -1,0 +1,169 @@
+"""The search index follows every change, whatever code made it."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from bot.services.overview.search import refresh_index, search
+from storage import migrate
+from storage.common.database import open_database
+from storage.tables import search as tables
+
+from support.exchange_files import take, the_corpus
+from support.factories import NOW
+from support.groups import a_caller, the_sample_group
+
+OLDER = "0002"
+
+
+@pytest.fixture
+def sig(database):
+    return the_sample_group(database)
+
+
+@pytest.fixture
+def chair(database, sig):
+    return a_caller(database, sig, Role.CHAIR)
+
+
+def found(database, caller, words):
+    page = search(database, lambda: NOW, caller, words=f"in:practices {words}")
+    return [hit.record.ref for hit in page.hits if hit.is_exact]
+
+
+def run(database, statement):
+    with database.begin() as session:
+        session.connection().exec_driver_sql(statement)
+
+
+def contents(database):
+    """Return the index without its row ids."""
+    refresh_index(database)
+    with database.read() as session:
+        run = session.connection().exec_driver_sql
+        tokens = "tokens"
+        if database.is_sqlite:
+            tokens = "(SELECT tokens FROM {}_fts WHERE rowid = d.id)"
+        return [
+            sorted(run(f"SELECT {names}, {tokens.format(table)} FROM {table} d").all())  # noqa: S608
+            for table, names in (
+                ("search_document", "kind, record_id, revision, state, day, size"),
+                ("search_word", "sig_id, word, documents"),
+            )
+        ]
+
+
+def test_an_import_is_found_at_once_and_a_changed_text_by_its_new_words(
+    database, sig, chair
+):
+    corpus = the_corpus()
+    corpus["practices"][0]["title"] = "Beehives on hospital roofs"
+
+    take(database, corpus)
+
+    assert found(database, chair, "beehives") == ["P-1"]
+    assert found(database, chair, "digital prescriptions 97 beehives") == ["P-1"]
+
+
+def test_a_practice_keeps_its_place_when_its_text_changes(database, sig, chair):
+    before = found(database, chair, "eprescription")
+    run(database, "UPDATE practice_revision SET evidence = 'New' WHERE practice_id = 1")
+
+    assert "P-1" in before[1:]
+    assert found(database, chair, "eprescription") == before
+
+
+def test_an_import_of_names_alone_is_found_too(database, sig, chair):
+    corpus = the_corpus()
+    corpus["themes"][0]["label"] = "Beekeeping"
+
+    take(database, {"themes": corpus["themes"]})
+
+    assert len(found(database, chair, "beekeeping")) == 5
+
+
+def test_a_renamed_theme_is_found_by_its_new_name(database, sig, chair):
+    refresh_index(database)
+    run(database, "UPDATE theme SET label = 'Beekeeping' WHERE slug = 'eprescription'")
+
+    assert len(found(database, chair, "beekeeping")) == 5
+    assert len(found(database, chair, "eprescription")) == 5  # by its short name
+
+
+def test_words_go_with_their_practice(database, sig):
+    assert "digiretsept" in str(contents(database))
+
+    run(database, "DELETE FROM practice WHERE number = 1")
+
+    assert "digiretsept" not in str(contents(database))
+
+
+CHANGES = (
+    "UPDATE practice_revision SET summary = 'Bees' WHERE id < 4",
+    "UPDATE practice SET status = 'withdrawn' WHERE id = 5",
+    "DELETE FROM practice_theme WHERE revision_id = 6",
+    "DELETE FROM practice_network WHERE revision_id > 12",
+    "UPDATE theme SET label = 'Wasps' WHERE id = 2",
+    "UPDATE network SET name = 'Hornets ' || id",
+    "UPDATE organisation SET name = 'Ants ' || id",
+    "UPDATE meeting SET title = 'Moths' WHERE id = 1",
+    "UPDATE agenda_item SET title = 'Beetles' WHERE meeting_id = 2",
+    "UPDATE decision SET text = 'Flies' WHERE id = 1",
+    "UPDATE action_item SET detail = 'Gnats' WHERE id = 1",
+    "UPDATE recommendation SET statement = 'Midges' WHERE id = 1",
+    "UPDATE section SET title = 'Crickets' WHERE id = 1",
+    "UPDATE section_revision SET body = 'Locusts'",
+)
+
+
+def test_after_changes_in_plain_sql_the_index_equals_a_rebuilt_one(database, sig):
+    updated = contents(database)
+    for change in CHANGES:
+        before = updated
+        run(database, change)
+        updated = contents(database)
+        assert updated != before, change
+
+    with database.begin() as session:
+        tables.drop(session.connection())
+        tables.create(session.connection())
+
+    assert contents(database) == updated
+
+
+def test_concurrent_searches_index_each_change_once(database, sig, chair):
+    with ThreadPoolExecutor(3) as pool:
+        pages = pool.map(lambda _: found(database, chair, "prescription"), range(3))
+
+    assert [len(each) for each in pages] == [5, 5, 5]
+    assert (sig.id, "digiretsept", 1) in [row[:3] for row in contents(database)[1]]
+
+
+@pytest.fixture(params=["sqlite", "postgresql"])
+def older_url(request, tmp_path):
+    """The address of a database of a release that had no search."""
+    if request.param == "sqlite":
+        yield f"sqlite:///{tmp_path / 'older.db'}"
+        return
+    from support import postgres  # noqa: PLC0415 - beside the tests
+
+    server = request.getfixturevalue("postgresql_server")
+    with postgres.new_database(server) as url:
+        yield url
+
+
+def test_practices_of_a_release_without_search_are_found_after_the_upgrade(older_url):
+    migrate.upgrade(older_url)
+    database = open_database(older_url)
+    chair = a_caller(database, the_sample_group(database), Role.CHAIR)
+    before = found(database, chair, "prescription")
+    database.close()
+    migrate.downgrade(older_url, OLDER)
+
+    migrate.upgrade(older_url)
+
+    database = open_database(older_url)
+    assert found(database, chair, "prescription") == before
+    assert len(before) == 5
+    database.close()

@@ -1,0 +1,76 @@
+"""What a chair reads when a message never arrived."""
+
+import re
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.playground import validation as playground_validation
+from templates.common import notices
+
+CODES = [*sorted(notices._REASONS), "fatal_error", "as_user_not_supported"]
+
+
+def a_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
+    return OutboxMessage(
+        key="k",
+        kind=kind,
+        sig_id=1,
+        object_id=1,
+        recipient=recipient,
+        due_at=datetime(2026, 11, 21, tzinfo=UTC),
+    )
+
+
+def said(reason, *about, more=()):
+    post = notices.delivery_failed(a_message(*about), *more, reason=reason)
+    playground_validation.check_message(post.arguments())
+    return post.text
+
+
+@pytest.mark.parametrize("code", CODES)
+def test_no_code_of_slack_and_no_name_of_the_program_is_shown(code):
+    for kind in MessageKind:
+        text = said(code, kind)
+
+        assert not re.search(r"[a-z]_[a-z]", text)
+        assert text.startswith("A message ")
+        assert re.search(r"couldn't be delivered: [^.]+\. [A-Z][^.]+", text)
+
+
+def test_it_says_what_it_was_about_why_and_what_helps():
+    assert said("not_in_channel") == (
+        "A message about a practice to the channel couldn't be delivered: I'm not "
+        "in the channel. Type /invite @Convenor in that channel."
+    )
+    assert said("user_disabled", MessageKind.PRACTICE_SUBMITTED, "UGONE").startswith(
+        "A message about a practice to a member couldn't be delivered: the account "
+        "has been deactivated. Check /sig members"
+    )
+    assert "whether it was posted. Please tell your Convenor" in said(
+        "I cannot find out whether it was posted"
+    )
+
+
+def test_many_are_counted_by_what_they_were_about():
+    more = [
+        a_message(MessageKind.MEETING_MOVED),
+        a_message(MessageKind.MEETING_FILE, "file:CSIG"),
+        a_message(MessageKind.MEETING_REMINDER, "UMEMBER"),
+    ]
+
+    assert said("not_in_channel", more=more) == (
+        "4 messages couldn't be delivered: I'm not in the channel. Type /invite "
+        "@Convenor in that channel.\n• 2 about a meeting to the channel"
+        "\n• 1 about a practice to the channel\n• 1 about a meeting to a member"
+    )
+
+
+def test_of_very_many_kinds_only_some_are_named():
+    more = [a_message(kind) for kind in MessageKind]
+
+    text = said("not_in_channel", more=more)
+
+    assert text.count("\n") == 6
+    assert text.endswith("and others; /sig status lists the most recent")

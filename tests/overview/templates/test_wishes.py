@@ -1,0 +1,264 @@
+"""Intent recognition: requests in plain words and the commands they become."""
+
+import json
+import re
+from datetime import date, datetime
+
+import pytest
+
+from bot.intents import classifier, recognise, wanted
+from bot.intents.catalogue import INTENTS
+from bot.intents.context import ClusterName, Context
+from templates.common import help as helps
+
+from support.factories_meetings import a_meeting
+from support.paths import DATA
+
+# Model-written regression sets. All three have guided the training sentences, so they
+# no longer measure how unseen requests fare.
+REQUESTS = json.loads((DATA / "requests.json").read_text("utf-8"))
+EVERY = {name: {"", "new", *helps.subcommands(name)} for name in helps.COMMANDS}
+LISTS_BY_TOPIC = {
+    "/sig search in:decisions": "/decision list",
+    "/sig search in:recommendations": "/whitepaper recommendations",
+}
+WITH_SLOTS = (
+    *("/meeting move", "/meeting poll", "/meeting cancel", "/meeting agenda "),
+    *("/whitepaper export", "/whitepaper edit", "/practice new", "/practice search "),
+    *("/sig offer", "/action mine", "/action list", "/action done ", "/action "),
+)
+COMMANDS = {
+    "/practice": {"", "mine", "list", "show", "search", "review"},
+    "/meeting": {"", "next", "list", "show", "agenda", "poll", "schedule"},
+    "/action": {"", "mine", "list", "show", "done"},
+    "/decision": {"list", "show"},
+    "/sig": {"status", "members"},
+    "/whitepaper": {"draft"},
+}
+
+
+@pytest.mark.parametrize(
+    ("text", "command", "rest"),
+    [
+        ("P-7", "/practice", "show P-7"),
+        ("what about p-007?", "/practice", "show P-7"),
+        ("m4", "/meeting", "show M-4"),
+        ("A 13", "/action", "show A-13"),
+        ("Please show me D-3.", "/decision", "show D-3"),
+        ("practices", "/practice", "list"),
+        ("Practice", "/practice", "list"),
+        ("show me my practices", "/practice", "mine"),
+        ("when is the next meeting?", "/meeting", "next"),
+        ("Hi! next meeting, please", "/meeting", "next"),
+        ("meetings", "/meeting", "list"),
+        ("my actions", "/action", "mine"),
+        ("Actions", "/action", "mine"),
+        ("action list overdue", "/action", "list overdue"),
+        ("/practice search wound care", "/practice", "search wound care"),
+        ("practices search wound care", "/practice", "search wound care"),
+        ("reviews", "/practice", "review"),
+        ("status", "/sig", "status"),
+        ("help practice", "/practice", "help"),
+        ("/meeting help", "/meeting", "help"),
+    ],
+)
+def test_what_is_understood(text, command, rest):
+    (wish,) = wanted(text, COMMANDS)
+
+    assert wish[:2] == (command, rest)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "",
+        "hello",
+        "help",
+        "thank you!",
+        "R-2",
+        "/unheard of",
+        "/",
+        "P-0",
+        "P-1234567890",
+        "x" * 5000,
+        "\0\u202e",
+    ],
+)
+def test_what_is_answered_by_the_greeting(text):
+    assert wanted(text, COMMANDS) == ()
+
+
+def meant(command):
+    """Return a command without its slots, which the labels of this set leave out.
+
+    A list that is narrowed to a topic counts as that list.
+    """
+    for search, listing in LISTS_BY_TOPIC.items():
+        if command.startswith(search):
+            return listing
+    start = next((each for each in WITH_SLOTS if command.startswith(each)), command)
+    return command if command in {"/meeting poll list", "/sig offer list"} else start
+
+
+@pytest.mark.parametrize("cannot", ["can't", "can’t", "cannot", "can not", "Can not"])
+def test_who_cannot_come_is_understood_however_it_is_spelled(cannot):
+    (wish,) = wanted(f"I {cannot} come on Monday", EVERY)
+
+    assert wish[:2] == ("/meeting", "rsvp")
+
+
+def test_the_first_regression_set():
+    right = offered = wrong = 0
+    for request in REQUESTS:
+        wishes = wanted(request["said"], EVERY)
+        found = [meant(f"{each.command} {each.about}".strip()) for each in wishes]
+        right += any(
+            meant(each) in (found or ["start"])[:1] for each in request["wants"]
+        )
+        is_offered = any(
+            meant(each) in (found or ["start"]) for each in request["wants"]
+        )
+        offered += is_offered
+        # Nothing is asked before it is shown, so it has to be right.
+        is_shown = len(wishes) == 1 and not wishes[0].asks_first
+        wrong += is_shown and not is_offered
+
+    assert right >= 81
+    assert offered >= 83
+    assert wrong <= 2
+
+
+@pytest.mark.parametrize(
+    ("said", "asked"),
+    [
+        ("I can't come on Tuesday", "/meeting rsvp"),
+        ("move the call to Thursday 10:00", "/meeting move to Thursday 10:00"),
+        ("remind the others", "/meeting remind"),
+        ("we have a project on remote monitoring", "/practice new remote monitoring"),
+        ("a-13 is done", "/action done A-13"),
+        ("put data protection on the agenda", "/meeting agenda data protection"),
+        ("remind everybody to send the figures", "/action send the figures"),
+        (
+            "Ask the clusters for practices about home care until 15 January.",
+            "/sig ask practices about home care until 15 January",
+        ),
+        ("frag alle Cluster: wer kommt?", "/sig ask wer kommt"),
+    ],
+)
+def test_what_changes_something_is_asked_first(said, asked):
+    wish, *_ = wanted(said, EVERY)
+
+    assert f"{wish.command} {wish.about}".strip() == asked
+    assert wish.asks_first or asked == "/meeting rsvp"
+
+
+@pytest.mark.parametrize(
+    ("said", "asked"),
+    [
+        ("send me the paper as PDF", ("/whitepaper", "export pdf")),
+        ("what do you store about me?", ("/sig", "privacy")),
+    ],
+)
+def test_what_changes_nothing_comes_at_once(said, asked):
+    assert wanted(said, EVERY)[0] == (*asked, False)
+
+
+def test_the_model_was_trained_on_the_current_sentences():
+    assert classifier.model().source == classifier.source_hash(), "run `make wishes`"
+
+
+def a_meeting_on(number, *day):
+    return a_meeting(datetime(*day, 14), number=number)  # noqa: DTZ001 - wall time
+
+
+CONTEXT = Context(
+    today=date(2026, 12, 26),
+    upcoming=[
+        a_meeting_on(5, 2027, 1, 12),
+        a_meeting_on(6, 2027, 2, 9),
+        a_meeting_on(7, 2027, 3, 9),
+    ],
+    past=[
+        a_meeting_on(4, 2026, 12, 8),
+        a_meeting_on(3, 2026, 11, 10),
+        a_meeting_on(2, 2026, 10, 13),
+    ],
+    cancelled=[a_meeting_on(8, 2027, 4, 13)],
+    clusters=[ClusterName("DanHealth", "DK"), ClusterName("LitBio", "LT")],
+    due_dates={"A-23": date(2027, 1, 10)},
+)
+
+
+def outcome(text):
+    """Return the command that a request becomes, or else the name of its intent."""
+    recognition = recognise(text, EVERY, CONTEXT)
+    if recognition.is_sure and recognition.choices:
+        return recognition.choices[0].wish.line
+    return recognition.intent
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("move M-5 an hour later", "/meeting move M-5 to 12 January 2027 15:00"),
+        ("move Tuesday's call to 10:00", "/meeting move M-5 to 10:00"),
+        ("sposta la riunione al 19 gennaio", "/meeting move M-5 to 19 January 2027"),
+        (
+            "meeting every other Thursday at 10",
+            "/meeting schedule every other Thursday 10:00",
+        ),
+        ("I can't come on 9 February", "/meeting rsvp M-6 no"),
+        ("sorry for the late reply, I will be there", "/meeting rsvp M-5 yes"),
+        ("Anna will come instead of me", "/meeting rsvp M-5 substitute"),
+        ("who is coming?", "/meeting rsvp M-5"),
+        ("show me the minutes from October", "/meeting minutes M-2"),
+        ("no messages for three weeks", "/sig pause until 16 January 2027"),
+        ("I'm away next week, no reminders", "/sig pause until 1 January 2027"),
+        ("what did I miss since November", "/sig recap since 1 November 2026"),
+        ("give A-3 to <@U123ABC>", "/action assign A-3 <@U123ABC>"),
+        ("we cannot accept P-24, no evidence", "/practice reject P-24"),
+        ("meeting start time?", "/meeting next M-5"),
+        ("cancela a reunião", "other language"),
+        ("flytta mötet till fredag", "other language"),
+    ],
+)
+def test_slots_are_filled_from_the_request_and_the_context(text, expected):
+    assert outcome(text) == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["don't cancel the meeting", "no not that one", "delete it", "is M-5 cancelled?"],
+)
+def test_nothing_destructive_is_guessed(text):
+    assert not [each for each in wanted(text, EVERY) if "cancel" in each.about]
+
+
+@pytest.mark.parametrize(
+    "text", ["meeting end", "action done A-13", "whitepaper publish"]
+)
+def test_a_change_typed_without_its_slash_is_confirmed(text):
+    assert all(each.asks_first for each in wanted(text, EVERY))
+
+
+@pytest.mark.parametrize(("name", "least_right"), [("a", 149), ("b", 135)])
+def test_the_regression_sets_with_details(name, least_right):
+    path = DATA / f"requests_{name}.tsv"
+    rows = [line.split("\t") for line in path.read_text("utf-8").splitlines()[1:]]
+
+    misses = [
+        text
+        for _, text, *_, expected in rows
+        if not re.fullmatch(expected, outcome(text))
+    ]
+
+    assert len(rows) - len(misses) >= least_right, misses
+
+
+def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():
+    commands = {name for name in classifier.model().intents if name.startswith("/")}
+
+    assert commands <= set(INTENTS)
+    for intent in INTENTS.values():
+        command, word, *_ = intent.line.replace("[", " ").split()
+        assert word in EVERY[command] or word == "{text}", intent

@@ -1,0 +1,340 @@
+"""A practice is filled in with what a text clearly states, and with nothing else."""
+
+import re
+from collections import Counter
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bot.domain.practices.content import Funding, PracticeContent
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.validation import LIMITS, check_details, check_limits
+
+BODY = "A nurse is on call by video for fourteen care homes."
+FACTSHEET = f"""\
+# Night nurses on video
+
+| Location | Tartu, Estonia |
+| Lead partner | Example County Hospital |
+| Duration | March 2020 – 30.06.2023 |
+| Total budget | €1,977,831.50 |
+| EU contribution | EUR 1.2 million |
+| Funded by | Example Fund |
+| Website | www.example.org/night |
+
+## 1. The challenge
+
+Homes called an ambulance for **every** doubt.
+
+## 2. Our solution
+
+{BODY}
+
+## 3. Results and impact
+
+- 28% fewer calls
+- All homes kept it
+
+## Difficulties encountered
+
+The wireless network was poor.
+
+## Lessons learnt
+
+Train the night staff first.
+
+## Resources needed
+
+Two nurses.
+"""
+
+
+def test_a_factsheet_fills_every_field_it_states():
+    assert extract_practice(FACTSHEET) == PracticeContent(
+        title="Night nurses on video",
+        description=(
+            "Duration: March 2020 – 30.06.2023\nTotal budget: €1,977,831.50\n"
+            "EU contribution: EUR 1.2 million\nFunded by: Example Fund\n"
+            f"Website: www.example.org/night\n\n2. Our solution\n{BODY}"
+        ),
+        problem="Homes called an ambulance for every doubt.",
+        evidence="- 28% fewer calls\n- All homes kept it",
+        difficulties="The wireless network was poor.",
+        transfer="Train the night staff first.",
+        resources="Two nurses.",
+        organisation="Example County Hospital",
+        country="EE",
+        nuts_name="Tartu, Estonia",
+        start="2020-03",
+        end="2023-06-30",
+        funding=Funding(
+            total=1_977_831, eu=1_200_000, currency="EUR", programme="Example Fund"
+        ),
+        links=("https://www.example.org/night",),
+    )
+
+
+@pytest.mark.parametrize(
+    "layout",
+    [
+        "## {}\n\nFirst.\n\n## {}\n\nSecond.\n\n## {}\n\nThird.",
+        "{}\nFirst.\n{}\nSecond.\n{}\nThird.",
+        "*{}*\nFirst.\n\n**{}:**\nSecond.\n\n*{}*\nThird.",
+        "{}: First. {}: Second. {}: Third.",
+        "| {} | First. |\n| {} | Second. |\n| {} | Third. |",
+    ],
+)
+@pytest.mark.parametrize(
+    "headings",
+    [
+        "Challenge, Solution, Results",
+        "Ausgangslage, Lösung, Ergebnisse",
+        "Le problème, Notre solution, Résultats obtenus",
+        "El reto, La solución, Resultados",
+        "La sfida, La soluzione, I risultati",
+        "Aanleiding, Aanpak, Resultaten",
+        "Wyzwanie, Rozwiązanie, Rezultaty",
+        "Πρόβλημα, Λύση, Αποτελέσματα",
+    ],
+)
+def test_headings_are_known_in_many_languages_and_layouts(layout, headings):
+    found = extract_practice(layout.format(*headings.split(", ")))
+
+    assert (found.title, found.problem, found.evidence) == ("", "First.", "Third.")
+    assert found.description == "Second."
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "Night nurses",
+        "*Night nurses*",
+        "“Night nurses”",
+        "# Fwd: RE: Night nurses",
+        "Good practice: Night nurses",
+        "CASE STUDY\n\nNight nurses",
+        "Graz, 3 May 2021\n\nNight nurses",
+        "Example Hospital\n\nPage 1\n\n# Night nurses",
+        "From: Ada\nSubject: Night nurses",
+        "---\ntitle: Night nurses\n---",
+    ],
+)
+def test_the_title_is_found(opening):
+    found = extract_practice(f"{opening}\n\n{BODY}")
+
+    assert found.title == "Night nurses"
+    assert found.description.endswith(BODY)
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "# Partners",
+        "Hi all,",
+        "Dear Ada",
+        "https://example.org/night",
+        "March 2021",
+        "Estonia",
+        "We connect more than 80 health stakeholders",
+        "It began in a small town.",
+        "A service for the residents of",
+        f"# {'Very long ' * 11}\n\n## Tools",
+    ],
+)
+def test_what_is_no_title_stays_in_the_description(opening):
+    found = extract_practice(f"{opening}\n\n{BODY}")
+
+    assert found.title == ""
+    assert opening.lstrip("# ")[:20] in found.description + "".join(found.links)
+
+
+def test_headings_that_only_announce_the_text_are_neither_title_nor_description():
+    found = extract_practice(f"# Good practice\n\n## Introduction\n\n{BODY}")
+
+    assert found == PracticeContent(description=BODY)
+
+
+def test_a_long_title_loses_only_its_subtitle_and_stays_whole_in_the_description():
+    line = "Night nurses: " + "care by video " * 8 + "in homes"
+
+    found = extract_practice(f"# {line}\n\n{BODY}")
+
+    assert (found.title, found.description) == ("Night nurses", f"{line}\n{BODY}")
+
+
+def test_a_project_that_names_itself_gives_the_title():
+    assert extract_practice("The CareLink project links homes.").title == "CareLink"
+
+
+@pytest.mark.parametrize(
+    ("text", "country", "place"),
+    [
+        ("We work in Tartu.", "EE", "Tartu"),
+        ("Das Angebot gibt es in Österreich.", "AT", None),
+        ("It runs in Northern Ireland.", "GB", "Northern Ireland"),
+        ("Danish hospitals share one record.", "DK", None),
+        ("Program działa w Polsce.", "PL", None),
+        ("Country: PT\n\nIt was copied from Spain.", "PT", None),
+        ("Where: Little Example", None, "Little Example"),
+        ("Partners come from Spain, Italy and Poland.", None, None),
+        ("The app is available in German and French.", None, None),
+        ("Our Island clinic is led by Georgia.", None, None),
+        ("Write to ada@france.example.", None, None),
+        (f"{BODY * 8} The idea came from Denmark.", None, None),
+    ],
+)
+def test_the_place_is_named_only_when_it_is_clear(text, country, place):
+    found = extract_practice(text)
+
+    assert (found.country, found.nuts_name) == (country, place)
+
+
+@pytest.mark.parametrize(
+    "result",
+    [
+        "Admissions fell by 30% in one year.",
+        "So far ca. 1,200 patients have used it.",
+        "Die Wartezeit sank um 12 Tage.",
+        "Les hospitalisations ont baissé de 20 %.",
+        "Los ingresos se redujeron a la mitad.",
+    ],
+)
+def test_a_result_is_found_in_running_text(result):
+    found = extract_practice(f"{BODY} {result} It is popular.")
+
+    assert found.evidence == result
+    assert result in found.description
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We expect 30% fewer admissions.",
+        "It improved in 2021.",
+        "Expected results\n\n30% fewer admissions.",
+        "Results\n\nAdmissions will fall.",
+        "Background\n\nAdmissions rose by 30% in ten years.",
+    ],
+)
+def test_plans_and_background_are_no_result(text):
+    assert extract_practice(f"{BODY}\n\n{text}").evidence == ""
+
+
+@pytest.mark.parametrize("heading", ["Results (first year)", "Results of the pilot"])
+def test_a_heading_that_says_more_stays_in_the_description(heading):
+    found = extract_practice(f"{BODY}\n\n## {heading}\n\nFewer calls.")
+
+    assert found.evidence == "Fewer calls."
+    assert heading in found.description
+
+
+def test_a_signature_is_not_part_of_the_result():
+    text = f"{BODY}\n\nResults\nFewer calls.\n\nBest regards,\nAda Example"
+
+    assert extract_practice(text).evidence == "Fewer calls."
+
+
+def test_a_long_result_is_cut_between_sentences_and_kept_whole_in_the_description():
+    results = " ".join(f"Home no. {n} made {n}% fewer calls." for n in range(900))
+
+    found = extract_practice(f"{BODY}\n\n# Results\n\n{results}")
+
+    assert results.startswith(found.evidence)
+    assert found.evidence.endswith("calls.")
+    assert LIMITS["evidence"] - 40 < len(found.evidence) <= LIMITS["evidence"]
+    assert found.description == f"{BODY}\n\nResults\n{results}"
+
+
+@pytest.mark.parametrize(
+    ("text", "period"),
+    [
+        ("Laufzeit: 01.04.2020 bis 31.03.2024", ("2020-04-01", "2024-03-31")),
+        ("Fecha de inicio: 15 de diciembre de 2012.", ("2012-12-15", None)),
+        ("Duration: 2019-2022", ("2019", "2022")),
+        ("Start: 03/04/2021", ("2021", None)),
+        ("Duration: until 2024", (None, "2024")),
+        ("Duration: 36 months", (None, None)),
+        ("Start: 2022\nEnd: 2020", (None, None)),
+        ("The project ran from May 2019 to 2022.", ("2019-05", "2022")),
+        ("Our service was launched in 2018.", ("2018", None)),
+        ("Diabetes has spread since 1990.", (None, None)),
+    ],
+)
+def test_dates_are_as_exact_as_the_text(text, period):
+    found = extract_practice(text)
+
+    assert (found.start, found.end) == period
+
+
+@pytest.mark.parametrize(
+    ("text", "funding"),
+    [
+        ("Budget: 1,5 Mio. Euro", Funding(total=1_500_000, currency="EUR")),
+        ("It has a budget of £80k.", Funding(total=80_000, currency="GBP")),
+        (
+            "Land: Danmark\nBudget: 2.000.000 kr",
+            Funding(total=2 * 10**6, currency="DKK"),
+        ),
+        ("Budget: 2.000.000 kr", None),
+        ("Budget: 12 nurses", None),
+        ("Falls cost the country €2 billion.", None),
+    ],
+)
+def test_money_needs_a_clear_amount_and_currency(text, funding):
+    assert extract_practice(text).funding == funding
+
+
+@pytest.mark.parametrize(
+    ("text", "organisation"),
+    [
+        ("It is run by the University of Example.", "University of Example"),
+        ("Lead partner\n\nExample Clinic\nMain Street 1", "Example Clinic"),
+        ("It is led by Ada Example.", ""),
+        ("Coordinator: Dr Ada Example", ""),
+        ("Coordinator: ada@example.org", ""),
+    ],
+)
+def test_the_organisation_is_not_a_person(text, organisation):
+    assert extract_practice(text).organisation == organisation
+
+
+def test_a_link_alone_is_only_a_link():
+    link = "https://example.org/a_(b)"
+
+    assert extract_practice(link) == PracticeContent(links=(link,))
+
+
+def test_links_lose_their_punctuation_and_meeting_links_are_left_out():
+    text = "See [this](https://example.org/a) (or https://example.org/b). "
+
+    found = extract_practice(text + "Join https://example.zoom.us/j/1.")
+
+    assert found.links == ("https://example.org/a", "https://example.org/b")
+
+
+def test_lines_copied_from_a_pdf_are_joined():
+    first = "A nurse is on call by video at night for all the care homes in the"
+
+    found = extract_practice(f"{first}\ncounty. Calls fell by 28%.")
+
+    assert found.title == ""
+    assert found.description == f"{first} county. Calls fell by 28%."
+
+
+PIECES = [
+    *("\n", "\n\n", "\n# ", "\n## ", "\n- ", ": ", ". ", " | ", "\n| ", " |\n", "\t"),
+    *("Title", "Results", "Challenge", "Where", "Budget", "Lead", "Website", "Project"),
+    *(" alpha ", " Beta ", " Gamma delta ", " long words " * 30, " €5,000 ", " 2021 "),
+]
+
+
+@given(st.lists(st.sampled_from(PIECES), max_size=30).map("".join))
+def test_no_word_is_lost_and_every_field_is_valid(text):
+    found = extract_practice(text)
+
+    def words(value):
+        return Counter(re.findall("alpha|Beta|Gamma|delta|long|words", value))
+
+    assert words(text) <= words(repr(found))
+    assert not (check_limits(found) | check_details(found)).keys() - {"description"}

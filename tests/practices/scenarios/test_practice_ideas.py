@@ -1,0 +1,280 @@
+"""The short form and its follow-up questions, as people meet it."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+import sqlalchemy as sa
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.practices import PracticeStatus
+from storage import practices
+from storage.common import outbox
+from storage.group import members
+from storage.tables import PracticeRow
+
+from support.groups import seat
+from support.scenarios_forms import STEP_1, STEP_2, open_small_form, seen, typed_in
+
+CHANNEL = "CSIG"
+SAID = {"what": "We call every patient.", "result": "Fewer come back"}
+
+
+@pytest.fixture
+def member(slack, convenor):
+    seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    return slack.person("UMEMBER")
+
+
+def newest(convenor, number=1):
+    with convenor.deps.db.read() as session:
+        return practices.get(session, 1, number)
+
+
+def send(slack, person, **typed):
+    person.fill(SAID | typed)
+    assert person.submit().errors == {}
+    slack.wait_until(lambda: seen(person, CHANNEL, "has been saved as an idea"))
+    return seen(person, CHANNEL, "has been saved as an idea")[-1]
+
+
+def test_three_answers_are_a_practice_that_the_group_sees(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    assert typed_in(member.view, "where") == "Estonia"
+
+    answer = send(slack, member)
+
+    assert answer.ephemeral
+    other = slack.person("UOTHER")
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been shared as an idea"))
+    (line,) = seen(other, CHANNEL, "has been shared as an idea")
+    assert (
+        line.text
+        == "*P-1* “We call every patient” (Estonia) has been shared as an idea."
+    )
+    other.press(line, "Read")
+    slack.wait_until(lambda: other.view is not None)
+    assert "Fewer come back" in str(other.view)
+    assert slack.complaints == []
+
+
+def test_what_was_typed_goes_on_in_the_whole_form(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill(SAID | {"where": "Riga, Latvia"})
+    member.press(member.view, "More questions")
+    slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
+
+    assert typed_in(member.view, "title") == "We call every patient"
+    assert typed_in(member.view, "description") == "We call every patient."
+    member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert member.submit().errors == {}
+    assert typed_in(member.view, "evidence") == "Fewer come back"
+    member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
+    assert newest(convenor).status is PracticeStatus.SUBMITTED
+    assert newest(convenor).content.country == "LV"
+
+
+def test_an_idea_goes_on_in_the_whole_form_when_its_author_likes(
+    slack, convenor, member
+):
+    open_small_form(slack, member, channel=CHANNEL)
+    member.press(send(slack, member), "More questions")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert member.submit().errors == {}
+    member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
+    assert newest(convenor).status is PracticeStatus.SUBMITTED
+    other = slack.person("UOTHER")
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been submitted"))
+    assert len(seen(other, CHANNEL, "P-1")) == 1
+
+
+def test_contact_details_are_asked_about_once(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill(SAID | {"result": "Ask anna@example.org"})
+
+    assert member.submit().errors == {}
+
+    assert "looks like contact details" in str(member.view)
+    assert typed_in(member.view, "result") == "Ask anna@example.org"
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
+    assert newest(convenor).content.evidence == "Ask anna@example.org"
+
+
+def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill(SAID | {"where": "Tartu, +372 5123 4567"})
+
+    assert member.submit().errors == {}
+
+    assert "looks like contact details" in str(member.view)
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
+
+
+def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
+    newcomer = slack.person("UNEW")
+    open_small_form(slack, newcomer, channel=CHANNEL)
+    assert "*Your data:* I store" in str(newcomer.view)
+
+    answer = send(slack, newcomer, cluster="Cluster EE")
+
+    assert "You represent *Cluster EE*" in answer.text
+    idea = newest(convenor)
+    assert (idea.cluster_name, idea.content.country) == ("Cluster EE", "EE")
+    open_small_form(slack, newcomer, channel=CHANNEL)
+    assert newcomer.view["callback_id"] == "practice_idea"
+    assert slack.complaints == []
+
+
+def test_somebody_new_whose_cluster_is_not_listed_says_which_it_is(
+    slack, convenor, member
+):
+    newcomer = slack.person("UNEW")
+    open_small_form(slack, newcomer, channel=CHANNEL)
+
+    send(slack, newcomer, cluster="unlisted")
+
+    assert newcomer.view["callback_id"] == "members_not_listed"
+    newcomer.fill({"name": "Health Lithuania", "country": "LT"})
+    assert newcomer.submit().errors == {}
+    assert newest(convenor).cluster_name == "Health Lithuania"
+
+
+def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    answer = send(slack, member, title="Calls after discharge")
+    assert newest(convenor).consent is None
+
+    member.press(answer, "Allow publication")
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    assert newest(convenor).consent.publish
+    chair = slack.person("UCHAIR")
+    (request,) = slack.wait_until(chair.direct_messages)
+    assert "needs your approval" in request.text
+    assert "review" not in str(request.blocks).lower()
+
+
+def test_an_idea_without_a_title_gets_one_before_it_is_printed(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    what = "We call every patient on their first day at home after an operation."
+    member.press(send(slack, member, what=what), "Add missing details")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"publish": ["publish"]})
+
+    assert list(member.submit().errors) == ["title"]
+    member.fill({"title": "Calls after discharge"})
+    assert member.submit().errors == {}
+
+    practice = newest(convenor)
+    assert practice.status is PracticeStatus.SUBMITTED
+    assert practice.content.title == "Calls after discharge"
+    assert practice.content.description == what
+
+
+def test_the_same_form_delivered_twice_is_one_idea(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    slack.faults.duplicate_next()
+
+    send(slack, member)
+
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill(SAID)
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: seen(member, CHANNEL, "*P-2*"))
+
+
+def test_a_guest_is_turned_away_before_anything_is_asked(slack, convenor):
+    guest = slack.person("UGUEST")
+
+    guest.command("/practice", channel=CHANNEL)
+
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
+    assert guest.view is None
+
+
+def asked(slack, convenor, person):
+    """Let the question of the week come, and return it."""
+    with convenor.deps.db.begin() as session:
+        author = members.find_person(session, slack.team_id, person.user.id)
+        now = convenor.deps.clock()
+        question = OutboxMessage(
+            key="practice:question:now",
+            kind=MessageKind.PRACTICE_QUESTION,
+            sig_id=1,
+            object_id=author.id,
+            recipient=person.user.id,
+            due_at=now,
+        )
+        permission = replace(
+            question,
+            key="practice:1:permission",
+            kind=MessageKind.PRACTICE_PERMISSION,
+            object_id=1,
+            due_at=now - timedelta(days=7),
+        )
+        outbox.enqueue(session, question, permission)
+        outbox.cancel(session, permission.key, reason="as if it was sent")
+        # As if it had been shared a week ago.
+        shared = {"submitted_at": now - timedelta(days=7)}
+        session.connection().execute(sa.update(PracticeRow).values(**shared))
+    convenor.deps.wake()
+    slack.wait_until(person.direct_messages)
+    return person.direct_messages()[0]
+
+
+def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    send(slack, member)
+
+    question = asked(slack, convenor, member)
+    assert "Resources needed" in question.text
+    member.press(question, "Answer")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"resources": "Two people"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: len(member.direct_messages()) > 1)
+    following = member.direct_messages()[1]
+    assert "*Thank you!*" in following.text
+    assert "What could others adopt?" in following.text
+    member.press(following, "I don't know")
+    slack.wait_until(
+        lambda: "What problem does it solve?" in member.direct_messages()[1].text
+    )
+    member.press(member.direct_messages()[1], "Not now")
+    slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
+
+    idea = newest(convenor)
+    assert (idea.content.resources, idea.unknown) == ("Two people", ("transfer",))
+    assert slack.complaints == []
+
+
+def test_an_editor_completes_an_idea_and_its_author_says_yes(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    send(slack, member)
+    chair = slack.person("UCHAIR")
+    chair.command("/practice", "edit P-1", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert chair.submit().errors == {}
+    chair.fill({"transfer": STEP_2["transfer"]})
+    assert chair.submit().errors == {}
+
+    slack.wait_until(member.direct_messages)
+    question = member.direct_messages()[0]
+    assert "An editor has updated your idea" in question.text
+    assert "Show changes" in str(question.blocks)
+    member.press(question, "Allow publication")
+
+    slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)
+    assert newest(convenor).status is PracticeStatus.SUBMITTED
+    assert newest(convenor).consent.publish
+    assert slack.complaints == []

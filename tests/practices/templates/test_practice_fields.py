@@ -1,0 +1,59 @@
+"""What the form asks for is declared once; everything that shows it follows."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+
+from bot.domain.common.records import FormOptions
+from bot.domain.practices import LIMITS, content
+from bot.domain.practices.content import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
+from bot.domain.practices.filters import PracticeFilters
+from templates.practices import cards, exports, offline_form
+
+from support.factories import a_content, a_practice
+
+ASKED = (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
+
+
+@pytest.mark.parametrize("name", [name for name in ASKED if name in LIMITS])
+def test_a_text_that_is_asked_for_can_be_read_everywhere(name):
+    practice = a_practice(content=a_content(**{name: "Zebra"}), key="P-7")
+
+    assert "Zebra" in str(cards.reading_view(practice).to_dict())
+    assert b"Zebra" in exports.to_csv([practice], {})
+    assert b"Zebra" in exports.to_json([practice])
+    read = exports.to_markdown(
+        [practice], group="Group", filters=PracticeFilters(), themes={}
+    )
+    assert b"Zebra" in read
+
+
+def test_people_without_slack_are_asked_for_the_same():
+    asked = {question.name for question in offline_form.questions(())}
+
+    assert {*ASKED} - asked == {"cluster", "nuts", "funding"}
+    assert {"funding_total", "funding_currency"} < asked
+
+
+@pytest.mark.parametrize(
+    ("notes", "form"),
+    [
+        ('Label("Training")', "DETAIL_FIELDS"),
+        ('Label("Training"), Asks(first=True)', "STEP_2_FIELDS"),
+        ('Label("Training", needed="its training")', "STEP_2_FIELDS"),
+    ],
+)
+def test_a_new_field_is_asked_and_shown_by_its_declaration(tmp_path, notes, form):
+    new = f"    training: Annotated[str | None, Words(500), {notes}] = None\n"
+    source = Path(content.__file__).read_text("utf-8")
+    grown = tmp_path / "values.py"
+    grown.write_text(
+        source.replace("    formatted: ", f"{new}    formatted: "), "utf-8"
+    )
+
+    found = runpy.run_path(str(grown), {"Asks": FormOptions})
+
+    lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "PARTS")
+    assert [name for name in lists if "training" in found[name]] == [form, "PARTS"]
+    assert ("training" in found["ASKED_LATER"]) is ("needed" in notes)

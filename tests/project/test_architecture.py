@@ -1,0 +1,78 @@
+"""Rules of the architecture that the linters do not check."""
+
+import ast
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from support.paths import ROOT
+
+PACKAGES = ("bot", "handlers", "storage", "templates")
+MODULES = sorted(path for name in PACKAGES for path in (ROOT / name).rglob("*.py"))
+LONGEST_FUNCTION = 60
+
+
+def tree(path):
+    return ast.parse(path.read_text("utf-8"))
+
+
+def test_imports_point_one_way():
+    # A process of its own: the linter reconfigures the logging of the one it runs in.
+    linter = Path(sys.executable).with_name("lint-imports")
+    run = subprocess.run(  # noqa: S603 - our own tool
+        [linter], cwd=ROOT, capture_output=True, text=True, check=False
+    )
+
+    assert run.returncode == 0, run.stdout
+
+
+@pytest.mark.parametrize("path", MODULES, ids=lambda p: str(p.relative_to(ROOT)))
+def test_functions_are_short(path):
+    for node in ast.walk(tree(path)):
+        # A migration's table is one call, however many columns it has.
+        if isinstance(node, ast.FunctionDef) and "migrations" not in path.parts:
+            length = node.end_lineno - node.lineno + 1
+            assert length <= LONGEST_FUNCTION, node.name
+
+
+def test_the_clock_is_read_in_one_place():
+    """The linter bans it elsewhere. The stand-in for Slack has a clock of its own."""
+    exempt = {
+        str(path.relative_to(ROOT))
+        for path in (*MODULES, *(ROOT / "tests").rglob("*.py"))
+        if "noqa: TID" + "251" in path.read_text("utf-8")
+    }
+
+    assert exempt == {"bot/domain/common/clock.py", "bot/playground/server.py"}
+
+
+@pytest.mark.parametrize(
+    "path", sorted((ROOT / "handlers").rglob("*.py")), ids=lambda path: path.name
+)
+def test_a_handler_has_no_rule_no_sql_no_block(path):
+    text = path.read_text("utf-8")
+
+    assert "select(" not in text
+    assert '"type":' not in text
+    assert "begin(" not in text
+
+
+def test_only_the_composition_root_knows_the_scheduler():
+    """APScheduler runs the tick; what is due is asked of the tables."""
+    users = {
+        str(path.relative_to(ROOT))
+        for path in MODULES
+        if any("apscheduler" in name for name in _imported(tree(path)))
+    }
+
+    assert users == {"bot/app.py"}
+
+
+def _imported(module):
+    for node in ast.walk(module):
+        if isinstance(node, ast.ImportFrom):
+            yield node.module or ""
+        elif isinstance(node, ast.Import):
+            yield from (name.name for name in node.names)

@@ -1,0 +1,143 @@
+"""Recommendations and editions in Slack: whatever was typed stays text."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+
+from bot.domain.group.clusters import Theme
+from bot.domain.group.successions import Lineage
+from bot.domain.recommendations import RecommendationOptions, RecommendationStatus
+from bot.domain.recommendations.rounds import (
+    ClusterStance,
+    Facet,
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
+    Round,
+    Stance,
+    tally_round,
+)
+from bot.domain.whitepaper import Edition, EditionState
+from bot.domain.whitepaper.changes import compare_editions
+from templates import recommendations
+from templates.common.forms import RecordModalState
+from templates.recommendations import modals as recommendation_modals
+from templates.whitepaper import editions
+
+from support.factories_paper import a_recommendation
+from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
+
+NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
+ABOUT = RecordModalState(channel="C1", record_id=3)
+HOSTILE = sorted({*TEXTS, *MORE_TEXTS})
+
+
+def a_standing(text, status=RecommendationStatus.DISCUSSED):
+    value = a_recommendation(
+        3, title=text or "x", statement=text, rationale=text, status=status
+    )
+    positions = tuple(
+        ClusterStance(cluster=str(each), stance=each, reason=text, said_at=NOW)
+        for each in Stance
+    )
+    proposed = RecommendationRecord(
+        id=1,
+        sig_id=1,
+        recommendation=replace(value, dissent=text, decision=5),
+        round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
+        positions=positions,
+        reason=text,
+    )
+    return RecommendationView(
+        proposed=proposed,
+        tally=tally_round(proposed, (), Lineage()),
+        names={str(each): text for each in Stance},
+        author=text,
+        mine=positions[0],
+        may_edit=True,
+        may_rule=True,
+        may_answer=True,
+    )
+
+
+@pytest.mark.parametrize("text", HOSTILE)
+def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
+    found = a_standing(text)
+    messages = (
+        *(
+            recommendations.round_opened,
+            recommendations.reminder,
+            recommendations.round_adopted,
+            recommendations.round_disputed,
+            recommendations.decision_announcement,
+        ),
+        *(recommendations.card, recommendations.saved_confirmation),
+    )
+    outdated = RecommendationResult(standing=found, is_done=False, changed=tuple(Facet))
+    steps = (
+        recommendation_modals.ROUND,
+        recommendation_modals.OBJECTION,
+        *recommendation_modals.STATUS_BY_MODAL,
+    )
+    typed = {"reason": text, "is_printed": ["yes"], "other": "R-4"}
+    answers = (RecommendationResult(standing=found), outdated)
+
+    assert_slack_shows_text(
+        posts=[
+            recommendations.recommendation_list([found] * 12),
+            *(show(found) for show in messages),
+            recommendations.proposal_notice(found),
+            *map(recommendations.reply_confirmation, answers),
+        ],
+        views=[
+            recommendation_modals.edit_modal(
+                ABOUT,
+                RecommendationOptions(
+                    [Theme(slug="a", label=text or "x", position=1)], {"P-1": text}
+                ),
+                found.proposed,
+                sig_id=1,
+            ),
+            *(
+                recommendation_modals.step_modal(name, ABOUT, found.proposed)
+                for name in steps
+            ),
+            *(
+                recommendation_modals.step_modal(
+                    name, ABOUT, found.proposed, typed=typed, outdated=outdated
+                )
+                for name in steps
+            ),
+        ],
+    )
+
+
+@pytest.mark.parametrize("text", HOSTILE)
+def test_editions_and_their_differences_stay_text(text):
+    edition = Edition(
+        version="1.0",
+        as_of=date(2021, 6, 1),
+        sha256="0" * 64,
+        fingerprint="0" * 64,
+        summary=text,
+        state=EditionState.WITHDRAWN,
+        said=text,
+    )
+    changes = compare_editions(
+        "## Outlook {#sec-outlook}\n\nOld words.\n",
+        f"## Outlook {{#sec-outlook}}\n\n{text}\n",
+        names=("0.1", "0.2"),
+    )
+
+    assert_slack_shows_text(
+        posts=[
+            editions.history([edition] * 12),
+            editions.withdrawal_announcement(edition),
+            editions.comparison(changes, has_file=True),
+        ],
+        views=[editions.withdraw_form(edition, channel="C1")],
+    )
+    page = editions.comparison_file(changes, text).content.decode()
+    assert page.count("<h1>") == 1
+    assert "<script" not in page

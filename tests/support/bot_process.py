@@ -1,0 +1,27 @@
+"""`convenor run` that tells when Slack asks something, and is never in a hurry."""
+
+from contextlib import contextmanager
+
+from bot import app, cli, metrics
+from storage.common import engines
+
+ASKED = "Slack asks."
+
+
+class Telling(metrics.InFlight):
+    @contextmanager
+    def one(self):
+        with super().one():
+            print(ASKED, flush=True)  # noqa: T201 - the test waits for it
+            yield
+
+
+def main() -> None:
+    metrics.InFlight = Telling
+    engines.BUSY_MILLISECONDS = 60_000
+    app.DRAIN_SECONDS = 60
+    cli.main()
+
+
+if __name__ == "__main__":
+    main()

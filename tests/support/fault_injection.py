@@ -1,0 +1,170 @@
+"""Bots as processes, people who share practices meanwhile, and what goes wrong."""
+
+import hashlib
+import itertools
+import re
+import resource
+import threading
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager
+
+import sqlalchemy as sa
+
+from bot.playground.server import Playground
+from storage.common.database import open_database
+from storage.tables import metadata
+
+from support.groups import onboard
+from support.processes import ROOT, environment_of, free_port, get, process, wait_for
+
+CHANNEL = "CSIG"
+WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{each}" for each in range(10)]
+PASSING = ("internal_error", "service_unavailable", "request_timeout")
+
+
+class Site:
+    """A Slack and a database; ``accepted`` is what people were told is saved."""
+
+    def __init__(self, slack, url, folder, stack):
+        self.slack, self.url, self.folder, self.stack = slack, url, folder, stack
+        self.database = stack.enter_context(closing(open_database(url)))
+        self.accepted, self.refusals, self._numbers = [], [], itertools.count()
+
+    def start(self, version=ROOT):
+        """Start a bot and wait until it is ready."""
+        port = free_port()
+        settings = environment_of(self.slack, self.url, channel=CHANNEL) | {
+            "PORT": str(port)
+        }
+        script = [str(ROOT / "tests" / "crash" / "hasty.py"), "run", str(version)]
+        bot = self.stack.enter_context(process(script, settings, self.folder))
+        bot.address = f"http://127.0.0.1:{port}"
+        wait_for(lambda: is_ready(bot))
+        onboard(self.database, CHANNEL, *WRITERS, *READERS)
+        return bot
+
+    @contextmanager
+    def people_write(self, pause=0.1):
+        """Let them share one practice after another until the block ends."""
+        over = threading.Event()
+
+        def write(user):
+            while not over.wait(pause):
+                self._share(self.slack.person(user))
+
+        with ThreadPoolExecutor() as pool:
+            writing = [pool.submit(write, each) for each in WRITERS]
+            try:
+                yield
+            finally:
+                over.set()
+            for each in writing:
+                each.result()
+
+    def _share(self, person):
+        """Do as people do: press again until the form closes."""
+        title = hashlib.sha256(bytes(next(self._numbers))).hexdigest()
+        title = title.translate(str.maketrans("0123456789", "ghijklmnop"))
+
+        def is_open():
+            person.command("/practice", channel=CHANNEL)
+            return self.slack.workspace.wait_until(lambda: person.view, 4)
+
+        def is_taken():
+            person.fill({"what": title, "where": title[:20], "result": "It works."})
+            outcome = person.submit()
+            if not outcome.ok or outcome.errors:
+                self.refusals.append(str(outcome.errors))
+                time.sleep(0.3)
+            return person.view is None
+
+        wait_for(is_open)
+        wait_for(is_taken)
+        self.accepted.append(title)
+
+    def wait_for_more(self, count=4):
+        enough = len(self.accepted) + count
+        wait_for(lambda: len(self.accepted) >= enough)
+
+    def ask(self, query):
+        with self.database.read() as session:
+            return session.scalars(sa.text(query)).all()
+
+    def outcome(self):
+        """Wait for the last announcement; return how many are lost and doubled."""
+        unsent = "state IN ('pending', 'claimed') AND recipient = 'CSIG'"
+        wait_for(lambda: not self.ask(f"SELECT id FROM outbox WHERE {unsent}"))  # noqa: S608
+        stored = Counter(self.ask("SELECT title FROM practice_revision"))
+        seen = (
+            e.text
+            for e in self.slack.person("UCHAIR").messages(CHANNEL)
+            if not e.ephemeral
+        )
+        posted = Counter(re.findall("[a-p]{64}", " ".join(seen)))
+        counts = [(stored[each], posted[each]) for each in self.accepted]
+        lost, doubled = sum(0 in e for e in counts), sum(max(e) > 1 for e in counts)
+        again = f"{len(self.refusals)} presses in vain"
+        print(f"{len(counts)} accepted, {again}, {lost} lost, {doubled} doubled")  # noqa: T201
+        return lost, doubled
+
+    def slack_misbehaves(self, share):
+        self.slack.faults.latency(0.1)
+        self.slack.faults.refuse_some(share, errors=lambda _: PASSING)
+        self.slack.faults.lose_answers(share)
+
+    @contextmanager
+    def database_away(self):
+        """Cut all connections to PostgreSQL, and let none in."""
+        url = sa.make_url(self.url)
+        allow = f"ALTER DATABASE {url.database} ALLOW_CONNECTIONS"
+        ours = f"pg_stat_activity WHERE datname = '{url.database}'"
+        with _admin(url.set(database="postgres")) as run:
+            run(f"{allow} false")
+            run(f"SELECT pg_terminate_backend(pid) FROM {ours}")  # noqa: S608
+            try:
+                yield
+            finally:
+                run(f"{allow} true")
+
+    @contextmanager
+    def disk_full(self, *bots):
+        """Let the system refuse writes to SQLite; PostgreSQL raises its own error."""
+        with ExitStack() as mending:
+            if self.database.is_sqlite:
+                for bot in bots:
+                    size = bot.pid, resource.RLIMIT_FSIZE
+                    before = resource.prlimit(*size, (0, resource.RLIM_INFINITY))
+                    mending.callback(resource.prlimit, *size, before)
+            else:
+                run = mending.enter_context(_admin(self.url))
+                be = "CREATE OR REPLACE FUNCTION room() RETURNS trigger"
+                be += " LANGUAGE plpgsql AS"
+                run(f"{be} 'BEGIN RAISE disk_full; END'")
+                mending.callback(run, f"{be} 'BEGIN RETURN NULL; END'")
+                for name in metadata.tables:
+                    on = f"BEFORE INSERT OR UPDATE ON {name}"
+                    run(f"CREATE OR REPLACE TRIGGER room {on} EXECUTE FUNCTION room()")
+            yield
+
+
+@contextmanager
+def _admin(url):
+    engine = sa.create_engine(url, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool)
+    with engine.connect() as connection:
+        yield connection.exec_driver_sql
+
+
+def is_ready(bot):
+    return get(f"{bot.address}/readyz")[0] == 200
+
+
+@contextmanager
+def a_site(url, folder):
+    with Playground(deliver_timeout=3) as slack, ExitStack() as stack:
+        slack.site.triggers.lifetime = 3
+        for user in (*WRITERS, *READERS):
+            slack.workspace.add_user(id=user)
+        slack.workspace.add_channel(id=CHANNEL, members=[*WRITERS, *READERS])
+        yield Site(slack, url, folder, stack)

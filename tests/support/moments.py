@@ -1,0 +1,46 @@
+"""What time it is while tests run: never what the clock of the machine says.
+
+Each test begins at the same moment, and time goes on from there. ``pytest --at`` names
+another one, with a place if the machine is to stand there:
+``2028-02-29T12:00+00:00`` or ``2026-12-20T23:59 Pacific/Auckland``.
+"""
+
+import os
+from datetime import datetime
+from time import monotonic
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+import time_machine
+
+from bot.domain.common.clock import system_clock
+
+from support.paths import ROOT
+
+_TESTS = ROOT / "tests"
+
+
+def read(text: str) -> datetime:
+    """Return the moment that somebody typed.
+
+    Raises:
+        ValueError: it is not written like one.
+    """
+    moment, _, place = text.partition(" ")
+    found = datetime.fromisoformat(moment)
+    try:
+        zone = ZoneInfo(place) if place else None
+    except ZoneInfoNotFoundError:
+        raise ValueError(f"no such place: {place}") from None
+    if (found.tzinfo is None) == (zone is None):
+        raise ValueError("it needs either an offset or a place")
+    return found.replace(tzinfo=zone) if zone else found
+
+
+def handed_over() -> dict[str, str]:
+    """Return the environment in which a new process of Python has the same time."""
+    if not time_machine.escape_hatch.is_travelling():
+        return {"PYTHONPATH": str(_TESTS.parent)}
+    path = os.pathsep.join((str(_TESTS.parent), str(_TESTS / "support/started")))
+    there = {"TZ": os.environ["TZ"]} if "TZ" in os.environ else {}
+    moment = f"{system_clock().timestamp()} {monotonic()}"
+    return there | {"PYTHONPATH": path, "MOMENT": moment}

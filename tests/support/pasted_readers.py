@@ -1,0 +1,170 @@
+"""The paper as its readers see it, in one notation for every format.
+
+A line is a paragraph, "• " or "1. " an item (two spaces deeper for each level),
+"| a | b |" a row, "> " a quotation, "# " a heading, "` " code. " / " is a line break,
+``_{2}`` and ``^{2}`` stand low and high, ``words → address`` is a link.
+"""
+
+from collections import Counter
+from io import BytesIO
+
+import docx
+from docx.oxml.ns import qn
+
+from bot.domain.whitepaper import Paper
+from templates.whitepaper import documents
+from templates.whitepaper.documents.pages import HtmlElement, parse_html
+
+from support.factories_paper import AS_OF, a_section, a_snapshot
+
+_MARKS = {"sub": "_{%s}", "sup": "^{%s}"}
+_INLINE = {"a", "br", "code", "em", "strong", "s", "sub", "sup"}
+
+
+def paper_of(texts):
+    """Return the Markdown of a paper with each text as a section."""
+    sections = tuple(
+        a_section(f"text_{place}", body=text, position=place)
+        for place, text in enumerate(texts)
+    )
+    snapshot = a_snapshot(paper=Paper(title="Pasted", sections=sections))
+    return documents.build_draft(snapshot, as_of=AS_OF).markdown
+
+
+def html_sections(markdown):
+    """Return what the page shows in each section."""
+    page = documents.render_html(markdown, title="T", language="en")
+    (main,) = parse_html(page).find("main")
+    found = []
+    for child in main.elements():
+        if child.tag == "h2":
+            found.append([])
+        elif found:
+            found[-1] += _blocks(child)
+    return ["\n".join(lines) for lines in found]
+
+
+def _blocks(element):
+    tag = element.tag
+    if tag in {"ul", "ol"}:
+        number = int(element.attributes.get("start", 1))
+        for place, item in enumerate(element.elements()):
+            sign = "•" if tag == "ul" else f"{number + place}."
+            yield from _item(item, sign)
+    elif tag == "blockquote":
+        yield from (f"> {line}" for line in _inside(element))
+    elif tag == "pre":
+        lines = element.text().strip("\n").split("\n")
+        yield from (f"` {' '.join(line.split())}" for line in lines)
+    elif tag == "table":
+        for row in element.find("tr"):
+            cells = [_line(cell.children) for cell in row.elements()]
+            yield "|" + "".join(f" {cell} |" if cell else " |" for cell in cells)
+    elif tag in {"div", "article"}:
+        yield from _inside(element)
+    elif tag in {"h3", "h4", "h5", "h6"}:
+        yield f"# {_line(element.children)}"
+    else:
+        yield _line(element.children)
+
+
+def _inside(element):
+    loose = []
+    for child in [*element.children, HtmlElement("end")]:
+        if isinstance(child, str) or child.tag in _INLINE:
+            loose.append(child)
+            continue
+        if words := _line(loose):
+            yield words
+        loose = []
+        if child.tag != "end":
+            yield from _blocks(child)
+
+
+def _item(item, sign):
+    first, *rest = list(_inside(item)) or [""]
+    yield f"{sign} {first}"
+    yield from (line if line[0] == "`" else f"  {line}" for line in rest)
+
+
+def _line(children):
+    return " ".join("".join(map(_words, children)).split())
+
+
+def _words(child):
+    if isinstance(child, str):
+        return child
+    if child.tag == "br":
+        return " / "
+    words = "".join(map(_words, child.children))
+    address = child.attributes.get("href", "")
+    if address and address != words:
+        return f"{words} → {address}"
+    return _MARKS.get(child.tag, "%s").replace("%s", words)
+
+
+def word_sections(content):
+    """Return what Word shows in each section."""
+    document = docx.Document(BytesIO(content))
+    starts, counts, found = _starts(document), Counter(), []
+    for child in document.element.body:
+        if child.tag == qn("w:tbl") and found:
+            found[-1] += [
+                "|" + "".join(f" {cell} |" if cell else " |" for cell in _cells(row))
+                for row in child.iter(qn("w:tr"))
+            ]
+        if child.tag != qn("w:p"):
+            continue
+        style = child.find(f".//{qn('w:pStyle')}")
+        name = "" if style is None else style.get(qn("w:val"))
+        if name == "Heading1":
+            found.append([])
+        elif found and (words := _run(child)):
+            found[-1].append(_paragraph(child, name, words, starts, counts))
+    return ["\n".join(lines) for lines in found]
+
+
+def _starts(document):
+    """Return the number that each list begins with."""
+    lists = document.part.numbering_part.element.findall(qn("w:num"))
+    numbers = {}
+    for each in lists:
+        start = each.find(f".//{qn('w:startOverride')}")
+        kind = each.find(qn("w:abstractNumId")).get(qn("w:val"))
+        number = None if start is None else int(start.get(qn("w:val")))
+        numbers[each.get(qn("w:numId"))] = number if kind != "0" else None
+    return numbers
+
+
+def _paragraph(element, style, words, starts, counts):
+    if style == "Listing":
+        return "\n".join(f"` {line}" for line in words.split(" / "))
+    if style.startswith("Heading"):
+        return f"# {words}"
+    if style == "Quote":
+        return f"> {words}"
+    listed = element.find(f".//{qn('w:numPr')}")
+    if listed is None:
+        return words
+    number = listed.find(qn("w:numId")).get(qn("w:val"))
+    level = int(listed.find(qn("w:ilvl")).get(qn("w:val")))
+    counts[number, level] += 1
+    start = starts[number]
+    sign = "•" if start is None else f"{start + counts[number, level] - 1}."
+    return f"{'  ' * level}{sign} {words}"
+
+
+def _cells(row):
+    return [_run(cell) for cell in row.iter(qn("w:tc"))]
+
+
+def _run(element):
+    shown = ""
+    for each in element.iter(qn("w:t"), qn("w:br")):
+        if each.tag == qn("w:br"):
+            shown += " / "
+        elif each.tag == qn("w:t"):
+            mark = each.getparent().find(f".//{qn('w:vertAlign')}")
+            place = "" if mark is None else mark.get(qn("w:val"))[:3]
+            shown += _MARKS.get(place, "%s").replace("%s", each.text)
+    return " ".join(shown.split())

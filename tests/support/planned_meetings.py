@@ -1,0 +1,78 @@
+"""Meetings in a real database, changed as people change them, and what waits then."""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from sqlmodel import select
+
+from bot.domain.common.outbox import MessageState
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import reminders as meeting_reminders
+from storage import meetings
+from storage.common import outbox
+from storage.tables import OutboxRow
+
+from support.factories_meetings import a_meeting
+
+CHANNEL = "CSIG"
+START = datetime(2026, 12, 8, 13, tzinfo=UTC)
+LONG_BEFORE = START - timedelta(days=40)
+LEASE = timedelta(seconds=60)
+
+
+def schedule(database, sig, meeting=None, *, now=LONG_BEFORE):
+    with database.begin() as session:
+        added = meetings.add(session, sig.id, meeting or a_meeting())
+        meeting_reminders.replan(
+            UnitOfWork(session=session, sig=sig, now=now), [added.number]
+        )
+    return added
+
+
+def change(database, sig, meeting, *, now=LONG_BEFORE, **changes):
+    with database.begin() as session:
+        changed = meetings.change(session, sig.id, replace(meeting, **changes))
+        meeting_reminders.replan(
+            UnitOfWork(session=session, sig=sig, now=now), [meeting.number]
+        )
+    return changed
+
+
+def moved(meeting, **delta):
+    later = timedelta(**delta)
+    return {
+        "starts_local": meeting.starts_local + later,
+        "starts_at": meeting.starts_at + later,
+    }
+
+
+def planned(database, state=MessageState.PENDING):
+    """Return what waits, and when it is due."""
+    with database.read() as session:
+        query = select(OutboxRow).where(OutboxRow.state == state)
+        return [
+            (row.recipient, row.due_at)
+            for row in session.exec(query.order_by(OutboxRow.due_at, OutboxRow.id))
+        ]
+
+
+def everything(database):
+    with database.read() as session:
+        rows = session.exec(select(OutboxRow).order_by(OutboxRow.id))
+        return [(row.id, row.key, row.state, row.due_at, row.not_after) for row in rows]
+
+
+def ladder(start=START):
+    steps = ({"days": 14}, {"days": 5}, {"days": 1}, {"minutes": 15})
+    return [(CHANNEL, start - timedelta(**step)) for step in steps]
+
+
+def due(database, now):
+    """Claim what is due, as the worker does, and return it with what it would say."""
+    found = []
+    with database.begin() as session:
+        while message := outbox.claim(session, now, LEASE, "worker"):
+            found.append(message)
+    return [
+        (message, meeting_reminders.for_message(database, message)) for message in found
+    ]

@@ -1,0 +1,58 @@
+"""Generate the manual's lists of commands and roles from the code."""
+
+from collections import defaultdict
+
+from bot.domain.common.permissions import Permission, Role
+from templates.common import help as helps
+from templates.group.labels import ROLES
+
+_GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'
+_COMMANDS = """\
+# Slack commands
+
+In Slack, add `help` to a command to see what [your role](roles.md) can use.
+`/sig members` also takes `show @name`, `change`, `remove @name`, `invite` and `leave`.
+"""
+_ROLES = """\
+# Roles and permissions
+
+The chair or secretariat assigns roles with `/sig members change`. Guests are limited to
+their invitation: its meetings, its last day, and whether it allows sharing practices.
+They can read their own practices and accepted public ones. Practices that were rejected
+or returned for changes are visible to their authors, editors, the chair and the
+secretariat. Members can write only the sections assigned to them.
+"""
+
+
+def commands() -> str:
+    """Return docs/commands.md."""
+    parts = [_GENERATED, _COMMANDS.strip()]
+    for command, lines in helps.COMMANDS.items():
+        parts.append(f"## {command}")
+        parts.append("\n".join(f"- `{line.example}`: {line.does}" for line in lines))
+    return "\n\n".join(parts) + "\n"
+
+
+def roles() -> str:
+    """Return docs/roles.md, with a section for each set of roles."""
+    by_roles = defaultdict(list)
+    for permission in Permission:
+        by_roles[permission.roles].append(permission)
+    parts = [_GENERATED, _ROLES.strip()]
+    for allowed in sorted(by_roles, key=len, reverse=True):
+        parts.append(f"## {_heading(allowed)}")
+        parts.append("\n".join(f"- {each}" for each in by_roles[allowed]))
+    return "\n\n".join(parts) + "\n"
+
+
+def _heading(allowed: frozenset[Role]) -> str:
+    excluded = set(Role) - allowed
+    if not excluded:
+        return "Everyone"
+    if len(excluded) < len(allowed) - 1:
+        return f"Everyone except: {_names(excluded)}"
+    return f"Only: {_names(allowed)}"
+
+
+def _names(roles: set[Role] | frozenset[Role]) -> str:
+    return ", ".join(ROLES[role].lower() for role in Role if role in roles)

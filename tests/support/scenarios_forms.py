@@ -1,0 +1,111 @@
+"""What people type in the scenarios."""
+
+from bot.domain.common.rich_text import from_slack, to_plain_text
+
+STEP_1 = {
+    "title": "Remote heart check in villages",
+    "summary": "A nurse with a tablet and a cardiologist on call.",
+    "problem": "The next cardiologist is 90 km away.",
+    "description": "A nurse records an ECG.\n\nThe doctor joins by video: *live*.",
+    "organisation": "County hospital (fictional)",
+    "country": "EE",
+    "themes": ["telehealth"],
+    "stage": "running",
+    "start": "2024-01",
+}
+STEP_2 = {
+    "evidence": "412 checks in 2025.",
+    "evidence_level": "monitoring_data",
+    "transfer": "The weekly rhythm and the checklist.",
+    "transfer_readiness": "ready_for_transfer",
+    "consent": ["rights", "publish", "patients"],
+}
+
+
+def share(slack, person, *, channel, step_1=STEP_1, step_2=STEP_2):
+    """Fill both steps of the form and submit it."""
+    open_form(slack, person, channel=channel)
+    person.fill(step_1)
+    assert person.submit().errors == {}
+    person.fill(step_2)
+    assert person.submit().errors == {}
+    say_it_is_new(person)
+
+
+def say_it_is_new(person):
+    """Answer the question about look-alikes, where it is asked."""
+    if person.view is not None and person.view["callback_id"] == "practice_alike":
+        person.fill({"choice": "new"})
+        assert person.submit().errors == {}
+
+
+def open_form(slack, person, *, channel, text=""):
+    """Open the whole practice form; somebody new comes into the group on the way."""
+    open_small_form(slack, person, channel=channel, text=text)
+    if person.view["callback_id"] == "practice_first_idea":
+        person.close_view()
+        assert person.command("/practice", "mine", channel=channel).ok
+        slack.wait_until(lambda: person.view is not None)
+        answer_welcome(person)
+        open_small_form(slack, person, channel=channel, text=text)
+    if person.view["callback_id"] == "practice_idea":
+        ask_more(slack, person)
+
+
+def ask_more(slack, person):
+    """Go on from the form of three questions to the whole one."""
+    person.press(person.view, "More questions")
+    slack.wait_until(lambda: person.view["callback_id"] == "practice_step_1")
+
+
+def open_small_form(slack, person, *, channel, text=""):
+    """Open the form of three questions."""
+    assert person.command("/practice", text, channel=channel).ok
+    slack.wait_until(lambda: person.view is not None)
+
+
+def come_in(slack, person, **answers):
+    """Answer the welcome, where it is what the person sees, and wait for the rest."""
+    if person.view["callback_id"] != "members_welcome":
+        return
+    answer_welcome(person, **answers)
+    slack.wait_until(lambda: person.view is not None)
+
+
+def answer_welcome(person, **answers):
+    """Come into the group, for no cluster unless the answers say another."""
+    if "cluster" in [block["block_id"] for block in person.view["blocks"]]:
+        person.fill({"cluster": "none"} | answers)
+    assert person.submit().errors == {}
+
+
+def typed_in(view, name):
+    """Return the text that stands in a field of a form, whatever kind it is."""
+    (state,) = view["state"]["values"][name].values()
+    if "rich_text_value" in state:
+        return to_plain_text(from_slack(state["rich_text_value"] or {}))
+    return state["value"]
+
+
+def seen(person, channel, *words):
+    """Return the messages with these words that the person sees, oldest first."""
+    return [m for m in person.messages(channel) if all(e in m.text for e in words)]
+
+
+def unfold(slack, person):
+    """Press *More options*, and wait for the whole form."""
+    assert person.press(person.view, "More options").ok
+    slack.wait_until(lambda: "More options" not in str(person.view["blocks"]))
+
+
+def asked_in(view):
+    """Return the names of the inputs that a form shows."""
+    return [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
+
+
+def fill(slack, person, values):
+    """Fill in a form; what it does not ask at first stands below *More options*."""
+    is_short = "More options" in str(person.view["blocks"])
+    if is_short and not values.keys() <= {*asked_in(person.view)}:
+        unfold(slack, person)
+    person.fill(values)

@@ -1,0 +1,29 @@
+"""What somebody types behind `/sig ask`."""
+
+from datetime import date
+
+import pytest
+
+from bot.domain.surveys import parse_command
+
+TODAY = date(2026, 11, 21)
+USUAL = date(2026, 12, 7)  # two weeks, and no weekend
+
+
+@pytest.mark.parametrize(
+    ("typed", "text", "until", "is_for_practices"),
+    [
+        ("", "", USUAL, False),
+        ("What next?", "What next?", USUAL, False),
+        ("practices about home care", "home care", USUAL, True),
+        ("practices about AI until 15 January", "AI", date(2027, 1, 15), True),
+        ("Was fehlt euch bis 4. Dezember", "Was fehlt euch", date(2026, 12, 4), False),
+        ("Who can wait until somebody comes", None, USUAL, False),
+        ("What was done by 3 March 2020", None, USUAL, False),
+    ],
+)
+def test_what_is_typed_fills_the_form(typed, text, until, is_for_practices):
+    found = parse_command(typed, TODAY)
+
+    assert found.text == (typed if text is None else text)
+    assert (found.until, found.is_for_practices) == (until, is_for_practices)

@@ -1,0 +1,177 @@
+"""Measured speed, beside a bare Bolt app in the same run: `make bench`.
+
+The local Slack and both bots share this machine, so compare the columns, not the
+numbers with those of another machine. Times are from sending an envelope to its
+acknowledgement, as Slack sees them, in milliseconds. One part alone:
+`make bench ARGS="--only search"`.
+"""
+
+import argparse
+import gc
+import random
+import tempfile
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from bot.domain.common.clock import system_clock
+from bot.domain.common.permissions import Actor, Role
+from bot.domain.exchange import ExchangeDocument, ExchangeEntry, PracticeRecord
+from bot.domain.group.models import Person
+from bot.domain.practices import LIMITS, Practice
+from bot.services import exchange, practices, whitepaper
+from bot.services.group.members import Caller
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.overview.search import refresh_index, search
+from storage import exchange as exchange_rows
+from storage import migrate
+from storage.common.database import open_database
+from storage.common.mapping import record_of
+
+from support import postgres
+from support.processes import ROOT
+from tools import bench_answers, bench_files, bench_home, bench_papers, bench_records
+from tools.bench_rows import percentiles, timed
+
+SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
+Times = list[float]
+# What people type: a word that most practices have, two words, its beginning, a word
+# that few have, letters with accents, what is nowhere, mistakes, another language.
+QUERIES = {
+    "search: health": "health",
+    "search: digital prescription": "digital prescription",
+    "search: presc": "presc",
+    "search: hospital region Estonia": "hospital region Estonia",
+    "search: sähköinen": "sähköinen",
+    "search: nowhere": "nowhere",
+    "search: vouchre sheme": "vouchre sheme",
+    "search: elektronisches Rezept Krankenhaus": "elektronisches Rezept Krankenhaus",
+    "search: when did we talk about robots?": "when did we talk about robots?",
+    "search: a sentence of seven content words": (
+        "regional hospitals buying digital services from foreign companies"
+    ),
+}
+ALL = "all of these in turn"
+OUTSIDE = "search: health, by an external member"
+ALIKE = "practices that a new one looks like"
+SLOW_ROUNDS = 20
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--rounds", type=int, default=100)
+    parser.add_argument("--only", choices=PARTS, nargs="+", default=tuple(PARTS))
+    arguments = parser.parse_args()
+    with tempfile.TemporaryDirectory() as name:
+        for part in arguments.only:
+            PARTS[part](Path(name), arguments.rounds)
+
+
+def searching(folder: Path, rounds: int) -> None:
+    """Find practices among 10,000 by words, and those that one looks like."""
+    figures = {"SQLite": found_in(f"sqlite:///{folder}/search.db", rounds)}
+    with postgres.server() as server:
+        if server:
+            with postgres.new_database(server) as url:
+                figures["PostgreSQL"] = found_in(url, rounds)
+    print(f"\n{'among 10,000 records, ms (p50 / p99)':<44}", end="")
+    print("".join(f"{name:>18}" for name in figures))
+    for what in figures["SQLite"]:
+        shown = (percentiles(times[what]) for times in figures.values())
+        print(f"{what:<44}" + "".join(f"{each:>18}" for each in shown))
+
+
+def found_in(url: str, rounds: int) -> dict[str, Times]:
+    migrate.upgrade(url)
+    database = open_database(url)
+    sig = exchange.import_file(database, system_clock, SAMPLE).sig
+    many = list(
+        more_practices(whitepaper.snapshot_for_operator(database, sig.id).practices)
+    )
+    with database.begin() as session:
+        entries = tuple(
+            ExchangeEntry(value=record_of(PracticeRecord, each)) for each in many
+        )
+        document = ExchangeDocument(lists={"practices": entries})
+        exchange_rows.save(session, sig.id, document=document)
+    refresh_index(database)
+    with database.begin() as session:  # what a server does by itself after a while
+        session.connection().exec_driver_sql("ANALYZE")
+    gc.collect()
+    gc.freeze()  # a bot does not hold the practices that were made here
+    member, external = (a_reader(sig, role) for role in (Role.MEMBER, Role.EXTERNAL))
+    who = {"db": database, "clock": system_clock, "caller": member}
+    practices.remember(database)  # as the bot does when it starts
+    times = {what: [] for what in (*QUERIES, ALL, OUTSIDE, ALIKE)}
+    for number in range(rounds):
+        for what, words in QUERIES.items():
+            took = timed(lambda words=words: search(**who, words=words))
+            times[what].append(took)
+            times[ALL].append(took)
+        other = who | {"caller": external}
+        took = timed(lambda other=other: search(**other, words="health"))
+        times[OUTSIDE].append(took)
+        content = replace(many[number].content, summary="Quite another summary.")
+        if number < SLOW_ROUNDS:
+            took = timed(lambda content=content: alike(who, content))
+            times[ALIKE].append(took)
+    database.close()
+    return times
+
+
+def a_reader(sig, role: Role) -> Caller:
+    actor = Actor(person_id=0, sig_id=sig.id, role=role)
+    return Caller(sig=sig, person=Person(), actor=actor)
+
+
+def alike(who, content) -> None:
+    with who["db"].read() as session:
+        work = UserUnitOfWork.for_caller(who["caller"], session, who["clock"]())
+        assert practices.possible_duplicates(work, content)
+
+
+def more_practices(known: Sequence[Practice]) -> Iterator[Practice]:
+    """Mix the sentences of the sample's practices, each with rare words of its own."""
+    dice = random.Random(7)  # noqa: S311 - the same practices each time
+    names = [name for name in LIMITS if name != "submitter_role"]
+    pool = {
+        name: [
+            sentence
+            for practice in known
+            for sentence in (getattr(practice.content, name) or "").split(". ")
+        ]
+        for name in names
+    }
+    for number in range(len(known) + 1, 10_001):
+        texts = {}
+        for name, limit in LIMITS.items():
+            if name in pool:
+                rare = " ".join(f"w{dice.randrange(20_000)}x" for _ in range(2))
+                sentences = dice.choices(pool[name], k=5 if limit > 500 else 2)
+                texts[name] = f"{rare} {'. '.join(sentences)}"[:limit]
+        model = dice.choice(known)
+        content = replace(model.content, **texts)
+        yield replace(model, id=0, key=None, number=number, content=content)
+
+
+def home_tab(folder: Path, rounds: int) -> None:
+    """Read and draw the Home of somebody with very much to do."""
+    shown = percentiles(bench_home.times(folder, rounds))
+    print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{shown:>18}\n")
+
+
+PARTS = {
+    "acknowledging": bench_answers.acknowledging,
+    "starting": bench_answers.starting,
+    "files": bench_files.reading,
+    "paper": bench_papers.formats,
+    "growth": bench_papers.growth,
+    "home": home_tab,
+    "search": searching,
+    "publications": bench_records.printing,
+    "erasing": bench_records.erasing,
+}
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,146 @@
+"""Commands, forms, the start and memory, beside a bare Bolt app."""
+
+import random
+import statistics
+import subprocess
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from functools import partial
+
+from bot.playground.server import Playground
+from storage import migrate
+
+from support.processes import ROOT, environment_of, process, resident
+from support.scenarios_forms import STEP_1, STEP_2, answer_welcome, ask_more
+from tools.bench_rows import head, median, percentile, row
+
+CHANNEL = "CSIG"
+PEOPLE = [f"U{number:03}" for number in range(50)]
+BARE, OURS = [str(ROOT / "tests/tools/bare_bolt.py")], ["-m", "bot", "run"]
+# What a running bot has loaded.
+LIBRARIES = (
+    *("slack_bolt", "sqlmodel", "alembic.command", "apscheduler.schedulers.background"),
+    *("markdown", "markdown_it", "jinja2", "nh3", "icalendar", "holidays", "rapidfuzz"),
+    *("pydantic_settings", "typer", "uvicorn", "starlette.applications"),
+    *("prometheus_client", "cryptography.fernet"),
+)
+# By these one practice looks like another.
+_IN_COMMON = ("title", "summary", "organisation")
+_DICE = random.Random(7)  # noqa: S311 - the same words each time
+
+
+def acknowledging(folder, rounds):
+    """Send commands and forms; both bots commit a form before they acknowledge it."""
+    with running(folder, BARE) as (slack, _, _):
+        commands = command_times(slack, rounds)
+        forms, crowd = form_times(slack, rounds, lambda _, e: e.fill({"title": "x"}))
+    head("acknowledged after, ms", "bare Bolt")
+    with running(folder, OURS) as (slack, _, _):
+        for person in map(slack.person, PEOPLE):
+            opened(slack, person, "mine")
+            answer_welcome(person)
+        compare("a command, p50", commands, command_times(slack, rounds), 1)
+        for name, fill in (("three answers", idea), ("a whole practice", practice)):
+            alone, together = form_times(slack, rounds, fill)
+            compare(f"form of {name}, p50", forms, alone, 1.5)
+            compare(f"  {len(PEOPLE)} people at once, p99", crowd, together, 2, 99)
+
+
+def compare(what, theirs, ours, aim, which=50):
+    row(what, percentile(theirs, which), percentile(ours, which), aim)
+
+
+def starting(folder, _rounds):
+    """Start until Slack is connected, five times in turn."""
+    migrate.upgrade(f"sqlite:///{folder}/bench.db")
+    runs = [
+        (*_started(folder, [*BARE, *LIBRARIES]), *_started(folder, OURS))
+        for _ in range(5)
+    ]
+    bare, bare_memory, ours, memory = map(statistics.median, zip(*runs, strict=True))
+    head("with the same libraries", "bare")
+    row("start to ready, ms", bare, ours, 1.3)
+    row("idle memory, MB", bare_memory, memory, 1.25)
+    libraries = _python("-c", f"import {', '.join(LIBRARIES)}")
+    for words in (["--help"], ["backup", "--help"]):
+        took = _python("-m", "bot", *words)
+        row(f"convenor {' '.join(words)}, ms", libraries, took, 2)
+
+
+def _started(folder, script):
+    with running(folder, script) as (_, bot, seconds):
+        time.sleep(1)
+        return seconds * 1000, resident(bot.pid)
+
+
+def _python(*words):
+    return median(partial(subprocess.check_output, [sys.executable, *words]), 5)
+
+
+@contextmanager
+def running(folder, script):
+    with Playground() as slack:
+        for user in PEOPLE:
+            slack.workspace.add_user(id=user)
+        slack.workspace.add_channel(id=CHANNEL, name="sig", members=PEOPLE)
+        known = environment_of(slack, f"sqlite:///{folder}/bench.db", channel=CHANNEL)
+        began = time.perf_counter()
+        with process(
+            script, known | {"LOG_LEVEL": "ERROR", "PORT": "0"}, folder
+        ) as bot:
+            slack.wait_for_bot()
+            yield slack, bot, time.perf_counter() - began
+
+
+def idea(_, person):
+    person.fill({name: rare_words() for name in ("what", "where", "result")})
+
+
+def practice(slack, person):
+    ask_more(slack, person)
+    person.fill(STEP_1 | {name: rare_words() for name in _IN_COMMON})
+    submitted(person)
+    person.fill(STEP_2)
+
+
+def rare_words():
+    """Return words that make no practice look like another one."""
+    return " ".join(f"w{_DICE.randrange(10**9):x}" for _ in range(4))
+
+
+def command_times(slack, rounds):
+    person, times = slack.person(PEOPLE[0]), []
+    for _ in range(rounds):
+        times.append(opened(slack, person))
+        person.close_view()
+    return times
+
+
+def form_times(slack, rounds, fill):
+    def ready(user):
+        person = slack.person(user)
+        opened(slack, person)
+        fill(slack, person)
+        time.sleep(0.1)  # nobody types so fast that the bot still works on the last
+        return person
+
+    alone = [submitted(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]
+    with ThreadPoolExecutor(len(PEOPLE)) as crowd:
+        return alone, [*crowd.map(submitted, [ready(each) for each in PEOPLE])]
+
+
+def submitted(person):
+    outcome = person.submit()
+    assert outcome.ok
+    assert not outcome.errors, outcome.errors
+    return outcome.seconds
+
+
+def opened(slack, person, text=""):
+    if person.view is not None:
+        person.close_view()
+    outcome = person.command("/practice", text, channel=CHANNEL)
+    slack.wait_until(lambda: person.view is not None)
+    return outcome.seconds

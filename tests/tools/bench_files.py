@@ -1,0 +1,46 @@
+"""One person's commands while somebody else's costly files are read."""
+
+import time
+
+from support.costly_files import FILES
+from support.processes import resident
+from support.scenarios_forms import answer_welcome
+from tools.bench_answers import OURS, PEOPLE, opened, running
+from tools.bench_rows import head, percentile, row
+
+
+def reading(folder, rounds):
+    """Time a command until its form is open: idle, then until each file is answered."""
+    with running(folder, OURS) as (slack, bot, _):
+        user, sender = map(slack.person, PEOPLE[:2])
+        for person in (user, sender):
+            opened(slack, person, "mine")
+            answer_welcome(person)
+        times = [command(slack, user) for _ in range(rounds + 5)][5:]
+        idle, before = percentile(times, 99), resident(bot.pid)
+        direct = slack.workspace.direct_channel(sender.id).id
+        head("a command while a file is read, p99, ms", "idle")
+        for name, make in FILES.items():
+            data, began = make(), time.perf_counter()
+            known = len(answers(sender))
+            sender.upload(direct, name, data)
+            times = [command(slack, user), command(slack, user)]
+            while len(answers(sender)) == known:
+                times.append(command(slack, user))
+            took, aim = time.perf_counter() - began, round(2 + 50 / idle, 1)
+            row(f"{name}, {len(data) // 1000} kB", idle, percentile(times, 99), aim)
+            print(f"  after {took:.1f} s: {answers(sender)[-1].text[:150]!r}")
+        print(f"memory of the bot: {before:.0f} MB, then {resident(bot.pid):.0f} MB")
+
+
+def answers(sender):
+    return [each for each in sender.direct_messages() if each.user != sender.id]
+
+
+def command(slack, person):
+    time.sleep(0.05)
+    if person.view is not None:
+        person.close_view()
+    began = time.perf_counter()
+    opened(slack, person)
+    return time.perf_counter() - began

@@ -1,0 +1,104 @@
+"""The paper's formats beside pandoc and WeasyPrint, and how drafting grows."""
+
+import gc
+import itertools
+import resource
+import shutil
+import subprocess
+import sys
+import tracemalloc
+from dataclasses import replace
+from functools import partial
+
+from bot.domain.whitepaper import BLANK, assemble
+from bot.domain.whitepaper.editions import ExportFormat
+from templates.whitepaper import documents
+from templates.whitepaper.documents import pages
+from templates.whitepaper.documents.export import export
+
+from support.factories_paper import AS_OF, corpus_snapshot
+from tools.bench_rows import head, median, row
+
+# The others are whole processes; ours is the bot, which runs already.
+OTHERS = (
+    (ExportFormat.HTML, "pandoc paper.md -s --toc -o theirs.html", 0.5),
+    (ExportFormat.DOCX, "pandoc paper.md --toc -o theirs.docx", 1),
+    (ExportFormat.PDF, "weasyprint paper.html theirs.pdf", 0.15),
+)
+
+
+def with_practices(size):
+    sample = corpus_snapshot()
+    known = zip(range(1, size + 1), itertools.cycle(sample.practices[:20]))
+    return replace(
+        sample, practices=tuple(replace(e, id=n, number=n) for n, e in known)
+    )
+
+
+def formats(folder, _rounds):
+    """Make each from the same Markdown; WeasyPrint is given our HTML."""
+    snapshot = with_practices(200)
+    draft = documents.build_draft(snapshot, as_of=AS_OF)
+    (folder / "paper.md").write_text(draft.markdown, "utf-8")
+    (folder / "paper.html").write_text(draft.html, "utf-8")
+    gc.freeze()  # as the bot does
+    head("200 practices, ms", "the other")
+    row(
+        "Markdown, beside the aim of 50 ms",
+        50,
+        median(partial(_markdown, snapshot), 9),
+        1,
+    )
+    for form, command, aim in OTHERS:
+        ours, words = (
+            median(partial(_anew, export, draft.edition, form), 3),
+            command.split(),
+        )
+        if shutil.which(words[0]):
+            run = partial(
+                subprocess.run, words, cwd=folder, check=True, capture_output=True
+            )
+            row(f"{form.name}, beside {words[0]}", median(run, 3), ours, aim)
+        else:
+            print(f"{form.name}: {ours:.0f} ms; install {words[0]} to compare")
+
+
+def growth(_folder, _rounds):
+    """Draft Markdown and HTML of 100 and of 10,000 practices."""
+    (time, memory), (more_time, more_memory) = _cost(100, 5), _cost(10_000, 1)
+    head("draft of 10,000 practices, for each", "of 100")
+    row("ms", time, more_time, 1)
+    row("kB at the peak", memory, more_memory, 1)
+    head("PDF of 1,000 practices", "aim")
+    row("the typesetter's memory, MB", 1000, typesetter_megabytes(1000), 1)
+
+
+def typesetter_megabytes(size):
+    """Return the peak of the largest child process so far, which is this one."""
+    export(
+        documents.build_draft(with_practices(size), as_of=AS_OF).edition,
+        ExportFormat.PDF,
+    )
+    peak = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss
+    return peak / (2**20 if sys.platform == "darwin" else 2**10)
+
+
+def _cost(size, rounds):
+    draft = partial(
+        _anew, partial(documents.build_draft, as_of=AS_OF), with_practices(size)
+    )
+    took = median(draft, rounds)
+    tracemalloc.start()
+    draft()
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    return took / size, peak / 1000 / size
+
+
+def _markdown(snapshot):
+    documents.render_markdown(assemble(snapshot, as_of=AS_OF), BLANK)
+
+
+def _anew(work, *given):
+    pages._content.cache_clear()
+    work(*given)

@@ -1,0 +1,82 @@
+"""Time and memory of the publications, and the time to delete somebody."""
+
+import multiprocessing
+import resource
+import time
+from concurrent.futures import ProcessPoolExecutor
+
+from bot.domain.common.outbox import MessageKind
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.overview import privacy
+from bot.services.whitepaper.comments import store_comment
+from storage import migrate
+from storage.common.database import open_database
+from storage.whitepaper import sections
+from templates.whitepaper import documents
+from templates.whitepaper.documents import publications
+
+from support.factories_paper import AS_OF
+from tools.bench_papers import with_practices
+from who_may.building import build
+from who_may.scene import Scene, clock
+
+SIZES = (20, 200, 1000)
+
+
+def printing(_folder, _rounds):
+    """Make each publication as PDF, each in a new process."""
+    print(
+        f"{'as PDF: s, MB of bot + typesetter':<36}"
+        + "".join(f"{e:>20}" for e in SIZES)
+    )
+    anew = multiprocessing.get_context("spawn")
+    with ProcessPoolExecutor(1, anew, max_tasks_per_child=1) as pool:
+        for kind in (
+            PublicationKind.POSITION,
+            PublicationKind.BOOKLET,
+            PublicationKind.REPORT,
+        ):
+            cells = pool.map(_printed, [kind] * len(SIZES), SIZES)
+            print(f"{kind.word:<36}" + "".join(f"{each:>20}" for each in cells))
+
+
+def _printed(kind, size):
+    snapshot = with_practices(size)
+    began = time.perf_counter()
+    draft = documents.build_draft(snapshot, as_of=AS_OF)
+    publications.files(draft, kind, [], forms=[ExportFormat.PDF])
+    both = (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
+    memory = " + ".join(str(resource.getrusage(e).ru_maxrss // 1024) for e in both)
+    return f"{time.perf_counter() - began:.1f}, {memory}"
+
+
+def erasing(folder, _rounds):
+    """Delete somebody with 10,000 traces: comments, mentions, log lines, messages."""
+    url = f"sqlite:///{folder}/erasing.db"
+    migrate.upgrade(url)
+    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    with scene.database.begin() as session:
+        own, other = (
+            UserUnitOfWork.for_caller(scene.callers[e], session, clock())
+            for e in ("author", "chair")
+        )
+        about = sections.list_sections(session, scene.sig.id)[1]
+        for number in range(2500):
+            store_comment(own, about, said=("A comment.", ""), nonce=f"own{number}")
+            store_comment(
+                other, about, said=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
+            )
+            own.send(MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}")
+    who = {"person_id": own.actor_id}
+    for what, work in {
+        "copy": lambda: scene.do(privacy.copy, "author"),
+        "preview": lambda: scene.do(privacy.preview, "author", **who),
+        "delete": lambda: scene.do(privacy.erase, "author", **who),
+        "write the file anew": scene.database.compact,
+    }.items():
+        began = time.perf_counter()
+        work()
+        took = (time.perf_counter() - began) * 1000
+        print(f"{'a person with 10,000 traces, ms: ' + what:<62}{took:>18.0f}")
+    scene.database.close()

@@ -1,0 +1,39 @@
+"""Run tests at the moments that hurt, one after the other, and say where some failed.
+
+`python tests/tools/every_moment.py tests/scenarios -n 2`: the arguments are pytest's.
+"""
+
+import subprocess
+import sys
+
+MOMENTS = {
+    "2026-12-18T20:00+00:00": "a Friday evening",
+    "2026-12-20T23:59 Pacific/Auckland": "the last minute of a week, in the far east",
+    "2026-12-21T00:01 Pacific/Auckland": "the first minute of a week, in the far east",
+    "2026-12-20T23:59 America/Los_Angeles": "the last minute of a week, in the west",
+    "2026-12-21T00:01 America/Los_Angeles": "the first minute of a week, in the west",
+    "2028-02-29T12:00+00:00": "a leap day",
+    "2026-12-31T23:30+00:00": "another year already, for half of Europe",
+    "2027-03-28T02:30 Europe/Brussels": "the hour that Europe skips",
+    "2027-10-31T02:30 Europe/Brussels": "the hour that comes twice in Europe",
+    "2027-03-14T02:30 America/New_York": "the hour that America skips",
+    "2027-11-07T01:30 America/New_York": "the hour that comes twice in America",
+    "2027-01-26T10:00+00:00": "the last Tuesday of a month",
+}
+
+
+def main() -> None:
+    wrong = []
+    for moment, why in MOMENTS.items():
+        print(f"\n{moment}: {why}", flush=True)
+        command = [sys.executable, "-m", "pytest", "--at", moment, *sys.argv[1:]]
+        if subprocess.run(command, check=False).returncode:  # noqa: S603 - our tests
+            wrong.append(moment)
+    print("\nTests failed at:" if wrong else "\nAll passed at every moment.")
+    for moment in wrong:
+        print(f'  make test AT="{moment}"')
+    sys.exit(bool(wrong))
+
+
+if __name__ == "__main__":
+    main()

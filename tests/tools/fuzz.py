@@ -1,0 +1,85 @@
+"""Fuzz our parsers for crashes, and for time or memory that outgrows the input.
+
+Each finding names a target and a seed; ``--only TARGET --seed N --cases 1`` repeats it.
+"""
+
+import argparse
+import logging
+import sys
+
+from bot.sandbox import LimitExceededError, Sandbox
+
+from tools import fuzz_cases as cases
+from tools.fuzz_targets import TARGETS, target
+
+# Ten times the input may cost this many times as much, and tiny costs are only noise.
+FACTOR = 30
+NOISE = {cases.seconds: 0.25, cases.megabytes: 20}
+SLOW = 1  # seconds; tracing the memory of a slower case would exceed the time limit
+DAMAGED_PER_GROWN = 20
+
+
+def growth(sandbox, name, seed, worst):
+    """Yield what outgrows the input; keep the highest costs in ``worst``."""
+    size, took = target(name).usual, 0
+    (usual, what), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
+    for measure, noise in NOISE.items():
+        if measure is cases.megabytes and took > SLOW:
+            break
+        try:
+            costs = [sandbox.run(measure, name, data) for data in (usual, large)]
+        except LimitExceededError:
+            yield f"over the sandbox's limit with {what}"
+            return
+        took = costs[1]
+        worst[measure] = max(worst[measure], costs[::-1])
+        if costs[1] > max(noise, FACTOR * costs[0]):
+            yield f"{costs[0]:.2f} -> {costs[1]:.2f} {measure.__name__} with {what}"
+            return
+    if found := sandbox.run(cases.crash, name, large):
+        yield found
+
+
+def crashes(sandbox, name, seed):
+    for each in range(seed * DAMAGED_PER_GROWN, (seed + 1) * DAMAGED_PER_GROWN):
+        try:
+            found = sandbox.run(cases.crash_of_seed, name, each)
+        except LimitExceededError:
+            found = "over the sandbox's limit"
+        if found:
+            yield found, f"damaged({name!r}, {each})"
+
+
+def fuzz(sandbox, name, seeds):
+    """Print each different finding once, then the costs; return how many there were."""
+    sandbox.run(cases.crash, name, cases.encoded(target(name).sample))  # warms it up
+    seen, worst = set(), dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
+    for seed in seeds:
+        grown = [(e, "grown") for e in growth(sandbox, name, seed, worst)]
+        for finding, case in (*crashes(sandbox, name, seed), *grown):
+            if finding not in seen:
+                seen.add(finding)
+                print(f"  FOUND {name} seed {seed}, {case}: {finding}", flush=True)
+    (slow, quick), (big, small) = worst.values()
+    costs = f"{quick:.2f} -> {slow:.2f} s, {small:.0f} -> {big:.0f} MB"
+    print(f"{name}: {len(seen)} findings; at worst {costs}", flush=True)
+    return len(seen)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--only", nargs="+", choices=TARGETS, default=TARGETS)
+    parser.add_argument("--seed", type=int, default=0, help="the first seed")
+    parser.add_argument("--cases", type=int, default=100, help="seeds for each target")
+    options = parser.parse_args()
+    logging.disable()
+    seeds = range(options.seed, options.seed + options.cases)
+    print(
+        "Costs are CPU time and peak memory at the usual size, and at ten times that."
+    )
+    sandbox = Sandbox(seconds=10, children=1)
+    sys.exit(sum(fuzz(sandbox, name, seeds) for name in options.only) > 0)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,114 @@
+"""Damaged and grown inputs, each made from a seed. Run these in a sandbox."""
+
+import random
+import re
+import time
+import traceback
+import tracemalloc
+from contextlib import suppress
+from pathlib import Path
+
+from bot.domain.common.errors import ConvenorError
+
+from tools.fuzz_targets import target
+
+TOKENS = (
+    *" \t\n\r,;|\"'.:-*_#>()[]{}<\\/@&=a0",
+    *("\n\n", "\0", "\u0301", "\u00a0", "\u2028", "ß", "İ", "²", "٣", "😀", "\ufeff"),
+    *(
+        "a ",
+        "A ",
+        "1 ",
+        "1.",
+        "a.",
+        "a:",
+        "- ",
+        "\n- ",
+        "\n# ",
+        "| ",
+        "**",
+        "<a ",
+        "www.",
+    ),
+)
+VALUES = (
+    *("", "0", "-1", "31", "9999", "1e999", "1.5", "nan", "9" * 12, "9" * 5000),
+    *("²", "x", "null", "true", "[]", "{}", "0000-00-00", "9999-12-31", "XFD1048576"),
+)
+# The parts of a sample: a value, a number, an element, a tag, a line, a word.
+PIECES = [
+    re.compile(each)
+    for each in (
+        *(r'(?<==")[^"]*|(?<=": )[^,\n]*|(?<=>)[^<>]+', r"\d+"),
+        *(r"<([\w:]+)[^<>]*>.{0,600}?</\1>|<[^<>]*/>", r"<[^<>]*>"),
+        *(r".*\n", r"\w+\W?"),
+    )
+]
+
+
+def encoded(text):
+    return text.encode(errors="replace")
+
+
+def piece(rng, text):
+    spans = [[m.span() for m in pattern.finditer(text)] for pattern in PIECES]
+    return rng.choice(rng.choice([*filter(None, spans), [(0, len(text))]]))
+
+
+def damaged(name, seed):
+    rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
+    for _ in range(rng.choice((1, 1, 2, 4))):
+        start, end = piece(rng, text[:100_000])
+        other = text[slice(*piece(rng, text[:100_000]))]
+        old, token, value = text[start:end], rng.choice(TOKENS), rng.choice(VALUES)
+        new = rng.choice(("", value, value, token, old + token, old * 2, other))
+        text = text[:start] + new + text[end:]
+    return encoded(text)
+
+
+def grown(name, seed, size):
+    """Return the sample with one or two pieces repeated to about ``size`` in all."""
+    rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
+    spans = sorted((piece(rng, text) for _ in range(rng.choice((1, 2)))), reverse=True)
+    units = []
+    for start, end in spans:
+        unit = rng.choice((text[start:end] or "a", rng.choice(TOKENS)))
+        at = rng.choice((start, end))
+        units.append(f"{unit[:60]!r} after {text[max(0, at - 20) : at]!r}")
+        text = text[:at] + unit * (size // len(unit) // len(spans)) + text[at:]
+    return encoded(text), " and ".join(units)
+
+
+def crash(name, data):
+    """Return the error and its place, if the parser raises one not meant for people."""
+    try:
+        with suppress(ConvenorError, RecursionError):  # the sandbox explains the second
+            target(name).parse(data)
+    except MemoryError:
+        raise
+    except Exception as error:  # noqa: BLE001 - this is what we look for
+        frames = traceback.extract_tb(error.__traceback__)
+        last = [each for each in frames if "site-packages" not in each.filename][-1]
+        return f"{type(error).__name__} at {Path(last.filename).name}:{last.lineno}"
+    return None
+
+
+def crash_of_seed(name, seed):
+    return crash(name, damaged(name, seed))
+
+
+def seconds(name, data):
+    target(name)
+    start = time.process_time()
+    crash(name, data)
+    return time.process_time() - start
+
+
+def megabytes(name, data):
+    target(name)
+    tracemalloc.start()
+    try:
+        crash(name, data)
+        return tracemalloc.get_traced_memory()[1] / 10**6
+    finally:
+        tracemalloc.stop()

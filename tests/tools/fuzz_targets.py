@@ -1,0 +1,247 @@
+"""Our parsers, each with a valid sample for the fuzzer to damage and to grow.
+
+A sample is text. For a packed format it is the one part inside that gets damaged,
+because a damaged zip file never reaches our own code.
+"""
+
+import json
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import date
+from functools import cache, partial
+from io import BytesIO
+from typing import NamedTuple
+from zipfile import ZIP_DEFLATED, ZipFile
+
+import docx
+import openpyxl
+import pptx
+import pypdf
+from pypdf.generic import ContentStream, DictionaryObject, NameObject
+
+from bot.documents import read_text
+from bot.domain.common import dates, json_files, money, rich_text
+from bot.domain.exchange import parsing as exchange_parsing
+from bot.domain.exchange.documents import ExchangeDocument
+from bot.domain.imports.spreadsheets import detection
+from bot.domain.minutes.notes import parse_notes
+from bot.domain.practices import offline_form
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.whitepaper import markers
+from bot.uploads import workbooks
+from bot.uploads.classification import classify
+from templates.actions import files as action_files
+from templates.whitepaper.documents import manuscript
+from templates.whitepaper.documents.word import MAIN, render_docx
+from templates.whitepaper.documents.word_reimport import (
+    apply_word_edits,
+    parse_original,
+)
+
+from support import filled_forms
+from support.exchange_small import the_small_group
+from support.printed_paper import paper
+
+TODAY = date(2027, 3, 10)
+PRACTICE = """\
+# Night nurses on video
+
+| Location | Tartu, Estonia |
+Duration: March 2020 - 30.06.2023
+Budget: €1,200,000.50 (EUR 1 million from the EU)
+
+## The challenge
+Homes called an **ambulance** for every doubt. See [this](https://example.org/a).
+
+Results
+- Calls fell by 28% since 2021. It is run by the University of Example.
+"""
+NOTES = """\
+Minutes, 3 March 2027
+Present: Ada Example (North Cluster), Ben Sample; Apologies: Cy
+
+## Decisions
+1. We agreed to publish in May.
+
+Actions:
+- [ ] Ada to send the draft by next Friday (done)
+| Who | What | Due |
+| Ben | Book a room | 15.4.2027 |
+"""
+TRANSCRIPT = "WEBVTT\n\n" + "00:01.000 --> 00:02.000\n<v Ada Example>Hello</v>\n\n" * 3
+ATTENDANCE = (
+    "Name\tFirst Join\tLast Leave\tEmail\nAda\t3/3/27, 2:00 PM\t3:00 PM\ta@b.c\n"
+)
+TABLE = 'Task;Owner;Due date\r\nSend the draft;Ada;15.4.2027\r\n"Book; pay";Ben;May\r\n'
+MAIL = """\
+From: Ada <ada@example.org>
+Subject: =?utf-8?q?Night_nurses?=
+MIME-Version: 1.0
+Content-Type: multipart/alternative; boundary="b"
+
+--b
+Content-Type: text/html; charset=utf-8
+
+<h1>Hi</h1><table><tr><td>a</td><td><a href="https://example.org">b</a></td></tr>
+</table><ul><li>One<br>two</li></ul><div style="display:none">No</div>
+--b--
+"""
+PAGE = """\
+BT /F 20 Tf 50 700 Td (Night nurses) Tj ET
+BT /F 10 Tf 12 TL 1 0 0 1 50 650 Tm (A nurse is on call by vi-) Tj T* (deo.) Tj ET
+BT /F 10 Tf 50 600 Td (Country) Tj ET BT /F 10 Tf 250 600 Td (Estonia) Tj ET
+BT /F 10 Tf 50 580 Td (- Fewer calls) Tj ET BT /F 10 Tf 300 20 Td (1) Tj ET
+"""
+
+
+class Target(NamedTuple):
+    sample: str
+    parse: Callable[[bytes], object]
+    usual: int = 15_000  # characters
+
+
+def as_text(parse):
+    return lambda data: parse(data.decode(errors="replace"))
+
+
+def packed(original, part, parse):
+    """Return a target that puts the damaged part back into its zip file."""
+    with ZipFile(BytesIO(original)) as file:
+        parts = {name: file.read(name) for name in file.namelist()}
+
+    def repack(data):
+        made = BytesIO()
+        with ZipFile(made, "w", ZIP_DEFLATED, compresslevel=1) as file:
+            for name, content in (parts | {part: data}).items():
+                file.writestr(name, content)
+        return parse(made.getvalue())
+
+    return Target(parts[part].decode(), repack)
+
+
+def saved(document):
+    file = BytesIO()
+    document.save(file)
+    return file.getvalue()
+
+
+def word_file():
+    document = docx.Document()
+    document.add_heading("Night nurses")
+    document.add_paragraph("Fewer calls", "List Bullet").add_run(" now").bold = True
+    table = document.add_table(3, 2)
+    texts = ("Task", "Owner", "a", "Ada", "b", "Ben")
+    for cell, text in zip(table._cells, texts, strict=True):
+        cell.text = text
+    table.cell(1, 1).merge(table.cell(2, 1))
+    for style in [*document.styles]:  # parsing all of them would take most of the time
+        if style.name not in {"Normal", "Heading 1", "List Bullet"}:
+            style.delete()
+    return saved(document)
+
+
+def workbook():
+    book = openpyxl.Workbook()
+    for row in (("Task", "Owner", "Due"), ("Send", "Ada", TODAY), ("Pay", "=B2", 5)):
+        book.active.append(row)
+    book.active.merge_cells("B2:B3")
+    return saved(book)
+
+
+def slides():
+    deck = pptx.Presentation()
+    slide = deck.slides.add_slide(deck.slide_layouts[1])
+    slide.shapes.title.text, slide.placeholders[1].text = "Results", "One\nTwo"
+    slide.placeholders[1].text_frame.paragraphs[1].level = 1
+    return saved(deck)
+
+
+def read_pdf(content):
+    def entries(**values):
+        return DictionaryObject({NameObject(f"/{k}"): v for k, v in values.items()})
+
+    writer, stream, file = pypdf.PdfWriter(), ContentStream(None, None), BytesIO()
+    page = writer.add_blank_page(595, 842)
+    font = entries(Subtype=NameObject("/Type1"), BaseFont=NameObject("/Helvetica"))
+    page.update(entries(Resources=entries(Font=entries(F=font))))
+    stream.set_data(content)
+    page.replace_contents(stream)
+    writer.write(file)
+    return read_text("a.pdf", file.getvalue())
+
+
+def read_tables(data):
+    return [detection.tables_in(sheet, {}) for sheet in workbooks.sheets(data)]
+
+
+def read_values(text):
+    dates.find(text, dates.DateContext(day=TODAY))
+    dates.read(text, dates.DateContext(day=TODAY))
+    for read in (dates.parse_partial, money.read):
+        with suppress(ValueError):  # their documented answer to what they cannot read
+            read(text)
+
+
+def read_exchange(data):
+    return exchange_parsing.read(
+        json_files.decode(data), ExchangeDocument(), today=TODAY
+    )
+
+
+def read_form(name):
+    return lambda data: offline_form.read(name, data, filled_forms.QUESTIONS)
+
+
+def read_notes(data):
+    return parse_notes(data.decode(errors="replace"), held_on=TODAY)
+
+
+def word_return():
+    markdown = paper("One *paragraph*.\n\n- An item\n\n| a | b |\n|---|---|\n| 1 | 2 |")
+    read = partial(apply_word_edits, markdown=markdown, sent=parse_original(markdown))
+    return packed(render_docx(markdown).content, MAIN, read)
+
+
+def read_manuscript(data):
+    return manuscript.split_chapters(manuscript.from_word(data), "Paper")
+
+
+TARGETS = {
+    "practice": lambda: Target(PRACTICE, as_text(extract_practice)),
+    "markdown": lambda: Target(PRACTICE, as_text(rich_text.from_markdown)),
+    "classify": lambda: Target(PRACTICE + NOTES, lambda e: classify("a.txt", e)),
+    "notes": lambda: Target(NOTES, read_notes),
+    "transcript": lambda: Target(TRANSCRIPT, read_notes),
+    "attendance": lambda: Target(ATTENDANCE, read_notes),
+    "dates": lambda: Target(
+        "the Friday before 3 March 2027", as_text(read_values), 300
+    ),
+    "csv": lambda: Target(TABLE, read_tables),
+    "xlsx": lambda: packed(workbook(), "xl/worksheets/sheet1.xml", read_tables),
+    "word-table": lambda: packed(word_file(), MAIN, read_tables),
+    "form-md": lambda: Target(
+        filled_forms.as_markdown(filled_forms.ANSWERS), read_form("a.md")
+    ),
+    "form-csv": lambda: Target(
+        filled_forms.as_table(filled_forms.ANSWERS), read_form("a.csv")
+    ),
+    "returned-csv": lambda: Target(
+        ",".join(action_files.COLUMNS) + "\n,Send the draft,,Ada,,2027-04-15,open\n",
+        lambda data: action_files.read(data, [], {"ada": "Ada"}, today=TODAY),
+    ),
+    "exchange": lambda: Target(json.dumps(the_small_group(), indent=1), read_exchange),
+    "draft": lambda: Target(paper("One paragraph."), markers.read),
+    "word-return": word_return,
+    "manuscript": lambda: packed(word_file(), MAIN, read_manuscript),
+    "docx": lambda: packed(word_file(), MAIN, lambda e: read_text("a", e)),
+    "pptx": lambda: packed(
+        slides(), "ppt/slides/slide1.xml", lambda e: read_text("a", e)
+    ),
+    "pdf": lambda: Target(PAGE, read_pdf),
+    "eml": lambda: Target(MAIL, lambda data: read_text("a", data)),
+}
+
+
+@cache
+def target(name):
+    return TARGETS[name]()

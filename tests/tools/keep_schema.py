@@ -1,0 +1,90 @@
+"""Keeps a database of the present schema, filled by every feature: `make schema`."""
+
+import lzma
+import sqlite3
+import tempfile
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+from bot.domain.practices.images import Picture
+from bot.services.group import form_drafts
+from bot.services.group.members import Origin
+from bot.services.overview import home, privacy
+from storage import migrate, practices, surveys
+from storage.common import installations
+from storage.common.database import open_database
+from storage.common.installations import Installation
+from storage.practices import survey_links
+from storage.whitepaper import editions
+
+from support.paths import DATA
+from who_may import walking
+from who_may.asking import Helper, Step
+from who_may.building import build
+from who_may.scene import Scene, clock
+from who_may.table import TABLE
+
+FOLDER = DATA / "schemas"
+
+
+def empty(database):
+    names = {name for name, rows in walking.dump(database).items() if not rows}
+    return names - {"practice_search"}  # only the previous release writes to it
+
+
+def fill(scene, file):
+    """Try every use case, and keep what it did where that fills one more table."""
+    origin = Origin(team_id=scene.team, user_id=scene.account("chair"))
+    home.record_opened(scene.database, clock, origin=origin)
+    home.claim_message(scene.database, clock, key="first")
+    stage, missing = walking.Stage(scene, file), empty(scene.database)
+    for name, use_case in walking.use_cases().items():
+        for role in ("chair", "member") if "privacy" not in name else ():
+            if not isinstance(TABLE[name][0].asks, Helper | Step):
+                walking.outcome(use_case, TABLE[name][0], stage.set(), role)
+            if stage.is_touched() and (left := empty(scene.database)) < missing:
+                stage, missing = walking.Stage(scene, file), left
+    fill_the_rest(stage.set())
+    return empty(scene.database)
+
+
+def fill_the_rest(scene):
+    """Do what needs more than one use case, or none."""
+    scene.do(
+        form_drafts.save_draft,
+        "member",
+        form="meeting",
+        view="V1",
+        typed={"title": {"value": "Réunion"}},
+    )
+    scene.do(privacy.erase, "chair", person_id=scene.callers["observer"].person.id)
+    with scene.database.begin() as session:
+        sig_id, drawn = scene.sig.id, Picture(name="a.png", alt="A", content=b"\x89PNG")
+        call, practice = (
+            surveys.calls(session, sig_id)[0],
+            practices.get(session, sig_id, 1),
+        )
+        survey_links.link_practice(session, sig_id, call.id, practice.id)
+        edition = replace(editions.all_editions(session, sig_id)[0], version="0.99")
+        editions.add(session, sig_id, edition, pictures=[drawn])
+        bot = {"bot_id": "B1", "bot_user_id": "UBOT", "sealed": "x", "due_at": clock()}
+        installations.save(session, Installation(team_id=scene.team, name="A", **bot))
+
+
+def main():
+    with tempfile.TemporaryDirectory() as folder:
+        file, small = Path(folder, "group.db"), Path(folder, "small.db")
+        migrate.upgrade(url := f"sqlite:///{file}")
+        missing = fill(build(Scene(open_database(url, clock=clock)), "Group"), file)
+        with closing(sqlite3.connect(file)) as connection:
+            connection.execute("VACUUM INTO ?", [str(small)])
+        (FOLDER / f"{migrate.head()}.db.xz").write_bytes(
+            lzma.compress(small.read_bytes())
+        )
+    empty_ones = ", ".join(sorted(missing)) or "none"
+    print(f"Schema {migrate.head()} is kept. Empty tables: {empty_ones}")
+
+
+if __name__ == "__main__":
+    main()

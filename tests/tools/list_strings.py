@@ -1,0 +1,61 @@
+"""Print every text that people read, file by file: `make strings`.
+
+The texts come from the source, so the list errs on the side of too much: every string
+literal that looks like prose, the command line's help, and the document templates.
+"""
+
+import ast
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+PACKAGES = ("templates", "handlers", "bot", "storage")
+# Read by programs: Slack's own wire format, old schemas, and words matched in input.
+NOT_FOR_PEOPLE = re.compile(r"playground|migrations|vocabulary|country_names|compat")
+PROSE = re.compile(r"[A-Za-z]{2} [A-Za-z{]|^[A-Z][a-z]+[.!?:]?$|\} [a-z]{2}")
+CODE = re.compile(r"\\[bdsw]|\(\?|</?w:|^\s*(SELECT|INSERT|UPDATE|CREATE|DELETE|DROP) ")
+
+
+def texts(node, *, with_docstrings):
+    for child in ast.iter_child_nodes(node):
+        if isinstance(child, ast.JoinedStr):
+            yield "".join(
+                part.value if isinstance(part, ast.Constant) else "{…}"
+                for part in child.values
+            )
+        elif not isinstance(child, ast.Constant):
+            yield from texts(
+                child, with_docstrings=with_docstrings or is_command(child)
+            )
+        elif isinstance(child.value, str) and (
+            with_docstrings or not isinstance(node, ast.Expr)
+        ):
+            yield child.value
+
+
+def is_command(node):
+    """Whether it is a function of the command line, whose docstring is its help."""
+    return isinstance(node, ast.FunctionDef) and "typer." in ast.unparse(node.args)
+
+
+def main():
+    for path in (
+        path for name in PACKAGES for path in sorted((ROOT / name).rglob("*"))
+    ):
+        name = str(path.relative_to(ROOT))
+        if NOT_FOR_PEOPLE.search(name):
+            continue
+        if path.suffix == ".py":
+            literals = texts(ast.parse(path.read_text()), with_docstrings=False)
+            lines = [each for each in literals if PROSE.search(each)]
+            lines = [" ".join(each.split()) for each in lines if not CODE.search(each)]
+        elif path.suffix in {".md", ".html"}:
+            lines = [line for line in path.read_text().splitlines() if line.strip()]
+        else:
+            continue
+        if lines:
+            print(f"## {name}", *dict.fromkeys(lines), "", sep="\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,79 @@
+"""Take the README's two pictures from the demo: `make picture`.
+
+It needs a browser, and a font with emoji (Debian: fonts-noto-color-emoji).
+"""
+
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import pypdfium2
+from PIL import Image
+from playwright.sync_api import Page, sync_playwright
+
+from support.processes import ROOT, process
+
+HOME = ROOT / "docs" / "home.png"
+PAPER = ROOT / "docs" / "paper.png"
+SIZE = {"width": 1100, "height": 760}
+# The cover, the coverage chart and a page of practices.
+PAGES = (0, 3, 7)
+GAP = 12
+BROWSERS = ("chromium", "chromium-browser", "google-chrome")
+
+
+def address_of(demo) -> str:
+    """Return the address that the demo prints when it is ready."""
+    for line in demo.stdout:
+        if found := re.search(r"http://127\.0\.0\.1:\d+/", line):
+            return found[0]
+    raise SystemExit("The demo did not start.")
+
+
+def show_home(page: Page, address: str) -> None:
+    """Accept the next meeting as the chair, and open the Home tab."""
+    page.goto(address)
+    page.get_by_role("link", name=re.compile("^Chair")).click()
+    page.get_by_role("button", name="Attending", exact=True).first.click()
+    page.get_by_text("You're attending").wait_for()
+    page.get_by_role("link", name=re.compile("^Convenor")).click()
+    page.get_by_text("Home", exact=True).click()
+    page.get_by_text("You're attending").wait_for()
+
+
+def draw_paper(folder: Path) -> None:
+    """Render pages of the sample group's paper side by side."""
+    draft = ["whitepaper", "draft", "--format", "pdf", "--output", "paper"]
+    subprocess.run([sys.executable, "-m", "bot", *draft], cwd=folder, check=True)  # noqa: S603
+    (path,) = folder.glob("paper/*.pdf")
+    with pypdfium2.PdfDocument(path) as pdf:
+        pages = [pdf[index].render().to_pil() for index in PAGES]
+    width, height = pages[0].size
+    size = (len(pages) * (width + GAP) + GAP, height + 2 * GAP)
+    sheet = Image.new("RGB", size, "lightgrey")
+    for column, page in enumerate(pages):
+        sheet.paste(page, (GAP + column * (width + GAP), GAP))
+    sheet.save(PAPER, optimize=True)
+
+
+def main() -> None:
+    """Take both pictures."""
+    browser = next(filter(None, map(shutil.which, BROWSERS)))
+    with tempfile.TemporaryDirectory() as folder:
+        with (
+            process(["-m", "bot", "demo", "--keep", folder], {}, Path(folder)) as demo,
+            sync_playwright() as playwright,
+        ):
+            window = playwright.chromium.launch(executable_path=browser)
+            page = window.new_page(viewport=SIZE)
+            show_home(page, address_of(demo))
+            page.screenshot(path=HOME)
+            window.close()
+        draw_paper(Path(folder))
+
+
+if __name__ == "__main__":
+    main()

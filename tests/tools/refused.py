@@ -1,0 +1,340 @@
+"""A group lives on while Slack refuses; then: what was lost, doubled and told.
+
+``make refused`` prints it for a month in which a tenth of all calls is refused.
+"""
+
+import asyncio
+import random
+import shutil
+import sys
+from collections import Counter
+from concurrent.futures import Future
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, field
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from sqlmodel import select
+
+from bot import app as composition
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.group.models import ChannelState, ChannelStatus
+from bot.features import CARRIER_KINDS, UPDATES
+from bot.playground.faults import errors_of
+from bot.playground.methods import METHODS
+from bot.playground.schema import texts
+from bot.playground.server import Playground
+from bot.services.group import setup
+from bot.services.group.members import Origin
+from bot.settings import load
+from bot.slack.home_tabs import HomeTabs
+from storage.common.database import open_database
+from storage.migrate import upgrade
+from storage.tables import OutboxRow, PersonRow
+
+from support.clocks import Clock
+from support.groups import TEAM
+from support.refused_scenes import Direct, play
+from who_may.building import build
+from who_may.scene import Scene
+from who_may.scene import clock as still
+
+CHANNEL = "CSIG"
+UNHEARD = "an_error_that_nobody_has_heard_of"
+# What people type on most days, each with a private answer.
+TYPED = (
+    *("/practice list", "/meeting list", "/action list", "/decision list"),
+    *("/sig status", "/sig members", "/meeting", "/whitepaper sections"),
+)
+_UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
+# Nobody is to read any of these.
+_INNARDS = ("Traceback", "SlackApiError", "slack_sdk", "NoneType", 'File "')
+
+
+def a_group(folder):
+    """Make a group to which everything has happened, and let it wait in a file."""
+    path = Path(folder) / "group.db"
+    upgrade(f"sqlite:///{path}")
+    database = open_database(f"sqlite:///{path}", clock=still)
+    with closing(database):
+        scene = build(Scene(database), "Group")
+    scene.database = None
+    return path, scene
+
+
+def quietened(path, scene):
+    """Return a copy of the group in which nothing waits to be told."""
+    quiet = Path(shutil.copy(path, path.with_name("quiet.db")))
+    database = open_database(f"sqlite:///{quiet}")
+    with closing(database), database.begin() as session:
+        waiting = select(OutboxRow).where(OutboxRow.state == MessageState.PENDING)
+        for row in session.exec(waiting):
+            session.delete(row)
+    return quiet, scene
+
+
+@dataclass
+class Outcome:
+    """What became of the messages of a group."""
+
+    calls: int
+    refused: int
+    states: Counter
+    lost: list[str]
+    doubled: list[str]
+    untold: list[str]
+    waiting: list[str]
+    leaked: list[str]
+    notices: int
+    typed: int = 0
+    unanswered: int = 0
+
+    def __str__(self):
+        ended = ", ".join(f"{count} {state}" for state, count in self.states.items())
+        return "\n".join(
+            (
+                f"{self.calls} calls, {self.refused} of them refused",
+                f"messages: {ended}",
+                f"lost without a word: {self.lost or 'none'}",
+                f"posted twice: {self.doubled or 'none'}",
+                f"failed, and nobody was told: {self.untold or 'none'}",
+                f"still waiting at the end: {self.waiting or 'none'}",
+                f"notices to those who lead: {self.notices}",
+                f"commands typed: {self.typed}, without an answer: {self.unanswered}",
+                f"texts with the program's innards: {self.leaked or 'none'}",
+            )
+        )
+
+
+@dataclass
+class Life:
+    """A bot and its Slack; time passes only when a test says so."""
+
+    slack: Playground
+    convenor: composition.Convenor
+    scene: Scene
+    clock: Clock
+    typed: int = 0
+    unanswered: int = 0
+    work: list[Future] = field(default_factory=list)
+
+    def __post_init__(self):
+        for pool in self.convenor._pools:
+            pool.submit = partial(self._begin, pool.submit)
+
+    def _begin(self, submit, *work, **about):
+        self.work.append(submit(*work, **about))
+        return self.work[-1]
+
+    def pass_time(self, *, step=timedelta(hours=3), plans=True, **time):
+        """Do what is due at each step; without ``plans`` nothing new comes up."""
+        end = self.clock() + timedelta(**time)
+        work = self.convenor.tick if plans else self.convenor._delivery.deliver_due
+        while self.clock() < end:
+            self.clock.moment += step
+            work()
+
+    def type(self, name, line):
+        """Let somebody type a command, and wait until the bot is done with it."""
+        command, _, text = line.partition(" ")
+        shown = self.slack.workspace.published
+        before = len(shown)
+        person = self.slack.person(self.scene.account(name))
+        assert person.command(command, text, channel=CHANNEL).ok
+        self.settle()
+        self.typed += 1
+        self.unanswered += len(shown) == before
+
+    def see_channel(self):
+        """Let the bot see that the channel is open, as an event or a start tells it."""
+        deps, sighting = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
+        setup.record_state(
+            deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting
+        )
+
+    def open_home(self, name):
+        origin = Origin(
+            team_id=TEAM, user_id=self.scene.account(name), sig_id=self.scene.sig.id
+        )
+        deps = self.convenor.deps
+        HomeTabs(db=deps.db, clock=deps.clock, client=deps.workspaces.client).show(
+            origin
+        )
+
+    def settle(self):
+        """Wait until everything that was told to the bot is done, and what it began."""
+        known = -1
+        while True:
+            self.slack._wire.run(asyncio.sleep(0))  # events are under way now
+            told = self.slack.deliveries[:]
+            for each in told:
+                each.wait()
+            if len(told) == known and not self.work:
+                return
+            known = len(told)
+            while self.work:
+                self.work.pop().exception()
+
+    def outcome(self):
+        with self.convenor.deps.db.read() as session:
+            rows = list(session.exec(select(OutboxRow)))
+        posted = Counter(_keys(self.slack)) + Counter(_files(self.slack))
+        sent = [row for row in rows if row.state is MessageState.SENT]
+        notices = [row for row in sent if row.kind == MessageKind.DELIVERY_FAILED]
+        by_id = {row.id: row for row in rows}
+        told = [(by_id[row.object_id].reason, row.first_tried_at) for row in notices]
+        now = self.clock()
+        return Outcome(
+            calls=len(self.slack.calls),
+            refused=sum(not call.ok for call in self.slack.calls),
+            states=Counter(row.state.value for row in rows if row.due_at <= now),
+            lost=[
+                row.key
+                for row in sent
+                if _is_post(row) and row.recipient != "" and not posted[row.key]
+            ],
+            doubled=[key for key, count in posted.items() if count > 1],
+            untold=[
+                f"{row.key}: {row.reason}"
+                for row in rows
+                if row.state is MessageState.FAILED
+                and row.kind != MessageKind.DELIVERY_FAILED
+                and not any(
+                    reason == row.reason and at >= row.lease_until
+                    for reason, at in told
+                )
+            ],
+            waiting=[
+                row.key for row in rows if row.state in _UNSENT and row.due_at <= now
+            ],
+            leaked=[
+                text
+                for shown in self.slack.workspace.published
+                for text in texts(shown.body)
+                if any(word in text for word in _INNARDS)
+            ],
+            notices=len(notices),
+            typed=self.typed,
+            unanswered=self.unanswered,
+        )
+
+
+def _is_post(row):
+    kind = MessageKind(row.kind)
+    return kind not in CARRIER_KINDS and kind not in UPDATES
+
+
+def _messages(slack):
+    for channel in list(slack.workspace.channels.values()):
+        yield from channel.messages.values()
+
+
+def _keys(slack):
+    """Yield the key of every message that was posted from the outbox."""
+    for message in _messages(slack):
+        payload = (message.metadata or {}).get("event_payload") or {}
+        if "key" in payload:
+            yield payload["key"]
+
+
+def _files(slack):
+    """Yield each file with its place: a second one of that name is one too many."""
+    for message in _messages(slack):
+        for file in message.files:
+            yield f"{file.name} in {message.channel} {message.thread_ts}"
+
+
+@contextmanager
+def life(path, scene):
+    """Start a bot on a copy of the group, in a Slack that has its people."""
+    clock = Clock()
+    copy = shutil.copy(path, path.with_name("life.db"))
+    with Playground(clock=clock) as slack:
+        database = open_database(f"sqlite:///{copy}", clock=clock)
+        with database.read() as session:
+            known = [row.user_id for row in session.exec(select(PersonRow))]
+        people = sorted(filter(None, known))
+        for user in people:
+            slack.workspace.add_user(id=user, name=user.lower())
+        slack.workspace.add_channel(id=CHANNEL, name="sig", members=people)
+        settings = load(
+            None,
+            slack_bot_token=slack.bot_token,
+            slack_app_token=slack.app_token,
+            slack_api_url=slack.api_url,
+            database_url=f"sqlite:///{copy}",
+        )
+        convenor = composition.build(settings, clock=clock, db=database)
+        convenor._outbox_worker.close()  # nothing is sent but in this thread
+        identity = convenor.deps.workspaces
+        identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
+        identity.bot_id = slack.workspace.bot_id
+        convenor._is_identified = True
+        slack.courier._carrier = Direct(convenor.slack)
+        try:
+            yield Life(slack, convenor, scene, clock)
+        finally:
+            convenor.close()
+            for old in path.parent.glob("life.db*"):
+                old.unlink()
+
+
+def refused_scene(living, scene, *, share, seed):
+    """Let people do something while Slack refuses, then let it recover.
+
+    Where everything is refused, each method has one error, and it stays for days.
+    """
+    chance = random.Random(seed)  # noqa: S311 - the same refusals each time
+    one = {method: chance.choice([*errors_of(method), UNHEARD]) for method in METHODS}
+
+    def errors(method):
+        if method not in one:
+            return ()
+        return [one[method]] if share == 1 else [*errors_of(method), UNHEARD]
+
+    living.slack.faults.refuse_some(share, seed=seed, errors=errors)
+    play(living, scene)
+    living.pass_time(days=2, step=timedelta(hours=8), plans=False)
+    living.slack.faults.clear()
+    living.see_channel()
+    calls = len(living.slack.calls)
+    living.pass_time(days=9, step=timedelta(days=1), plans=False)
+    return calls, living.outcome()
+
+
+def refused_days(living, *, days, share, seed):
+    """Let days pass in which a share of all calls is refused, then quiet ones."""
+    chance = random.Random(seed)  # noqa: S311 - the same days each time
+    names = ("chair", "member", "secretariat", "author")
+
+    def errors(method):
+        documented = errors_of(method)
+        return [*documented, UNHEARD] if documented else ()
+
+    living.slack.faults.refuse_some(share, seed=seed, errors=errors)
+    for day in range(days):
+        living.see_channel()
+        living.type(chance.choice(names), TYPED[day % len(TYPED)])
+        living.open_home(chance.choice(names))
+        living.pass_time(days=1)
+    living.slack.faults.clear()
+    living.see_channel()
+    # What passes has ended after a day, what is told together is after a week.
+    living.pass_time(days=9, step=timedelta(hours=12))
+    return living.outcome()
+
+
+def main(seeds):
+    with TemporaryDirectory() as folder:
+        path, scene = a_group(folder)
+        for seed in seeds:
+            with life(path, scene) as living:
+                found = refused_days(living, days=30, share=0.1, seed=seed)
+                ready = living.convenor.problems()
+            print(f"\nA month, seed {seed}\n{found}\n/readyz: {ready or 'ready'}")
+
+
+if __name__ == "__main__":
+    main([int(each) for each in sys.argv[1:]] or [1])

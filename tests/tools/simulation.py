@@ -1,0 +1,258 @@
+"""Many groups live through a year, on the real code and PostgreSQL: `make simulate`.
+
+Each has five clusters with one person, a monthly meeting, an action item every fourth
+week of which one in two is done late, and a practice in a quarter. One group in ten
+never writes minutes, finishes a late item or answers a question, and is reminded all
+year. People call the use cases; messages go over HTTP to the local Slack. The clock
+jumps to what is due next, and groups are planned once a week, which is as far ahead as
+planning looks. There is a process for each core, and all take from the same outbox.
+"""
+
+import argparse
+import gc
+import math
+import multiprocessing
+import os
+import time
+from collections import Counter, defaultdict
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import ExitStack, closing
+from datetime import timedelta
+from functools import partial
+from itertools import cycle
+
+import sqlalchemy as sa
+from sqlmodel import select
+
+from bot import app as composition
+from bot.domain.actions.drafts import ActionDraft
+from bot.domain.common.outbox import MessageState
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Sig
+from bot.domain.minutes import MinutesCoverage
+from bot.domain.practices import ShortFormAnswers
+from bot.features import CARRIER_KINDS, UPDATES
+from bot.playground.server import Playground
+from bot.services import minutes, practices
+from bot.services.actions import commands as action_commands
+from bot.services.actions import creation
+from bot.services.minutes import live
+from bot.services.practices import follow_ups
+from bot.services.scheduling import creation as creation_service
+from bot.settings import load
+from storage import meetings, migrate
+from storage.common.database import open_database
+from storage.group import sigs
+from storage.tables import OutboxRow
+
+from support import postgres
+from support.clocks import Clock
+from support.groups import TEAM, a_caller, a_cluster
+from who_may.scene import Scene
+from who_may.series_doings import typed
+
+COUNTRIES = ("EE", "DK", "PT", "BE", "AT")
+
+
+class Process:
+    """A bot, and the groups whose people talk to it."""
+
+    this = None
+
+    def __init__(self, settings):
+        self.clock = Clock()
+        self.bot = composition.build(load(None, **settings), clock=self.clock)
+        self.db, self.given = self.bot.deps.db, self.bot.deps.given
+        self.groups, self.later = {}, defaultdict(list)
+        Process.this = self
+        gc.freeze()
+
+    @classmethod
+    def do(cls, moment, step, *given):
+        cls.this.clock.moment = moment
+        return step(cls.this, *given)
+
+    def found(self, number):
+        """Make a group with its monthly meeting."""
+        channel, people = f"C{number:06}", self.groups.setdefault(number, [])
+        with self.db.begin() as session:
+            sig = sigs.add(session, Sig(name=channel, team_id=TEAM, channel_id=channel))
+        for country in COUNTRIES:
+            user, role = f"U{number}{country}", Role.MEMBER if people else Role.CHAIR
+            cluster = a_cluster(self.db, sig.id, country)
+            people.append(a_caller(self.db, sig, role, user, cluster_id=cluster))
+        series = typed(Scene(None), "", days=7 + number % 21, repeats="weekday")
+        creation_service.schedule(*self.given, people[0], nonce=channel, typed=series)
+
+    def people(self, week):
+        for number, people in self.groups.items():
+            self.act(people, week + number)
+
+    def planning(self):
+        for work in self.bot._periodic_jobs.works(
+            [e[0].sig for e in self.groups.values()]
+        ):
+            work()
+
+    def delivery(self):
+        return self.bot._delivery.deliver_due()
+
+    def act(self, people, week):
+        who, nonce = people[week % len(people)], f"{people[0].sig.id}.{week}"
+        if week % 4 == 0:
+            due = self.clock().date() + timedelta(days=10)
+            owner = who.person.user_id
+            draft = ActionDraft(title="Send the figures", owner=owner, due_on=due)
+            done = creation.record(*self.given, people[0], draft=draft, source=nonce)
+            finish = partial(
+                action_commands.done, *self.given, who, number=done.shown.action.number
+            )
+            if week % 8 == 0:
+                finish()
+            else:
+                self.later[who.sig.id, week + 2].append(finish)
+        if week % 13 == 0:
+            idea = ShortFormAnswers(
+                what=f"Heart checks {nonce}", where="A clinic", result="412"
+            )
+            shared = practices.share(*self.given, who, nonce=nonce, idea=idea)
+            self.later[who.sig.id, week + 2].append(
+                partial(self.answer, who, shared.id)
+            )
+        if who.sig.id % 10:
+            self.write_minutes(people[0])
+            for do in self.later.pop((who.sig.id, week), ()):
+                do()
+
+    def answer(self, who, practice_id):
+        """Say "I don't know" to each question."""
+        which = {"practice_id": practice_id}
+        asked = follow_ups.leave_open(*self.given, who, field="resources", **which)
+        while asked.name:
+            asked = follow_ups.leave_open(*self.given, who, field=asked.name, **which)
+
+    def write_minutes(self, chair):
+        last_week = self.clock() - timedelta(weeks=1), self.clock()
+        with self.db.read() as session:
+            held = meetings.between(session, chair.sig.id, *last_week)
+        for meeting in held:
+            live.start(*self.given, chair, text=meeting.ref)
+            live.end(*self.given, chair, text=meeting.ref)
+            text = {"revision": 0, "body": "# Minutes", "takes_in": MinutesCoverage()}
+            minutes.circulate(*self.given, chair, number=meeting.number, **text)
+
+
+class Simulation:
+    def __init__(self, slack, db, clock, processes):
+        self.slack, self.db, self.clock, self.processes = slack, db, clock, processes
+        self.seconds, self.posted, self.calls = Counter(), Counter(), 0
+        self.peak = (0, 0.0)
+
+    def found(self, groups):
+        for number, process in zip(range(groups), cycle(self.processes)):
+            self.slack.workspace.add_channel(id=f"C{number:06}")
+            for country in COUNTRIES:
+                self.slack.workspace.add_user(id=f"U{number}{country}")
+            process.submit(Process.do, self.clock(), Process.found, number).result()
+
+    def week(self, number):
+        end = self.clock() + timedelta(weeks=1)
+        self.everywhere(Process.people, number)
+        self.everywhere(Process.planning)
+        while (moment := self.next_moment()) and moment < end:
+            self.clock.moment = max(moment, self.clock() + timedelta(seconds=1))
+            before = self.seconds["delivery"]
+            count = sum(self.everywhere(Process.delivery))
+            self.peak = max(self.peak, (count, self.seconds["delivery"] - before))
+        self.clock.moment = end
+        self.count()
+
+    def everywhere(self, step, *given):
+        began, asked = time.perf_counter(), (Process.do, self.clock(), step, *given)
+        running = [each.submit(*asked) for each in self.processes]
+        results = [each.result() for each in running]
+        self.seconds[step.__name__] += time.perf_counter() - began
+        return results
+
+    def next_moment(self):
+        row = OutboxRow
+        due = sa.func.min(sa.func.coalesce(row.lease_until, row.retry_at, row.due_at))
+        with self.db.read() as session:
+            unsent = sa.text("state IN ('pending', 'claimed')")
+            return session.exec(select(due).where(unsent)).one()
+
+    def count(self):
+        """Note what Slack was sent, and let it forget what only takes memory."""
+        for call in self.slack.calls:
+            if call.ok and call.method == "chat.postMessage":
+                self.posted[call.args["metadata"]["event_payload"]["key"]] += 1
+        self.calls += len(self.slack.calls)
+        self.slack.calls.clear()
+        self.slack.workspace.published.clear()
+
+    def outcome(self):
+        query = select(OutboxRow.key, OutboxRow.kind, OutboxRow.state)
+        with self.db.read() as session:
+            rows = session.exec(query.where(OutboxRow.due_at < self.clock())).all()
+            size = session.scalar(
+                sa.text("SELECT pg_database_size(current_database())")
+            )
+        sent = [each for each in rows if each.state is MessageState.SENT]
+        others = {*CARRIER_KINDS, *UPDATES}
+        return {
+            "messages": dict(Counter(each.state.value for each in rows)),
+            "sent": dict(Counter(each.kind for each in sent).most_common()),
+            "lost": sum(e.kind not in others and not self.posted[e.key] for e in sent),
+            "doubled": sum(times > 1 for times in self.posted.values()),
+            "calls of Slack": self.calls,
+            "most due at one moment": "{}, done in {:.0f} s".format(*self.peak),
+            "seconds": {what: round(took) for what, took in self.seconds.items()},
+            "database, MB": size // 10**6,
+        }
+
+
+def simulate(url, *, groups, weeks, processes=2, minutes=math.inf):
+    clock, spawning = Clock(), multiprocessing.get_context("spawn")
+    migrate.upgrade(url)
+    with Playground(clock=clock, events=()) as slack, ExitStack() as stack:
+        settings = {
+            "slack_bot_token": slack.bot_token,
+            "slack_app_token": slack.app_token,
+            "slack_api_url": slack.api_url,
+            "database_url": url,
+        }
+        bots = [
+            stack.enter_context(ProcessPoolExecutor(1, spawning, Process, (settings,)))
+            for _ in range(processes)
+        ]
+        db = stack.enter_context(closing(open_database(url)))
+        year = Simulation(slack, db, clock, bots)
+        year.found(groups)
+        for number in range(weeks):
+            year.week(number)
+            print(f"week {number + 1}: {year.seconds.total():.0f} s", flush=True)
+            if year.seconds.total() > minutes * 60:
+                break
+        return year.outcome()
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--groups", type=int, default=1000)
+    parser.add_argument("--weeks", type=int, default=52)
+    parser.add_argument("--processes", type=int, default=os.cpu_count())
+    parser.add_argument("--minutes", type=int, default=math.inf, help="at most")
+    asked = vars(parser.parse_args())
+    gc.set_threshold(100_000, 50, 100)  # the local Slack keeps a year of messages
+    with postgres.server() as server:
+        if server is None:
+            raise SystemExit("This needs PostgreSQL: sudo apt install postgresql")
+        with postgres.new_database(server) as url:
+            outcome = simulate(url, **asked)
+    for what, value in outcome.items():
+        print(f"{what}: {value}")
+    raise SystemExit(bool(outcome["lost"] or outcome["doubled"]))
+
+
+if __name__ == "__main__":
+    main()

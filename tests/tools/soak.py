@@ -1,0 +1,127 @@
+"""Twenty commands a second while things go wrong: `make soak`.
+
+One bot on PostgreSQL. Slack is slow, refuses and loses answers all the time; every two
+minutes the database is away, the disk is full, or the connection is cut.
+"""
+
+import argparse
+import itertools
+import re
+import tempfile
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
+from pathlib import Path
+
+from PIL import Image, ImageDraw
+
+from support import postgres
+from support.fault_injection import CHANNEL, READERS, a_site
+from support.processes import ROOT, get
+from tools.bench_rows import percentiles
+from tools.refused import TYPED
+
+RATE, SAMPLE_SECONDS = 20, 10
+SHOWN = {"Memory, MB": ("resident_memory_bytes", 2**20), "Open files": ("open_fds", 1)}
+
+
+def type_commands(site, seconds):
+    """Send them by the clock, however long answers take; return those times."""
+
+    def send(user, line):
+        name, _, text = line.partition(" ")
+        outcome = site.slack.person(user).command(name, text, channel=CHANNEL)
+        return outcome.seconds if outcome.ok else None
+
+    began, sent = time.monotonic(), []
+    turns = itertools.cycle(itertools.product(READERS, TYPED))
+    with ThreadPoolExecutor(4 * RATE) as pool:
+        for number in range(RATE * seconds):
+            time.sleep(max(0, began + number / RATE - time.monotonic()))
+            sent.append(pool.submit(send, *next(turns)))
+    return [each.result() for each in sent]
+
+
+def make_trouble(site, seconds):
+    for number in range(seconds // 120):
+        time.sleep(100)
+        if number % 3 == 2:
+            site.slack.sockets.drop()
+        with (site.database_away, site.disk_full, nullcontext)[number % 3]():
+            time.sleep(10)
+        time.sleep(10)
+
+
+def sample(site, bot):
+    time.sleep(SAMPLE_SECONDS)
+    slack, (_, figures) = site.slack, get(f"{bot.address}/metrics")
+    with slack.workspace.look():  # or the local Slack is what grows
+        for kept in (
+            slack.calls,
+            slack.deliveries,
+            slack.workspace.published,
+            slack.workspace.ephemerals,
+        ):
+            kept.clear()
+    return [
+        float(re.search(rf"\nprocess_{name} (.+)", figures)[1]) / unit
+        for name, unit in SHOWN.values()
+    ]
+
+
+def draw(samples, minutes, file):
+    picture = Image.new("RGB", (800, 400), "white")
+    pen = ImageDraw.Draw(picture)
+    for floor, title, values in zip(
+        (170, 370), SHOWN, zip(*samples, strict=True), strict=True
+    ):
+        top, step = max(values), 720 / (len(values) - 1)
+        pen.line([(50, floor - 130), (50, floor), (770, floor)], "grey")
+        pen.line(
+            [(50 + n * step, floor - 120 * e / top) for n, e in enumerate(values)],
+            "navy",
+            2,
+        )
+        labels = {
+            (50, -156): title,
+            (15, -128): f"{top:.0f}",
+            (32, -8): "0",
+            (700, 5): f"{minutes} minutes",
+        }
+        for (x, y), words in labels.items():
+            pen.text((x, floor + y), words, "black", font_size=14)
+        print(title, [round(each) for each in values[:: 120 // SAMPLE_SECONDS]])
+    picture.save(file, optimize=True)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--minutes", type=int, default=30)
+    minutes = parser.parse_args().minutes
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        postgres.server() as server,
+        postgres.new_database(server) as url,
+        a_site(url, Path(folder)) as site,
+        ThreadPoolExecutor() as pool,
+    ):
+        bot, seconds = site.start(), minutes * 60
+        site.slack_misbehaves(0.02)
+        with site.people_write(pause=20):
+            typing, trouble = (
+                pool.submit(e, site, seconds) for e in (type_commands, make_trouble)
+            )
+            samples = [sample(site, bot) for _ in range(seconds // SAMPLE_SECONDS)]
+            trouble.result()
+        site.slack.faults.clear()
+        draw(samples, minutes, ROOT / "docs" / "soak.png")
+        times = [*filter(None, typing.result())]
+        print(f"{len(times)} of {RATE * seconds} acknowledged, {percentiles(times)} ms")
+        log = Path(folder, "bots.log").read_text("utf-8")
+        print("worked on:", dict(Counter(re.findall(r"outcome=(\w+)", log))))
+        raise SystemExit(any(site.outcome()))
+
+
+if __name__ == "__main__":
+    main()

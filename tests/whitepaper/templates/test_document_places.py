@@ -1,0 +1,23 @@
+"""Where a practice is, as the paper prints it."""
+
+import pytest
+
+from templates.whitepaper.documents import words
+
+from support.factories import a_content
+
+
+@pytest.mark.parametrize(
+    ("region", "printed"),
+    [
+        ("Odense", "Odense, Denmark"),
+        ("Odense, Denmark", "Odense, Denmark"),
+        ("Odense (Denmark)", "Odense, Denmark"),
+        ("Denmark", "Denmark"),
+        ("Region of Southern Denmark", "Region of Southern Denmark, Denmark"),
+    ],
+)
+def test_the_country_is_not_repeated_after_a_place_that_ends_with_it(region, printed):
+    content = a_content(country="DK", nuts=None, nuts_name=region)
+
+    assert words.place(content) == printed

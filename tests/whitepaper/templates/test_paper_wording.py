@@ -1,0 +1,74 @@
+"""The paper's default wording, and editions that were drafted with older wording."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.whitepaper.changes import compare_editions
+from bot.domain.whitepaper.editions import PublicationKind
+from templates.whitepaper import documents
+from templates.whitepaper.documents import publications, words
+
+from support.factories_paper import AS_OF
+from support.young_group import short_practice, young_group
+
+RESULT = "Waiting times fell by 30%."
+DESCRIPTION = f"Nurses triage referrals by video. {RESULT} Two clinics take part."
+
+
+def draft_with(**fields):
+    snapshot = replace(young_group(), practices=(short_practice(1, **fields),))
+    return documents.build_draft(snapshot, as_of=AS_OF)
+
+
+@pytest.mark.parametrize("field", ["description", "summary"])
+def test_a_result_taken_from_a_short_description_is_printed_once(field):
+    draft = draft_with(**{field: DESCRIPTION}, evidence=RESULT)
+
+    assert publications.practice_html(draft.document.register[0]).count(RESULT) == 1
+    assert RESULT in draft.markdown.split("{#p-1}")[0]  # the summary still quotes it
+
+
+@pytest.mark.parametrize("kind", [PublicationKind.BOOKLET, PublicationKind.POSITION])
+@pytest.mark.parametrize("field", ["description", "summary"])
+def test_other_publications_print_such_a_result_once(kind, field):
+    draft = draft_with(**{field: DESCRIPTION}, evidence=RESULT)
+
+    assert publications.markdown(draft, kind, ()).count(RESULT) == 1
+
+
+@pytest.mark.parametrize(
+    ("description", "evidence"),
+    [
+        (DESCRIPTION, f"{RESULT} Costs were unchanged."),
+        (DESCRIPTION + " The service has a long history." * 40, RESULT),
+    ],
+)
+def test_a_result_is_kept_if_it_adds_something_or_is_hard_to_spot(
+    description, evidence
+):
+    draft = draft_with(description=description, evidence=evidence)
+
+    assert f"**Results.** {evidence}" in draft.markdown
+
+
+def test_the_default_subtitle_describes_the_contents():
+    paper = documents.build_draft(young_group(), as_of=AS_OF).document
+
+    assert words.subtitle(paper) == "Good practices and policy recommendations"
+    assert (
+        words.subtitle(replace(paper, addressees=()))
+        == "Good practices from the member clusters"
+    )
+    assert words.subtitle(replace(paper, register=())) == "Policy recommendations"
+    assert words.subtitle(replace(paper, register=(), addressees=())) == ""
+
+
+def test_reworded_labels_are_not_reported_as_changes_to_a_practice():
+    new = draft_with(stakeholders="Two clinics.", valid_as_of="2025").markdown
+    old = new.replace("**Stakeholders.**", "**Who takes part.**")
+    old = old.replace("Information as of", "Facts as of")
+
+    assert "Who takes part" in old
+    assert "Facts as of" in old
+    assert compare_editions(old, new).changes == ()

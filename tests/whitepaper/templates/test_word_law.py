@@ -1,0 +1,165 @@
+"""Nothing changes or vanishes unnamed, whatever mix of Word's features a text has.
+
+Every word of a generated text is unique, so each can be looked for in what readers get.
+"""
+
+import random
+import re
+from itertools import count
+
+import pytest
+
+from bot.domain.whitepaper.markers import Region, split
+from templates.whitepaper.documents.manuscript import from_word, split_chapters
+from templates.whitepaper.documents.pages import parse_html
+from templates.whitepaper.documents.sanitised_html import render_handwritten
+from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_reimport import apply_word_edits
+
+from support import word_builder as w
+from support.printed_paper import paper
+from support.word_builder import WordBuilder, cell, item, para, row, run, table
+
+_WORD = re.compile(r"w\d+x")
+_SIGNS = ["", "", "", "*", "_", "|", "[", "]", "<b", "#", "`", "\\", "&amp;", "!", "ł"]
+_LOOKS = ["", "", "<w:b/>", "<w:i/>", "<w:strike/>", '<w:vertAlign w:val="subscript"/>']
+
+
+class Author:
+    """Writes a random text, and remembers what Word would show of it."""
+
+    def __init__(self, seed, word):
+        self.chance, self.word = random.Random(seed), word  # noqa: S311 - no secret
+        self.numbers = count()
+        self.shown, self.unreadable, self.hidden, self.suggested = [], [], [], []
+        self.columns, self.labels = {}, {}
+        self.counters = {w.NUMBERS: 0, w.LETTERS: 0}
+
+    def new(self, among=None):
+        text = f"w{next(self.numbers)}x{self.chance.choice(_SIGNS)}"
+        (self.shown if among is None else among).append(text)
+        return f"{text} "
+
+    def inline(self, *, has_notes=True):
+        kinds = [
+            lambda: run(self.new(), self.chance.choice(_LOOKS)),
+            lambda: run(self.new(), self.chance.choice(_LOOKS)),
+            lambda: run(self.new(self.hidden), "<w:vanish/>"),
+            lambda: w.simple_field("SEQ Table", self.new()),
+            lambda: w.field(r'HYPERLINK "https://example.org" \l "a"', self.new()),
+            lambda: f"<w:smartTag>{run(self.new())}</w:smartTag>",
+            lambda: f"<w:sdt><w:sdtContent>{run(self.new())}</w:sdtContent></w:sdt>",
+            lambda: f"<w:future>{run(self.new(self.unreadable))}</w:future>",
+            lambda: w.tracked("del", self.new()),
+            lambda: w.tracked("ins", self.new(self.suggested)),
+            lambda: "<w:r><w:cr/></w:r>",
+        ]
+        if has_notes:
+            kind = self.chance.choice(["footnote", "endnote"])
+            kinds.append(lambda: self.word.note(self.line(has_notes=False), kind=kind))
+        return self.chance.choice(kinds)()
+
+    def line(self, **options):
+        first = run(self.new())
+        more = range(self.chance.randrange(4))
+        return first + "".join(self.inline(**options) for _ in more)
+
+    def item(self):
+        numbering, at = self.chance.choice([*self.counters]), len(self.shown)
+        self.counters[numbering] = number = self.counters[numbering] + 1
+        made = item(numbering, self.line())
+        label = f"{number}." if numbering == w.NUMBERS else f"{chr(96 + number)})"
+        self.labels[_WORD.match(self.shown[at])[0]] = label
+        return made
+
+    def table(self):
+        rows = [row(*(self.cell(at) for at in range(4)))]
+        for _ in range(3):
+            at = skip = self.chance.choice([0, 0, 1, 2])
+            cells = []
+            while at < 4:
+                span = self.chance.randint(1, min(2, 4 - at))
+                is_continued = self.chance.random() < 0.2
+                empty = cell(span=span, merge="continue")
+                cells.append(empty if is_continued else self.cell(at, span))
+                at += span
+            rows.append(row(*cells, skip=skip))
+        return table(*rows) + para()
+
+    def cell(self, column, span=1):
+        at = len(self.shown)
+        made = cell(para(self.line()), span=span, merge="restart")
+        self.columns[_WORD.match(self.shown[at])[0]] = column
+        return made
+
+    def blocks(self):
+        kinds = [
+            lambda: para(self.line()),
+            lambda: para(self.line(), style="Quote"),
+            lambda: w.heading(self.new(), 2) + para(self.line()),
+            lambda: para(self.line(), w.text_box(para(self.line(has_notes=False)))),
+            lambda: item(w.BULLETS, self.line(), level=self.chance.randrange(2)),
+            self.item,
+            self.item,
+            self.table,
+        ]
+        return [self.chance.choice(kinds)() for _ in range(20)]
+
+    def check(self, markdown, losses, notes):
+        page = parse_html(render_handwritten(markdown, "key").html)
+        printed, named = page.text(), " ".join(each.text for each in losses)
+        suggested = " ".join(each.after for each in notes)
+        assert [each for each in self.shown if printed.count(each) != 1] == []
+        for words, place in (
+            (self.hidden + self.unreadable, named),
+            (self.suggested, suggested),
+        ):
+            ids = {_WORD.match(each)[0] for each in words}
+            assert ids <= {*_WORD.findall(place)}
+            assert ids.isdisjoint(_WORD.findall(printed))
+        assert self.columns.items() <= dict(_columns(page)).items()
+        assert self.labels.items() <= dict(_labels(page)).items()
+
+
+def _columns(page):
+    for line in page.find("tr"):
+        for at, each in enumerate(line.elements()):
+            yield from ((word, at) for word in _WORD.findall(each.text()))
+
+
+def _labels(page):
+    for each in page.find("p"):
+        if match := re.match(r"(\w+[.)]) (w\d+x)", each.text()):
+            yield match[2], match[1]
+    for numbered in page.find("ol"):
+        start = int(numbered.attributes.get("start", 1))
+        for number, each in enumerate(numbered.elements(), start):
+            yield _WORD.search(each.text())[0], f"{number}."
+
+
+@pytest.fixture(scope="module")
+def markdown():
+    return paper("The start.")
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_in_a_draft_that_comes_back(markdown, seed):
+    author = Author(seed, WordBuilder(render_docx(markdown).content))
+
+    found = apply_word_edits(
+        author.word.saved(*author.blocks(), after="The start."), markdown
+    )
+
+    regions = {e.key: e.body for e in split(found.markdown) if isinstance(e, Region)}
+    author.check(regions["analysis"], found.losses, found.notes)
+
+
+@pytest.mark.parametrize("seed", range(12, 24))
+def test_in_a_paper_of_the_groups_own(seed):
+    author = Author(seed, WordBuilder())
+    blocks = w.heading("One"), para("Text."), w.heading("Two"), *author.blocks()
+
+    source = from_word(author.word.saved(*blocks))
+
+    found, losses = split_chapters(source, "paper")
+    author.check(found.chapters[1].body, losses, source.notes)

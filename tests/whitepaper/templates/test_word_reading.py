@@ -1,0 +1,324 @@
+"""What Word's features become in the paper, and that every loss is named."""
+
+import re
+import zipfile
+from dataclasses import replace
+from io import BytesIO
+
+import pytest
+
+from bot.domain.whitepaper.losses import LossKind
+from bot.domain.whitepaper.markers import Region, split
+from templates.whitepaper.documents.manuscript import from_word
+from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_reimport import apply_word_edits
+
+from support import word_builder as w
+from support.paths import DATA
+from support.printed_paper import SQUARE, paper
+from support.word_builder import WordBuilder, cell, item, para, row, run, table
+from support.word_editor import WordEditor
+
+_DATA = DATA
+_BOLD, _HIDDEN = "<w:b/>", "<w:vanish/>"
+_RAISED = '<w:vertAlign w:val="superscript"/>'
+_YEARS = row("Country", "2025", "2026")
+_HEAD = "| Country | 2025 | 2026 |\n|---|---|---|\n"
+_FRACTION = f"<m:f><m:num>{w.math('a+b')}</m:num><m:den>{w.math('2')}</m:den></m:f>"
+_POWER = f"<m:sSup><m:e>{w.math('x')}</m:e><m:sup>{w.math('2')}</m:sup></m:sSup>"
+_BOX = (
+    '<w:sdt><w:sdtPr><w14:checkbox><w14:checked w14:val="1"/></w14:checkbox></w:sdtPr>'
+    f"<w:sdtContent>{run('☒')}</w:sdtContent></w:sdt>"
+)
+_CHOICES = (
+    '<w:ffData><w:ddList><w:result w:val="1"/><w:listEntry w:val="yes"/>'
+    '<w:listEntry w:val="no"/></w:ddList></w:ffData>'
+)
+KEPT = {
+    "simple fields": (
+        [para("See Table ", w.simple_field(r"SEQ Table \* ARABIC", "7"), ".")],
+        "See Table 7.",
+    ),
+    "a link with an anchor": (
+        [para(w.field(r' HYPERLINK "https://example.org/a" \l "b" \o "Tip"', "here"))],
+        "[here](<https://example.org/a#b>)",
+    ),
+    "a link as a simple field": (
+        [para(w.simple_field('HYPERLINK "https://example.org/a"', "here"))],
+        "[here](<https://example.org/a>)",
+    ),
+    "line and page breaks": (
+        [para("a", "<w:r><w:cr/></w:r>", "b", '<w:r><w:br w:type="page"/></w:r>', "c")],
+        "a\\\nb c",
+    ),
+    "a drop cap": (
+        [para("T", properties='<w:framePr w:dropCap="drop"/>'), para("he start.")],
+        "The start.",
+    ),
+    "check boxes and a drop-down": (
+        [
+            para(_BOX, " done"),
+            para(w.field("FORMCHECKBOX", "", "<w:ffData><w:checkBox/></w:ffData>")),
+            para(w.field("FORMDROPDOWN", "", _CHOICES)),
+        ],
+        "☑ done\n\n☐\n\nno",
+    ),
+    "the Symbol font": (
+        [para("5 ", run("m", '<w:rFonts w:ascii="Symbol"/>'), "g")],
+        "5 μg",
+    ),
+    "a double strike": ([para(run("wrong", "<w:dstrike/>"))], "~~wrong~~"),
+    "an interrupted list": (
+        [item(w.NUMBERS, "Talk."), para("Wait."), item(w.NUMBERS, "Buy.")],
+        "1. Talk.\n\nWait.\n\n2. Buy.",
+    ),
+    "letters and Roman numerals": (
+        [item(w.LETTERS, "Buy."), item(w.LETTERS, "Rent."), item(w.ROMAN, "Wait.")],
+        "a) Buy.\n\nb) Rent.\n\n(I) Wait.",
+    ),
+    "a list that starts again": (
+        [item(w.NUMBERS, "One"), item(w.NUMBERS, "Two"), item(w.OUTLINE, "Anew")],
+        "1. One\n2. Two\n\n1\\. Anew",
+    ),
+    "numbers on two levels": (
+        [item(w.OUTLINE, "A"), item(w.OUTLINE, "B", level=1), item(w.OUTLINE, "C")],
+        "1. A\\\n    1\\.1 B\n2. C",
+    ),
+    "a list in a cell": (
+        [table(_YEARS, row("x", item(w.BULLETS, "A") + item(w.NUMBERS, "B"), "y"))],
+        _HEAD + "| x | • A<br>1\\. B | y |",
+    ),
+    "skipped cells": (
+        [table(_YEARS, row("50", skip=2))],
+        _HEAD + "|  |  | 50 |",
+    ),
+    "borders that miss each other": (
+        [
+            table(
+                row("Country", cell("2025", span=2), "2026"),
+                row("x", "1", cell("2", span=2)),
+                widths=(2000, 2000, 15, 2000),
+            )
+        ],
+        _HEAD + "| x | 1 | 2 |",
+    ),
+    "a raised figure in a table's heading": (
+        [table(row(para("m", run("2", _RAISED)), "b"))],
+        "|  |  |\n|---|---|\n| m<sup>2</sup> | b |",
+    ),
+    "a text box": ([para("Here.", w.text_box(para("Boxed.")))], "Here.\n\nBoxed."),
+    "a table that is only a frame": ([table(row("Boxed."))], "Boxed."),
+    "a heading in a style of one's own": ([para("Aims", style="Kapitel")], "## Aims"),
+    "hidden text that is switched off": (
+        [para(run("Seen.", '<w:rStyle w:val="Aside"/><w:vanish w:val="0"/>'))],
+        "Seen.",
+    ),
+}
+NAMED = {
+    "hidden text": (
+        [para("Paid late.", run(" Do not", _HIDDEN), run(" tell.", _HIDDEN))],
+        "Paid late.",
+        (LossKind.HIDDEN, "Do not tell."),
+    ),
+    "text that its style hides": (
+        [para("Paid.", run("Secret.", '<w:rStyle w:val="Aside"/>'))],
+        "Paid.",
+        (LossKind.HIDDEN, "Secret."),
+    ),
+    "an equation": (
+        [
+            para(
+                "So ",
+                f"<m:oMath>{_FRACTION}{w.math('=')}{_POWER}{w.math('y')}</m:oMath>",
+            )
+        ],
+        "So (a+b)/2=x^2 y",
+        (LossKind.EQUATION, "(a+b)/2=x^2 y"),
+    ),
+    "merged cells": (
+        [
+            table(
+                _YEARS,
+                row(cell("Denmark", merge="restart"), "10", "20"),
+                row(cell(merge="continue"), "30", "40"),
+                row(cell("Estonia", span=2), "50"),
+            )
+        ],
+        _HEAD + "| Denmark | 10 | 20 |\n|  | 30 | 40 |\n| Estonia |  | 50 |",
+        (LossKind.MERGED, "Denmark"),
+    ),
+    "a table in a cell": (
+        [table(_YEARS, row("x", table(row("a", "b"), row("c", "d")) + para(), "y"))],
+        _HEAD + "| x | a; b<br>c; d | y |",
+        (LossKind.NESTED, "a b c d"),
+    ),
+    "a chart": (
+        [para("See:", w.drawing('<c:chart r:id="none"/>', "Costs"))],
+        "See:",
+        (LossKind.CHART, "Costs"),
+    ),
+    "a field without a result": (
+        [para("Half: ", w.field(r"EQ \f(1,2)", ""))],
+        "Half:",
+        (LossKind.UNREAD, r"EQ \f(1,2)"),
+    ),
+    "an arrow": ([para("Up", w.drawing("", "Arrow"))], "Up", (LossKind.SHAPE, "Arrow")),
+    "a numbered heading": (
+        [item(w.OUTLINE, "Aims", style="Heading1")],
+        "## Aims",
+        (LossKind.HEADING_NUMBER, "1. Aims"),
+    ),
+    "what nobody has thought of": (
+        [para("Known.", f"<w:future>{run('Unknown.')}</w:future>")],
+        "Known.",
+        (LossKind.UNREAD, "Unknown."),
+    ),
+}
+
+
+@pytest.fixture(scope="module")
+def markdown():
+    return paper("The start.\n\nThe end.[^a]\n\n[^a]: About 1.5 million.")
+
+
+@pytest.fixture(scope="module")
+def written(markdown):
+    return render_docx(markdown).content
+
+
+@pytest.fixture
+def word(written):
+    return WordBuilder(written)
+
+
+def body(found, key="analysis"):
+    regions = (each for each in split(found.markdown) if isinstance(each, Region))
+    return next(each.body for each in regions if each.key == key)
+
+
+@pytest.mark.parametrize(("blocks", "expected"), KEPT.values(), ids=KEPT)
+def test_it_arrives_as_word_shows_it(word, markdown, blocks, expected):
+    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+
+    assert body(found).startswith(f"The start.\n\n{expected}\n\nThe end.")
+    assert (found.losses, found.notes) == ((), ())
+
+
+@pytest.mark.parametrize(("blocks", "expected", "loss"), NAMED.values(), ids=NAMED)
+def test_what_cannot_arrive_so_is_named(word, markdown, blocks, expected, loss):
+    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+
+    assert body(found).startswith(f"The start.\n\n{expected}\n\nThe end.")
+    assert loss in found.losses
+
+
+def test_smartart_keeps_its_words():
+    word = WordBuilder()
+    points = "<a:p><a:t>Plan</a:t></a:p><a:p><a:t>Buy</a:t></a:p>"
+    data = word.part("data", f"<dgm:dataModel {w.NAMESPACES}>{points}</dgm:dataModel>")
+
+    found = from_word(word.saved(para(w.drawing(f'<dgm:relIds r:dm="{data}"/>'))))
+
+    assert found.markdown == "Plan\n\nBuy"
+    assert found.losses == [(LossKind.DIAGRAM, "Plan")]
+
+
+@pytest.mark.parametrize("kind", ["footnote", "endnote"])
+def test_a_new_note_has_its_words_and_its_mark(word, markdown, kind):
+    mark = word.note("Page 12.", kind=kind, properties=_BOLD)
+
+    data = word.saved(para(run("Costs fell", _BOLD), mark), after="The start.")
+
+    found = apply_word_edits(data, markdown)
+    assert "**Costs fell**[^note1]\n" in body(found)
+    assert body(found).endswith("\n[^note1]: Page 12.\n")
+    assert found.notes == ()
+
+
+def test_a_note_whose_figure_loses_its_point_has_changed(word, markdown):
+    notes = word.files["word/footnotes.xml"]
+    word.files["word/footnotes.xml"] = notes.replace(b"1.5", b"15")
+
+    found = body(apply_word_edits(word.saved(), markdown))
+
+    assert "About 15 million." in found
+    assert "1.5" not in found
+
+
+def test_a_tracked_change_in_a_note_is_a_suggestion(word, markdown):
+    mark = word.note("Page ", w.tracked("del", "12"), w.tracked("ins", "14"))
+
+    found = apply_word_edits(
+        word.saved(para("Costs.", mark), after="The start."), markdown
+    )
+
+    assert "[^note1]: Page 12" in body(found)
+    assert [(e.by, e.after) for e in found.notes] == [("An editor", "Costs. (Page 14)")]
+
+
+def test_a_tracked_move_is_one_suggestion(word, markdown):
+    def moved(kind):
+        mark = f'<w:rPr><w:{kind} w:id="2" w:author="An editor"/></w:rPr>'
+        return para(w.tracked(kind, "Moved."), properties=mark)
+
+    blocks = moved("moveTo"), para("Middle."), para("More."), moved("moveFrom")
+
+    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+
+    assert "Middle.\n\nMore.\n\nMoved." in body(found)
+    (note,) = found.notes
+    assert (note.before, note.said) == ("Moved.", "Move this to after: The start.")
+
+
+def test_a_comment_on_an_empty_paragraph_is_kept(written, markdown):
+    word = WordEditor(written)
+    empty = word.find("The start.").insert_paragraph_before()
+    word.document.add_comment(empty.add_run(), text="Add a story.", author="An editor")
+
+    (note,) = apply_word_edits(word.saved(), markdown).notes
+
+    assert (note.by, note.said) == ("An editor", "Add a story.")
+
+
+def test_an_edit_of_the_page_header_is_named(written, markdown):
+    word = WordEditor(written)
+    word.document.sections[0].header.paragraphs[0].text = "Confidential"
+
+    assert apply_word_edits(word.saved(), markdown).losses == (
+        (LossKind.MARGIN, "Confidential"),
+    )
+
+
+def test_every_picture_that_we_write_has_its_own_id():
+    names = ("picture-00000000000a.jpg", "picture-00000000000b.jpg")
+    markdown = paper("\n\n".join(f"![A]({name})" for name in (*names, names[0])))
+
+    data = render_docx(markdown, pictures=[replace(SQUARE, name=e) for e in names])
+
+    main = zipfile.ZipFile(BytesIO(data.content)).read("word/document.xml").decode()
+    assert sorted(re.findall(r'<wp:docPr id="(\d+)"', main)) == ["1", "2", "3"]
+
+
+# --- A draft that the first release wrote, with its outline and its placeholders ---
+
+
+@pytest.fixture(scope="module")
+def earlier():
+    markdown = (_DATA / "first_release_draft.md").read_text("utf-8")
+    return (_DATA / "first_release_draft.docx").read_bytes(), markdown
+
+
+def test_a_draft_of_the_first_release_comes_back_unchanged(earlier):
+    found = apply_word_edits(*earlier)
+
+    assert (found.markdown, found.notes, found.losses) == (earlier[1], (), ())
+
+
+def test_a_draft_of_the_first_release_comes_back_with_its_edits(earlier):
+    word = WordEditor(earlier[0])
+    word.write("Our method.", " In short.")
+
+    found = apply_word_edits(word.saved(), earlier[1])
+
+    assert found.markdown == earlier[1].replace("Our method.", "Our method. In short.")
+    assert (found.notes, found.losses) == ((), ())
