@@ -86,8 +86,9 @@ def _look_up(module: ModuleType, name: str) -> object:
             new = f"{moved_to}:{name}"
         if new is not None:
             _warn(old, new)
-            _alias_members(module.__name__)
-            return pkgutil.resolve_name(new)
+            successor = pkgutil.resolve_name(new)
+            _alias_members()
+            return successor
     raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
 
 
@@ -98,29 +99,40 @@ def _star_names(old: str, new: str) -> list[str]:
 
 
 @cache
-def _alias_members(module: str) -> None:
-    """Give the classes of an old module their old methods and keywords back.
+def _pending_members() -> dict[str, str]:
+    return {old: new for old, new in moves().items() if "." in old.partition(":")[2]}
+
+
+def _alias_members() -> None:
+    """Give the classes that are loaded their old methods and keywords back.
 
     This happens only once a program uses an old name, so our own code cannot come to
     depend on the aliases.
     """
-    for old, new in moves().items():
-        old_path = old.removeprefix(f"{module}:").split(".")
-        if not old.startswith(f"{module}:") or len(old_path) == 1:
+    pending = _pending_members()
+    for old, new in list(pending.items()):
+        module, _, path = new.partition(":")
+        class_name, member, *keyword = path.split(".")
+        cls = getattr(sys.modules.get(module), class_name, None)
+        if cls is None or not pending.pop(old, None):
             continue
-        new_module, _, new_path = new.partition(":")
-        class_name, member, *keyword = new_path.split(".")
-        cls = getattr(import_module(new_module), class_name)
+        old_name = old.rpartition(".")[2]
         if keyword:
-            method = _accepting(getattr(cls, member), old_path[2], keyword[0])
-            setattr(cls, member, method)
+            setattr(cls, member, _accepting(getattr(cls, member), old_name, keyword[0]))
         else:
-            setattr(cls, old_path[1], property(partial(_member, old, new, member)))
+            setattr(cls, old_name, _MemberAlias(old, new))
 
 
-def _member(old: str, new: str, member: str, instance: object) -> object:
-    _warn(old, new)
-    return getattr(instance, member)
+class _MemberAlias:
+    """A descriptor that forwards to a renamed member, on an instance or its class."""
+
+    def __init__(self, old: str, new: str) -> None:
+        self._old, self._new = old, new
+
+    def __get__(self, instance: object, owner: type) -> object:
+        _warn(self._old, self._new)
+        member = self._new.rpartition(".")[2]
+        return getattr(owner if instance is None else instance, member)
 
 
 def _accepting(method: Callable[..., Any], old: str, new: str) -> Callable[..., Any]:

@@ -1,5 +1,6 @@
-"""Programs written against release 0.1 still find every module and public name."""
+"""Programs written against release 0.1 still find the modules and names they use."""
 
+import ast
 import subprocess
 import sys
 
@@ -52,6 +53,29 @@ print(work.tell.__name__, records.Words.__name__, NotFoundError.__name__)
 print(bot.domain.permissions.who_may.__module__, hasattr(records, "never_existed"))
 """
 
+# A register's methods receive a request, though the program never imports its class.
+OLD_MEMBERS = """
+from handlers.registers import Register
+from bot.slack.router import Request
+print(Request.tell is Request.reply)
+from bot.services.work import Asked
+print(Asked.by == Asked.for_caller)
+"""
+
+# `git pull` leaves the folder of a package that has moved if bytecode is in it.
+STALE_FOLDERS = """
+import pathlib, sys
+import bot.domain, handlers
+root = sys.stdin.read()
+for package, name in (bot.domain, "dates"), (handlers, "schemes"):
+    folder = pathlib.Path(root, package.__name__)
+    (folder / name / "__pycache__").mkdir(parents=True)
+    package.__path__.insert(0, str(folder))
+from bot.domain.dates.cells import minutes
+from handlers import schemes
+print(minutes("1h30"), schemes.register.__module__)
+"""
+
 
 def run(program, given=""):
     done = subprocess.run(  # noqa: S603 - our own programs
@@ -83,3 +107,48 @@ def test_an_old_program_runs_and_is_told_the_new_names():
     assert "<string>:3: DeprecationWarning: bot.domain.permissions is" in done.stderr
     assert "handlers.asking:Asking is deprecated; use bot.slack.router" in done.stderr
     assert "The keyword then is deprecated; use handler." in done.stderr
+
+
+def test_old_methods_are_found_on_classes_that_a_program_only_receives():
+    assert run(OLD_MEMBERS).stdout.split() == ["True", "True"]
+
+
+def test_folders_left_behind_by_an_update_do_not_hide_a_module(tmp_path):
+    done = run(STALE_FOLDERS, str(tmp_path))
+
+    assert done.stdout.split() == ["90", "handlers.funding"]
+
+
+def names_in(filename):
+    lines = (ROOT / "tests/data" / filename).read_text().splitlines()
+    return {
+        f"{module}:{name}" for module, *names in map(str.split, lines) for name in names
+    }
+
+
+def imported_names(path):
+    """Yield what a file takes from other modules, as ``module:name``."""
+    nodes = list(ast.walk(ast.parse(path.read_text())))
+    modules = {}
+    for node in nodes:
+        if isinstance(node, ast.ImportFrom):
+            for alias in node.names:
+                modules[alias.asname or alias.name] = f"{node.module}.{alias.name}"
+                yield f"{node.module}:{alias.name}"
+    for node in nodes:
+        if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name):
+            yield f"{modules.get(node.value.id)}:{node.attr}"
+
+
+def test_our_code_uses_no_removed_name():
+    removed = names_in("removed_names.txt")
+    used = {
+        name
+        for package in ("bot", "handlers", "storage", "templates")
+        for path in (ROOT / package).rglob("*.py")
+        for name in imported_names(path)
+    }
+
+    assert "bot.slack.router:Request" in used
+    assert not removed & used
+    assert not removed & names_in("released_names.txt")
