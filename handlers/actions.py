@@ -185,9 +185,9 @@ def _expanded_form(request: Request) -> View:
     return _form(request, submitted.draft, submitted.source)
 
 
-def _record(request: Request, kept: create_modal.PendingAction | None = None) -> Post:
-    kept = kept or create_modal.read(request.view)
-    recorded = request.save(creation.record, draft=kept.draft, source=kept.source)
+def _record(request: Request, action: create_modal.PendingAction | None = None) -> Post:
+    action = action or create_modal.read(request.view)
+    recorded = request.save(creation.record, draft=action.draft, source=action.source)
     return create_modal.confirmation(recorded)
 
 
@@ -265,11 +265,11 @@ def _submit_group(request: Request) -> dict[str, Any]:
     return view.to_dict()
 
 
-def _message_form(request: Request, said: drafts.SourceMessage, source: str) -> View:
+def _message_form(request: Request, message: drafts.SourceMessage, source: str) -> View:
     """Return the modal for a message, or its action item if it was saved before."""
     collected = request.read(
         creation.draft_from_message,
-        said=said,
+        said=message,
         source=source,
         names=slack_names(request),
     )

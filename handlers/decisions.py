@@ -95,10 +95,10 @@ def _open(request: Request, *, text: str = "", supersedes: str = "") -> None:
 
 
 def _new(
-    request: Request, about: RecordModalState, *, text: str = "", supersedes: str = ""
+    request: Request, state: RecordModalState, *, text: str = "", supersedes: str = ""
 ) -> View:
     choices = request.read(decisions.form, supersedes=supersedes)
-    return cards.new_form(about, choices, text=text)
+    return cards.new_form(state, choices, text=text)
 
 
 def _submit_new(request: Request) -> Post:

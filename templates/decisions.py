@@ -169,25 +169,25 @@ def listing(found: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
-def voted(found: VoteResult) -> Post:
+def voted(result: VoteResult) -> Post:
     """Confirm the cluster's vote to the person who cast it."""
-    name, ref = mrkdwn(found.cluster), found.recorded.ref
-    word = found.choice.word.lower()
-    if found.before is None:
+    name, ref = mrkdwn(result.cluster), result.recorded.ref
+    word = result.choice.word.lower()
+    if result.before is None:
         return paragraph(f"{name} has voted on {ref}: *{word}*.")
-    if found.before is found.choice:
+    if result.before is result.choice:
         return paragraph(f"{name} has already voted *{word}* on {ref}.")
     return paragraph(
-        f"{name}'s vote on {ref} has been changed from *{found.before.word.lower()}* "
+        f"{name}'s vote on {ref} has been changed from *{result.before.word.lower()}* "
         f"to *{word}*."
     )
 
 
-def recorded(found: RecordedDecision) -> Post:
+def recorded(recorded_decision: RecordedDecision) -> Post:
     """Confirm a new decision and explain what happens next."""
-    decision = found.decision
+    decision = recorded_decision.decision
     text = f"Recorded as {decision.ref} ({STATES[decision.status]})."
-    if found.is_open:
+    if recorded_decision.is_open:
         text = f"Recorded as {decision.ref}. Clusters can now vote in the channel"
         text += (
             ", or you can enter all the votes there yourself."
@@ -196,8 +196,10 @@ def recorded(found: RecordedDecision) -> Post:
         )
     elif decision.quorum_met is None and decision.kind == DecisionKind.CONSENSUS:
         text += " The quorum wasn't checked because attendance hasn't been recorded."
-        if found.meeting is not None:
-            return paragraph(text, button("Record attendance", MARK, found.meeting))
+        if recorded_decision.meeting is not None:
+            return paragraph(
+                text, button("Record attendance", MARK, recorded_decision.meeting)
+            )
     return paragraph(text)
 
 
@@ -208,7 +210,7 @@ def superseded(new: RecordedDecision) -> Post:
 
 
 def new_form(
-    about: RecordModalState, choices: DecisionOptions, *, text: str = ""
+    state: RecordModalState, choices: DecisionOptions, *, text: str = ""
 ) -> View:
     """Return the modal for recording a decision."""
     meeting, old = choices.meeting, choices.old
@@ -228,7 +230,7 @@ def new_form(
         fields.input_for(_FIELDS["dissent"], None),
     )
     view = forms.modal(
-        NEW_FORM, about, blocks, title="Record a decision", submit="Record"
+        NEW_FORM, state, blocks, title="Record a decision", submit="Record"
     )
     return ExpandableModal(view, Decision)
 
@@ -253,24 +255,24 @@ def read_new(typed: Mapping[str, Any]) -> DecisionProposal:
 
 
 def votes_form(
-    about: RecordModalState, found: RecordedDecision, clusters: Sequence[Cluster]
+    state: RecordModalState, decision: RecordedDecision, clusters: Sequence[Cluster]
 ) -> View:
     """Return the modal for entering all votes, pre-filled with those already cast."""
     names = {each.key: each.name for each in clusters}
-    ballots = [each for each in found.ballots if each.cluster in names]
-    text = mrkdwn(truncate(found.decision.text, _SHOWN))
-    blocks: list[Content] = [forms.note(f"*{found.ref}* {text}")]
+    ballots = [each for each in decision.ballots if each.cluster in names]
+    text = mrkdwn(truncate(decision.decision.text, _SHOWN))
+    blocks: list[Content] = [forms.note(f"*{decision.ref}* {text}")]
     for choice in VoteChoice:
         voters = [each.cluster for each in ballots if each.choice is choice]
         blocks += forms.multi_select(choice.value, choice.word, names, voters)
     closes = "One vote per cluster. Submitting counts the votes and closes the vote."
     blocks.append(forms.note(closes))
-    title = f"Votes on {found.ref}"
-    return forms.modal(VOTES_FORM, about, blocks, title=title, submit="Count votes")
+    title = f"Votes on {decision.ref}"
+    return forms.modal(VOTES_FORM, state, blocks, title=title, submit="Count votes")
 
 
 def wording_form(
-    about: RecordModalState, stored: Decision, typed: Decision | None = None
+    state: RecordModalState, stored: Decision, typed: Decision | None = None
 ) -> View:
     """Return the wording modal. ``typed`` is unsaved input after a conflict."""
     blocks = [
@@ -287,7 +289,7 @@ def wording_form(
             f":warning: Someone else has just edited this. It now reads: {current}"
         )
         blocks.insert(0, forms.note(f"{warning}\nSave again to keep your version."))
-    return forms.modal(WORDING_FORM, about, blocks, title=f"Edit {stored.ref}")
+    return forms.modal(WORDING_FORM, state, blocks, title=f"Edit {stored.ref}")
 
 
 STATES = {

@@ -241,7 +241,7 @@ def _number_of_successors(plan: SuccessionPlan) -> str:
     return ""
 
 
-def _new(plan: SuccessionPlan, parties: Parties, known: Iterable[Cluster]) -> str:
+def _new(plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]) -> str:
     number = len(plan.successors) + len(plan.new)
     if plan.kind is SuccessionKind.SPLIT and number < 2:  # noqa: PLR2004 - one is no split
         return "A split needs at least two clusters. Please enter one name per line."
@@ -252,14 +252,16 @@ def _new(plan: SuccessionPlan, parties: Parties, known: Iterable[Cluster]) -> st
     if len(plan.new) > MAX_NEW:
         return f"Please enter no more than {MAX_NEW} names."
     problems = (length_error(name, MAX_NAME) for name in plan.new)
-    return next(filter(None, problems), "") or _name_taken(plan, parties, known)
+    return next(filter(None, problems), "") or _name_taken(plan, parties, clusters)
 
 
 def _name_taken(
-    plan: SuccessionPlan, parties: Parties, known: Iterable[Cluster]
+    plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]
 ) -> str:
     taken = [
-        (each.name, each) for each in known if each.status is OrganisationStatus.ACTIVE
+        (each.name, each)
+        for each in clusters
+        if each.status is OrganisationStatus.ACTIVE
     ]
     for index, name in enumerate(plan.new):
         if not keys(name):

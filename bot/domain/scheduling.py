@@ -81,9 +81,9 @@ def suggestion(meeting: Meeting, situation: OpenBusiness) -> Practice | None:
     return situation.practice if is_open and not is_planned else None
 
 
-def last_held(known: Iterable[Meeting], before: Meeting) -> Meeting | None:
+def last_held(meetings: Iterable[Meeting], before: Meeting) -> Meeting | None:
     """Return the last meeting that was held before another one."""
-    held = (each for each in known if each.status is MeetingStatus.HELD)
+    held = (each for each in meetings if each.status is MeetingStatus.HELD)
     earlier = [each for each in held if each.starts_at < before.starts_at]
     return max(earlier, key=lambda each: (each.starts_at, each.number), default=None)
 

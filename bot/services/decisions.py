@@ -102,22 +102,24 @@ def key_of(decision_id: int, what: str) -> str:
 
 
 def post(
-    work: UnitOfWork, found: RecordedDecision, kind: MessageKind, what: str
+    work: UnitOfWork, decision: RecordedDecision, kind: MessageKind, what: str
 ) -> None:
     """Post about a decision in its meeting's thread, or else in the channel."""
-    about = found.decision.id
-    thread = threads.thread_of(work, found.meeting_id) if found.meeting_id else None
+    about = decision.decision.id
+    thread = (
+        threads.thread_of(work, decision.meeting_id) if decision.meeting_id else None
+    )
     work.post_news(kind, about, key=key_of(about, what), thread_key=thread)
 
 
 def refresh(
-    work: UnitOfWork, found: RecordedDecision, verb: str = ""
+    work: UnitOfWork, decision: RecordedDecision, verb: str = ""
 ) -> RecordedDecision:
     """Refresh a decision's channel post, and log ``verb`` if given."""
-    post(work, found, MessageKind.DECISION_REFRESH, f"v{found.decision.version}")
+    post(work, decision, MessageKind.DECISION_REFRESH, f"v{decision.decision.version}")
     if verb:
-        work.audit(verb, "decision", found.decision.id)
-    return found
+        work.audit(verb, "decision", decision.decision.id)
+    return decision
 
 
 def store(work: UnitOfWork, changed: Decision, verb: str = "") -> RecordedDecision:
@@ -267,21 +269,21 @@ def _new_decision(
     return rules.adopt(new, on=work.today, quorum=True)
 
 
-def _rewordable(work: UserUnitOfWork, found: RecordedDecision) -> RecordedDecision:
-    if found.is_open and found.ballots:
+def _rewordable(work: UserUnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+    if decision.is_open and decision.ballots:
         raise InvalidTransitionError(
-            f"Clusters have already voted on the current wording of {found.ref}. "
+            f"Clusters have already voted on the current wording of {decision.ref}. "
             "Withdraw it and record a new decision instead."
         )
-    if found.is_open:
-        return found
-    meeting = meeting_of(work, found)
+    if decision.is_open:
+        return decision
+    meeting = meeting_of(work, decision)
     if meeting is None or meeting.minutes_status is MinutesStatus.APPROVED:
         raise InvalidTransitionError(
-            f"{found.ref} can no longer be edited. To replace it with a new decision, "
-            f"use /decision supersede {found.ref}."
+            f"{decision.ref} can no longer be edited. To replace it with a new "
+            f"decision, use /decision supersede {decision.ref}."
         )
-    return found
+    return decision
 
 
 @command(Permission.VOTE)
@@ -412,25 +414,28 @@ def _close_vote(work: UnitOfWork, now: DecisionView) -> DecisionView:
 
 
 def _cast(
-    work: UserUnitOfWork, found: RecordedDecision, cluster_id: int, choice: VoteChoice
+    work: UserUnitOfWork,
+    decision: RecordedDecision,
+    cluster_id: int,
+    choice: VoteChoice,
 ) -> bool:
     who = {"cluster_id": cluster_id, "person_id": work.caller.person.id}
-    return decision_rows.cast(work.session, found.decision.id, choice=choice, **who)
+    return decision_rows.cast(work.session, decision.decision.id, choice=choice, **who)
 
 
-def _require_open(work: UnitOfWork, found: RecordedDecision) -> RecordedDecision:
-    if not found.is_open or found.is_over(work.now):
+def _require_open(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+    if not decision.is_open or decision.is_over(work.now):
         raise InvalidTransitionError(
-            f"Voting on {found.ref} has closed. To see the result, use /decision show "
-            f"{found.ref}."
+            f"Voting on {decision.ref} has closed. To see the result, use /decision "
+            f"show {decision.ref}."
         )
-    return found
+    return decision
 
 
-def _enterable(work: UnitOfWork, found: RecordedDecision) -> RecordedDecision:
-    if _require_open(work, found).decision.kind != DecisionKind.VOTE:
+def _enterable(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+    if _require_open(work, decision).decision.kind != DecisionKind.VOTE:
         raise InvalidTransitionError(
-            f"{found.ref} is a written procedure, so each cluster votes for itself "
+            f"{decision.ref} is a written procedure, so each cluster votes for itself "
             "using the buttons in the channel."
         )
-    return found
+    return decision

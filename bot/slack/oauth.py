@@ -152,9 +152,9 @@ class OAuthWorkspaces:
         for each in due:
             yield partial(self._erase if each.removed_at else self._refresh, each)
 
-    def _refresh(self, found: Installation) -> None:
+    def _refresh(self, installation: Installation) -> None:
         """Refresh a token; claim the row first, as a refresh token works only once."""
-        claimed = self._update(found, due_at=self._clock() + _RETRY_INTERVAL)
+        claimed = self._update(installation, due_at=self._clock() + _RETRY_INTERVAL)
         try:
             if claimed and self._is_installed(claimed, _REMOVED):
                 sealed = self._keys.rotate(claimed.sealed).decode()
@@ -168,34 +168,36 @@ class OAuthWorkspaces:
             why = errors.error_code(error)
             logger.warning(
                 "The token of workspace %s could not be refreshed: %s",
-                found.team_id,
+                installation.team_id,
                 why,
             )
 
-    def _is_installed(self, found: Installation, removed: frozenset[str]) -> bool:
+    def _is_installed(
+        self, installation: Installation, removed: frozenset[str]
+    ) -> bool:
         """Return whether the app is still installed; if not, delete its tokens."""
         try:
-            client(self.settings, self._tokens(found).access).auth_test()
+            client(self.settings, self._tokens(installation).access).auth_test()
         except SlackApiError as error:
             if errors.classify(error).code in removed:
-                logger.info("Workspace %s removed the app.", found.team_id)
+                logger.info("Workspace %s removed the app.", installation.team_id)
                 now = self._clock()
                 end = now + timedelta(self.settings.convenor_keep_removed_days)
-                self._update(found, sealed="", removed_at=now, due_at=end)
+                self._update(installation, sealed="", removed_at=now, due_at=end)
                 return False
         return True
 
-    def _erase(self, found: Installation) -> None:
+    def _erase(self, installation: Installation) -> None:
         with self._db.begin() as session:
-            if installation_rows.delete(session, found):
-                for sig in sigs.of_team(session, found.team_id):
+            if installation_rows.delete(session, installation):
+                for sig in sigs.of_team(session, installation.team_id):
                     erasure.erase_group(session, sig.id)
-                logger.info("Workspace %s has been erased.", found.team_id)
+                logger.info("Workspace %s has been erased.", installation.team_id)
 
-    def _update(self, found: Installation, **values: Any) -> Installation | None:
+    def _update(self, installation: Installation, **values: Any) -> Installation | None:
         with self._db.begin() as session:
-            is_changed = installation_rows.update(session, found, **values)
-        return replace(found, **values) if is_changed else None
+            is_changed = installation_rows.update(session, installation, **values)
+        return replace(installation, **values) if is_changed else None
 
     def _exchange(self, **asked: str) -> SlackResponse:
         return client(self.settings).oauth_v2_access(
@@ -204,19 +206,21 @@ class OAuthWorkspaces:
             **asked,
         )
 
-    def _workspace(self, found: Installation | None) -> Workspace | None:
-        if found is None or found.removed_at:
+    def _workspace(self, installation: Installation | None) -> Workspace | None:
+        if installation is None or installation.removed_at:
             return None
-        theirs = client(self.settings, self._tokens(found).access)
-        return Workspace(theirs, found.team_id, found.bot_id, found.bot_user_id)
+        theirs = client(self.settings, self._tokens(installation).access)
+        return Workspace(
+            theirs, installation.team_id, installation.bot_id, installation.bot_user_id
+        )
 
     def _encrypt(self, answer: SlackResponse) -> str:
         tokens = _Tokens(answer["access_token"], answer.get("refresh_token"))
         return self._keys.encrypt(json.dumps(tokens).encode()).decode()
 
-    def _tokens(self, found: Installation) -> _Tokens:
+    def _tokens(self, installation: Installation) -> _Tokens:
         try:
-            return _Tokens(*json.loads(self._keys.decrypt(found.sealed)))
+            return _Tokens(*json.loads(self._keys.decrypt(installation.sealed)))
         except InvalidToken:
             raise SettingsError(_WRONG_KEY) from None
 

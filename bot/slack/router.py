@@ -424,10 +424,10 @@ def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
     ask.run(form_drafts.save_draft, form=form, view=view, typed=typed)
 
 
-def _finish_submission(request: Request, said: Post | None) -> None:
+def _finish_submission(request: Request, post: Post | None) -> None:
     """Reply to a submission and delete its draft."""
-    if said is not None:
-        request.reply(said)
+    if post is not None:
+        request.reply(post)
     with suppress(ConvenorError):
         request.run(form_drafts.discard, view=str(request.view.get("root_view_id")))
 

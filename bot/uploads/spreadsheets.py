@@ -93,9 +93,9 @@ def plan(
     return ImportPlan(tables=planned, notes=tuple(notes))
 
 
-def to_json(found: ImportPlan) -> Any:
+def to_json(import_plan: ImportPlan) -> Any:
     """Serialise a plan, to store it until the user confirms."""
-    return _adapter().dump_python(found, mode="json")
+    return _adapter().dump_python(import_plan, mode="json")
 
 
 def from_json(stored: Any) -> ImportPlan:

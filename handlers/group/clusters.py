@@ -33,11 +33,11 @@ def register(on: Router) -> None:
     on.action(cluster_views.BACK, handler=_go_back)
 
 
-def _form(request: Request, about: RecordModalState, card: ClusterCard | None) -> View:
+def _form(request: Request, state: RecordModalState, card: ClusterCard | None) -> View:
     if card is None or not card.may_manage:
         request.require(Permission.MANAGE_CLUSTERS)
     return cluster_views.basics(
-        about, EditResult(stored=card.record if card else BLANK)
+        state, EditResult(stored=card.record if card else BLANK)
     )
 
 
@@ -68,6 +68,6 @@ def _go_back(request: Request) -> None:
 
 
 def _profile(
-    request: Request, about: RecordModalState, edited: EditResult[Cluster]
+    request: Request, state: RecordModalState, edited: EditResult[Cluster]
 ) -> View:
-    return cluster_views.profile(about, edited, request.read(clusters.networks))
+    return cluster_views.profile(state, edited, request.read(clusters.networks))

@@ -212,7 +212,7 @@ def _practice(request: Request, text: str) -> None:
     request.redispatch(wanted, channel=sig.channel_id)
 
 
-def _account(about: MemberModalState) -> SlackAccount:
+def _account(state: MemberModalState) -> SlackAccount:
     return SlackAccount(
-        user_id=str(about.user), team_id=str(about.team), zone=about.zone
+        user_id=str(state.user), team_id=str(state.team), zone=state.zone
     )

@@ -25,17 +25,17 @@ def register(on: Router) -> None:
 
 def _form(
     _: Request,
-    about: RecordModalState,
+    state: RecordModalState,
     edited: EditResult[Network],
     card: NetworkCard | None,
 ) -> View:
-    return network_views.details(about, edited, card.liaison if card else None)
+    return network_views.details(state, edited, card.liaison if card else None)
 
 
 def _reopen_form(
-    request: Request, about: RecordModalState, edited: EditResult[Network]
+    request: Request, state: RecordModalState, edited: EditResult[Network]
 ) -> View:
-    return network_views.details(about, edited, request.inputs.get("liaison") or None)
+    return network_views.details(state, edited, request.inputs.get("liaison") or None)
 
 
 def _contact(request: Request, card: NetworkCard) -> None:
@@ -47,6 +47,6 @@ def _contact(request: Request, card: NetworkCard) -> None:
 
 
 def _reopen_contact(
-    request: Request, about: RecordModalState, edited: EditResult[Network]
+    request: Request, state: RecordModalState, edited: EditResult[Network]
 ) -> View:
-    return network_views.contact(about, edited, str(request.inputs["day"]))
+    return network_views.contact(state, edited, str(request.inputs["day"]))

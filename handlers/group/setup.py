@@ -218,8 +218,8 @@ def _overview(settings: setup_service.GroupSettings, *, note: str = "") -> View:
     )
 
 
-def _check_chairs_channel(request: Request, about: SettingsModalState) -> None:
-    if chosen := about.typed.get("chairs_channel_id"):
+def _check_chairs_channel(request: Request, state: SettingsModalState) -> None:
+    if chosen := state.typed.get("chairs_channel_id"):
         _require_chairs_channel(request.args.client, str(chosen))
 
 

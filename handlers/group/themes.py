@@ -29,11 +29,11 @@ def register(on: Router) -> None:
 
 def _form(
     request: Request,
-    about: RecordModalState,
+    state: RecordModalState,
     edited: EditResult[Theme],
     _card: object = None,
 ) -> View:
-    return theme_views.form(about, edited, request.read(themes.listed))
+    return theme_views.form(state, edited, request.read(themes.listed))
 
 
 def _ask_merge(request: Request, card: ThemeCard) -> None:

@@ -109,27 +109,27 @@ def _save(request: Request) -> None:
     request.run_job(save)
 
 
-def _refresh_preview(request: Request, about: ButtonPayload) -> None:
+def _refresh_preview(request: Request, payload: ButtonPayload) -> None:
     """Replace a superseded or expired preview with a new one."""
-    _preview(request, about, instead=True, is_renewed=True)
+    _preview(request, payload, instead=True, is_renewed=True)
 
 
 def _preview(
     request: Request,
-    about: ButtonPayload,
+    payload: ButtonPayload,
     *,
     file: SharedFile | None = None,
     instead: bool = False,
     is_renewed: bool = False,
 ) -> None:
-    file = file or _fetch_source(request, str(about["f"]))
+    file = file or _fetch_source(request, str(payload["f"]))
     if file.user != request.caller.person.user_id:
         raise NotAllowedError(
             "Someone else shared this table. Please share it again yourself."
         )
     mapping = (
-        ColumnMapping(TableKind(about["k"]), about.get("m", ()))
-        if "k" in about
+        ColumnMapping(TableKind(payload["k"]), payload.get("m", ()))
+        if "k" in payload
         else None
     )
     has_mail = request.deps.has_links
@@ -143,17 +143,17 @@ def _preview(
     plan_id = digest(repr(plan))[:16]
     stored = {"id": plan_id, "plan": spreadsheets.to_json(plan)}
     request.run(
-        form_drafts.save_draft, form=f"plan:{about['f']}", view=plan_id, typed=stored
+        form_drafts.save_draft, form=f"plan:{payload['f']}", view=plan_id, typed=stored
     )
     post = spreadsheet_views.preview(
-        plan, {**about, "p": plan_id}, is_renewed=is_renewed
+        plan, {**payload, "p": plan_id}, is_renewed=is_renewed
     )
     request.reply(post, instead=instead)
 
 
-def _stored_plan(request: Request, about: ButtonPayload) -> ImportPlan | None:
-    stored = request.read(form_drafts.find, form=f"plan:{about['f']}")
-    is_same = stored and stored["id"] == about.get("p")
+def _stored_plan(request: Request, payload: ButtonPayload) -> ImportPlan | None:
+    stored = request.read(form_drafts.find, form=f"plan:{payload['f']}")
+    is_same = stored and stored["id"] == payload.get("p")
     return spreadsheets.from_json(stored["plan"]) if is_same else None
 
 

@@ -34,11 +34,11 @@ def _editable_sheet(request: Request, text: str) -> AttendanceSheet:
     return request.read(attendance.editable_sheet, text=text)
 
 
-def _open(request: Request, found: AttendanceSheet) -> None:
+def _open(request: Request, sheet: AttendanceSheet) -> None:
     about = replace(
-        request.new_modal_state(found.meeting.number), nonce=found.stored.digest
+        request.new_modal_state(sheet.meeting.number), nonce=sheet.stored.digest
     )
-    request.open_modal(attendance_views.form(about, found))
+    request.open_modal(attendance_views.form(about, sheet))
 
 
 def _submit(request: Request) -> Post | View:

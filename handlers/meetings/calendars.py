@@ -62,9 +62,9 @@ def _switch_off(request: Request) -> None:
     )
 
 
-def _show(request: Request, found: CalendarFeed, *, instead: bool) -> None:
+def _show(request: Request, feed: CalendarFeed, *, instead: bool) -> None:
     request.reply(
-        calendar_views.feed(found, request.deps.public_url or ""), instead=instead
+        calendar_views.feed(feed, request.deps.public_url or ""), instead=instead
     )
 
 

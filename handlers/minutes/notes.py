@@ -262,13 +262,13 @@ def _submit_meeting(request: Request) -> AfterAck:
     return read_again if held else partial(_redraw, request, state, found)
 
 
-def _redraw(request: Request, state: NotesState, found: NotesPreview) -> None:
+def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) -> None:
     """Replace the preview that the modal was opened from, or send a new one."""
     again = request.with_payload(
         request.args.body | {"response_url": state.response_url}
     )
     again.args.respond = Respond(response_url=state.response_url)
-    again.reply(preview.preview(found, at=state.index), instead=True)
+    again.reply(preview.preview(notes_preview, at=state.index), instead=True)
 
 
 def _save(request: Request) -> None:

@@ -78,58 +78,58 @@ def read_submission(request: Request) -> tuple[PracticeModalState, PracticeFormV
 
 def save_step(
     request: Request,
-    about: PracticeModalState,
+    state: PracticeModalState,
     answers: PracticeFormValues,
     check: ContentCheck = practice_validation.check_lengths,
 ) -> SavedForm:
     """Save one step's values to the draft, or to the caller's working copy."""
-    if about.practice_id:
+    if state.practice_id:
         written = request.save(
             practices.keep_edit,
-            practice_id=about.practice_id,
-            revision=about.revision,
+            practice_id=state.practice_id,
+            revision=state.revision,
             change=answers.onto,
             strict=check,
         )
-        return _edited(request, about, written)
+        return _edited(request, state, written)
     draft = request.save(
         practices.save_draft,
-        nonce=about.nonce,
+        nonce=state.nonce,
         change=answers.onto,
         cluster_id=answers.cluster_id,
-        call_id=about.call_id,
+        call_id=state.call_id,
         strict=check,
     )
-    return _of_draft(request, about, draft)
+    return _of_draft(request, state, draft)
 
 
 def _of_draft(
-    request: Request, about: PracticeModalState, draft: Practice
+    request: Request, state: PracticeModalState, draft: Practice
 ) -> SavedForm:
-    return SavedForm(about, draft.content, base_context(request, draft, about), draft)
+    return SavedForm(state, draft.content, base_context(request, draft, state), draft)
 
 
 def _edited(
-    request: Request, about: PracticeModalState, written: PracticeEditResult
+    request: Request, state: PracticeModalState, written: PracticeEditResult
 ) -> SavedForm:
     """Return the form's state for an edit, with review remarks and conflicts."""
     practice = written.practice
     offered = replace(
-        base_context(request, practice, about),
+        base_context(request, practice, state),
         remarks=request.read(reviews.remarks, practice=practice),
         others=written.others,
         since=written.since,
     )
-    about = replace(about, revision=practice.revision)
-    return SavedForm(about, written.content, offered, practice)
+    state = replace(state, revision=practice.revision)
+    return SavedForm(state, written.content, offered, practice)
 
 
 def base_context(
-    request: Request, practice: Practice | None, about: PracticeModalState
+    request: Request, practice: Practice | None, state: PracticeModalState
 ) -> PracticeFormContext:
     """Return the form's context that needs no query; ``practice`` is None if new."""
     consent, author = practice.consent if practice else None, request.caller.person
-    declared = about.declared or Declaration(
+    declared = state.declared or Declaration(
         has_rights=consent is not None,
         may_publish=consent is not None and consent.publish,
         names_no_patient=consent is not None and consent.names_no_patient,
@@ -155,14 +155,14 @@ def with_options(request: Request, choices: PracticeFormContext) -> PracticeForm
     )
 
 
-def first_step(request: Request, kept: SavedForm, *, note: str = "") -> View:
+def first_step(request: Request, saved_form: SavedForm, *, note: str = "") -> View:
     """Return the first step, prefilled with the saved content."""
-    choices = replace(with_options(request, kept.choices), note=note)
-    return form.step_1(kept.about, kept.content, choices)
+    choices = replace(with_options(request, saved_form.choices), note=note)
+    return form.step_1(saved_form.about, saved_form.content, choices)
 
 
-def _second_step(kept: SavedForm) -> View:
-    return form.step_2(kept.about, kept.content, kept.choices)
+def _second_step(saved_form: SavedForm) -> View:
+    return form.step_2(saved_form.about, saved_form.content, saved_form.choices)
 
 
 def _edit_pressed(request: Request) -> None:
@@ -328,13 +328,13 @@ def _submit_duplicate_choice(request: Request) -> Post | View:
 
 
 def _submit(
-    request: Request, about: PracticeModalState, answers: PracticeFormValues
+    request: Request, state: PracticeModalState, answers: PracticeFormValues
 ) -> Post:
     practice = request.save(
         practices.submit,
-        nonce=about.nonce,
+        nonce=state.nonce,
         change=answers.onto,
-        declaration=about.declared or Declaration(),
+        declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
     )
     return submitted(request, practice)
@@ -351,12 +351,12 @@ def submitted(request: Request, practice: Practice) -> Post:
 
 
 def _edit(
-    request: Request, about: PracticeModalState, answers: PracticeFormValues
+    request: Request, state: PracticeModalState, answers: PracticeFormValues
 ) -> Post | View:
     written = request.save(
         practices.edit,
-        practice_id=about.practice_id or 0,
-        revision=about.revision,
+        practice_id=state.practice_id or 0,
+        revision=state.revision,
         change=answers.onto,
         declaration=answers.declared,
         needed=request.deps.reviews,
@@ -365,4 +365,4 @@ def _edit(
         return submitted(request, written.practice)
     if written.is_saved:
         return practice_notifications.edited_for_author(written.practice)
-    return _second_step(_edited(request, about, written))
+    return _second_step(_edited(request, state, written))

@@ -108,12 +108,12 @@ def open_draft(request: Request, draft: Practice) -> None:
 
 
 def _open(
-    request: Request, about: PracticeModalState, content: PracticeContent
+    request: Request, state: PracticeModalState, content: PracticeContent
 ) -> None:
     licence = request.caller.sig.licence
     request.open_modal(
         short_form.view(
-            about, ShortFormAnswers.of(content), licence=licence, details=content
+            state, ShortFormAnswers.of(content), licence=licence, details=content
         )
     )
 

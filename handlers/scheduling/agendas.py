@@ -58,13 +58,13 @@ def _propose(request: Request) -> None:
     _open_new(request, request.read(agendas.choices, text=number, suggested=suggested))
 
 
-def _open_new(request: Request, found: AgendaItemOptions, *, text: str = "") -> None:
+def _open_new(request: Request, options: AgendaItemOptions, *, text: str = "") -> None:
     if timed := _TIMED.fullmatch(text):
-        item = replace(found.item, minutes=int(timed[2]))
-        text, found = timed[1], replace(found, item=item)
+        item = replace(options.item, minutes=int(timed[2]))
+        text, options = timed[1], replace(options, item=item)
     request.open_modal(
         agenda_views.new_item_modal(
-            request.new_modal_state(found.meeting.number), found, text=text
+            request.new_modal_state(options.meeting.number), options, text=text
         )
     )
 
@@ -130,11 +130,11 @@ def _load_agenda(request: Request) -> Agenda:
     return request.read(agendas.get_agenda, text=str(request.numbers[0]))
 
 
-def _redraw(request: Request, found: Agenda) -> None:
+def _redraw(request: Request, agenda: Agenda) -> None:
     """Redraw the agenda on the page that held the clicked button."""
     *_, offset = _button_value(request)
     request.reply(
-        agenda_views.listing(found, offset=offset), instead=request.is_private
+        agenda_views.listing(agenda, offset=offset), instead=request.is_private
     )
 
 

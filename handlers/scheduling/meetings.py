@@ -285,17 +285,17 @@ def _decide_on_holiday(request: Request) -> None:
     request.reply(meeting_messages.holiday_resolved(decided.meeting), instead=True)
 
 
-def _form_state(request: Request, found: MeetingChange) -> MeetingModalState:
-    series = found.series.version if found.series else 1
+def _form_state(request: Request, change: MeetingChange) -> MeetingModalState:
+    series = change.series.version if change.series else 1
     return MeetingModalState(
         sig_id=request.caller.sig.id,
         nonce=request.new_modal_state().nonce,
-        number=found.meeting.number,
-        seen=SeenVersions(meeting=found.meeting.version, series=series),
+        number=change.meeting.number,
+        seen=SeenVersions(meeting=change.meeting.version, series=series),
     )
 
 
 def _with_current_version(
-    about: MeetingModalState, done: MeetingChange
+    state: MeetingModalState, done: MeetingChange
 ) -> MeetingModalState:
-    return replace(about, seen=replace(about.seen, meeting=done.meeting.version))
+    return replace(state, seen=replace(state.seen, meeting=done.meeting.version))

@@ -89,16 +89,14 @@ def changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str
     return {name: new for name, new in values.items() if getattr(row, name) != new}
 
 
-def apply_plan(session: Session, found: OutboxPlan) -> None:
+def apply_plan(session: Session, plan: OutboxPlan) -> None:
     """Apply a plan, skipping rows that a worker has claimed in the meantime."""
-    if found.gone:
+    if plan.gone:
         ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
-        update_rows(
-            session, OutboxRow, ended, id=found.gone, state=MessageState.PENDING
-        )
-    for row_id, values in sorted(found.changes.items()):
+        update_rows(session, OutboxRow, ended, id=plan.gone, state=MessageState.PENDING)
+    for row_id, values in sorted(plan.changes.items()):
         update_rows(session, OutboxRow, values, id=row_id, state=_UNSENT)
-    outbox.enqueue(session, *found.new)
+    outbox.enqueue(session, *plan.new)
 
 
 def reconcile(

@@ -126,84 +126,88 @@ def upcoming_meetings(session: Session, sig_id: int, now: datetime) -> tuple[int
     return tuple(number for number, end in _MEETINGS.all(session, **where) if end > now)
 
 
-def actions(session: Session, whose: OwnerFilter, today: date) -> HomePage[OpenAction]:
+def actions(
+    session: Session, owner_filter: OwnerFilter, today: date
+) -> HomePage[OpenAction]:
     """Return the user's open actions by due date, with snoozed ones last."""
     row, helper = ActionItemRow, ActionCoOwnerRow
     helps = select(helper.action_id).where(
-        whose.owns(col(helper.person_id), col(helper.cluster_id))
+        owner_filter.owns(col(helper.person_id), col(helper.cluster_id))
     )
-    is_owner = whose.owns(col(row.owner_person_id), col(row.owner_cluster_id))
+    is_owner = owner_filter.owns(col(row.owner_person_id), col(row.owner_cluster_id))
     query = (
         _fields(OpenAction, row)
-        .add_columns(whose.share().label("share"))
+        .add_columns(owner_filter.share().label("share"))
         .where(
-            row.sig_id == whose.sig_id,
+            row.sig_id == owner_filter.sig_id,
             col(row.status).not_in(FINISHED),
             is_owner | col(row.id).in_(helps),
         )
     )
     is_snoozed = sa.case((col(row.snoozed_until) > today, 1), else_=0)
     query = query.order_by(is_snoozed, col(row.due_on).nulls_last(), row.number)
-    return _page(session, query, HomeList.ACTIONS, whose, OpenAction)
+    return _page(session, query, HomeList.ACTIONS, owner_filter, OpenAction)
 
 
-def practices(session: Session, whose: OwnerFilter) -> HomePage[Practice]:
+def practices(session: Session, owner_filter: OwnerFilter) -> HomePage[Practice]:
     """Return the user's practices, first those that need their attention."""
     row, status = PracticeRow, col(PracticeRow.status)
     query = _practices().where(
-        row.sig_id == whose.sig_id,
-        row.author_id == whose.person_id,
+        row.sig_id == owner_filter.sig_id,
+        row.author_id == owner_filter.person_id,
         status.in_(_PRACTICE_ORDER),
     )
     rank = sa.case({each: at for at, each in enumerate(_PRACTICE_ORDER)}, value=status)
     query = query.order_by(rank, col(row.number).desc(), col(row.id).desc())
-    return _page(session, query, HomeList.PRACTICES, whose, _practice)
+    return _page(session, query, HomeList.PRACTICES, owner_filter, _practice)
 
 
-def reviews(session: Session, whose: OwnerFilter) -> HomePage[ReviewTask]:
+def reviews(session: Session, owner_filter: OwnerFilter) -> HomePage[ReviewTask]:
     """Return the user's pending reviews, oldest first."""
     query = (
         _practices()
         .add_columns(ReviewRow.asked_at)
         .where(
             ReviewRow.practice_id == PracticeRow.id,
-            ReviewRow.sig_id == whose.sig_id,
-            ReviewRow.reviewer_id == whose.person_id,
+            ReviewRow.sig_id == owner_filter.sig_id,
+            ReviewRow.reviewer_id == owner_filter.person_id,
             ReviewRow.state == ReviewState.OPEN,
             ReviewRow.revision == PracticeRow.revision,
             col(PracticeRow.status).in_(IN_REVIEW),
         )
     )
     query = query.order_by(ReviewRow.asked_at, ReviewRow.id)
-    return _page(session, query, HomeList.REVIEWS, whose, _task)
+    return _page(session, query, HomeList.REVIEWS, owner_filter, _task)
 
 
-def polls(session: Session, whose: OwnerFilter, now: datetime) -> HomePage[Poll]:
+def polls(session: Session, owner_filter: OwnerFilter, now: datetime) -> HomePage[Poll]:
     """Return the open polls that the user has not answered, by deadline."""
     answered = select(PollSlotRow.poll_id).where(
         PollAnswerRow.slot_id == PollSlotRow.id,
-        PollAnswerRow.person_id == whose.person_id,
+        PollAnswerRow.person_id == owner_filter.person_id,
     )
     query = _fields(Poll, PollRow).where(
-        PollRow.sig_id == whose.sig_id,
+        PollRow.sig_id == owner_filter.sig_id,
         PollRow.state == PollState.OPEN,
         PollRow.deadline_at > now,
         col(PollRow.id).not_in(answered),
     )
     query = query.order_by(PollRow.deadline_at, PollRow.id)
-    return _page(session, query, HomeList.POLLS, whose, Poll)
+    return _page(session, query, HomeList.POLLS, owner_filter, Poll)
 
 
-def sections(session: Session, whose: OwnerFilter) -> HomePage[OwnSection]:
+def sections(session: Session, owner_filter: OwnerFilter) -> HomePage[OwnSection]:
     """Return the sections assigned to the user, in the paper's order."""
     query = _fields(OwnSection, SectionRow).where(
         WhitePaperRow.id == SectionRow.paper_id,
-        WhitePaperRow.sig_id == whose.sig_id,
+        WhitePaperRow.sig_id == owner_filter.sig_id,
         col(SectionRow.removed_at).is_(None),
-        whose.owns(col(SectionRow.owner_person_id), col(SectionRow.owner_cluster_id)),
+        owner_filter.owns(
+            col(SectionRow.owner_person_id), col(SectionRow.owner_cluster_id)
+        ),
     )
     query = query.order_by(SectionRow.position, SectionRow.id)
-    return _page(session, query, HomeList.SECTIONS, whose, OwnSection)
+    return _page(session, query, HomeList.SECTIONS, owner_filter, OwnSection)
 
 
 def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
@@ -263,14 +267,14 @@ def _page(
     session: Session,
     query: Any,
     part: HomeList,
-    whose: OwnerFilter,
+    owner_filter: OwnerFilter,
     make: Callable[..., T],
 ) -> HomePage[T]:
     """Return the user's current page of a list, always in two queries."""
     run = session.connection().execute
     counted = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
     total = run(counted).scalar_one()
-    offset = page_start(part, whose.places.get(part, 0), total)
+    offset = page_start(part, owner_filter.places.get(part, 0), total)
     rows = run(query.limit(SIZES[part]).offset(offset)).mappings()
     items = tuple(make(**row) for row in rows)
     return HomePage(part=part, total=total, offset=offset, items=items)

@@ -99,7 +99,7 @@ def heirs(session: Session, sig_id: int) -> Mapping[int, set[int]]:
 
 
 def paper_material(
-    session: Session, sig: Sig, known: Iterable[PracticeSummary]
+    session: Session, sig: Sig, summaries: Iterable[PracticeSummary]
 ) -> Snapshot:
     """Return a light snapshot, without long texts, for finding the paper's gaps.
 
@@ -112,7 +112,7 @@ def paper_material(
         themes=theme_rows.themes(session, sig.id),
         clusters=clusters.clusters(session, sig.id),
         networks=network_rows.networks(session, sig.id),
-        practices=tuple(each.practice for each in known),
+        practices=tuple(each.practice for each in summaries),
         recommendations=recommendations.all_recommendations(session, sig.id),
         meetings=MEETINGS.all(session, sig_id=sig.id),
     )

@@ -41,13 +41,13 @@ def add_window(
     return windows(session, sig_id, nonce=window.nonce)[0]
 
 
-def close_window(session: Session, found: CommentPeriod, *, at: datetime) -> None:
+def close_window(session: Session, period: CommentPeriod, *, at: datetime) -> None:
     """End a comment period.
 
     Raises:
         StaleVersionError: It has changed since it was read.
     """
-    update_versioned(session, CommentWindowRow, found, stale=_CHANGED, closes_at=at)
+    update_versioned(session, CommentWindowRow, period, stale=_CHANGED, closes_at=at)
 
 
 def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:

@@ -145,9 +145,9 @@ def bases(session: Session, sig_id: int) -> list[str]:
     return [*session.exec(query.order_by(col(PaperImportRow.id)))]
 
 
-def update_import(session: Session, kept: PaperImport, **values: str) -> None:
+def update_import(session: Session, paper_import: PaperImport, **values: str) -> None:
     """Update an import's state or preview hash."""
-    update_rows(session, PaperImportRow, values, id=kept.id)
+    update_rows(session, PaperImportRow, values, id=paper_import.id)
 
 
 def purge_imports_before(session: Session, moment: datetime) -> int:

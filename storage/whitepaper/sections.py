@@ -179,18 +179,20 @@ def add(session: Session, paper_id: int, new: Section) -> int:
     return insert_record(session, SectionRow, new, paper_id=paper_id)
 
 
-def update(session: Session, kept: StoredSection, **values: Any) -> None:
+def update(session: Session, section: StoredSection, **values: Any) -> None:
     """Update a section with optimistic locking.
 
     Raises:
-        StaleVersionError: It has changed since ``kept`` was read.
+        StaleVersionError: It has changed since ``section`` was read.
     """
-    update_versioned(session, SectionRow, kept, stale=_CHANGED, **values)
+    update_versioned(session, SectionRow, section, stale=_CHANGED, **values)
 
 
-def remove(session: Session, kept: StoredSection) -> None:
+def remove(session: Session, section: StoredSection) -> None:
     """Mark a section as removed, as of its last update."""
-    update(session, kept, removed_at=session.get_one(SectionRow, kept.id).updated_at)
+    update(
+        session, section, removed_at=session.get_one(SectionRow, section.id).updated_at
+    )
 
 
 def reorder(session: Session, section_ids: Sequence[int]) -> None:

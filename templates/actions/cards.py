@@ -46,20 +46,22 @@ _LISTS = {
 }
 
 
-def detail_card(told: ActionDetails) -> Post:
+def detail_card(details: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
-    shown, action = told.shown, told.shown.action
+    shown, action = details.shown, details.shown.action
     first = (
-        [formatting.DONE, formatting.SNOOZE] if told.may_work and action.is_open else []
+        [formatting.DONE, formatting.SNOOZE]
+        if details.may_work and action.is_open
+        else []
     )
     first += [formatting.TAKE] if action.needs_owner else []
     return Post.of(
-        "\n".join(filter(None, _facts(shown, told.today))),
+        "\n".join(filter(None, _facts(shown, details.today))),
         mrkdwn(truncate(action.detail, _DETAIL)),
-        "\n↳ ".join(_origins(told)),
+        "\n↳ ".join(_origins(details)),
         formatting.row(shown, *first),
         formatting.row(shown, *formatting.SECONDARY_BUTTONS[action.status])
-        if told.may_work
+        if details.may_work
         else None,
         text=f"{action.ref} ({formatting.state(action)}): {_title(action.title)}",
     )
@@ -69,10 +71,10 @@ def _title(text: str) -> str:
     return mrkdwn(truncate(text, _TITLE))
 
 
-def _facts(shown: ActionView, today: date) -> Iterator[str]:
-    action = shown.action
+def _facts(view: ActionView, today: date) -> Iterator[str]:
+    action = view.action
     yield f"*{action.ref}* {mrkdwn(truncate(action.title, SECTION_LIMIT // 4))}"
-    yield _owner_line(shown)
+    yield _owner_line(view)
     yield _due_line(action, today)
     if action.status is not ActionStatus.OPEN:
         reason = (
@@ -87,16 +89,16 @@ def _facts(shown: ActionView, today: date) -> Iterator[str]:
         yield f"Note: {mrkdwn(truncate(action.note, _ASIDE))}"
 
 
-def _owner_line(shown: ActionView) -> str:
-    if not shown.owner:
+def _owner_line(view: ActionView) -> str:
+    if not view.owner:
         return (
             f"{formatting.NEEDS_OWNER}."
-            if shown.action.is_open
+            if view.action.is_open
             else "No owner was assigned."
         )
-    helpers = formatting.co_owners(shown)
+    helpers = formatting.co_owners(view)
     with_help = f", with {helpers}" if helpers else ""
-    return f"Owner: {formatting.owner(shown)}{with_help}."
+    return f"Owner: {formatting.owner(view)}{with_help}."
 
 
 def _due_line(action: ActionItem, today: date) -> str:
@@ -111,22 +113,22 @@ def _due_line(action: ActionItem, today: date) -> str:
     return f"{text}."
 
 
-def _origins(told: ActionDetails) -> Iterator[str]:
+def _origins(details: ActionDetails) -> Iterator[str]:
     """Yield the action's origins in order: meeting, agenda item, decision and so on."""
-    if meeting := told.meeting:
+    if meeting := details.meeting:
         day = long_date(meeting.starts_local.date())
         yield f"From meeting *{meeting.ref}* {_title(meeting.title)}, {day}"
-    if told.point:
-        yield f"Agenda item: {_title(told.point.title)}"
-    if told.decision:
-        decision = told.decision.decision
+    if details.point:
+        yield f"Agenda item: {_title(details.point.title)}"
+    if details.decision:
+        decision = details.decision.decision
         yield f"Decision *{decision.ref}* {mrkdwn(truncate(decision.text, _ASIDE))}"
-    if practice := told.practice:
+    if practice := details.practice:
         yield f"Practice *{practice.ref}* {_title(practice.content.title)}"
-    if told.shown.action.section:
-        yield f"White paper section *{_title(told.section)}*"
-    if url := safe_url(told.shown.action.permalink):
-        by = f" from <@{told.said_by_user_id}>" if told.said_by_user_id else ""
+    if details.shown.action.section:
+        yield f"White paper section *{_title(details.section)}*"
+    if url := safe_url(details.shown.action.permalink):
+        by = f" from <@{details.said_by_user_id}>" if details.said_by_user_id else ""
         yield f"Created from <{url}|this message>{by}"
 
 
@@ -138,12 +140,14 @@ def ask_which_action(word: str) -> Post:
     )
 
 
-def with_actions(post: Post, found: RelatedRecords) -> Post:
+def with_actions(post: Post, records: RelatedRecords) -> Post:
     """Append the related decisions and action items to a record's card."""
-    decided = [f"*{each.ref}* {_title(each.decision.text)}" for each in found.decisions]
+    decided = [
+        f"*{each.ref}* {_title(each.decision.text)}" for each in records.decisions
+    ]
     parts = {
         "*Decisions*": decided,
-        "*Actions*": [_line(each, found) for each in found.actions],
+        "*Actions*": [_line(each, records) for each in records.actions],
     }
     texts = [
         "\n".join([heading, *truncate_list(lines, _MAX_ROWS, "• and {} more")])
@@ -156,16 +160,16 @@ def with_actions(post: Post, found: RelatedRecords) -> Post:
     return Post(text=text, blocks=blocks_of(post.blocks, texts))
 
 
-def _line(shown: ActionView, found: RelatedRecords) -> str:
-    text = formatting.line(shown, found.today).replace("\n", " · ")
-    number = shown.action.decision
-    named = {each.decision.number for each in found.decisions}
+def _line(view: ActionView, records: RelatedRecords) -> str:
+    text = formatting.line(view, records.today).replace("\n", " · ")
+    number = view.action.decision
+    named = {each.decision.number for each in records.decisions}
     by = (
         f" · from {label(RecordKind.DECISION, number)}"
         if number in named and number
         else ""
     )
-    point = found.points.get(shown.action.agenda_item or 0)
+    point = records.points.get(view.action.agenda_item or 0)
     about = f" · under _{_title(point)}_" if point else ""
     return f"• {text}{by}{about}"
 
@@ -200,30 +204,33 @@ def listing(found: ActionList, *, offset: int = 0) -> Post:
     return Post.of(text + _warnings(found.work), rows, turning, text=text)
 
 
-def _heading(found: ActionList) -> str:
-    chosen = found.chosen
+def _heading(action_list: ActionList) -> str:
+    chosen = action_list.chosen
     title = "Your actions" if chosen.is_mine else _LISTS[chosen.which]
     if chosen.meeting is not None:
         title += f" from {label(RecordKind.MEETING, chosen.meeting)}"
-    if found.cluster:
-        title += f" for {mrkdwn(truncate(found.cluster, _NAME))}"
+    if action_list.cluster:
+        title += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
     return title
 
 
-def _warnings(found: OpenActions) -> str:
+def _warnings(actions: OpenActions) -> str:
     parts = [
-        (found.overdue, "is overdue", "are overdue"),
-        (found.without_owner, "needs an owner", "need an owner"),
-        (found.without_date, "needs a due date", "need a due date"),
+        (actions.overdue, "is overdue", "are overdue"),
+        (actions.without_owner, "needs an owner", "need an owner"),
+        (actions.without_date, "needs a due date", "need a due date"),
     ]
     warnings = [f"{n} {one if n == 1 else many}" for n, one, many in parts if n]
     return f"\n:warning: {', '.join(warnings)}" if warnings else ""
 
 
-def _page_value(found: ActionList, offset: int) -> str:
-    typed, is_mine = truncate(found.chosen.typed, _TYPED), found.chosen.is_mine
+def _page_value(action_list: ActionList, offset: int) -> str:
+    typed, is_mine = (
+        truncate(action_list.chosen.typed, _TYPED),
+        action_list.chosen.is_mine,
+    )
     return forms.pack_metadata(
-        {"g": found.sig_id, "f": typed, "m": is_mine, "o": offset}
+        {"g": action_list.sig_id, "f": typed, "m": is_mine, "o": offset}
     )
 
 

@@ -86,8 +86,8 @@ def linked(worked: ActionResult) -> Post:
     return _confirmation(worked, f"{action.ref} {text}.")
 
 
-def _confirmation(worked: ActionResult, said: str, *, may_undo: bool = False) -> Post:
-    """Build a confirmation from the sentence ``said``, the action and its buttons."""
+def _confirmation(worked: ActionResult, text: str, *, may_undo: bool = False) -> Post:
+    """Build a confirmation from the sentence ``text``, the action and its buttons."""
     shown = worked.shown
     buttons = (
         [formatting.button(formatting.REOPEN, shown, text="Undo")] if may_undo else []
@@ -100,14 +100,14 @@ def _confirmation(worked: ActionResult, said: str, *, may_undo: bool = False) ->
         buttons.append(formatting.button(formatting.EVIDENCE, shown))
     buttons.append(formatting.button(formatting.SHOW, shown))
     return Post.of(
-        f"{said}\n{formatting.line(shown, worked.today)}", buttons, text=said
+        f"{text}\n{formatting.line(shown, worked.today)}", buttons, text=text
     )
 
 
-def notice(found: ActionNotification) -> Post:
+def notice(notification: ActionNotification) -> Post:
     """Notify someone of a change to an action item that affects them."""
-    shown, action = found.shown, found.shown.action
-    by = f"<@{found.by_user_id}>" if found.by_user_id else "The group"
+    shown, action = notification.shown, notification.shown.action
+    by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."
     owner = formatting.owner(shown) or "no one"
@@ -126,9 +126,9 @@ def notice(found: ActionNotification) -> Post:
         ActionChange.SPONSORED: (
             f"{by} assigned *{action.ref}* to {owner}, a guest invited by your cluster."
         ),
-    }.get(found.verb, f"{by} updated *{action.ref}*.")
-    details = formatting.line(shown, found.today)
-    is_over = found.verb in {ActionChange.TAKEN_AWAY, ActionChange.SPONSORED}
+    }.get(notification.verb, f"{by} updated *{action.ref}*.")
+    details = formatting.line(shown, notification.today)
+    is_over = notification.verb in {ActionChange.TAKEN_AWAY, ActionChange.SPONSORED}
     rest = (
         formatting.row(shown, formatting.SHOW) if is_over else formatting.buttons(shown)
     )

@@ -137,14 +137,14 @@ def problem_of(title: str, *, helpers: int) -> str:
     )
 
 
-def announcement(shown: ActionView) -> Post:
+def announcement(view: ActionView) -> Post:
     """Render the public announcement of a new action item."""
-    text = f":pushpin: {_summary(shown)}"
+    text = f":pushpin: {_summary(view)}"
     names = [formatting.SHOW]
-    if shown.action.is_open and not shown.copies:
+    if view.action.is_open and not view.copies:
         names = [formatting.DONE, formatting.SNOOZE, *names]
-        names += [] if shown.owner else [formatting.TAKE]
-    return paragraph(text, *(formatting.button(each, shown) for each in names))
+        names += [] if view.owner else [formatting.TAKE]
+    return paragraph(text, *(formatting.button(each, view) for each in names))
 
 
 def confirmation(recorded: SavedAction) -> Post:
@@ -171,14 +171,14 @@ def too_long(typed: str) -> Post:
     return Post.of(text, map(mrkdwn, split_for_sections(typed)[:_MOST_PIECES]))
 
 
-def _summary(shown: ActionView) -> str:
-    action = shown.action
-    who = formatting.owner(shown)
+def _summary(view: ActionView) -> str:
+    action = view.action
+    who = formatting.owner(view)
     owned = f"Owner: {who}." if who else ":warning: It needs an owner."
-    helped = formatting.co_owners(shown)
+    helped = formatting.co_owners(view)
     helping = f" With {helped}." if helped else ""
     due = f" Due {day(action.due_on)}." if action.due_on else ""
-    is_new = action.status is ActionStatus.OPEN or shown.copies
+    is_new = action.status is ActionStatus.OPEN or view.copies
     state = "" if is_new else f" Status: {formatting.state(action)}."
     title = mrkdwn(truncate(action.title, _SHORT))
-    return f"*{formatting.ref(shown)}* {title}\n{owned}{helping}{due}{state}"
+    return f"*{formatting.ref(view)}* {title}\n{owned}{helping}{due}{state}"

@@ -77,20 +77,20 @@ def read_day(chosen: object) -> date | None:
 
 
 def _modal(
-    callback_id: str, shown: ActionView, *asked: Block, title: str, submit: str = "Save"
+    callback_id: str, view: ActionView, *asked: Block, title: str, submit: str = "Save"
 ) -> View:
     """Return a modal whose metadata holds the action's number, version and owner."""
-    action, owner = shown.action, shown.owner_user_id
-    meta = {"g": shown.sig_id, "a": action.number, "v": action.version, "o": owner}
+    action, owner = view.action, view.owner_user_id
+    meta = {"g": view.sig_id, "a": action.number, "v": action.version, "o": owner}
     head = f"*{action.ref}* {mrkdwn(truncate(action.title, _TITLE))}"
     return forms.modal(
         callback_id, meta, head, asked, title=title, submit=submit, close="Close"
     )
 
 
-def snooze(told: ActionDetails) -> View:
-    action = told.shown.action
-    due = formatting.due(action, told.today) if action.due_on else "No due date"
+def snooze(details: ActionDetails) -> View:
+    action = details.shown.action
+    due = formatting.due(action, details.today) if action.due_on else "No due date"
     until = forms.date_picker(
         "until", "Snooze until", action.snoozed_until, required=True
     )
@@ -101,26 +101,26 @@ def snooze(told: ActionDetails) -> View:
         (),
         hint=f"{sentence_case(due)}. Reminders can't be snoozed past the due date.",
     )
-    return _modal(SNOOZE, told.shown, until, moves, title="Snooze", submit="Snooze")
+    return _modal(SNOOZE, details.shown, until, moves, title="Snooze", submit="Snooze")
 
 
-def block(told: ActionDetails) -> View:
+def block(details: ActionDetails) -> View:
     """Ask why the action is blocked."""
     reason = _reason(
         "What's blocking it?",
         "The chair and secretariat will see this, so that they can help.",
     )
-    return _modal(BLOCK, told.shown, reason, title="Mark as blocked", submit="Save")
+    return _modal(BLOCK, details.shown, reason, title="Mark as blocked", submit="Save")
 
 
-def cancel(told: ActionDetails) -> View:
+def cancel(details: ActionDetails) -> View:
     """Ask why the action is being cancelled."""
     reason = _reason(
         "Why is it no longer needed?",
         "Everyone working on it and the person who created it will see this.",
     )
     return _modal(
-        CANCEL, told.shown, reason, title="Cancel action", submit="Cancel action"
+        CANCEL, details.shown, reason, title="Cancel action", submit="Cancel action"
     )
 
 
@@ -136,15 +136,13 @@ def _reason(label: str, hint: str) -> InputBlock:
     )
 
 
-def assign(shown: ActionView, clusters: Sequence[Cluster]) -> View:
+def assign(view: ActionView, clusters: Sequence[Cluster]) -> View:
     """Ask for the new owner: a person or a cluster."""
-    person = forms.user_select("owner", "Person", shown.owner_user_id)
+    person = forms.user_select("owner", "Person", view.owner_user_id)
     others = cluster_menu(
-        clusters, shown.action.owner, hint="Select either a person or a cluster."
+        clusters, view.action.owner, hint="Select either a person or a cluster."
     )
-    return _modal(
-        ASSIGN, shown, person, *others, title="Assign action", submit="Assign"
-    )
+    return _modal(ASSIGN, view, person, *others, title="Assign action", submit="Assign")
 
 
 def cluster_menu(
@@ -163,40 +161,40 @@ def cluster_menu(
     return [menu(names, selected)] if names else []
 
 
-def due(told: ActionDetails) -> View:
+def due(details: ActionDetails) -> View:
     """Ask for the due date."""
-    picker = forms.date_picker("due_on", "Due date", told.shown.action.due_on)
-    return _modal(DUE, told.shown, picker, title="Due date")
+    picker = forms.date_picker("due_on", "Due date", details.shown.action.due_on)
+    return _modal(DUE, details.shown, picker, title="Due date")
 
 
-def evidence(told: ActionDetails) -> View:
+def evidence(details: ActionDetails) -> View:
     """Ask for evidence that the action is done."""
     field = forms.text(
         "evidence",
         "Result",
-        told.shown.action.evidence,
+        details.shown.action.evidence,
         limit=MAX_REASON_LENGTH,
         lines=True,
         hint="Add a link or describe the outcome in a sentence.",
     )
-    return _modal(EVIDENCE, told.shown, field, title="Result")
+    return _modal(EVIDENCE, details.shown, field, title="Result")
 
 
-def link(told: ActionDetails) -> View:
+def link(details: ActionDetails) -> View:
     """Ask for the action's links, including an agenda item if its meeting has any."""
-    action, fields = told.shown.action, []
+    action, fields = details.shown.action, []
     for name, kind in NUMBERED.items():
         current, hint = (
             action.links.get(name),
             f"For example, {kind}-7. Leave empty for none.",
         )
         fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
-    if action.meeting and told.meeting and told.meeting.agenda:
-        titles = {str(each.id): each.title for each in told.meeting.agenda}
-        chosen = str(told.point.id) if told.point else None
+    if action.meeting and details.meeting and details.meeting.agenda:
+        titles = {str(each.id): each.title for each in details.meeting.agenda}
+        chosen = str(details.point.id) if details.point else None
         fields.insert(1, forms.menu("point", "Agenda item", titles, chosen))
     hint = "Enter its short name, as shown by /whitepaper."
     paper = forms.text(
         "section", "White paper section", action.section, limit=100, hint=hint
     )
-    return _modal(LINK, told.shown, *fields, paper, title="Edit links")
+    return _modal(LINK, details.shown, *fields, paper, title="Edit links")

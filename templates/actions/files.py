@@ -37,10 +37,13 @@ COLUMNS = (
 )
 
 
-def export_files(found: ActionList, *, group: str) -> list[OutgoingFile]:
+def export_files(action_list: ActionList, *, group: str) -> list[OutgoingFile]:
     """Return the CSV and JSON files."""
-    many = _count_label(found)
-    contents = {"csv": table(found.found, found.today), "json": exchange(found.found)}
+    many = _count_label(action_list)
+    contents = {
+        "csv": table(action_list.found, action_list.today),
+        "json": exchange(action_list.found),
+    }
     return [
         OutgoingFile(
             name=f"actions.{kind}",
@@ -52,20 +55,20 @@ def export_files(found: ActionList, *, group: str) -> list[OutgoingFile]:
     ]
 
 
-def table(found: Sequence[ActionView], today: date) -> bytes:
+def table(views: Sequence[ActionView], today: date) -> bytes:
     """Return action items as CSV, escaped so that no cell is read as a formula."""
-    return to_csv(COLUMNS, *(map(cell, cells(e, today).values()) for e in found))
+    return to_csv(COLUMNS, *(map(cell, cells(e, today).values()) for e in views))
 
 
-def cells(shown: ActionView, today: date) -> Mapping[str, str]:
+def cells(view: ActionView, today: date) -> Mapping[str, str]:
     """Return an action item's cell values by column heading."""
-    action = shown.action
+    action = view.action
     values = (
         action.ref,
         action.title,
         action.detail,
-        shown.owner,
-        "; ".join(shown.helpers),
+        view.owner,
+        "; ".join(view.helpers),
         _day(action.due_on),
         formatting.STATES[action.status],
         "yes" if action.is_overdue(today) else "",
@@ -84,23 +87,23 @@ def cells(shown: ActionView, today: date) -> Mapping[str, str]:
     return dict(zip(COLUMNS, values, strict=True))
 
 
-def exchange(found: Sequence[ActionView]) -> bytes:
+def exchange(views: Sequence[ActionView]) -> bytes:
     """Return action items as JSON, with references such as A-13 as ids.
 
     People are identified by job title, as in everything that leaves the group.
     """
-    value = {"action_items": [_record(each) for each in found]}
+    value = {"action_items": [_record(each) for each in views]}
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
 
 
-def _record(shown: ActionView) -> dict[str, object]:
-    action: ActionItem = shown.action
+def _record(view: ActionView) -> dict[str, object]:
+    action: ActionItem = view.action
     return {
         "id": action.ref,
         "title": action.title,
         "detail": action.detail,
-        "owner": shown.owner or None,
-        "co_owners": list(shown.helpers),
+        "owner": view.owner or None,
+        "co_owners": list(view.helpers),
         "due": _day(action.due_on) or None,
         "status": action.status.value,
         "done_on": _day(action.done_on) or None,
@@ -119,13 +122,13 @@ def _day(day: date | None) -> str:
     return day.isoformat() if day else ""
 
 
-def _count_label(found: ActionList) -> str:
-    return count(len(found.found), "action")
+def _count_label(action_list: ActionList) -> str:
+    return count(len(action_list.found), "action")
 
 
-def sending(found: ActionList) -> DeliveryMessages:
+def sending(action_list: ActionList) -> DeliveryMessages:
     """Return the progress and error messages for the export."""
-    many = _count_label(found)
+    many = _count_label(action_list)
     return DeliveryMessages(
         coming=f"I'll send you {many} as CSV and JSON files in a direct message.",
         making=f"Exporting {many}…",
@@ -186,7 +189,7 @@ def _json_to_csv(data: bytes) -> bytes:
 
 def read(
     data: bytes,
-    found: Sequence[ActionView],
+    views: Sequence[ActionView],
     parties: Mapping[str, str],
     *,
     today: date,
@@ -200,7 +203,7 @@ def read(
     Raises:
         InvalidInputError: The file is not a table of action items.
     """
-    by_ref = {each.action.ref: each for each in found}
+    by_ref = {each.action.ref: each for each in views}
     written = {name: cells(each, today) for name, each in by_ref.items()}
     table = _json_to_csv(data) if _is_exchange(data) else data
     rows = reimport.read(table, COLUMNS, written)

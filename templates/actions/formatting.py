@@ -21,55 +21,55 @@ NEEDS_DATE = ":warning: needs a due date"
 STATES = {each: each.replace("_", " ") for each in ActionStatus}
 
 
-def line(shown: ActionView, today: date, *, with_owner: bool = True) -> str:
+def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
     """Return a short mrkdwn summary of an action item, flagging anything missing."""
-    action = shown.action
-    facts = [owner(shown)] if with_owner and shown.owner else []
-    facts += _open_facts(shown, today) if action.is_open else [state(action)]
-    if shown.copies:
-        left = [each for each in shown.copies if each.action.is_open]
+    action = view.action
+    facts = [owner(view)] if with_owner and view.owner else []
+    facts += _open_facts(view, today) if action.is_open else [state(action)]
+    if view.copies:
+        left = [each for each in view.copies if each.action.is_open]
         facts[1:] = [due(left[0].action, today)] if left else []
-        if len(left) < len(shown.copies) and left:
+        if len(left) < len(view.copies) and left:
             names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
             facts.append(f"still open: {truncate(names, _NAMES)}")
     title = truncate(mrkdwn(truncate(action.title, _SHORT)), 2 * _SHORT)
-    return f"*{ref(shown)}* {title}\n{' · '.join(facts)}"
+    return f"*{ref(view)}* {title}\n{' · '.join(facts)}"
 
 
-def ref(shown: ActionView) -> str:
+def ref(view: ActionView) -> str:
     """Return its number, or the range of numbers of its copies."""
-    first, *rest = shown.copies or (shown,)
+    first, *rest = view.copies or (view,)
     return f"{first.action.ref} to {rest[-1].action.ref}" if rest else first.action.ref
 
 
-def _open_facts(shown: ActionView, today: date) -> Iterator[str]:
+def _open_facts(view: ActionView, today: date) -> Iterator[str]:
     """Yield an open action's due date, status and warnings."""
-    action = shown.action
+    action = view.action
     if action.due_on is not None:
         yield due(action, today)
     if action.status is not ActionStatus.OPEN:
         yield STATES[action.status]
     if action.snoozed_until is not None and action.snoozed_until > today:
         yield f"snoozed until {long_date(action.snoozed_until)}"
-    if not shown.owner:
+    if not view.owner:
         yield NEEDS_OWNER
     if action.due_on is None:
         yield NEEDS_DATE
 
 
-def owner(shown: ActionView) -> str:
+def owner(view: ActionView) -> str:
     """Return the owner as a mention if possible, otherwise as a job title or name."""
-    if shown.copies:
-        done = sum(not each.action.is_open for each in shown.copies)
-        return f"{len(shown.copies)} clusters, {done} done"
-    user = shown.owner_user_id
-    return f"<@{user}>" if user else mrkdwn(shown.owner)
+    if view.copies:
+        done = sum(not each.action.is_open for each in view.copies)
+        return f"{len(view.copies)} clusters, {done} done"
+    user = view.owner_user_id
+    return f"<@{user}>" if user else mrkdwn(view.owner)
 
 
-def co_owners(shown: ActionView) -> str:
+def co_owners(view: ActionView) -> str:
     """Return the co-owners as mentions if possible, otherwise as titles or names."""
-    users = shown.helper_user_ids or (None,) * len(shown.helpers)
-    named = zip(users, shown.helpers, strict=True)
+    users = view.helper_user_ids or (None,) * len(view.helpers)
+    named = zip(users, view.helpers, strict=True)
     return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in named)
 
 
@@ -136,23 +136,23 @@ SECONDARY_BUTTONS = {
 }
 
 
-def button(action_id: str, shown: ActionView, *, text: str = "") -> ButtonElement:
+def button(action_id: str, view: ActionView, *, text: str = "") -> ButtonElement:
     """Return a button whose value is the action item's group id and number."""
     label = text or _BUTTON_LABELS[action_id]
-    return messages.button(label, action_id, shown.sig_id, shown.action.number)
+    return messages.button(label, action_id, view.sig_id, view.action.number)
 
 
-def row(shown: ActionView, *action_ids: str) -> list[Block]:
+def row(view: ActionView, *action_ids: str) -> list[Block]:
     """Return a row of the given buttons."""
-    return messages.row(*(button(each, shown) for each in action_ids))
+    return messages.row(*(button(each, view) for each in action_ids))
 
 
-def buttons(shown: ActionView) -> list[Block]:
+def buttons(view: ActionView) -> list[Block]:
     """Return the standard buttons shown with an action item everywhere."""
     return (
-        row(shown, DONE, SNOOZE, SHOW)
-        if shown.action.is_open and not shown.copies
-        else row(shown, SHOW)
+        row(view, DONE, SNOOZE, SHOW)
+        if view.action.is_open and not view.copies
+        else row(view, SHOW)
     )
 
 

@@ -127,10 +127,10 @@ def discarded(draft: ActionDraft) -> Post:
     )
 
 
-def due_date_prompt(kept: PendingAction) -> str:
+def due_date_prompt(action: PendingAction) -> str:
     """Return the prompt for a due date that could not be parsed, if there was one."""
-    prompt = f"I couldn't read “{mrkdwn(kept.words)}” as a date. Please choose one."
-    return prompt if kept.words else ""
+    prompt = f"I couldn't read “{mrkdwn(action.words)}” as a date. Please choose one."
+    return prompt if action.words else ""
 
 
 def _owner_text(proposal: ActionProposal) -> str:
@@ -263,30 +263,32 @@ class PendingMessage:
     said: SourceMessage
 
 
-def already_saved_modal(found: ActionDetails) -> View:
+def already_saved_modal(details: ActionDetails) -> View:
     """Show the action item that was already created from this message."""
-    ref = found.shown.action.ref
+    ref = details.shown.action.ref
     head = f"This message has already been saved as *{ref}*."
-    shown = [each for each in cards.detail_card(found).blocks if each.type == "section"]
+    shown = [
+        each for each in cards.detail_card(details).blocks if each.type == "section"
+    ]
     foot = f"To update it, type `/action show {ref}`."
     return info_modal(SAVE_AS, head, *shown, foot)
 
 
-def form_warning(found: MessageDraft) -> str:
+def form_warning(draft: MessageDraft) -> str:
     """Return the warning for the top of the form, or an empty string."""
-    when, problems = found.until.found.reading, []
-    if not found.draft.title:
-        problems.append(ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
+    when, problems = draft.until.found.reading, []
+    if not draft.draft.title:
+        problems.append(ONLY_A_DAY if draft.draft.due_on else ONLY_NAMES)
     if when is not None and not isinstance(when, ExactDate):
         problems.append(
             f"{mrkdwn(explain_reading(when))} If there's a due date, select it below."
         )
-    return " ".join(problems if found.draft.permalink else [*problems, NO_LINK])
+    return " ".join(problems if draft.draft.permalink else [*problems, NO_LINK])
 
 
-def due_date_note(found: MessageDraft) -> str:
+def due_date_note(draft: MessageDraft) -> str:
     """Explain which words were parsed as the due date, if any were."""
-    when, was = found.until.found.reading, found.until.was
+    when, was = draft.until.found.reading, draft.until.was
     if not isinstance(when, ExactDate):
         return ""
     remark = f"I took “{mrkdwn(when.words)}” as the due date"
@@ -300,17 +302,17 @@ def due_date_note(found: MessageDraft) -> str:
     return f"{remark} I've left the time in the title." if when.has_hour else remark
 
 
-def which_group(groups: Sequence[Sig], said: SourceMessage, *, source: str) -> View:
+def which_group(groups: Sequence[Sig], message: SourceMessage, *, source: str) -> View:
     """Ask which group to use, carrying the message in the modal's metadata."""
     meta = {
         "n": source,
-        "u": said.author,
-        "t": truncate(said.line, _LINE),
-        "m": said.named[:_NAMED],
-        "w": said.written_at.timestamp(),
-        "p": said.permalink,
+        "u": message.author,
+        "t": truncate(message.line, _LINE),
+        "m": message.named[:_NAMED],
+        "w": message.written_at.timestamp(),
+        "p": message.permalink,
     }
-    meta["d"] = _truncate_to_fit(said.whole, _META - len(forms.pack_metadata(meta)))
+    meta["d"] = _truncate_to_fit(message.whole, _META - len(forms.pack_metadata(meta)))
     return group_modal(WHICH, meta, groups)
 
 

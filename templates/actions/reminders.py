@@ -24,38 +24,46 @@ _CLOSED_TEXTS = {
 }
 
 
-def reminder(found: ActionReminder) -> Post:
+def reminder(action_reminder: ActionReminder) -> Post:
     """Remind an owner of an action item, or show its new status if that has changed."""
-    action, group = found.shown.action, mrkdwn(truncate(found.sig.name, _NAME))
+    action, group = (
+        action_reminder.shown.action,
+        mrkdwn(truncate(action_reminder.sig.name, _NAME)),
+    )
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
-    who = "your" if found.shown.owner_user_id else "your cluster's"
+    who = "your" if action_reminder.shown.owner_user_id else "your cluster's"
     head = f":bell: *A reminder about {who} action in {group}:*"
-    if not found.is_waiting:
+    if not action_reminder.is_waiting:
         status = _CLOSED_TEXTS.get(
             action.status, "This has changed since I reminded you."
         )
         head = f"{status} ({group})"
-        line = formatting.line(found.shown, found.today, with_owner=False)
-    return Post.of(f"{head}\n{line}", formatting.buttons(found.shown))
+        line = formatting.line(
+            action_reminder.shown, action_reminder.today, with_owner=False
+        )
+    return Post.of(f"{head}\n{line}", formatting.buttons(action_reminder.shown))
 
 
-def assigned(found: NewAssignments) -> Post:
+def assigned(assignments: NewAssignments) -> Post:
     """Notify someone of their new action items, each with its buttons."""
-    group, total = mrkdwn(truncate(found.sig.name, _NAME)), len(found.actions)
-    meetings = {each.action.meeting for each in found.actions}
+    group, total = (
+        mrkdwn(truncate(assignments.sig.name, _NAME)),
+        len(assignments.actions),
+    )
+    meetings = {each.action.meeting for each in assignments.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
     new = "a new action" if total == 1 else f"{total} new actions"
     head = f":pushpin: *You have {new}{source} in {group}*"
     rows = [
-        (formatting.line(e, found.today), formatting.buttons(e))
-        for e in found.actions[:_MAX_ROWS]
+        (formatting.line(e, assignments.today), formatting.buttons(e))
+        for e in assignments.actions[:_MAX_ROWS]
     ]
     more = (
         f"… and {total - _MAX_ROWS} more on my Home tab." if total > _MAX_ROWS else ""
     )
-    titles = (_title(each.action) for each in found.actions)
+    titles = (_title(each.action) for each in assignments.actions)
     return Post.of(head, rows, more, text=fallback_text(head, *titles))
 
 
@@ -91,18 +99,18 @@ def _title(action: ActionItem) -> str:
 _MAX_ROWS = 15
 
 
-def carried_over(found: EscalatedActions) -> Post:
+def carried_over(actions: EscalatedActions) -> Post:
     """Notify the chair of actions that have been carried over a second time."""
-    total = count(len(found.actions), "action")
-    verb = "was" if len(found.actions) == 1 else "were"
+    total = count(len(actions.actions), "action")
+    verb = "was" if len(actions.actions) == 1 else "were"
     text = (
         f"{total} {verb} carried over for the second time at the end of "
-        f"{found.meeting}. A smaller task, a new due date or a different owner might "
+        f"{actions.meeting}. A smaller task, a new due date or a different owner might "
         "help. Only you can see this."
     )
     return _alert(
         text,
-        found,
+        actions,
         formatting.DUE,
         formatting.ASSIGN,
         formatting.CANCEL,
@@ -110,21 +118,21 @@ def carried_over(found: EscalatedActions) -> Post:
     )
 
 
-def to_assign(found: EscalatedActions) -> Post:
+def to_assign(actions: EscalatedActions) -> Post:
     """Ask the chair or secretariat to reassign actions that have lost their owner."""
-    total = count(len(found.actions), "open action")
-    verb = "needs" if len(found.actions) == 1 else "need"
+    total = count(len(actions.actions), "open action")
+    verb = "needs" if len(actions.actions) == 1 else "need"
     text = (
         f":bust_in_silhouette: {total} {verb} a new owner because someone has left or "
         "the clusters have changed."
     )
-    return _alert(text, found, formatting.ASSIGN, formatting.CANCEL, formatting.SHOW)
+    return _alert(text, actions, formatting.ASSIGN, formatting.CANCEL, formatting.SHOW)
 
 
-def _alert(text: str, found: EscalatedActions, *action_ids: str) -> Post:
+def _alert(text: str, actions: EscalatedActions, *action_ids: str) -> Post:
     rows = (
-        (formatting.line(each, found.today), formatting.row(each, *action_ids))
-        for each in found.actions[:_MAX_ROWS]
+        (formatting.line(each, actions.today), formatting.row(each, *action_ids))
+        for each in actions.actions[:_MAX_ROWS]
     )
-    left = len(found.actions) - _MAX_ROWS
+    left = len(actions.actions) - _MAX_ROWS
     return Post.of(text, rows, f"And {left} more: `/action list`." if left > 0 else "")

@@ -79,26 +79,26 @@ def invitation_email(
 
 
 def request_email(
-    found: EmailContent, links: EmailLinks, **head: Unpack[EmailHeaders]
+    content: EmailContent, links: EmailLinks, **head: Unpack[EmailHeaders]
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
-    lines, zone = [normalise_line(found.sig.name)], found.sig.zone_for(None)
-    for each in found.matters:
+    lines, zone = [normalise_line(content.sig.name)], content.sig.zone_for(None)
+    for each in content.matters:
         until = outlook.when(each.until.astimezone(zone), zone.key)
         asks = normalise_line(f"{_SUBJECTS[each.purpose]} {each.title}")
         lines += [
             "",
             asks,
             f"Please respond by {until}:",
-            links.to(found.to.link(each)),
+            links.to(content.to.link(each)),
         ]
-    for heading, listed in outlook.parts(found.outlook or Outlook()).items():
+    for heading, listed in outlook.parts(content.outlook or Outlook()).items():
         lines += ["", heading, *(f"- {each}" for each in listed)] if listed else []
-    if found.purpose is LinkPurpose.AGREE:
+    if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
-    about = "" if found.outlook else found.matters[0].title
-    subject = normalise_line(f"{_SUBJECTS[found.purpose]} {about}")
-    return _build_email(found.sig, subject, "\n".join(lines) + "\n", links, **head)
+    about = "" if content.outlook else content.matters[0].title
+    subject = normalise_line(f"{_SUBJECTS[content.purpose]} {about}")
+    return _build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
 
 
 def _build_email(

@@ -29,14 +29,14 @@ _CANVAS_ERRORS = {
 }
 
 
-def parts(found: Outlook) -> Mapping[str, Sequence[str]]:
+def parts(outlook: Outlook) -> Mapping[str, Sequence[str]]:
     """Return plain-text lines by heading, without naming people or flagging delays."""
-    actions = truncate_list([*map(_action, found.actions)], _MOST)
+    actions = truncate_list([*map(_action, outlook.actions)], _MOST)
     paper = []
-    if edition := found.edition:
+    if edition := outlook.edition:
         state = "published" if edition.is_published else "draft"
         paper = [f"Edition {edition.version}, {long_date(edition.as_of)} ({state})"]
-    dates = [f"{when(m.starts_local, m.zone)}: {m.title}" for m in found.meetings]
+    dates = [f"{when(m.starts_local, m.zone)}: {m.title}" for m in outlook.meetings]
     return {
         "Upcoming meetings": dates,
         "Open action items": actions,
@@ -49,10 +49,10 @@ def when(wall: datetime, zone: str) -> str:
     return f"{wall:%A} {long_date(wall.date())}, {wall:%H:%M} {zones.zone_label(zone)}"
 
 
-def page(found: Outlook) -> str:
+def page(outlook: Outlook) -> str:
     """Return the canvas as Markdown."""
     sections = []
-    for heading, lines in parts(found).items():
+    for heading, lines in parts(outlook).items():
         listed = "\n".join(f"- {markdown_inline(each)}" for each in lines)
         sections += [f"## {heading}", listed or "Nothing at the moment."]
     return canvas_text("\n\n".join([*sections, _TAKING_PART]))
@@ -74,8 +74,8 @@ def canvas_created(refusal: str = "") -> Post:
     )
 
 
-def _action(shown: ActionView) -> str:
-    action = shown.action
-    cluster = f" ({shown.owner})" if shown.owner and not shown.people else ""
+def _action(view: ActionView) -> str:
+    action = view.action
+    cluster = f" ({view.owner})" if view.owner and not view.people else ""
     until = f", due {long_date(action.due_on)}" if action.due_on else ""
     return f"{action.ref} {action.title}{cluster}{until}"

@@ -49,14 +49,14 @@ def subscriptions(found: Subscriptions) -> Post:
     return Post.of(_INTRO, rows, own, None if found.others is None else other)
 
 
-def own_form(about: RecordModalState) -> View:
+def own_form(state: RecordModalState) -> View:
     """Return the modal for one's own address."""
     return forms.modal(
-        OWN, about, _address(), title="Take part by email", submit="Send"
+        OWN, state, _address(), title="Take part by email", submit="Send"
     )
 
 
-def other_form(about: RecordModalState, clusters: Sequence[Cluster]) -> View:
+def other_form(state: RecordModalState, clusters: Sequence[Cluster]) -> View:
     """Return the modal for adding a cluster representative who uses email."""
     names = {each.key: each.name for each in clusters}
     blocks = (
@@ -64,7 +64,7 @@ def other_form(about: RecordModalState, clusters: Sequence[Cluster]) -> View:
         forms.menu("cluster", "Cluster", names, None, required=True),
         _address(),
     )
-    return forms.modal(OTHER, about, blocks, title="Take part by email", submit="Send")
+    return forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")
 
 
 def _address() -> Block:

@@ -53,17 +53,17 @@ _KIND_COUNTS = (
 )
 
 
-def basics(about: RecordModalState, edited: EditResult[Cluster]) -> View:
+def basics(state: RecordModalState, edited: EditResult[Cluster]) -> View:
     """Return step 1 of the cluster form."""
-    is_new = not about.record_id
+    is_new = not state.record_id
     blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
-    view = forms.modal(BASICS, about, blocks, title=title, submit=submit)
+    view = forms.modal(BASICS, state, blocks, title=title, submit=submit)
     return ExpandableModal(view, Cluster)
 
 
 def profile(
-    about: RecordModalState, edited: EditResult[Cluster], networks: Sequence[Network]
+    state: RecordModalState, edited: EditResult[Cluster], networks: Sequence[Network]
 ) -> View:
     """Return step 2 of the cluster form."""
     named = {network.slug: network.name for network in networks}
@@ -71,7 +71,7 @@ def profile(
     back = row(button("Back", BACK), block_id="profile_actions")
     asks = _inputs(edited, rules.PROFILE, note, named)
     return ExpandableModal(
-        forms.modal(PROFILE, about, asks, back, title="Profile"), Cluster
+        forms.modal(PROFILE, state, asks, back, title="Profile"), Cluster
     )
 
 
@@ -116,9 +116,9 @@ def listing(found: ClusterList, offset: int = 0) -> Post:
     )
 
 
-def card(shown: ClusterCard, said: str = "") -> Post:
+def card(cluster_card: ClusterCard, said: str = "") -> Post:
     """Return a cluster's profile card, with its activity figures."""
-    cluster = shown.record
+    cluster = cluster_card.record
     head = f"{said}*{name_with_acronym(cluster)}*"
     if cluster.name_original:
         original = LANGUAGES.get(cluster.language or "", "")
@@ -127,9 +127,11 @@ def card(shown: ClusterCard, said: str = "") -> Post:
     return registers.card(
         head,
         truncate(_meta(cluster), _PART),
-        [(name, truncate(value, _PART)) for name, value in _parts(shown)],
-        [button("Edit", "clusters_edit", cluster.id)] if shown.may_manage else [],
-        [f":bulb: {mrkdwn(remark)}" for remark in shown.advice],
+        [(name, truncate(value, _PART)) for name, value in _parts(cluster_card)],
+        [button("Edit", "clusters_edit", cluster.id)]
+        if cluster_card.may_manage
+        else [],
+        [f":bulb: {mrkdwn(remark)}" for remark in cluster_card.advice],
     )
 
 
@@ -162,17 +164,17 @@ def _meta(cluster: Cluster) -> str:
     return mrkdwn(" · ".join(fact for fact in facts if fact))
 
 
-def _parts(shown: ClusterCard) -> Iterable[tuple[str, str]]:
+def _parts(cluster_card: ClusterCard) -> Iterable[tuple[str, str]]:
     """Yield the escaped profile fields; the caller omits empty ones."""
-    cluster = shown.record
-    people = count(shown.people, "person", "people")
-    yield "In this group", f"{people}, {count(shown.practices, 'practice')}"
+    cluster = cluster_card.record
+    people = count(cluster_card.people, "person", "people")
+    yield "In this group", f"{people}, {count(cluster_card.practices, 'practice')}"
     yield "Members", _members(cluster)
     if cluster.staff_fte is not None:
         yield "Staff", f"{cluster.staff_fte:g} full-time equivalents"
     yield "Founded", str(cluster.established or "")
     yield "Website", address(cluster.website)
-    yield "Networks", mrkdwn(", ".join(each.name for each in shown.networks))
+    yield "Networks", mrkdwn(", ".join(each.name for each in cluster_card.networks))
     yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
     yield "Membership criteria", mrkdwn(cluster.membership_criteria or "")
     strategy = (mrkdwn(cluster.strategy_period or ""), address(cluster.strategy_url))

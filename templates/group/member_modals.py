@@ -57,7 +57,7 @@ class MemberModalState(ModalState):
     asked: Mapping[str, Any] | None = None
 
 
-def select_person(about: MemberModalState) -> View:
+def select_person(state: MemberModalState) -> View:
     """Return the modal for selecting whose role to change."""
     person = forms.user_select(
         "person",
@@ -68,12 +68,12 @@ def select_person(about: MemberModalState) -> View:
         required=True,
     )
     return forms.modal(
-        WHO, about, person, title="Change role or cluster", submit="Next"
+        WHO, state, person, title="Change role or cluster", submit="Next"
     )
 
 
 def change(
-    about: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
+    state: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
 ) -> View:
     """Return the role and cluster modal; ``entry`` is the current membership."""
     membership, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
@@ -87,7 +87,7 @@ def change(
     chosen = membership.role if membership and membership.role in roles else Role.MEMBER
     blocks = (
         (
-            f"<@{about.user}> {is_now}. Each cluster has one vote, cast by its "
+            f"<@{state.user}> {is_now}. Each cluster has one vote, cast by its "
             "representative."
         ),
         forms.menu("role", "Role", roles, chosen, placeholder=None, required=True),
@@ -100,10 +100,10 @@ def change(
             hint="The secretariat and observers don't represent a cluster.",
         ),
     )
-    return forms.modal(CHANGE, about, blocks, title="Change role or cluster")
+    return forms.modal(CHANGE, state, blocks, title="Change role or cluster")
 
 
-def invite(about: MemberModalState, form: InvitationForm) -> View:
+def invite(state: MemberModalState, form: InvitationForm) -> View:
     """Return the modal for inviting a guest or editing an invitation."""
     entry = form.entry
     membership = entry.member.place if entry else None
@@ -113,7 +113,7 @@ def invite(about: MemberModalState, form: InvitationForm) -> View:
     last = (membership.expires_on if membership else None) or form.usual_end
     latest = long_date(form.latest_end)
     blocks = (
-        _person(about, entry),
+        _person(state, entry),
         cluster_menu(
             "sponsor",
             "Inviting cluster",
@@ -160,17 +160,17 @@ def invite(about: MemberModalState, form: InvitationForm) -> View:
     )
     title = "Edit invitation" if entry else "Invite a guest"
     submit = "Save" if entry else "Invite"
-    view = forms.modal(INVITE, about, blocks, title=title, submit=submit)
+    view = forms.modal(INVITE, state, blocks, title=title, submit=submit)
     return ExpandableModal(view, InvitationTerms)
 
 
-def _person(about: MemberModalState, entry: MemberEntry | None) -> Block:
+def _person(state: MemberModalState, entry: MemberEntry | None) -> Block:
     if entry is not None:
-        return section(f"Invitation for <@{about.user}>")
+        return section(f"Invitation for <@{state.user}>")
     return forms.user_select(
         "person",
         "Who would you like to invite?",
-        about.user,
+        state.user,
         placeholder="Select a person",
         hint="A Slack guest, or someone from another organisation in a shared channel.",
         required=True,
@@ -178,11 +178,11 @@ def _person(about: MemberModalState, entry: MemberEntry | None) -> Block:
 
 
 def cluster_names(
-    clusters: Iterable[Cluster], known: Cluster | None = None
+    clusters: Iterable[Cluster], cluster: Cluster | None = None
 ) -> dict[str, str]:
-    """Return cluster names by id, including ``known`` even if no longer listed."""
+    """Return cluster names by id, including ``cluster`` even if no longer listed."""
     names = {str(each.id): each.name for each in clusters}
-    return names | ({str(known.id): known.name} if known else {})
+    return names | ({str(cluster.id): cluster.name} if cluster else {})
 
 
 def cluster_menu(
@@ -255,7 +255,7 @@ class ClusterSelection:
 
 
 def welcome(
-    about: MemberModalState,
+    state: MemberModalState,
     *,
     group: str,
     clusters: Sequence[Cluster] | None,
@@ -273,11 +273,11 @@ def welcome(
     blocks = (
         f"{head} {question}",
         None if clusters is None else ask_cluster(clusters),
-        None if chairs is None else privacy_notice.short_notice(about.sig_id),
+        None if chairs is None else privacy_notice.short_notice(state.sig_id),
     )
     title = "Welcome" if is_new else "Before you continue"
     return _modal_with_state(
-        WELCOME, about, blocks, title, "Join" if is_new else "Continue"
+        WELCOME, state, blocks, title, "Join" if is_new else "Continue"
     )
 
 
@@ -289,7 +289,7 @@ def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
     return cluster_menu("cluster", asks, words, chosen, action_id=CLUSTER_SEARCH)
 
 
-def not_listed(about: MemberModalState) -> View:
+def not_listed(state: MemberModalState) -> View:
     """Return the second step, for adding an unlisted cluster."""
     text = "*Add your cluster.* You can take part straight away."
     blocks = (
@@ -300,7 +300,7 @@ def not_listed(about: MemberModalState) -> View:
             "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
         ),
     )
-    return _modal_with_state(NOT_LISTED, about, blocks, "Your cluster", "Add")
+    return _modal_with_state(NOT_LISTED, state, blocks, "Your cluster", "Add")
 
 
 def welcome_options(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
@@ -338,10 +338,10 @@ def joined_message(
 
 
 def _modal_with_state(
-    callback_id: str, about: MemberModalState, blocks: Content, title: str, submit: str
+    callback_id: str, state: MemberModalState, blocks: Content, title: str, submit: str
 ) -> View:
     """Return a modal, dropping the pending request if it exceeds the metadata limit."""
-    meta = forms.to_short_keys(about, _REMEMBERED)
+    meta = forms.to_short_keys(state, _REMEMBERED)
     if utf16_length(forms.pack_metadata(meta)) > _META_LIMIT:
         meta |= {"a": {}}
     return forms.modal(

@@ -86,9 +86,9 @@ def decided_for_actor(news: ProposalNotice) -> Post:
     return paragraph(f"*{name}* now has a vote. I've notified {who}.")
 
 
-def invited(about: GuestNotice) -> Post:
+def invited(notice: GuestNotice) -> Post:
     """Return a guest's invitation, with buttons for what they can do."""
-    sig, entry = about.sig, about.entry
+    sig, entry = notice.sig, notice.entry
     membership = entry.member.place
     text = (
         f"*You've been invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
@@ -102,9 +102,9 @@ def invited(about: GuestNotice) -> Post:
     return paragraph(text, share, mine)
 
 
-def access_expiring(about: GuestNotice) -> Post:
+def access_expiring(notice: GuestNotice) -> Post:
     """Warn a guest's sponsor that the guest's access is about to expire."""
-    entry, sig = about.entry, about.sig
+    entry, sig = notice.entry, notice.sig
     membership = entry.member.place
     last = membership.expires_on or date.min
     from_where = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
@@ -129,16 +129,18 @@ def access_extended(entry: MemberEntry, *, is_longer: bool) -> Post:
     return paragraph(text)
 
 
-def chair_deactivated(about: ChairVacancy) -> Post:
+def chair_deactivated(vacancy: ChairVacancy) -> Post:
     """Report that the group no longer has a chair."""
     channel = (
-        f"<#{about.sig.channel_id}>" if about.sig.channel_id else "the group's channel"
+        f"<#{vacancy.sig.channel_id}>"
+        if vacancy.sig.channel_id
+        else "the group's channel"
     )
     text = (
-        f"*{mrkdwn(about.sig.name)}* no longer has a chair, because the chair's Slack "
-        "account has been deactivated. "
+        f"*{mrkdwn(vacancy.sig.name)}* no longer has a chair, because the chair's "
+        "Slack account has been deactivated. "
     )
-    if about.can_appoint:
+    if vacancy.can_appoint:
         text += f"To appoint a new one, type `/sig members change` in {channel}."
     else:
         text += f"Please ask a workspace admin to type `/sig setup` in {channel}."
@@ -243,9 +245,9 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
     return Post.of(head, parts, buttons, text=fallback_text(head, *parts))
 
 
-def card(shown: MemberCard) -> Post:
+def card(member_card: MemberCard) -> Post:
     """Return a member's card, with the actions available to the reader."""
-    entry = shown.entry
+    entry = member_card.entry
     membership, person = entry.member.place, entry.member.person
     lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
@@ -255,11 +257,15 @@ def card(shown: MemberCard) -> Post:
         lines += _terms(entry, _kind(entry))
     text = "\n".join(lines)
     buttons = []
-    if shown.may_manage and person.user_id and membership.role is not Role.EXTERNAL:
+    if (
+        member_card.may_manage
+        and person.user_id
+        and membership.role is not Role.EXTERNAL
+    ):
         buttons.append(button("Edit", CHANGE_ONE, person.user_id))
-    if shown.may_invite and person.user_id and membership.role is Role.EXTERNAL:
+    if member_card.may_invite and person.user_id and membership.role is Role.EXTERNAL:
         buttons.append(button("Edit", INVITATION, person.id))
-    if shown.may_manage:
+    if member_card.may_manage:
         buttons.append(_remove(entry))
     return paragraph(text, *buttons)
 

@@ -33,9 +33,9 @@ def listing(found: RecordList[NetworkCard], offset: int = 0) -> Post:
     )
 
 
-def card(shown: NetworkCard, said: str = "") -> Post:
+def card(network_card: NetworkCard, said: str = "") -> Post:
     """Return a network's card with its actions; ``said`` is a prefix."""
-    network, value = shown.record, shown.record.id
+    network, value = network_card.record, network_card.record.id
     facts = (
         NetworkKind.said(network.kind),
         Relation.said(network.relation),
@@ -43,23 +43,26 @@ def card(shown: NetworkCard, said: str = "") -> Post:
         f"ID: {network.slug}",
     )
     parts = (
-        ("Contact", f"{_liaison(shown)}, {_last(shown)}"),
+        ("Contact", f"{_liaison(network_card)}, {_last(network_card)}"),
         ("Next step", mrkdwn(network.next_step or "")),
-        ("Our member clusters", truncate(mrkdwn(", ".join(shown.clusters)), 1200)),
+        (
+            "Our member clusters",
+            truncate(mrkdwn(", ".join(network_card.clusters)), 1200),
+        ),
         ("Website", registers.address(network.website)),
         ("Source", mrkdwn(network.source or "")),
     )
     buttons = []
-    if shown.may_record:
+    if network_card.may_record:
         buttons.append(button("Log a contact", RECORD, value, style="primary"))
-    if shown.may_manage:
+    if network_card.may_manage:
         buttons.append(button("Edit", "networks_edit", value))
     meta = mrkdwn(" · ".join(filter(None, facts)))
     return registers.card(f"{said}*{name_with_acronym(network)}*", meta, parts, buttons)
 
 
 def details(
-    about: RecordModalState, edited: EditResult[Network], liaison: str | None
+    state: RecordModalState, edited: EditResult[Network], liaison: str | None
 ) -> View:
     """Return the form for adding or editing a network."""
     *first, step, ended = registers.inputs(edited.shown)
@@ -70,16 +73,16 @@ def details(
         hint="The member of this group who stays in touch with the network.",
     )
     blocks = [*_conflict_notice(edited), *first, liaison_input, step, ended]
-    return registers.form("network", about, edited, blocks)
+    return registers.form("network", state, edited, blocks)
 
 
 def contact(
-    about: RecordModalState, edited: EditResult[Network], day: date | str
+    state: RecordModalState, edited: EditResult[Network], day: date | str
 ) -> View:
     """Return the form for logging a contact."""
     return forms.modal(
         CONTACT,
-        about,
+        state,
         _conflict_notice(edited),
         f"When was the group last in touch with *{name_with_acronym(edited.shown)}*?",
         forms.date_picker("day", "Date", day, required=True),

@@ -81,15 +81,15 @@ def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
     return many if records else f"No {noun}s yet."
 
 
-def generic_card(noun: str, found: RecordCard[Any], said: str) -> Post:
-    """Return a generic record's card with its actions; ``said`` is a prefix."""
+def generic_card(noun: str, found: RecordCard[Any], text: str) -> Post:
+    """Return a generic record's card with its actions; ``text`` is a prefix."""
     record = found.record
     question = f"{record.name} will be removed from the list."
     buttons = [
         button("Edit", f"{noun}s_edit", record.id),
         remove(noun, record.id, question),
     ]
-    head, slug = f"{said}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
+    head, slug = f"{text}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
     return card(head, slug, _facts(record), buttons if found.may_manage else [])
 
 

@@ -49,28 +49,28 @@ def listing(found: RecordList[ThemeCard], offset: int = 0) -> Post:
     )
 
 
-def card(shown: ThemeCard, said: str = "") -> Post:
+def card(theme_card: ThemeCard, said: str = "") -> Post:
     """Show a theme with its actions; ``said`` is a confirmation shown first."""
-    theme = shown.record
+    theme = theme_card.record
     lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
-    lines += [_used(shown.use)]
-    if shown.successor:
-        lines.append(f"Merged into *{mrkdwn(shown.successor.label)}*.")
+    lines += [_used(theme_card.use)]
+    if theme_card.successor:
+        lines.append(f"Merged into *{mrkdwn(theme_card.successor.label)}*.")
     text = "\n".join(line for line in lines if line)
     slug = f"Short name: {mrkdwn(theme.slug)} (stays the same if you rename the theme)"
-    buttons = _buttons(shown) if shown.may_manage else []
+    buttons = _buttons(theme_card) if theme_card.may_manage else []
     return Post.of(text, forms.note(slug), buttons, text=fallback_text(text))
 
 
-def merged(shown: ThemeCard) -> Post:
+def merged(theme_card: ThemeCard) -> Post:
     """Confirm a merge, with an undo button."""
-    into = mrkdwn(shown.successor.label) if shown.successor else ""
+    into = mrkdwn(theme_card.successor.label) if theme_card.successor else ""
     text = (
-        f"*{mrkdwn(shown.record.label)}* has been merged into *{into}*, along with "
-        "its practices, recommendations and offers. The old name still works in "
+        f"*{mrkdwn(theme_card.record.label)}* has been merged into *{into}*, along "
+        "with its practices, recommendations and offers. The old name still works in "
         "links and files. You can undo this until one of the practices is edited."
     )
-    return paragraph(text, _undo(shown.record))
+    return paragraph(text, _undo(theme_card.record))
 
 
 def removed(theme: Theme) -> Post:
@@ -79,7 +79,7 @@ def removed(theme: Theme) -> Post:
 
 
 def form(
-    about: RecordModalState, edited: EditResult[Theme], themes: Sequence[Theme]
+    state: RecordModalState, edited: EditResult[Theme], themes: Sequence[Theme]
 ) -> View:
     """Return the form, with a warning if someone else has saved in the meantime."""
     theme, stored = edited.shown, edited.stored
@@ -93,29 +93,32 @@ def form(
         places, after = {FIRST: "First"} | others, preceding_slug(themes, theme.slug)
         hint = "Lists and the white paper's chapters follow this order."
         blocks.append(forms.menu("after", "Position", places, after, hint=hint))
-    title = "Theme" if about.record_id else "Add a theme"
-    return forms.modal(EDIT_FORM, about, blocks, title=title)
+    title = "Theme" if state.record_id else "Add a theme"
+    return forms.modal(EDIT_FORM, state, blocks, title=title)
 
 
 def merge_form(
-    about: RecordModalState, shown: ThemeCard, themes: Sequence[Theme]
+    state: RecordModalState, theme_card: ThemeCard, themes: Sequence[Theme]
 ) -> View:
     """Ask which theme to merge this one into."""
-    theme = shown.record
+    theme = theme_card.record
     others = {each.slug: each.label for each in themes if each.id != theme.id}
     text = (
         f"Merge *{mrkdwn(theme.label)}* into another theme. This will move: "
-        f"{_used(shown.use)} The old name will still work in links and files."
+        f"{_used(theme_card.use)} The old name will still work in links and files."
     )
     into = forms.menu("into", "Merge into", others, None, required=True)
-    return forms.modal(MERGE, about, text, into, title="Merge a theme", submit="Merge")
+    return forms.modal(MERGE, state, text, into, title="Merge a theme", submit="Merge")
 
 
-def _line(shown: ThemeCard) -> str:
-    theme = shown.record
-    if shown.successor:
-        return f"*{mrkdwn(theme.label)}* — merged into {mrkdwn(shown.successor.label)}"
-    return f"*{mrkdwn(theme.label)}* — {count(shown.use.practices, 'practice')}"
+def _line(theme_card: ThemeCard) -> str:
+    theme = theme_card.record
+    if theme_card.successor:
+        return (
+            f"*{mrkdwn(theme.label)}* — merged into "
+            f"{mrkdwn(theme_card.successor.label)}"
+        )
+    return f"*{mrkdwn(theme.label)}* — {count(theme_card.use.practices, 'practice')}"
 
 
 def _used(use: ThemeUsage) -> str:
@@ -127,14 +130,14 @@ def _used(use: ThemeUsage) -> str:
     return f"{', '.join(parts)}."
 
 
-def _buttons(shown: ThemeCard) -> list[ButtonElement]:
-    theme = shown.record
+def _buttons(theme_card: ThemeCard) -> list[ButtonElement]:
+    theme = theme_card.record
     edit = button("Edit", "themes_edit", theme.id)
-    if shown.successor:
+    if theme_card.successor:
         return [edit, _undo(theme)]
     merge = button("Merge", ASK_MERGE, theme.id)
     remove = registers.remove("theme", theme.id, f"{theme.label} isn't used anywhere.")
-    return [edit, merge] if shown.use.is_used else [edit, merge, remove]
+    return [edit, merge] if theme_card.use.is_used else [edit, merge, remove]
 
 
 def _undo(theme: Theme) -> ButtonElement:

@@ -12,20 +12,20 @@ _MOST, _CELL, _SHOWN = 15, 80, 2900
 NO_CHANGES = "This spreadsheet has no changes to import."
 
 
-def preview(name: str, found: TableReimport, *, file_id: str, sig_id: int) -> Post:
+def preview(name: str, reimport: TableReimport, *, file_id: str, sig_id: int) -> Post:
     """Show a spreadsheet's changes, with a Save button if there are no errors."""
-    lines = [mrkdwn(line) for line in _lines(found)]
+    lines = [mrkdwn(line) for line in _lines(reimport)]
     text = truncate("\n".join([f"*{mrkdwn(name)}*", *lines]), _SHOWN)
-    if found.problems or not found.changes:
+    if reimport.problems or not reimport.changes:
         return paragraph(text)
     value = json.dumps({"f": file_id, "g": sig_id}, separators=(",", ":"))
     save = button("Save", TAKE, value, style="primary")
     return paragraph(text, save)
 
 
-def plain_text(name: str, found: TableReimport) -> str:
+def plain_text(name: str, reimport: TableReimport) -> str:
     """Return the preview for a terminal."""
-    return "\n".join([name, *(f"  {line}" for line in _lines(found))])
+    return "\n".join([name, *(f"  {line}" for line in _lines(reimport))])
 
 
 def saved(results: Sequence[str]) -> Post:

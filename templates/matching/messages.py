@@ -106,15 +106,15 @@ def offer_text(offer: Offer) -> str:
     return f"{head} ({details_line(offer)}):\n{quoted(offer)}"
 
 
-def introduction_request(asked: IntroductionRequest) -> Post:
+def introduction_request(request: IntroductionRequest) -> Post:
     """Ask one side whether they want an introduction, or show its current status."""
-    other = asked.other
-    own_words = f"{OUR_VERBS[asked.side]}:\n{quoted(asked.own)}"
+    other = request.other
+    own_words = f"{OUR_VERBS[request.side]}:\n{quoted(request.own)}"
     their_words = f"{cluster_name(other)} {VERBS[other.kind]}"
     theirs = f"*{their_words}* ({details_line(other)}):\n{quoted(other)}"
-    status = _ANSWERS[asked.standing]
+    status = _ANSWERS[request.standing]
     text = f"{status} {their_words}:\n{quoted(other)}"
-    return Post.of(f"{own_words}\n{theirs}", status, _buttons(asked), text=text)
+    return Post.of(f"{own_words}\n{theirs}", status, _buttons(request), text=text)
 
 
 def introduction(both: AgreedIntroduction) -> Post:
@@ -156,8 +156,8 @@ def direct_introduction(told: DirectIntroduction) -> Post:
     return Post.of(headline, f"{what}\n{theirs}")
 
 
-def _buttons(asked: IntroductionRequest) -> list[ButtonElement]:
-    value = f"{asked.introduction.id}:{asked.introduction.sig_id}"
+def _buttons(request: IntroductionRequest) -> list[ButtonElement]:
+    value = f"{request.introduction.id}:{request.introduction.sig_id}"
     yes = button("Yes, introduce us", YES, value, style="primary")
     no = button("No, thanks", NO, value)
     by_standing = {
@@ -165,4 +165,4 @@ def _buttons(asked: IntroductionRequest) -> list[ButtonElement]:
         IntroductionStatus.WAITING: [no],
         IntroductionStatus.DECLINED: [yes],
     }
-    return by_standing.get(asked.standing, [])
+    return by_standing.get(request.standing, [])

@@ -268,15 +268,17 @@ def reopened(offer: Offer) -> str:
     return f"Reopened until {long_date(offer.until)}. Select *Edit* to change the date."
 
 
-def matches(found: Sequence[OfferMatch], *, offset: int = 0, said: str = "") -> Post:
+def matches(
+    offer_matches: Sequence[OfferMatch], *, offset: int = 0, said: str = ""
+) -> Post:
     """List one page of matches, best first."""
-    if not found:
+    if not offer_matches:
         text = (
             f"{said} There are no matches at the moment. Add what your cluster offers "
             "or is looking for."
         ).strip()
         return paragraph(text, button("New offer or request", NEW))
-    page = pagination.ListPage(found, offset, MATCH_PAGE)
+    page = pagination.ListPage(offer_matches, offset, MATCH_PAGE)
     head = f"*Matching offers and requests:* {_counted(page)}"
     rows = [_pair(match, page.first) for match in page.entries]
     text = f"{said} {head}".strip()
@@ -317,9 +319,11 @@ def _counted(page: pagination.ListPage[Any]) -> str:
     return f"{page.first + 1} to {page.first + len(page.entries)} of {page.total}."
 
 
-def _filters(shown: OfferFilter) -> list[Block]:
+def _filters(offer_filter: OfferFilter) -> list[Block]:
     buttons = [
-        button(name, SHOW[each], each, 0, style="primary" if each is shown else None)
+        button(
+            name, SHOW[each], each, 0, style="primary" if each is offer_filter else None
+        )
         for each, name in _NAMES.items()
     ]
     return row(*buttons, button("New", NEW))

@@ -48,7 +48,7 @@ def card(sheet: AttendanceSheet, *, saved: bool = False) -> Post:
 
 
 def form(
-    about: RecordModalState,
+    state: RecordModalState,
     sheet: AttendanceSheet,
     *,
     typed: AttendanceRecord | None = None,
@@ -73,7 +73,7 @@ def form(
             "guests", "Other guests", guests, limit=room, lines=True, hint=_GUESTS
         )
     )
-    return forms.modal(FORM, about, blocks, title="Attendance")
+    return forms.modal(FORM, state, blocks, title="Attendance")
 
 
 def _lines(sheet: AttendanceSheet) -> list[str]:

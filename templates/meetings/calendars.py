@@ -40,10 +40,10 @@ def block(meeting: Meeting) -> ActionsBlock:
     return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[take])
 
 
-def file_requested(given: CalendarFileRequest) -> Post:
+def file_requested(request: CalendarFileRequest) -> Post:
     """Confirm that the calendar file is being sent, or was sent before."""
-    file = f"calendar file for {_name(given.meeting)}"
-    if given.is_new:
+    file = f"calendar file for {_name(request.meeting)}"
+    if request.is_new:
         return paragraph(f"I'll send you the {file} in a direct message.")
     return paragraph(
         f"I've already sent you the {file}. You'll find it in our direct messages."
@@ -70,23 +70,26 @@ def note(meeting: Meeting) -> Post:
     return paragraph(text)
 
 
-def feed(found: CalendarFeed, public_url: str) -> Post:
+def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
     """Show a newly created feed link, or the status of the existing feed."""
-    group, value = mrkdwn(found.sig.name), f"{found.sig.id}:{found.mark}"
-    if not found.mark:
+    group, value = (
+        mrkdwn(calendar_feed.sig.name),
+        f"{calendar_feed.sig.id}:{calendar_feed.mark}",
+    )
+    if not calendar_feed.mark:
         return paragraph(
             f"Your calendar link for *{group}* has been turned off. Type `/meeting "
             "calendar` if you need a new one."
         )
     new = button("New link", RENEW, value, sure=_RENEW)
     off = button("Turn off", SWITCH_OFF, value, style="danger")
-    if found.secret is None:
+    if calendar_feed.secret is None:
         text = (
             f"You already have a calendar link for *{group}*. I don't store it, so I "
             "can't show it again. If you've lost it, create a new one to replace it."
         )
         return paragraph(text, new, off)
-    address = f"{public_url}/calendar/{found.secret}.ics"
+    address = f"{public_url}/calendar/{calendar_feed.secret}.ics"
     text = f"Your calendar link for all *{group}* meetings:\n`{address}`"
     # A notification must not show the secret on a locked screen.
     return Post.of(

@@ -34,25 +34,25 @@ _TITLE = 300
 _TEXT = 3000
 
 
-def card(shown: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
+def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
     """Return the meeting card, with RSVP buttons until the meeting is over.
 
     ``lead`` is escaped mrkdwn shown at the top. ``reader`` is the time zone of the only
     reader, used to avoid showing the time twice.
     """
-    meeting, number = shown.meeting, shown.meeting.number
-    text = "\n".join(filter(None, (lead, *_lines(shown, reader))))
-    facts = " · ".join(_facts(shown))
+    meeting, number = view.meeting, view.meeting.number
+    text = "\n".join(filter(None, (lead, *_lines(view, reader))))
+    facts = " · ".join(_facts(view))
     rest: list[Content] = [facts and note(facts)]
-    if meeting.is_upcoming and not shown.is_over:
+    if meeting.is_upcoming and not view.is_over:
         rest += rsvps.buttons(meeting), calendars.block(meeting)
-    if shown.may_change and meeting.is_upcoming:
+    if view.may_change and meeting.is_upcoming:
         rest += (
-            link_button(shown.sig_id, meeting) if lacks_link(meeting) else None,
+            link_button(view.sig_id, meeting) if lacks_link(meeting) else None,
             button("Reschedule or edit", MOVE, number),
             button("Cancel meeting", CANCEL, number),
         )
-    elif shown.may_change and meeting.is_cancelled and not shown.is_over:
+    elif view.may_change and meeting.is_cancelled and not view.is_over:
         rest.append(button("Restore meeting", REOPEN, number))
     return Post.of(text, rest, text=truncate(text, _TEXT))
 
@@ -96,8 +96,8 @@ def read_page(value: str) -> tuple[MeetingFilter, int]:
     return MeetingFilter(which), int(offset or 0)
 
 
-def _lines(shown: MeetingView, reader: str | None) -> Iterable[str]:
-    meeting = shown.meeting
+def _lines(view: MeetingView, reader: str | None) -> Iterable[str]:
+    meeting = view.meeting
     yield summary(meeting, reader=reader)
     if meeting.is_cancelled:
         yield f":x: *Cancelled.* {mrkdwn(meeting.cancelled_reason)}".rstrip()
@@ -110,19 +110,19 @@ def _lines(shown: MeetingView, reader: str | None) -> Iterable[str]:
         )
     if meeting.note:
         yield mrkdwn(meeting.note)
-    if shown.series is not None:
-        yield f"Repeats {meetings.recurrence(shown.series)}."
+    if view.series is not None:
+        yield f"Repeats {meetings.recurrence(view.series)}."
 
 
-def _facts(shown: MeetingView) -> Iterable[str]:
-    meeting = shown.meeting
+def _facts(view: MeetingView) -> Iterable[str]:
+    meeting = view.meeting
     if not meeting.is_upcoming:
         yield meetings.state(meeting)
     if agenda := accepted_items(meeting):
         planned = meetings.duration(sum(item.minutes for item in agenda))
         yield f"Agenda: {count(len(agenda), 'item')}, {planned or '0 min'}"
-    if meeting.is_upcoming and shown.forecast.seats:
-        yield rsvps.attendance_line(shown.forecast)
+    if meeting.is_upcoming and view.forecast.seats:
+        yield rsvps.attendance_line(view.forecast)
 
 
 def _line(meeting: Meeting, reader: str | None) -> str:
@@ -134,10 +134,10 @@ def _line(meeting: Meeting, reader: str | None) -> str:
     return line if is_usual else f"{line}\n{meetings.state(meeting)}"
 
 
-def _empty_text(found: MeetingList) -> str:
-    if found.which is not MeetingFilter.COMING:
+def _empty_text(meeting_list: MeetingList) -> str:
+    if meeting_list.which is not MeetingFilter.COMING:
         return "There are none."
-    if found.may_schedule:
+    if meeting_list.may_schedule:
         return (
             "Nothing is scheduled yet. You can schedule a single meeting or a series."
         )

@@ -47,24 +47,24 @@ _INTRO = (
 )
 
 
-def listed(found: EmailGuestList) -> Post:
+def listed(guest_list: EmailGuestList) -> Post:
     """List the guests that the reader has invited by email."""
-    group = mrkdwn(found.sig.name)
-    total = len(found.guests)
-    if found.guests:
+    group = mrkdwn(guest_list.sig.name)
+    total = len(guest_list.guests)
+    if guest_list.guests:
         text = f"*{count(total, 'guest')}* invited to {group} by email"
     else:
         text = f"No one has been invited to {group} by email yet."
     rows: list[Content] = []
-    for guest in found.guests[:_SHOWN]:
-        end = button("Remove guest", END, found.sig.id, guest.person_id, sure=_END)
+    for guest in guest_list.guests[:_SHOWN]:
+        end = button("Remove guest", END, guest_list.sig.id, guest.person_id, sure=_END)
         rows += _line(guest), row(end, block_id=f"guest_{guest.person_id}")
     more = f"_{total - _SHOWN} more not shown._" if total > _SHOWN else ""
-    invite = button("Invite by email", INVITE, found.sig.id, style="primary")
+    invite = button("Invite by email", INVITE, guest_list.sig.id, style="primary")
     return Post.of(text, rows, more, invite)
 
 
-def form(about: RecordModalState, offered: InvitationForm) -> View:
+def form(state: RecordModalState, offered: InvitationForm) -> View:
     """Return the modal for inviting a guest by email."""
     clusters = {str(each.id): each.name for each in offered.sponsors}
     only = next(iter(clusters)) if len(clusters) == 1 else None
@@ -87,7 +87,7 @@ def form(about: RecordModalState, offered: InvitationForm) -> View:
             "meetings", "Only these meetings", None, limit=_MEETINGS_LIMIT, hint=some
         ),
     )
-    view = forms.modal(FORM, about, blocks, title="Invite by email", submit="Invite")
+    view = forms.modal(FORM, state, blocks, title="Invite by email", submit="Invite")
     return ExpandableModal(view, InvitationTerms)
 
 

@@ -60,9 +60,9 @@ def superseded(meeting: Meeting) -> Post:
     )
 
 
-def cancelled(shown: MeetingView) -> Post:
+def cancelled(view: MeetingView) -> Post:
     """Announce that a meeting is cancelled."""
-    meeting = shown.meeting
+    meeting = view.meeting
     text = (
         f":x: *{meeting.ref} has been cancelled:* {mrkdwn(meeting.title)}, "
         f"{reader_time(meeting.starts_at)}.\n{mrkdwn(meeting.cancelled_reason)}"
@@ -98,15 +98,15 @@ def series_ended(news: SeriesAnnouncement) -> Post:
     return _post(*lines)
 
 
-def holiday_question(asked: HolidayQuestion) -> Post:
+def holiday_question(question: HolidayQuestion) -> Post:
     """Ask a chair about a meeting on a public holiday."""
-    meeting = asked.meeting
+    meeting = question.meeting
     text = (
         f"{meetings.named(meeting)} ({meetings.local_start(meeting)}) falls on a "
-        f"public holiday: {meetings.holidays(asked.holidays)}. What would you like to "
-        "do?"
+        f"public holiday: {meetings.holidays(question.holidays)}. What would you like "
+        "to do?"
     )
-    value = f"{asked.sig_id}:{meeting.number}"
+    value = f"{question.sig_id}:{meeting.number}"
     buttons = [
         button(each.word, action, value) for action, each in HOLIDAY_CHOICES.items()
     ]
@@ -200,12 +200,16 @@ _RSVP_PROMPT = "*Are you attending?* Please reply below."
 _AGENDA_PROMPT = "*Anything for the agenda?* Open it below to propose an item."
 
 
-def reminder(found: MeetingReminder) -> Post:
+def reminder(meeting_reminder: MeetingReminder) -> Post:
     """Render a channel reminder, whose content depends on how soon the meeting is."""
-    meeting, name = found.meeting, _name(found.meeting)
-    going = [rsvps.attendance_line(found.forecast)] if found.forecast.seats else []
+    meeting, name = meeting_reminder.meeting, _name(meeting_reminder.meeting)
+    going = (
+        [rsvps.attendance_line(meeting_reminder.forecast)]
+        if meeting_reminder.forecast.seats
+        else []
+    )
     blocks: list[Content] = [rsvps.buttons(meeting)]
-    if found.stage is ReminderStage.CALL:
+    if meeting_reminder.stage is ReminderStage.CALL:
         lines = [
             f"*Save the date:* {name}",
             _when(meeting),
@@ -214,20 +218,20 @@ def reminder(found: MeetingReminder) -> Post:
             _AGENDA_PROMPT,
         ]
         blocks += calendars.block(meeting), button("Agenda", AGENDA, meeting.number)
-    elif found.stage is ReminderStage.NOW:
+    elif meeting_reminder.stage is ReminderStage.NOW:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = []
     else:
         lines = [f"*Reminder:* {name}", _when(meeting), *_where(meeting), *going]
-    if found.note:
-        lines.append(f":warning: {mrkdwn(found.note)}")
+    if meeting_reminder.note:
+        lines.append(f":warning: {mrkdwn(meeting_reminder.note)}")
     return Post.of(fallback_text(*lines, limit=SECTION_LIMIT), blocks)
 
 
-def agenda(found: MeetingReminder, posted: Post) -> Post:
+def agenda(meeting_reminder: MeetingReminder, posted: Post) -> Post:
     """Render the agenda as a reminder, with RSVP buttons."""
-    note = found.note and f":warning: {mrkdwn(found.note)}"
-    blocks = blocks_of(posted.blocks, note, rsvps.buttons(found.meeting))
+    note = meeting_reminder.note and f":warning: {mrkdwn(meeting_reminder.note)}"
+    blocks = blocks_of(posted.blocks, note, rsvps.buttons(meeting_reminder.meeting))
     return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 

@@ -95,16 +95,19 @@ def _substitute(represented_by: str) -> str:
     return f"<@{account}>" if account else mrkdwn(represented_by) or "a colleague"
 
 
-def quorum_result(found: QuorumCount) -> str:
+def quorum_result(quorum_count: QuorumCount) -> str:
     """Return how many clusters attended and whether the quorum was met."""
-    if not found.seats:
+    if not quorum_count.seats:
         return "The group has no clusters yet, so no quorum applies."
-    there = f"{len(found.present)} of {count(found.seats, 'cluster')} attended"
-    met = "met" if found.is_met else "not met"
-    return f"{there}. The quorum of {found.needed} was {met}."
+    there = (
+        f"{len(quorum_count.present)} of {count(quorum_count.seats, 'cluster')} "
+        "attended"
+    )
+    met = "met" if quorum_count.is_met else "not met"
+    return f"{there}. The quorum of {quorum_count.needed} was {met}."
 
 
-def substitute_modal(about: RecordModalState, replies: RsvpView) -> View:
+def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
     """Ask for the substitute: a Slack user or a free-text name."""
     meeting, known = replies.meeting, replies.own_represented_by
     account = account_of(known)
@@ -123,7 +126,7 @@ def substitute_modal(about: RecordModalState, replies: RsvpView) -> View:
             hint="For example, our innovation manager. Group members can see this.",
         ),
     )
-    return forms.modal(WHO, about, blocks, title="Send a substitute")
+    return forms.modal(WHO, state, blocks, title="Send a substitute")
 
 
 def answered(replies: RsvpView) -> Post:
@@ -150,9 +153,9 @@ def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
     return Post.of(head, lines, turning, text=fallback_text(head, lines))
 
 
-def _status_post(said: str, replies: RsvpView) -> Post:
+def _status_post(text: str, replies: RsvpView) -> Post:
     meeting = replies.meeting
-    parts = [f"*{meeting.ref} {mrkdwn(meeting.title)}*", said]
+    parts = [f"*{meeting.ref} {mrkdwn(meeting.title)}*", text]
     if replies.is_open or replies.guests:
         parts.append(attendance_line(replies.forecast))
     if replies.is_open and replies.shows_quorum and replies.forecast.seats:

@@ -243,15 +243,15 @@ def approved(record: MinutesSource) -> Post:
     )
 
 
-def feedback_received(said: SavedFeedback) -> Post:
+def feedback_received(feedback: SavedFeedback) -> Post:
     """Acknowledge feedback on circulated minutes."""
-    if said.answer.text:
+    if feedback.answer.text:
         return paragraph(
             "Thank you. I've passed your correction on to the minute-taker."
         )
     return paragraph(
         "Thank you."
-        if said.is_new
+        if feedback.is_new
         else "You've already confirmed these minutes. Thank you!"
     )
 
@@ -344,7 +344,7 @@ def read_text(typed: Mapping[str, Any]) -> str:
     return rules.join([str(typed[name] or "") for name in names])
 
 
-def correction_form(about: RecordModalState, meeting: Meeting) -> View:
+def correction_form(state: RecordModalState, meeting: Meeting) -> View:
     """Return the modal for suggesting a correction."""
     field = forms.text(
         "text",
@@ -359,4 +359,4 @@ def correction_form(about: RecordModalState, meeting: Meeting) -> View:
         ),
     )
     title = f"Minutes of {meeting.ref}"
-    return forms.modal(CORRECTION_FORM, about, field, title=title, submit="Send")
+    return forms.modal(CORRECTION_FORM, state, field, title=title, submit="Send")

@@ -155,17 +155,17 @@ def _item(item: AgendaItem) -> str:
     return markdown_inline(item.title) + (f" ({state})" if state else "")
 
 
-def _notes(found: Sequence[Note], meeting: Meeting) -> Iterator[str]:
+def _notes(notes: Sequence[Note], meeting: Meeting) -> Iterator[str]:
     """Yield the notes, grouped under their agenda items."""
     items = {each.id for each in meeting.agenda}
-    loose = [each for each in found if each.agenda_item_id not in items]
+    loose = [each for each in notes if each.agenda_item_id not in items]
     yield from (_block(each.text) for each in loose)
     for item in meeting.agenda:
-        about = [each for each in found if each.agenda_item_id == item.id]
+        about = [each for each in notes if each.agenda_item_id == item.id]
         if about:
             yield f"### {markdown_inline(item.title)}"
             yield from (_block(each.text) for each in about)
-    if not found:
+    if not notes:
         yield _NOTHING
 
 

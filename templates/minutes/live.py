@@ -161,7 +161,7 @@ def note_saved(noted: SavedNote) -> Post:
 
 
 def note_form(
-    about: RecordModalState,
+    state: RecordModalState,
     meeting: Meeting,
     stored: Note | None = None,
     typed: Note | None = None,
@@ -183,7 +183,7 @@ def note_form(
         warning = forms.note(_CONFLICT.format(mrkdwn(truncate(stored.text, _SHOWN))))
     point = agenda_item_menu(meeting, note.agenda_item_id)
     name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
-    return forms.modal(name, about, warning, text, point, title=title)
+    return forms.modal(name, state, warning, text, point, title=title)
 
 
 def name_of(meeting: Meeting) -> str:

@@ -78,10 +78,10 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
 
 
 def item_form(
-    state: NotesState, found: NotesPreview, owners: Mapping[str, str]
+    state: NotesState, preview: NotesPreview, owners: Mapping[str, str]
 ) -> View:
     """Ask for the text, owner and date of one item, or of a new one."""
-    items = found.draft.items
+    items = preview.draft.items
     is_new = state.index >= len(items)
     item = (
         NotesItem(kind=NotesItemKind.ACTION, text="") if is_new else items[state.index]
@@ -93,7 +93,7 @@ def item_form(
     who = f"The notes say “{item.written[:200]}”." if item.written else None
     when = (
         "Leave empty to use the date of the next meeting."
-        if found.next_meeting
+        if preview.next_meeting
         else None
     )
     return forms.modal(
@@ -112,18 +112,18 @@ def item_form(
     )
 
 
-def meeting_form(state: NotesState, found: NotesPreview) -> View:
+def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     """Ask which meeting the notes belong to, and who attended."""
-    draft = found.draft
+    draft = preview.draft
     meetings = {
         str(
             each.number
         ): f"{each.ref}, {long_date(each.starts_local.date())}: {each.title}"
-        for each in found.meetings[:_MOST_MEETINGS]
+        for each in preview.meetings[:_MOST_MEETINGS]
     } | {_OTHER_DAY: "A meeting that isn't listed"}
     chosen = str(draft.meeting or _OTHER_DAY)
-    listed = (*found.clusters, *draft.attendance.present, *draft.attendance.apologies)
-    clusters = {key: found.names.get(key, key) for key in listed}
+    listed = (*preview.clusters, *draft.attendance.present, *draft.attendance.apologies)
+    clusters = {key: preview.names.get(key, key) for key in listed}
     return forms.modal(
         MEETING_FORM,
         state,
@@ -177,13 +177,13 @@ def saved(done: ImportedNotes) -> Post:
     return Post.of(text, rows, read)
 
 
-def not_allowed(found: NotesPreview) -> Post:
+def not_allowed(preview: NotesPreview) -> Post:
     """Offer to forward the notes of someone who may not write minutes."""
     text = (
         "These look like meeting notes. Only the chair, the secretariat and editors "
         "can post minutes. Shall I forward your notes to them?"
     )
-    place = found.sig_id, found.draft.token, 0
+    place = preview.sig_id, preview.draft.token, 0
     return paragraph(text, button("Forward notes", FORWARD, *place, style="primary"))
 
 

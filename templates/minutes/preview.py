@@ -68,21 +68,21 @@ class DraftItemRef(NamedTuple):
         return cls(int(sig_id), token, int(item))
 
 
-def preview(found: NotesPreview, *, at: int = 0) -> Post:
+def preview(notes_preview: NotesPreview, *, at: int = 0) -> Post:
     """Show what saving would do; ``at`` is the index of an item on the page to show."""
-    draft = found.draft
+    draft = notes_preview.draft
     start = max(0, min(at, len(draft.items) - 1)) // PAGE_SIZE * PAGE_SIZE
     what = "attendance" if draft.is_attendance_only else "minutes"
     head = f"*Check the {what}.* Nothing has been saved yet."
-    change = button("Change", MEETING, *_place(found, start))
+    change = button("Change", MEETING, *_place(notes_preview, start))
     return Post.of(
         head,
-        section("\n".join(_meeting(found)), change),
-        "\n".join(f":warning: {each}" for each in _warnings(found)),
-        _items(found, start),
-        note(" ".join(_remarks(found, start))),
-        _corrections(found, start),
-        _buttons(found, start),
+        section("\n".join(_meeting(notes_preview)), change),
+        "\n".join(f":warning: {each}" for each in _warnings(notes_preview)),
+        _items(notes_preview, start),
+        note(" ".join(_remarks(notes_preview, start))),
+        _corrections(notes_preview, start),
+        _buttons(notes_preview, start),
     )
 
 
@@ -97,42 +97,46 @@ def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
     }
 
 
-def _place(found: NotesPreview, index: int) -> DraftItemRef:
-    return DraftItemRef(found.sig_id, found.draft.token, index)
+def _place(notes_preview: NotesPreview, index: int) -> DraftItemRef:
+    return DraftItemRef(notes_preview.sig_id, notes_preview.draft.token, index)
 
 
-def _block_id(found: NotesPreview, index: int, what: str) -> str:
+def _block_id(notes_preview: NotesPreview, index: int, what: str) -> str:
     """Return a block id that changes with each edit, as Slack caches state by id."""
-    return ":".join(map(str, (*_place(found, index), found.draft.revision, what)))
+    return ":".join(
+        map(str, (*_place(notes_preview, index), notes_preview.draft.revision, what))
+    )
 
 
-def _meeting(found: NotesPreview) -> Iterator[str]:
-    draft = found.draft
-    name = named(found.meeting) if found.meeting else "*A new meeting*"
+def _meeting(notes_preview: NotesPreview) -> Iterator[str]:
+    draft = notes_preview.draft
+    name = named(notes_preview.meeting) if notes_preview.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
     attendance = draft.attendance
-    present = _names(found, (*attendance.present, *attendance.external_present))
+    present = _names(notes_preview, (*attendance.present, *attendance.external_present))
     yield f"*Present:* {present or 'not stated'}"
     if attendance.apologies:
-        yield f"*Apologies:* {_names(found, attendance.apologies)}"
+        yield f"*Apologies:* {_names(notes_preview, attendance.apologies)}"
     if draft.strangers:
         unknown = truncate(mrkdwn(", ".join(draft.strangers)), _NAMES)
         yield f"*Not recognised:* {unknown}"
 
 
-def _warnings(found: NotesPreview) -> Iterator[str]:
-    draft, meeting = found.draft, found.meeting
+def _warnings(notes_preview: NotesPreview) -> Iterator[str]:
+    draft, meeting = notes_preview.draft, notes_preview.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
-        is_past = any(each.number == draft.stated_meeting for each in found.meetings)
+        is_past = any(
+            each.number == draft.stated_meeting for each in notes_preview.meetings
+        )
         why = "" if is_past else ", which hasn't taken place"
         yield f"These notes seem to be for M-{draft.stated_meeting}{why}."
     if meeting is None:
-        other = "another meeting or date" if found.meetings else "another date"
+        other = "another meeting or date" if notes_preview.meetings else "another date"
         yield (
             f"There's no meeting on {long_date(draft.held_on)}, so saving will add "
             f"one. Select *Change* to choose {other}."
         )
-    elif found.is_locked:
+    elif notes_preview.is_locked:
         yield (
             f"The minutes of {meeting.ref} have been approved and can't be edited. If "
             "these notes are for another meeting, select *Change*."
@@ -153,8 +157,8 @@ def _warnings(found: NotesPreview) -> Iterator[str]:
         yield "I've listed only the first 200 decisions and actions."
 
 
-def _remarks(found: NotesPreview, start: int) -> Iterator[str]:
-    draft = found.draft
+def _remarks(notes_preview: NotesPreview, start: int) -> Iterator[str]:
+    draft = notes_preview.draft
     if draft.is_attendance_only:
         yield _SOURCES[draft.kind]
         return
@@ -168,14 +172,14 @@ def _remarks(found: NotesPreview, start: int) -> Iterator[str]:
             "Only ticked items will be saved. I've left the ones I'm unsure about "
             "unticked."
         )
-    if found.replies:
-        yield f"Includes {count(found.replies, 'note')} from Slack."
+    if notes_preview.replies:
+        yield f"Includes {count(notes_preview.replies, 'note')} from Slack."
     yield "The minutes will include the full text."
 
 
-def _items(found: NotesPreview, start: int) -> Iterator[Content]:
+def _items(notes_preview: NotesPreview, start: int) -> Iterator[Content]:
     kind = None
-    for index, item in _page(found, start):
+    for index, item in _page(notes_preview, start):
         heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
         kind, box = item.kind, option("on", _tick_label(item))
         tick = CheckboxesElement(
@@ -185,8 +189,8 @@ def _items(found: NotesPreview, start: int) -> Iterator[Content]:
         )
         text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _TEXT)}"
         if item.kind is NotesItemKind.ACTION:
-            text += f"\n{_owner(found, item)} · {_due(found, item)}"
-        yield section(text, tick, block_id=_block_id(found, index, "item"))
+            text += f"\n{_owner(notes_preview, item)} · {_due(notes_preview, item)}"
+        yield section(text, tick, block_id=_block_id(notes_preview, index, "item"))
         if item.candidates:
             menu = _menu(
                 OWNER,
@@ -194,12 +198,12 @@ def _items(found: NotesPreview, start: int) -> Iterator[Content]:
                 dict([*item.candidates.items()][:_CANDIDATES]),
             )
             yield ActionsBlock(
-                block_id=_block_id(found, index, "owner"), elements=[menu]
+                block_id=_block_id(notes_preview, index, "owner"), elements=[menu]
             )
 
 
-def _page(found: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
-    return list(enumerate(found.draft.items))[start : start + PAGE_SIZE]
+def _page(notes_preview: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
+    return list(enumerate(notes_preview.draft.items))[start : start + PAGE_SIZE]
 
 
 def _tick_label(item: NotesItem) -> str:
@@ -214,10 +218,12 @@ def _tick_label(item: NotesItem) -> str:
     return f"Already saved as {refs}: update it" if refs else f"Save this {item.kind}"
 
 
-def _owner(found: NotesPreview, item: NotesItem) -> str:
-    parts = [truncate(_names(found, item.owners), _OWNERS)] if item.owners else []
+def _owner(notes_preview: NotesPreview, item: NotesItem) -> str:
+    parts = (
+        [truncate(_names(notes_preview, item.owners), _OWNERS)] if item.owners else []
+    )
     if ALL_CLUSTERS in item.owners:
-        parts = [f"All {count(len(found.clusters), 'cluster')}"]
+        parts = [f"All {count(len(notes_preview.clusters), 'cluster')}"]
     if item.written:
         written = truncate(mrkdwn(item.written), _LABEL)
         why = "matches several names" if item.candidates else "isn't in the group"
@@ -225,39 +231,41 @@ def _owner(found: NotesPreview, item: NotesItem) -> str:
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
 
 
-def _due(found: NotesPreview, item: NotesItem) -> str:
+def _due(notes_preview: NotesPreview, item: NotesItem) -> str:
     if item.due:
-        past = " :warning: in the past" if item.due < found.today else ""
+        past = " :warning: in the past" if item.due < notes_preview.today else ""
         return f"due {long_date(item.due)}{past}"
     if item.numbers:
         return "same due date"
-    if found.next_meeting:
-        return f"due {long_date(found.next_meeting)} (next meeting)"
+    if notes_preview.next_meeting:
+        return f"due {long_date(notes_preview.next_meeting)} (next meeting)"
     return "no due date"
 
 
-def _names(found: NotesPreview, keys: Iterable[str]) -> str:
+def _names(notes_preview: NotesPreview, keys: Iterable[str]) -> str:
     names = (
-        f"<@{found.accounts[key]}>"
-        if key in found.accounts
-        else mrkdwn(found.names.get(key, ""))
+        f"<@{notes_preview.accounts[key]}>"
+        if key in notes_preview.accounts
+        else mrkdwn(notes_preview.names.get(key, ""))
         for key in keys
     )
     return truncate(", ".join(filter(None, names)), _NAMES)
 
 
-def _corrections(found: NotesPreview, start: int) -> Content:
-    if found.draft.is_attendance_only:
+def _corrections(notes_preview: NotesPreview, start: int) -> Content:
+    if notes_preview.draft.is_attendance_only:
         return None
     choices = {
         str(index): f"{index + 1}. {item.text}"
-        for index, item in _page(found, start)
+        for index, item in _page(notes_preview, start)
         if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
     }
-    add = button("Add an item", NEW_ITEM, *_place(found, len(found.draft.items)))
+    add = button(
+        "Add an item", NEW_ITEM, *_place(notes_preview, len(notes_preview.draft.items))
+    )
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
     return ActionsBlock(
-        block_id=_block_id(found, start, "correct"), elements=[*menus, add]
+        block_id=_block_id(notes_preview, start, "correct"), elements=[*menus, add]
     )
 
 
@@ -268,15 +276,15 @@ def _menu(
     return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
 
 
-def _buttons(found: NotesPreview, start: int) -> Iterator[ButtonElement]:
-    draft = found.draft
-    if not found.is_locked:
+def _buttons(notes_preview: NotesPreview, start: int) -> Iterator[ButtonElement]:
+    draft = notes_preview.draft
+    if not notes_preview.is_locked:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
-        yield button(label, SAVE, *_place(found, start), style="primary")
+        yield button(label, SAVE, *_place(notes_preview, start), style="primary")
     if start:
-        yield button("Previous", PAGES[0], *_place(found, start - PAGE_SIZE))
+        yield button("Previous", PAGES[0], *_place(notes_preview, start - PAGE_SIZE))
     if start + PAGE_SIZE < len(draft.items):
-        yield button("Next", PAGES[1], *_place(found, start + PAGE_SIZE))
-    yield button("Discard", DISCARD, *_place(found, start), sure=_DISCARD)
+        yield button("Next", PAGES[1], *_place(notes_preview, start + PAGE_SIZE))
+    yield button("Discard", DISCARD, *_place(notes_preview, start), sure=_DISCARD)

@@ -105,10 +105,10 @@ def _fits(blocks: Sequence[Block]) -> bool:
     return len(blocks) <= _BLOCKS and sum(map(len, texts)) <= _CHARACTERS
 
 
-def setting(found: DigestSetting) -> Post:
+def setting(digest_setting: DigestSetting) -> Post:
     """Show the reader's digest setting, with buttons to change it."""
-    name = mrkdwn(truncate(found.sig.name, _NAME))
-    if not found.is_paused:
+    name = mrkdwn(truncate(digest_setting.sig.name, _NAME))
+    if not digest_setting.is_paused:
         text = (
             f"I'll send you a digest for {name} on Monday mornings if anything needs "
             "your attention. I'll also remind you three days before an action is due "
@@ -116,14 +116,14 @@ def setting(found: DigestSetting) -> Post:
         )
         choices = [PAUSE, STOP]
     else:
-        until = found.until
+        until = digest_setting.until
         when = f"paused until {long_date(until)}" if until else "turned off"
         text = (
             f"Your weekly digest for {name} is {when}. You'll still get reminders for "
             "individual actions, and my Home tab lists them all."
         )
         choices = [RESUME] if until is None else [RESUME, STOP]
-    return paragraph(text, *_settings(found.sig, *choices))
+    return paragraph(text, *_settings(digest_setting.sig, *choices))
 
 
 def _missed(found: Digest) -> Iterator[Content]:

@@ -60,9 +60,9 @@ class WebPage:
         return site.render("linked.html", page=self)
 
 
-def thanks(said: str = _CHANGE) -> WebPage:
+def thanks(text: str = _CHANGE) -> WebPage:
     """Return a confirmation page."""
-    return WebPage("Thank you!", [said])
+    return WebPage("Thank you!", [text])
 
 
 def error_page(why: str, typed: Mapping[str, str], status: int) -> WebPage:
@@ -110,10 +110,10 @@ def data(chosen: PrivacyChoices, stored: Sequence[str]) -> WebPage:
     )
 
 
-def meeting(found: RsvpView) -> WebPage:
+def meeting(view: RsvpView) -> WebPage:
     """Return the RSVP page."""
-    held = found.meeting
-    before = RSVP_LABELS.get(found.own or "")
+    held = view.meeting
+    before = RSVP_LABELS.get(view.own or "")
     asks = (
         f"You replied: {before}. Would you like to change that?"
         if before
@@ -149,16 +149,16 @@ def poll(sheet: VoterAnswers) -> WebPage:
     )
 
 
-def survey(found: SurveyView) -> WebPage:
+def survey(view: SurveyView) -> WebPage:
     """Return the survey page: a question, or the short practice form."""
     until = (
-        f"Please answer by {long_date(found.last_day)}. The group will see your answer."
+        f"Please answer by {long_date(view.last_day)}. The group will see your answer."
     )
     buttons = {SEND: "Send", NOTHING: "Nothing this time"}
-    if not found.call.is_for_practices:
-        before = {"text": found.own.text} if found.own else {}
+    if not view.call.is_for_practices:
+        before = {"text": view.own.text} if view.own else {}
         inputs = [WebInput("text", "Your cluster's answer")]
-        return WebPage(found.call.text, [until], buttons, inputs, typed=before)
+        return WebPage(view.call.text, [until], buttons, inputs, typed=before)
     inputs = [
         WebInput("title", "Title", rows=1),
         WebInput("what", "What do you do?"),
@@ -166,37 +166,46 @@ def survey(found: SurveyView) -> WebPage:
         WebInput("result", "What was the result?"),
     ]
     lines = [until, "Please don't include anything that could identify a patient."]
-    return WebPage(f"Practices about {found.call.text}", lines, buttons, inputs)
+    return WebPage(f"Practices about {view.call.text}", lines, buttons, inputs)
 
 
-def question(found: FollowUpQuestion, asked: offline_form.FormQuestion) -> WebPage:
+def question(
+    follow_up: FollowUpQuestion, form_question: offline_form.FormQuestion
+) -> WebPage:
     """Return the page that asks for one missing detail of an idea."""
     return WebPage(
-        found.practice.content.title,
+        follow_up.practice.content.title,
         [
             "One more detail is needed before this can go in the white paper.",
-            asked.help,
+            form_question.help,
         ],
         {SEND: "Save", NOTHING: "I don't know"},
-        [WebInput("text", asked.label, asked.words if asked.is_listed else None)],
-        hidden={"name": asked.name},
+        [
+            WebInput(
+                "text",
+                form_question.label,
+                form_question.words if form_question.is_listed else None,
+            )
+        ],
+        hidden={"name": form_question.name},
     )
 
 
-def complete(found: FollowUpQuestion) -> WebPage:
+def complete(follow_up: FollowUpQuestion) -> WebPage:
     """Return the page for checking and submitting a completed idea."""
-    content = found.practice.content
+    content = follow_up.practice.content
     declaration = (
         "By submitting, you confirm that you may share this text, that it may be "
-        f"published under {group_labels.LICENCES.get(found.licence, found.licence)}, "
-        "and that it doesn't identify any patient."
+        "published under "
+        f"{group_labels.LICENCES.get(follow_up.licence, follow_up.licence)}, and "
+        "that it doesn't identify any patient."
     )
     parts = (f"{name}: {text}" for name, text, _ in parts_of(content))
     return WebPage(
         content.title,
         [*filter(None, [content.summary]), *parts, declaration],
         {SEND: "Submit"},
-        hidden={"revision": found.practice.revision},
+        hidden={"revision": follow_up.practice.revision},
     )
 
 

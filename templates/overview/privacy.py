@@ -65,21 +65,25 @@ def rights_buttons(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
     return [button(label, action, sig_id) for action, label in offered.items()]
 
 
-def data_summary(found: PersonalData, sig_id: int) -> Post:
+def data_summary(data: PersonalData, sig_id: int) -> Post:
     """Return a summary of a person's data, with a button for the full copy."""
     return _post(
-        privacy_texts.overview(found), button("Send me a full copy", SEND, sig_id)
+        privacy_texts.overview(data), button("Send me a full copy", SEND, sig_id)
     )
 
 
-def files(group: str, found: PersonalData) -> Sequence[OutgoingFile]:
+def files(group: str, personal_data: PersonalData) -> Sequence[OutgoingFile]:
     """Return a person's data as a text file and a JSON file."""
     text = "\n".join(
-        [f"Your data in {group}", *privacy_texts.lines(privacy_texts.stored(found)), ""]
+        [
+            f"Your data in {group}",
+            *privacy_texts.lines(privacy_texts.stored(personal_data)),
+            "",
+        ]
     )
     contents = {
         "my-data.txt": text.encode(),
-        "my-data.json": privacy_texts.as_json(group, found),
+        "my-data.json": privacy_texts.as_json(group, personal_data),
     }
     return [
         OutgoingFile(name=name, title=name, content=data)
@@ -87,19 +91,19 @@ def files(group: str, found: PersonalData) -> Sequence[OutgoingFile]:
     ]
 
 
-def choices_form(about: RecordModalState, found: PrivacyChoices) -> View:
+def choices_form(state: RecordModalState, choices: PrivacyChoices) -> View:
     """Return the name and consent modal; its metadata lists the consents offered."""
-    offered = {str(each): each.word for each in found.said}
-    ticked = [each for each, is_given in found.said.items() if is_given]
+    offered = {str(each): each.word for each in choices.said}
+    ticked = [each for each, is_given in choices.said.items() if is_given]
     blocks = (
-        forms.text("name", "Your name", found.name, limit=NAME_LIMIT),
+        forms.text("name", "Your name", choices.name, limit=NAME_LIMIT),
         forms.checkboxes("consents", "I allow Convenor to", offered, ticked),
         forms.note(
             f"{privacy_texts.ASK_THE_CHAIR} Manage emails with `/sig mail` and your "
             "practices with `/practice mine`."
         ),
     )
-    meta = {"c": about.channel, "g": about.record_id, "offered": [*offered]}
+    meta = {"c": state.channel, "g": state.record_id, "offered": [*offered]}
     return forms.modal(CHOOSE, meta, blocks, title="Name and consent")
 
 
@@ -111,7 +115,7 @@ def read_choices(view: Mapping[str, Any]) -> Mapping[Consent, bool]:
     }
 
 
-def other_form(about: RecordModalState, people: Sequence[Person]) -> View:
+def other_form(state: RecordModalState, people: Sequence[Person]) -> View:
     """Return the modal for selecting whose data to delete.
 
     It has a second menu because Slack's user picker omits deactivated accounts.
@@ -130,7 +134,7 @@ def other_form(about: RecordModalState, people: Sequence[Person]) -> View:
             "names", "Other spellings of their name", None, limit=200, hint=hint
         ),
     )
-    meta = {"c": about.channel, "g": about.record_id}
+    meta = {"c": state.channel, "g": state.record_id}
     return forms.modal(
         OTHER, meta, blocks, title="Delete someone's data", submit="Preview"
     )

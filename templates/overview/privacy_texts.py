@@ -91,10 +91,10 @@ def notice(group: str, uses: Uses, keeping: RetentionPeriods) -> TextByHeading:
     }
 
 
-def overview(found: PersonalData) -> TextByHeading:
+def overview(data: PersonalData) -> TextByHeading:
     """Return a count for each kind of data, with a few recognisable examples."""
     parts = {}
-    for what, rows in found.items():
+    for what, rows in data.items():
         examples = [*dict.fromkeys(filter(None, map(_describe_row, rows)))]
         text = "; ".join(examples[:_FEW]) + ("; and more" if examples[_FEW:] else "")
         if text:
@@ -110,13 +110,13 @@ def _describe_row(row: Mapping[str, Any]) -> str:
     return ", ".join(shortened(normalise_line(str(row[e])), _WORDS) for e in names)
 
 
-def stored(found: PersonalData) -> TextByHeading:
+def stored(data: PersonalData) -> TextByHeading:
     """Return all stored data, one line per entry."""
     return {
         f"{sentence_case(_label(what))} ({len(rows)})": "".join(
             "\n• " + "; ".join(_fact(*each) for each in _in_order(row)) for row in rows
         )
-        for what, rows in found.items()
+        for what, rows in data.items()
     }
 
 
@@ -125,38 +125,42 @@ def lines(parts: TextByHeading) -> Sequence[str]:
     return "\n".join(f"{head}: {text}" for head, text in parts.items()).split("\n")
 
 
-def as_json(group: str, found: PersonalData) -> bytes:
+def as_json(group: str, data: PersonalData) -> bytes:
     """Return the machine-readable copy (GDPR Article 20)."""
-    document = {"group": group, "data": found}
+    document = {"group": group, "data": data}
     return json.dumps(document, ensure_ascii=False, indent=2, default=str).encode()
 
 
-def preview(found: ErasurePreview, keeping: RetentionPeriods) -> TextByHeading:
+def preview(
+    erasure_preview: ErasurePreview, keeping: RetentionPeriods
+) -> TextByHeading:
     """Describe what an erasure deletes, what it keeps, and why."""
-    names = "".join(f", “{each}”" for each in found.names)
+    names = "".join(f", “{each}”" for each in erasure_preview.names)
     schedule = "every night and " if keeping.is_nightly else "only "
     backups = (
         f"My backups, made {schedule}before an update, are kept for {keeping.backups} "
         "days."
     )
     parts = {
-        "What will be deleted": f"{_counted(found.goes)}. Membership will end.",
+        "What will be deleted": (
+            f"{_counted(erasure_preview.goes)}. Membership will end."
+        ),
         "Removed from all texts and my own messages": (
             f"Slack mentions{names}. This includes file names, but not misspellings "
             "or a first name on its own."
         ),
-        "Kept without the name": found.stays
+        "Kept without the name": erasure_preview.stays
         and (
-            f"{_counted(found.stays)}. Shared practices belong to their cluster, and "
-            "the rest is part of the group's records. The audit log will use a "
-            "pseudonym."
+            f"{_counted(erasure_preview.stays)}. Shared practices belong to their "
+            "cluster, and the rest is part of the group's records. The audit log "
+            "will use a pseudonym."
         ),
-        "Already published": found.published
+        "Already published": erasure_preview.published
         and (
-            f"the name will remain in edition {', '.join(found.published)}, but won't "
-            "appear in future editions."
+            f"the name will remain in edition {', '.join(erasure_preview.published)}, "
+            "but won't appear in future editions."
         ),
-        "Other groups in this workspace": found.is_elsewhere
+        "Other groups in this workspace": erasure_preview.is_elsewhere
         and (
             "they will keep their own data, including the Slack ID and name. Please "
             "request deletion in each group."

@@ -68,11 +68,11 @@ def read_answers(values: FormValues) -> Mapping[int, str]:
     }
 
 
-def collapsed(about: PollModalState, draft: PollDraft) -> View:
+def collapsed(state: PollModalState, draft: PollDraft) -> View:
     """Return the collapsed modal for a new poll, with suggested times to tick."""
     suggested = {f"{local:%Y-%m-%dT%H:%M}": local for local, _ in draft.times()}
     if not suggested:
-        return expanded(about, draft)
+        return expanded(state, draft)
     times = forms.checkboxes(
         _TIMES,
         "Proposed times",
@@ -82,10 +82,10 @@ def collapsed(about: PollModalState, draft: PollDraft) -> View:
         required=True,
     )
     title, *others = _details(draft)
-    return _new_poll_modal(about, [title, times, *others])
+    return _new_poll_modal(state, [title, times, *others])
 
 
-def expanded(about: PollModalState, draft: PollDraft) -> View:
+def expanded(state: PollModalState, draft: PollDraft) -> View:
     """Return the expanded modal for a new poll."""
     typed, blocks = FormReader(draft.values).raw, _details(draft)
     # Slack keeps what an input holds as long as its ids stay the same.
@@ -102,10 +102,10 @@ def expanded(about: PollModalState, draft: PollDraft) -> View:
         ]
     more = [button("Add more times", MORE, "more")] if draft.shown < MAX_SLOTS else []
     blocks += row(button("Suggest times", SUGGEST, "suggest"), *more)
-    return _new_poll_modal(about, [*blocks, _fairness(draft)])
+    return _new_poll_modal(state, [*blocks, _fairness(draft)])
 
 
-def ballot(about: PollModalState, sheet: VoterAnswers) -> View:
+def ballot(state: PollModalState, sheet: VoterAnswers) -> View:
     """Return the voting modal."""
     poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
@@ -116,10 +116,10 @@ def ballot(about: PollModalState, sheet: VoterAnswers) -> View:
         radios = forms.radios(name, label, answers, sheet.answers.get(slot.id))
         blocks += [polls.when(slot), radios]
     blocks.append(forms.note(polls.RULE))
-    return forms.modal(BALLOT, about, blocks, title=poll.ref)
+    return forms.modal(BALLOT, state, blocks, title=poll.ref)
 
 
-def deadline(about: PollModalState, poll: Poll) -> View:
+def deadline(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
     city = polls.city(poll.zone)
@@ -131,17 +131,17 @@ def deadline(about: PollModalState, poll: Poll) -> View:
             "reopen."
         ),
     )
-    return forms.modal(NEW_DEADLINE, about, blocks, title="Deadline")
+    return forms.modal(NEW_DEADLINE, state, blocks, title="Deadline")
 
 
-def zone(about: PollModalState, poll: Poll) -> View:
+def zone(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the poll's time zone."""
     intro = (
         f"The times in {polls.named(poll)} will stay as written, but in the new time "
         "zone. I'll keep the votes and notify everyone who has voted."
     )
     menu = group_modals.zone(poll.zone, hint="Type the name of a large city.")
-    return forms.modal(NEW_ZONE, about, intro, menu, title="Time zone")
+    return forms.modal(NEW_ZONE, state, intro, menu, title="Time zone")
 
 
 def _details(draft: PollDraft) -> list[Block]:
@@ -193,6 +193,6 @@ def _fairness(draft: PollDraft) -> Block:
     return section("\n".join(("*Early or late for some members:*", *lines)))
 
 
-def _new_poll_modal(about: PollModalState, blocks: list[Block]) -> View:
-    view = forms.modal(NEW, about, blocks, title="Find a date", submit="Post poll")
+def _new_poll_modal(state: PollModalState, blocks: list[Block]) -> View:
+    view = forms.modal(NEW, state, blocks, title="Find a date", submit="Post poll")
     return ExpandableModal(view, Poll)

@@ -340,10 +340,10 @@ def _answers(said: Mapping[str, RawAnswer]) -> Mapping[str, RawAnswer]:
     return answers
 
 
-def _money(given: RawAnswer) -> Mapping[str, RawAnswer]:
+def _money(answer: RawAnswer) -> Mapping[str, RawAnswer]:
     """Split the funding cell into its parts, reversing the export's format."""
     parts = {"funding_total": ""}
-    for part in given.text.split(", "):
+    for part in answer.text.split(", "):
         if from_eu := _FROM_EU.fullmatch(part):
             parts["funding_eu"] = from_eu[1]
         elif part.startswith("grant "):
@@ -353,4 +353,4 @@ def _money(given: RawAnswer) -> Mapping[str, RawAnswer]:
         else:
             before = parts.get("funding_programme")
             parts["funding_programme"] = f"{before}, {part}" if before else part
-    return {name: RawAnswer(given.place, text) for name, text in parts.items()}
+    return {name: RawAnswer(answer.place, text) for name, text in parts.items()}

@@ -18,37 +18,39 @@ LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
 
 
-def weekly(found: FollowUpQuestion) -> Post:
+def weekly(question: FollowUpQuestion) -> Post:
     """Ask an author one optional question that would improve their practice."""
-    return _question(found, f"One optional question about {named(found.practice)}:")
+    return _question(
+        question, f"One optional question about {named(question.practice)}:"
+    )
 
 
-def permission(found: FollowUpQuestion) -> Post:
+def permission(question: FollowUpQuestion) -> Post:
     """Ask the author of an idea for permission to publish it."""
-    return _permission(found, f"{named(found.practice)} is still an idea.")
+    return _permission(question, f"{named(question.practice)} is still an idea.")
 
 
-def completed(found: FollowUpQuestion) -> Post:
+def completed(question: FollowUpQuestion) -> Post:
     """Tell an author that an editor changed their idea, and ask to publish it."""
-    head = f"An editor has updated your idea {named(found.practice)}."
-    return _permission(found, head, buttons.compare(found.practice))
+    head = f"An editor has updated your idea {named(question.practice)}."
+    return _permission(question, head, buttons.compare(question.practice))
 
 
-def answered(found: FollowUpQuestion | None) -> Post:
+def answered(question: FollowUpQuestion | None) -> Post:
     """Thank an author for an answer, and offer the next question."""
-    if found is None:
+    if question is None:
         return paragraph("*Thank you!* That was the last question.")
-    if found.name is None:
+    if question.name is None:
         return _permission(
-            found, f"*Thank you!* That completes {named(found.practice)}."
+            question, f"*Thank you!* That completes {named(question.practice)}."
         )
     head = "*Thank you!*"
     if (
-        found.practice.status is not PracticeStatus.IDEA
-        and found.practice.has_pending_revision
+        question.practice.status is not PracticeStatus.IDEA
+        and question.practice.has_pending_revision
     ):
         head += " Your answer will be included once it's been accepted."
-    return _question(found, f"{head} If you have another minute:")
+    return _question(question, f"{head} If you have another minute:")
 
 
 def later() -> Post:
@@ -57,14 +59,14 @@ def later() -> Post:
 
 
 def one_question(
-    about: PracticeModalState,
+    state: PracticeModalState,
     name: str,
     content: PracticeContent,
     choices: PracticeFormContext,
 ) -> View:
     """Return the prefilled modal for a single question."""
     inputs = fields.inputs_for([name], content, choices)
-    return modal(QUESTION, about, inputs, title="One question", submit="Save")
+    return modal(QUESTION, state, inputs, title="One question", submit="Save")
 
 
 def read_value(carried: str) -> tuple[int, int, str]:
@@ -77,21 +79,21 @@ def read_value(carried: str) -> tuple[int, int, str]:
     return int(practice_id), int(sig_id), name
 
 
-def _question(found: FollowUpQuestion, head: str) -> Post:
-    label = FIELDS[found.name or ""].label
+def _question(question: FollowUpQuestion, head: str) -> Post:
+    label = FIELDS[question.name or ""].label
     text = f"{head}\n*{label.asks or label.text}*\n{label.hint or ''}".strip()
     return paragraph(
         text,
-        _button("Answer", ANSWER, found, style="primary"),
-        _button("Not now", LATER, found),
-        _button("I don't know", UNKNOWN, found),
+        _button("Answer", ANSWER, question, style="primary"),
+        _button("Not now", LATER, question),
+        _button("I don't know", UNKNOWN, question),
     )
 
 
-def _permission(found: FollowUpQuestion, head: str, *more: ButtonElement) -> Post:
-    practice = found.practice
+def _permission(question: FollowUpQuestion, head: str, *more: ButtonElement) -> Post:
+    practice = question.practice
     return paragraph(
-        f"{head} {permission_text(practice, found.licence)}",
+        f"{head} {permission_text(practice, question.licence)}",
         permission_button(practice),
         buttons.read(practice),
         buttons.button("Edit", buttons.EDIT, practice),
@@ -100,8 +102,8 @@ def _permission(found: FollowUpQuestion, head: str, *more: ButtonElement) -> Pos
 
 
 def _button(
-    text: str, action_id: str, found: FollowUpQuestion, *, style: str | None = None
+    text: str, action_id: str, question: FollowUpQuestion, *, style: str | None = None
 ) -> ButtonElement:
-    practice = found.practice
-    carried = f"{practice.id}:{practice.sig_id}:{found.name or ''}"
+    practice = question.practice
+    carried = f"{practice.id}:{practice.sig_id}:{question.name or ''}"
     return button(text, action_id, carried, style=style)

@@ -14,14 +14,14 @@ FILE, ALT = "file", "alt"
 _RIGHTS = "You must have the right to publish it, and no patient may be identifiable."
 
 
-def form(about: RecordModalState, present: Picture | None) -> View:
-    """Ask for an image and its alt text; ``about`` holds the practice's number."""
-    number = about.record_id
+def form(state: RecordModalState, present: Picture | None) -> View:
+    """Ask for an image and its alt text; ``state`` holds the practice's number."""
+    number = state.record_id
     remove = button("Remove", REMOVE, number)
     alt = "One sentence for people who can't see the image."
     return forms.modal(
         FORM,
-        about,
+        state,
         section(f"Current image: {mrkdwn(present.alt)}", remove) if present else None,
         uploads.file_input(FILE, "Image", EXTENSIONS, hint=_RIGHTS, required=True),
         forms.text(

@@ -41,12 +41,14 @@ class DuplicateChoice(NamedTuple):
 
 
 def duplicate_modal(
-    form: PracticeModalState, found: Sequence[Practice], editable: Sequence[int]
+    form: PracticeModalState, practices: Sequence[Practice], editable: Sequence[int]
 ) -> View:
     """Ask about possible duplicates; the author may edit the ids in ``editable``."""
-    which = f"*{found[0].ref}*" if len(found) == 1 else "some existing practices"
+    which = (
+        f"*{practices[0].ref}*" if len(practices) == 1 else "some existing practices"
+    )
     head = f"This looks similar to {which}"
-    newer = {f"{_VERSION}{each.id}": each for each in found if each.id in editable}
+    newer = {f"{_VERSION}{each.id}": each for each in practices if each.id in editable}
     options = {
         _NEW: "It's a new practice. Submit it.",
         **{key: f"It's a new version of {each.ref}." for key, each in newer.items()},
@@ -60,7 +62,7 @@ def duplicate_modal(
             f"*{head}.* Please take a look. Your draft has been saved, so you can "
             "close this and find it later with `/practice mine`."
         ),
-        map(_row, found),
+        map(_row, practices),
         forms.radios(
             _CHOICE,
             "What would you like to do?",

@@ -73,41 +73,41 @@ def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
     )
 
 
-def markdown(asked: Sequence[FormQuestion], *, group: str) -> str:
+def markdown(form_questions: Sequence[FormQuestion], *, group: str) -> str:
     """Return the blank form as Markdown."""
     lines = [f"# {BEGIN}", ""]
     lines += [f"{HELP} {line.format(group=group)}" for line in INTRODUCTION]
-    for question in asked:
+    for question in form_questions:
         lines += ["", f"## {question.label}"]
         lines += [f"{HELP} {hint}" for hint in question.hints]
         lines += ["", ""]
     return "\n".join(lines)
 
 
-def table(asked: Sequence[FormQuestion]) -> bytes:
+def table(form_questions: Sequence[FormQuestion]) -> bytes:
     """Return the blank form as CSV, with one row per question."""
     rows = []
-    for place, question in enumerate(asked):
+    for place, question in enumerate(form_questions):
         hints = [_IN_A_TABLE, *question.hints] if place == 0 else question.hints
         rows.append([question.label, " ".join(hints), ""])
     return to_csv(HEADER, *rows, separator=_SEPARATOR)
 
 
 def files(
-    asked: Sequence[FormQuestion], *, group: str
+    form_questions: Sequence[FormQuestion], *, group: str
 ) -> tuple[OutgoingFile, OutgoingFile]:
     """Return the blank form in both formats."""
     return (
         OutgoingFile(
             name=f"{NAME}.md",
             title="Practice form (text)",
-            content=markdown(asked, group=group).encode(),
+            content=markdown(form_questions, group=group).encode(),
             description="The blank form as a text file.",
         ),
         OutgoingFile(
             name=f"{NAME}.csv",
             title="Practice form (spreadsheet)",
-            content=table(asked),
+            content=table(form_questions),
             description="The blank form as a spreadsheet.",
         ),
     )

@@ -58,7 +58,7 @@ _CONTACT_DETAILS = (
 
 
 def view(
-    about: PracticeModalState,
+    state: PracticeModalState,
     idea: ShortFormAnswers,
     *,
     licence: str,
@@ -77,11 +77,11 @@ def view(
         _permission(idea, licence),
         row(button("More questions", MORE), block_id="idea_actions"),
     )
-    return modal(IDEA, about, blocks, title="Share a practice", submit="Share")
+    return modal(IDEA, state, blocks, title="Share a practice", submit="Share")
 
 
 def first_view(
-    about: PracticeModalState,
+    state: PracticeModalState,
     idea: ShortFormAnswers,
     *,
     licence: str,
@@ -96,10 +96,10 @@ def first_view(
         _inputs(idea),
         _permission(idea, licence),
         None if clusters is None else welcome.ask_cluster(clusters),
-        privacy_notice.short_notice(about.sig_id or 0),
+        privacy_notice.short_notice(state.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
-    return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
+    return modal(FIRST_IDEA, state, blocks, title="Share a practice", submit="Share")
 
 
 def shared_as_idea(practice: Practice, licence: str) -> Post:

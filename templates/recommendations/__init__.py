@@ -64,15 +64,15 @@ _CONFIRM_CLOSE = Confirm(
 
 
 def recommendation_list(
-    found: Sequence[RecommendationView], *, offset: int = 0
+    views: Sequence[RecommendationView], *, offset: int = 0
 ) -> Post:
     """List the recommendations by page, open ones first."""
-    if not found:
+    if not views:
         return paragraph(
             "There are no recommendations yet. Propose one with `/whitepaper "
             "recommend`."
         )
-    page = pagination.ListPage(found, offset)
+    page = pagination.ListPage(views, offset)
     head = f"*{count(page.total, 'recommendation')}*{page.shown}"
     rows = [
         pagination.row(_line(each), SHOW, each.proposed.recommendation.number)
@@ -82,37 +82,37 @@ def recommendation_list(
     return Post.of(head, rows, page.buttons(FEATURE), text=text)
 
 
-def card(found: RecommendationView) -> Post:
+def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
-    proposed, head = found.proposed, heading(found.proposed)
+    proposed, head = view.proposed, heading(view.proposed)
     return Post.of(
-        "\n".join([head, *_facts(found)]),
-        "\n".join(_reply_lines(found)) if proposed.round else "",
-        _reply_buttons(proposed) if found.may_answer else None,
-        _action_buttons(found),
+        "\n".join([head, *_facts(view)]),
+        "\n".join(_reply_lines(view)) if proposed.round else "",
+        _reply_buttons(proposed) if view.may_answer else None,
+        _action_buttons(view),
         text=head,
     )
 
 
-def round_opened(found: RecommendationView) -> Post:
+def round_opened(view: RecommendationView) -> Post:
     """Ask the clusters in the channel, without revealing individual replies."""
-    proposed = found.proposed
+    proposed = view.proposed
     head = f"*Does your cluster support this recommendation?* {heading(proposed)}"
-    lines = [head, *summary_lines(proposed), _deadline_line(found), _RULES]
+    lines = [head, *summary_lines(proposed), _deadline_line(view), _RULES]
     return Post.of("\n".join(lines), _reply_buttons(proposed), text=head)
 
 
-def reminder(found: RecommendationView) -> Post:
+def reminder(view: RecommendationView) -> Post:
     """Remind the channel once before the deadline, without naming anyone."""
-    head = f"*Two days left to reply:* {heading(found.proposed)}"
-    replies = count(len(found.tally.said), "cluster")
-    text = f"{head}\nReplies so far: {replies}. {_deadline_line(found)} {_RULES}"
-    return Post.of(text, _reply_buttons(found.proposed), text=head)
+    head = f"*Two days left to reply:* {heading(view.proposed)}"
+    replies = count(len(view.tally.said), "cluster")
+    text = f"{head}\nReplies so far: {replies}. {_deadline_line(view)} {_RULES}"
+    return Post.of(text, _reply_buttons(view.proposed), text=head)
 
 
-def round_adopted(found: RecommendationView) -> Post:
+def round_adopted(view: RecommendationView) -> Post:
     """Announce that a recommendation was adopted without objections."""
-    proposed, tally = found.proposed, found.tally
+    proposed, tally = view.proposed, view.tally
     decision = proposed.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
@@ -122,9 +122,9 @@ def round_adopted(found: RecommendationView) -> Post:
     )
 
 
-def round_disputed(found: RecommendationView) -> Post:
+def round_disputed(view: RecommendationView) -> Post:
     """Announce that there were objections, which leaves the next step to the chair."""
-    proposed, tally = found.proposed, found.tally
+    proposed, tally = view.proposed, view.tally
     return paragraph(
         f"{heading(proposed)}\nThe consultation has closed and "
         f"{count(len(tally.against), 'cluster')} objected. The chair will look for "
@@ -133,9 +133,9 @@ def round_disputed(found: RecommendationView) -> Post:
     )
 
 
-def decision_announcement(found: RecommendationView) -> Post:
+def decision_announcement(view: RecommendationView) -> Post:
     """Announce the chair's decision and its reason."""
-    proposed = found.proposed
+    proposed = view.proposed
     text = f"{heading(proposed)}\nIt has been *{proposed.status}*"
     if proposed.other:
         into = "into" if proposed.status is RecommendationStatus.MERGED else "by"
@@ -145,12 +145,12 @@ def decision_announcement(found: RecommendationView) -> Post:
     return paragraph(f"{text}.")
 
 
-def reply_confirmation(found: RecommendationResult) -> Post:
+def reply_confirmation(result: RecommendationResult) -> Post:
     """Confirm a cluster's reply, or ask again if the recommendation has changed."""
-    current, mine = found.standing, found.standing.mine
-    if not found.is_done:
+    current, mine = result.standing, result.standing.mine
+    if not result.is_done:
         text = (
-            f":warning: {describe_changes(found, since='you were asked')} {_NOT_SAVED}"
+            f":warning: {describe_changes(result, since='you were asked')} {_NOT_SAVED}"
         )
         return Post.of(text, card(current).blocks)
     stance = _STANCE_PHRASES[mine.stance] if mine else "hasn't replied"
@@ -161,21 +161,21 @@ def reply_confirmation(found: RecommendationResult) -> Post:
     return paragraph(f"{text} You can change yours until then.")
 
 
-def saved_confirmation(found: RecommendationView) -> Post:
+def saved_confirmation(view: RecommendationView) -> Post:
     """Confirm a new or edited recommendation, and explain the next step."""
-    head = f"Saved as *{found.proposed.ref}*."
-    if not found.proposed.is_open:
+    head = f"Saved as *{view.proposed.ref}*."
+    if not view.proposed.is_open:
         after = "The next draft will use it."
-    elif found.may_rule:
+    elif view.may_rule:
         after = "It will be in the paper once it's adopted."
     else:
         after = "The chair will review it and may consult the clusters."
-    return Post.of(f"{head} {after}", card(found).blocks, text=head)
+    return Post.of(f"{head} {after}", card(view).blocks, text=head)
 
 
-def proposal_notice(found: RecommendationView) -> Post:
+def proposal_notice(view: RecommendationView) -> Post:
     """Notify a chair of a new recommendation, or the group of a reworded one."""
-    item = found.proposed
+    item = view.proposed
     if item.status is RecommendationStatus.ADOPTED:
         head = f"An editor has reworded {heading(item)}"
     else:

@@ -96,17 +96,17 @@ def summary_lines(proposed: RecommendationRecord) -> Iterator[str]:
 
 
 def describe_changes(
-    found: RecommendationResult, *, since: str = "you opened this form"
+    result: RecommendationResult, *, since: str = "you opened this form"
 ) -> str:
     """Describe what has changed since the user last saw the recommendation."""
-    ref = found.standing.proposed.ref
-    fields_changed = common_words.series([each.word for each in found.changed])
+    ref = result.standing.proposed.ref
+    fields_changed = common_words.series([each.word for each in result.changed])
     what = f": {fields_changed}" if fields_changed else ""
     return f"{ref} has changed since {since}{what}."
 
 
 def edit_modal(
-    about: RecordModalState,
+    state: RecordModalState,
     offered: RecommendationOptions,
     proposed: RecommendationRecord | None,
     *,
@@ -132,18 +132,18 @@ def edit_modal(
         forms.multi_select("themes", "Themes", themes, initial.themes),
         fields.input_for(FIELDS["horizon"], initial.horizon, words=labels.HORIZONS),
     )
-    meta = _meta(about, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
+    meta = _meta(state, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(EDIT_MODAL, meta, blocks, title="Recommendation")
     return ExpandableModal(view, Recommendation)
 
 
 def conflict_modal(
-    view: Mapping[str, Any], found: RecommendationResult
+    view: Mapping[str, Any], result: RecommendationResult
 ) -> dict[str, Any]:
     """Return the submitted modal with a warning that someone else has edited it."""
-    proposed = found.standing.proposed
+    proposed = result.standing.proposed
     text = (
-        f"{describe_changes(found)} Your entries are still here. Check the current "
+        f"{describe_changes(result)} Your entries are still here. Check the current "
         f"version with /whitepaper recommend {proposed.ref}, or save again to "
         "overwrite it."
     )
@@ -156,7 +156,7 @@ def conflict_modal(
 
 def step_modal(
     name: str,
-    about: RecordModalState,
+    state: RecordModalState,
     proposed: RecommendationRecord,
     *,
     typed: FormValues = NO_LABELS,
@@ -191,7 +191,7 @@ def step_modal(
             blocks.append(
                 forms.text("other", label, other, limit=20, hint="R-4", required=True)
             )
-    meta = _meta(about, proposed.sig_id, proposed)
+    meta = _meta(state, proposed.sig_id, proposed)
     return forms.modal(name, meta, blocks, title=title, submit=submit)
 
 
@@ -213,11 +213,11 @@ def read_seen(view: Mapping[str, Any]) -> str:
 
 
 def _meta(
-    about: RecordModalState, sig_id: int, proposed: RecommendationRecord | None
+    state: RecordModalState, sig_id: int, proposed: RecommendationRecord | None
 ) -> dict[str, Any]:
     """Return the modal's metadata: its group and the fingerprint of what it shows."""
     return (
-        about.meta()
+        state.meta()
         | {"g": sig_id}
         | ({"m": fingerprint(proposed)} if proposed else {})
     )

@@ -214,27 +214,27 @@ def _standing_items(agenda: Agenda) -> Iterator[str]:
         )
 
 
-def _standing_item(found: StandingItem) -> tuple[str, list[str]]:
-    if found.kind is StandingItemKind.MINUTES:
-        ref = found.meeting.ref if found.meeting else ""
+def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
+    if item.kind is StandingItemKind.MINUTES:
+        ref = item.meeting.ref if item.meeting else ""
         return f"*Approval of the minutes of {ref}* — as circulated", []
-    if found.kind is StandingItemKind.NETWORKS:
-        many = count(len(found.networks), "network")
+    if item.kind is StandingItemKind.NETWORKS:
+        many = count(len(item.networks), "network")
         text = f"*News from other networks* — no contact with {many} for 90 days"
-        return text, _first([_short(each.name) for each in found.networks])
+        return text, _first([_short(each.name) for each in item.networks])
     text = (
-        count(len(found.actions), "action is", "actions are")
-        if found.actions
+        count(len(item.actions), "action is", "actions are")
+        if item.actions
         else "nothing is"
     )
-    late = f" ({found.overdue} overdue)" if found.overdue else ""
-    titles = _first([_action(each) + more for each, more in distinct(found.actions)])
-    if found.done:
+    late = f" ({item.overdue} overdue)" if item.overdue else ""
+    titles = _first([_action(each) + more for each, more in distinct(item.actions)])
+    if item.done:
         titles.append(":white_check_mark: Completed since the last meeting:")
         titles += _first(
             [
                 f"{each.ref} {_short(each.title)}{more}"
-                for each, more in distinct(found.done)
+                for each, more in distinct(item.done)
             ]
         )
     return f"*Review of actions* — {text} open{late}", titles
@@ -259,7 +259,7 @@ def _short(text: str) -> str:
 
 
 def new_item_modal(
-    about: RecordModalState, choices: AgendaItemOptions, *, text: str = ""
+    state: RecordModalState, choices: AgendaItemOptions, *, text: str = ""
 ) -> View:
     """Return the modal for a new item. ``text`` is what followed the command."""
     head = f"For *{choices.meeting.ref}* {mrkdwn(choices.meeting.title)}."
@@ -273,12 +273,12 @@ def new_item_modal(
         ]
     item = replace(choices.item, title=text[:TITLE_LIMIT] or choices.item.title)
     inputs, title = _inputs(choices, item), "Propose an item"
-    view = forms.modal(NEW_FORM, about, intro, inputs, title=title, submit="Propose")
+    view = forms.modal(NEW_FORM, state, intro, inputs, title=title, submit="Propose")
     return ExpandableModal(view, AgendaItem)
 
 
 def edit_item_modal(
-    about: RecordModalState, choices: AgendaItemOptions, typed: AgendaItem | None = None
+    state: RecordModalState, choices: AgendaItemOptions, typed: AgendaItem | None = None
 ) -> View:
     """Return the edit modal. ``typed`` is the user's unsaved input after a conflict."""
     stored, item = choices.item, typed or choices.item
@@ -289,7 +289,7 @@ def edit_item_modal(
     )
     warning = _CONFLICT.format(*current) if typed else ""
     inputs = _inputs(choices, item), _status_inputs(choices, item.state)
-    view = forms.modal(EDIT_FORM, about, warning, inputs, title="Edit agenda item")
+    view = forms.modal(EDIT_FORM, state, warning, inputs, title="Edit agenda item")
     return ExpandableModal(view, AgendaItem)
 
 

@@ -83,31 +83,31 @@ def read(view: Mapping[str, Any]) -> MeetingModalState:
     )
 
 
-def schedule_modal(about: MeetingModalState) -> View:
+def schedule_modal(state: MeetingModalState) -> View:
     """Return the form for a new meeting or series."""
     inputs, title = (
-        (_details(about.typed), _recurrence_inputs(about.typed)),
+        (_details(state.typed), _recurrence_inputs(state.typed)),
         "Schedule a meeting",
     )
-    view = forms.modal(SCHEDULE, about.meta(), inputs, title=title, submit="Preview")
+    view = forms.modal(SCHEDULE, state.meta(), inputs, title=title, submit="Preview")
     return ExpandableModal(view, Meeting, Series)
 
 
-def series_modal(about: MeetingModalState) -> View:
+def series_modal(state: MeetingModalState) -> View:
     """Return the modal for editing a series from one meeting onwards."""
     intro = (
-        f"*{about.scope.word}* will be updated, and you'll see a preview first. "
+        f"*{state.scope.word}* will be updated, and you'll see a preview first. "
         "Meetings that were individually rescheduled, cancelled or already held "
         "won't change."
     )
-    blocks = (intro, _details(about.typed), _recurrence_inputs(about.typed))
-    meta = about.meta(["reason", "ahead"])
+    blocks = (intro, _details(state.typed), _recurrence_inputs(state.typed))
+    meta = state.meta(["reason", "ahead"])
     view = forms.modal(RULE, meta, blocks, title="Edit series", submit="Preview")
     return ExpandableModal(view, Meeting, Series)
 
 
 def edit_modal(
-    about: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+    state: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
 ) -> View:
     """Return the modal for editing a meeting, which can lead on to its series.
 
@@ -115,34 +115,34 @@ def edit_modal(
     """
     blocks = (
         _conflict_warning(changed, reader),
-        _scope(about, changed, [*SeriesScope]),
-        _details(about.typed),
-        _reason(about.typed, required=False),
+        _scope(state, changed, [*SeriesScope]),
+        _details(state.typed),
+        _reason(state.typed, required=False),
     )
     title = f"Edit {changed.meeting.ref}"
     return ExpandableModal(
-        forms.modal(CHANGE, about.meta(), blocks, title=title), Meeting
+        forms.modal(CHANGE, state.meta(), blocks, title=title), Meeting
     )
 
 
 def cancel_modal(
-    about: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+    state: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
 ) -> View:
     """Return the modal for cancelling a meeting, or it and all that follow."""
     return forms.modal(
         CANCEL,
-        about.meta(),
+        state.meta(),
         _conflict_warning(changed, reader),
         cards.summary(changed.meeting, reader=reader),
-        _scope(about, changed, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
-        _reason(about.typed, required=True),
+        _scope(state, changed, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
+        _reason(state.typed, required=True),
         title=f"Cancel {changed.meeting.ref}",
         submit="Cancel meeting",
         close="Keep meeting",
     )
 
 
-def link_modal(about: MeetingModalState, meeting: Meeting) -> View:
+def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
     """Return the modal that asks only for the join link."""
     hint = "It will be used for the whole series." if meeting.series_id else None
     url = forms.text(
@@ -153,7 +153,7 @@ def link_modal(about: MeetingModalState, meeting: Meeting) -> View:
         hint=hint,
         required=True,
     )
-    return forms.modal(LINK, about.meta(), url, title=f"Join link for {meeting.ref}")
+    return forms.modal(LINK, state.meta(), url, title=f"Join link for {meeting.ref}")
 
 
 def _conflict_warning(changed: MeetingChange, reader: str | None) -> str:
@@ -166,13 +166,13 @@ def _conflict_warning(changed: MeetingChange, reader: str | None) -> str:
 
 
 def _scope(
-    about: MeetingModalState, changed: MeetingChange, offered: Sequence[SeriesScope]
+    state: MeetingModalState, changed: MeetingChange, offered: Sequence[SeriesScope]
 ) -> list[Block]:
     """Ask which meetings the change applies to, if this one is part of a series."""
     if changed.meeting.series_id is None:
         return []
     label = "Apply to"
-    chosen = about.scope if about.scope in offered else SeriesScope.THIS
+    chosen = state.scope if state.scope in offered else SeriesScope.THIS
     return [forms.radios("scope", label, _labels(offered), chosen, required=True)]
 
 

@@ -33,7 +33,7 @@ _STALE = (
 )
 
 
-def schedule_preview(about: MeetingModalState, preview: Schedule) -> View:
+def schedule_preview(state: MeetingModalState, preview: Schedule) -> View:
     """Return the second step of scheduling; *Back* returns to the filled-in form."""
     blocks: list[Content] = [
         f"*{mrkdwn(preview.meeting.title)}*\n{meetings.where(preview.meeting)}"
@@ -41,28 +41,28 @@ def schedule_preview(about: MeetingModalState, preview: Schedule) -> View:
     if lacks_link(preview.meeting):
         blocks.append(f":warning: {NO_LINK} Go back to add it, or add it later.")
     if preview.series is None:
-        reason = FormReader(about.typed).raw("reason")
+        reason = FormReader(state.typed).raw("reason")
         note = forms.text("reason", "Note to attendees", reason, limit=REASON_LIMIT)
         blocks += [_occurrence(preview.turns[0], preview.people), note]
     else:
-        blocks += [*_dates(preview.series, preview), _ahead(about, preview.series)]
-    return _modal(PREVIEW, about, blocks)
+        blocks += [*_dates(preview.series, preview), _ahead(state, preview.series)]
+    return _modal(PREVIEW, state, blocks)
 
 
-def series_change_preview(about: MeetingModalState, preview: SeriesChange) -> View:
+def series_change_preview(state: MeetingModalState, preview: SeriesChange) -> View:
     """Preview a change to a series; *Back* returns to the form."""
     return _modal(
         RULE_PREVIEW,
-        about,
+        state,
         _STALE if preview.is_stale else "",
         _dates(preview.series, preview),
         fallback_text(*_effects(preview), limit=_LIST),
-        _ahead(about, preview.series),
+        _ahead(state, preview.series),
     )
 
 
-def _modal(callback_id: str, about: MeetingModalState, *blocks: Content) -> View:
-    meta = about.meta(about.typed)
+def _modal(callback_id: str, state: MeetingModalState, *blocks: Content) -> View:
+    meta = state.meta(state.typed)
     return forms.modal(callback_id, meta, blocks, title="Preview", close="Back")
 
 
@@ -106,9 +106,9 @@ def _effects(preview: SeriesChange) -> Iterable[str]:
         )
 
 
-def _ahead(about: MeetingModalState, series: Series) -> Block:
+def _ahead(state: MeetingModalState, series: Series) -> Block:
     low, high = AHEAD
-    typed = about.typed.get("ahead")
+    typed = state.typed.get("ahead")
     return forms.number(
         "ahead",
         "How many meetings should be scheduled in advance?",

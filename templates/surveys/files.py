@@ -18,19 +18,19 @@ _DESCRIPTION = 1000
 _TITLE = 60
 
 
-def files(found: SurveyView) -> tuple[OutgoingFile, ...]:
+def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     """Return the chart, if available, and the table; none for a call for practices."""
-    if found.call.is_for_practices or not found.said:
+    if view.call.is_for_practices or not view.said:
         return ()
-    name, title = f"answers-{found.call.id}", truncate(found.call.text, _TITLE)
+    name, title = f"answers-{view.call.id}", truncate(view.call.text, _TITLE)
     table_file = OutgoingFile(
         name=f"{name}.csv",
         title=f"{title} (table)",
-        content=table(found),
+        content=table(view),
         description="The answers as a table.",
     )
     try:
-        image = chart(found)
+        image = chart(view)
     except (
         UnavailableError
     ):  # the typesetter is not installed; the message has the same figures
@@ -39,29 +39,29 @@ def files(found: SurveyView) -> tuple[OutgoingFile, ...]:
         name=f"{name}.png",
         title=f"{title} (chart)",
         content=image,
-        description=alt_text(found),
+        description=alt_text(view),
     )
     return chart_file, table_file
 
 
-def table(found: SurveyView) -> bytes:
+def table(view: SurveyView) -> bytes:
     """Return the answers as CSV, with formulas escaped."""
     rows = []
-    for each in found.answer_groups:
+    for each in view.answer_groups:
         number, text = len(each.clusters), each.text or NO_ANSWER_LABEL
-        which = "; ".join(found.names.get(key, key) for key in each.clusters)
-        rows.append([cell(text), number, found.percent(number), cell(which)])
+        which = "; ".join(view.names.get(key, key) for key in each.clusters)
+        rows.append([cell(text), number, view.percent(number), cell(which)])
     return to_csv(_COLUMNS, *rows)
 
 
-def chart(found: SurveyView) -> bytes:
+def chart(view: SurveyView) -> bytes:
     """Return a PNG bar chart of each answer's share of the respondents.
 
     Raises:
         UnavailableError: The typesetter is not installed.
     """
-    shares = _shares(found)
-    percents = [found.percent(number) for _, number in shares]
+    shares = _shares(view)
+    percents = [view.percent(number) for _, number in shares]
     panel = ChartPanel(
         title="Share of responding clusters",
         series=[ChartSeries(label="percent", values=percents)],
@@ -69,18 +69,18 @@ def chart(found: SurveyView) -> bytes:
         unit=" %",
     )
     return charts.bar_charts(
-        found.call.text,
-        response_count(found),
+        view.call.text,
+        response_count(view),
         names=[name for name, _ in shares],
         panels=[panel],
         columns=1,
     )
 
 
-def alt_text(found: SurveyView) -> str:
+def alt_text(view: SurveyView) -> str:
     """Return the chart's alt text, within Slack's limit of 1,000 characters."""
-    parts = [f"{found.percent(number)} % {name}" for name, number in _shares(found)]
-    return truncate(f"{response_count(found)} {'; '.join(parts)}.", _DESCRIPTION)
+    parts = [f"{view.percent(number)} % {name}" for name, number in _shares(view)]
+    return truncate(f"{response_count(view)} {'; '.join(parts)}.", _DESCRIPTION)
 
 
 def _shares(survey: SurveyView) -> Sequence[tuple[str, int]]:

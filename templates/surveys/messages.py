@@ -50,56 +50,56 @@ _CONFIRM_WITHDRAW = Confirm(
 )
 
 
-def value(found: SurveyView) -> str:
+def value(view: SurveyView) -> str:
     """Return a button value that identifies the survey and its group."""
-    return f"{found.call.id}:{found.sig_id}"
+    return f"{view.call.id}:{view.sig_id}"
 
 
-def question(found: SurveyView) -> Post:
+def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
-    effort = _EFFORT[found.call.is_for_practices]
+    effort = _EFFORT[view.call.is_for_practices]
     text = (
-        f"*A question for your cluster:*\n{_quoted(found)}\n{effort} Please answer by "
-        f"{closing_date(found)}."
+        f"*A question for your cluster:*\n{_quoted(view)}\n{effort} Please answer by "
+        f"{closing_date(view)}."
     )
-    return paragraph(text, _answer(found), _nothing(found))
+    return paragraph(text, _answer(view), _nothing(view))
 
 
-def reminder(found: SurveyView) -> Post:
+def reminder(view: SurveyView) -> Post:
     """Return the reminder for a cluster that has not answered."""
     text = (
-        f"*Your cluster hasn't answered yet:*\n{_quoted(found)}\nPlease answer by "
-        f"{closing_date(found)}. This is the only reminder."
+        f"*Your cluster hasn't answered yet:*\n{_quoted(view)}\nPlease answer by "
+        f"{closing_date(view)}. This is the only reminder."
     )
-    return paragraph(text, _answer(found), _nothing(found))
+    return paragraph(text, _answer(view), _nothing(view))
 
 
-def announcement(found: SurveyView) -> Post:
+def announcement(view: SurveyView) -> Post:
     """Return the channel post, which counts answers but never names non-responders."""
-    text = f"*Survey for all clusters:* {subject(found)}\n{status_line(found)}"
-    return paragraph(text, _answer(found)) if found.is_open else paragraph(text)
+    text = f"*Survey for all clusters:* {subject(view)}\n{status_line(view)}"
+    return paragraph(text, _answer(view)) if view.is_open else paragraph(text)
 
 
-def result(found: SurveyView) -> Post:
+def result(view: SurveyView) -> Post:
     """Return the channel post with the results."""
-    head = f"*Survey results:* {subject(found)}\n{response_count(found)}"
-    return Post.of(head, _result_lines(found))
+    head = f"*Survey results:* {subject(view)}\n{response_count(view)}"
+    return Post.of(head, _result_lines(view))
 
 
-def card(found: SurveyView) -> Post:
+def card(view: SurveyView) -> Post:
     """Show a survey to one reader; everyone sees the results once it has closed."""
-    head = f"{subject(found)}\n{status_line(found)}"
-    answers: Content = f"Your cluster's answer: {_own(found)}" if found.own else ""
-    if found.may_lead or not found.is_open or found.call.is_for_practices:
-        answers = _result_lines(found)
-    return Post.of(head, answers, _buttons(found))
+    head = f"{subject(view)}\n{status_line(view)}"
+    answers: Content = f"Your cluster's answer: {_own(view)}" if view.own else ""
+    if view.may_lead or not view.is_open or view.call.is_for_practices:
+        answers = _result_lines(view)
+    return Post.of(head, answers, _buttons(view))
 
 
-def listing(known: Sequence[SurveyView], *, offset: int = 0) -> Post:
+def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:
     """Return one page of the survey list."""
-    if not known:
+    if not views:
         return paragraph("No surveys yet. The chair can start one with `/sig ask`.")
-    page = pagination.ListPage(known, offset)
+    page = pagination.ListPage(views, offset)
     rows = [
         section(
             f"{subject(each)}\n{status_line(each)}", button("View", SHOW, value(each))
@@ -110,61 +110,59 @@ def listing(known: Sequence[SurveyView], *, offset: int = 0) -> Post:
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
-def sent(found: SurveyView) -> Post:
+def sent(view: SurveyView) -> Post:
     """Confirm that a survey has been sent."""
     return paragraph(
-        f"Survey sent: {subject(found)}\nThe channel will see how many clusters have "
-        f"answered, and I'll post the results after {closing_date(found)}.",
-        button("View", SHOW, value(found)),
+        f"Survey sent: {subject(view)}\nThe channel will see how many clusters have "
+        f"answered, and I'll post the results after {closing_date(view)}.",
+        button("View", SHOW, value(view)),
     )
 
 
-def answer_saved(found: SurveyView) -> Post:
+def answer_saved(view: SurveyView) -> Post:
     """Confirm that an answer has been saved."""
     text = (
-        f"Thank you! Your cluster's answer has been saved: {_own(found)}\nYou can "
-        f"change it until {closing_date(found)}."
+        f"Thank you! Your cluster's answer has been saved: {_own(view)}\nYou can "
+        f"change it until {closing_date(view)}."
     )
-    return paragraph(text, _answer(found))
+    return paragraph(text, _answer(view))
 
 
-def pending_row(found: SurveyView) -> Block:
+def pending_row(view: SurveyView) -> Block:
     """Return the Home row that asks someone to answer for their cluster."""
-    text = (
-        f"*Survey for your cluster:* {subject(found)}\nAnswer by {closing_date(found)}"
-    )
-    return section(text, _answer(found))
+    text = f"*Survey for your cluster:* {subject(view)}\nAnswer by {closing_date(view)}"
+    return section(text, _answer(view))
 
 
-def progress(found: SurveyView) -> Block:
+def progress(view: SurveyView) -> Block:
     """Return the Home row that shows the chair how many clusters have answered."""
-    text = f":speech_balloon: {subject(found)}\n{status_line(found)}"
-    return section(text, button("View", SHOW, value(found)))
+    text = f":speech_balloon: {subject(view)}\n{status_line(view)}"
+    return section(text, button("View", SHOW, value(view)))
 
 
-def subject(found: SurveyView) -> str:
+def subject(view: SurveyView) -> str:
     """Return the escaped question or theme."""
-    text = truncate(mrkdwn(found.call.text), _QUESTION)
-    return f"Practices about {text}" if found.call.is_for_practices else f"“{text}”"
+    text = truncate(mrkdwn(view.call.text), _QUESTION)
+    return f"Practices about {text}" if view.call.is_for_practices else f"“{text}”"
 
 
-def closing_date(found: SurveyView) -> str:
+def closing_date(view: SurveyView) -> str:
     """Return the closing date with its weekday."""
-    return f"{WEEKDAYS[found.last_day.weekday()]}, {long_date(found.last_day)}"
+    return f"{WEEKDAYS[view.last_day.weekday()]}, {long_date(view.last_day)}"
 
 
-def status_line(found: SurveyView) -> str:
+def status_line(view: SurveyView) -> str:
     """Describe the response count and the closing date."""
-    if found.call.is_withdrawn:
+    if view.call.is_withdrawn:
         return "This survey has been withdrawn."
-    if found.is_open:
-        return f"{response_count(found)} Open until {closing_date(found)}."
-    return f"{response_count(found)} The survey is closed."
+    if view.is_open:
+        return f"{response_count(view)} Open until {closing_date(view)}."
+    return f"{response_count(view)} The survey is closed."
 
 
-def response_count(found: SurveyView) -> str:
+def response_count(view: SurveyView) -> str:
     """Describe how many clusters have answered."""
-    return f"{len(found.said)} of {count(found.seats, 'cluster')} answered."
+    return f"{len(view.said)} of {count(view.seats, 'cluster')} answered."
 
 
 def _quoted(survey: SurveyView) -> str:

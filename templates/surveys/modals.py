@@ -62,7 +62,7 @@ class SurveyModalState(ModalState):
         return {"kind": self.kind, "text": self.text, "until": self.until}
 
 
-def new(about: SurveyModalState, begun: SurveyDefaults) -> View:
+def new(state: SurveyModalState, begun: SurveyDefaults) -> View:
     """Return the modal for a new survey."""
     kind = PRACTICES if begun.is_for_practices else QUESTION
     blocks = (
@@ -77,10 +77,10 @@ def new(about: SurveyModalState, begun: SurveyDefaults) -> View:
         ),
         _until(begun.until),
     )
-    return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Preview")
+    return forms.modal(NEW, state, blocks, title="Ask all clusters", submit="Preview")
 
 
-def preview(about: SurveyModalState, draft: SurveyDraft) -> View:
+def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
     """Return the preview of the survey and its recipients."""
     contacts = [
         (name, f"<@{account}>") for name, account in draft.asked.items() if account
@@ -96,14 +96,14 @@ def preview(about: SurveyModalState, draft: SurveyDraft) -> View:
     warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
     title = "Preview survey"
-    return forms.modal(SEND, about, blocks, title=title, submit="Send", close="Back")
+    return forms.modal(SEND, state, blocks, title=title, submit="Send", close="Back")
 
 
-def answer(about: SurveyModalState, found: SurveyView) -> View:
+def answer(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for answering on behalf of a cluster."""
-    own, named = found.own, {NAMED: "Show my name next to the answer"}
+    own, named = view.own, {NAMED: "Show my name next to the answer"}
     blocks = (
-        f"*{mrkdwn(found.call.text)}*",
+        f"*{mrkdwn(view.call.text)}*",
         forms.text(
             "text",
             "Your cluster's answer",
@@ -120,16 +120,16 @@ def answer(about: SurveyModalState, found: SurveyView) -> View:
         ),
         forms.note(
             "The group will see the answer with your cluster's name. You can change "
-            f"it until {messages.closing_date(found)}; only the latest answer counts."
+            f"it until {messages.closing_date(view)}; only the latest answer counts."
         ),
     )
-    return forms.modal(SAY, about, blocks, title="Your answer", submit="Send")
+    return forms.modal(SAY, state, blocks, title="Your answer", submit="Send")
 
 
-def extend_deadline(about: SurveyModalState, found: SurveyView) -> View:
+def extend_deadline(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for changing the closing date."""
-    blocks = messages.subject(found), _until(found.last_day)
-    return forms.modal(MORE_TIME, about, blocks, title="Extend deadline")
+    blocks = messages.subject(view), _until(view.last_day)
+    return forms.modal(MORE_TIME, state, blocks, title="Extend deadline")
 
 
 def _until(day: date) -> Block:

@@ -86,25 +86,25 @@ def command_button(
     return home_buttons.button(label, action, sig_id, about=command, style=style)
 
 
-def check_report(found: Readiness, *, most: int = FULL_REPORT) -> Post:
+def check_report(readiness: Readiness, *, most: int = FULL_REPORT) -> Post:
     """Return the editor's check as a message."""
-    listed = blocks(found, most=most)
+    listed = blocks(readiness, most=most)
     if not listed:
         return paragraph("*Editor's check:* I found nothing to fix.")
     head = "*Editor's check*, most important first:"
-    lines = [text for text, _ in _items(found)][:most]
+    lines = [text for text, _ in _items(readiness)][:most]
     return Post.of(head, listed, text=fallback_text(head, *lines))
 
 
-def blocks(found: Readiness, *, most: int) -> list[Block]:
+def blocks(readiness: Readiness, *, most: int) -> list[Block]:
     """Return the first findings, each with a button that fixes it."""
-    items = [*_items(found)]
+    items = [*_items(readiness)]
     shown = [section(text, fix) for text, fix in items[:most]]
     if len(items) <= most:
         return blocks_of(shown)
     if most < FULL_REPORT:
         return blocks_of(
-            shown, command_button("Show more", "/whitepaper check", found.sig_id)
+            shown, command_button("Show more", "/whitepaper check", readiness.sig_id)
         )
     more = f"{len(items) - most} more will appear as you fix these."
     return blocks_of(shown, forms.note(more))
@@ -161,7 +161,7 @@ def _name(title: str, ref: str = "") -> str:
     return f"*{mrkdwn(truncate(title, _NAME))}*" + (f" ({ref})" if ref else "")
 
 
-def title_form(about: RecordModalState, paper: Document) -> View:
+def title_form(state: RecordModalState, paper: Document) -> View:
     """Return the modal for title, subtitle and contact, with their current values."""
     limit = PAPER_TITLE_LIMIT
     example = "For example: Bringing digital care to every region."
@@ -176,7 +176,7 @@ def title_form(about: RecordModalState, paper: Document) -> View:
         forms.text("subtitle", "Subtitle", words.subtitle(paper), limit=limit),
         forms.text("contact", "Contact", paper.contact, limit=limit, hint=contact),
     )
-    return forms.modal(TITLE, about, inputs, title="White paper title")
+    return forms.modal(TITLE, state, inputs, title="White paper title")
 
 
 def title_saved(title: str, sig_id: int) -> Post:

@@ -78,13 +78,13 @@ _CONFLICT = (
 _SHOWN = 1200
 
 
-def overview(found: CommentsOverview) -> Post:
+def overview(comments_overview: CommentsOverview) -> Post:
     """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
-    lines += [f"• {_open_until(each)}" for each in found.windows]
-    if not found.windows:
+    lines += [f"• {_open_until(each)}" for each in comments_overview.windows]
+    if not comments_overview.windows:
         lines.append("No comment period is open, but comments are welcome at any time.")
-    ends = map(_end, found.windows[:1])
+    ends = map(_end, comments_overview.windows[:1])
     rows = [
         pagination.row(
             f"{title_of(kept)}: {total}"
@@ -92,12 +92,14 @@ def overview(found: CommentsOverview) -> Post:
             COMMENTS,
             kept.id,
         )
-        for kept, total, open_count in found.sections
+        for kept, total, open_count in comments_overview.sections
         if total
     ]
     blocks = blocks_of(
         "\n".join(lines),
-        (button("Request comments", OPEN), ends) if found.may_open else None,
+        (button("Request comments", OPEN), ends)
+        if comments_overview.may_open
+        else None,
         rows or "No comments yet. To add one, use `/whitepaper comment SECTION`.",
     )
     return Post(text=fallback_text(*lines), blocks=blocks[:50])
@@ -116,26 +118,28 @@ def _open_until(window: CommentPeriod) -> str:
     return f"Comments on {what} are open until {reader_time(window.closes_at)}."
 
 
-def section_comments(found: SectionComments, *, offset: int = 0) -> Post:
+def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
     """Show one page of the comments on a section that the reader may see."""
-    part = found.kept.section
+    part = comments.kept.section
     head = f"*Comments on {mrkdwn(part.title)}*"
-    if found.window is not None and not found.is_late:
-        head += f"\nOpen until {reader_time(found.window.closes_at)}."
-    if found.is_late:
+    if comments.window is not None and not comments.is_late:
+        head += f"\nOpen until {reader_time(comments.window.closes_at)}."
+    if comments.is_late:
         head += f"\n{_LATE}"
-    page = pagination.ListPage(found.said, offset)
-    shown: list[Content] = [] if found.said else ["There are no comments to show yet."]
+    page = pagination.ListPage(comments.said, offset)
+    shown: list[Content] = (
+        [] if comments.said else ["There are no comments to show yet."]
+    )
     for each in page.entries:
         shown.append(_comment(each))
-        if found.may_answer:
+        if comments.may_answer:
             shown += row(button("Reply", ANSWER, each.comment.id))
-    shown += row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
-    if found.may_comment:
+    shown += row(*page.buttons(FEATURE, lambda at: f"{comments.kept.id}:{at}"))
+    if comments.may_comment:
         ours = button("Our cluster's position", POSITION, part.id)
         shown += (
             button("Comment", ADD_COMMENT, part.id),
-            ours if found.has_cluster else None,
+            ours if comments.has_cluster else None,
         )
     return Post.of(head, shown, text=fallback_text(head))
 
@@ -160,10 +164,10 @@ def _comment(entry: CommentView) -> str:
     return "\n".join(filter(None, lines))
 
 
-def form(about: RecordModalState, kept: StoredSection, *, is_late: bool) -> View:
+def form(state: RecordModalState, section: StoredSection, *, is_late: bool) -> View:
     """Return the modal for a new comment."""
-    shown = title_of(kept), _LATE if is_late else "", _fields("", "")
-    return forms.modal(NEW, about, shown, title="Comment", submit="Send")
+    shown = title_of(section), _LATE if is_late else "", _fields("", "")
+    return forms.modal(NEW, state, shown, title="Comment", submit="Send")
 
 
 def _fields(text: str, proposal: str) -> list[Block]:
@@ -174,27 +178,27 @@ def _fields(text: str, proposal: str) -> list[Block]:
     ]
 
 
-def position(about: RecordModalState, found: PositionView) -> View:
+def position(state: RecordModalState, view: PositionView) -> View:
     """Return the modal for a cluster's position, with its members' comments."""
-    saved, shown = found.comment, found.refused or found.comment
+    saved, shown = view.comment, view.refused or view.comment
     head = (
-        f"{title_of(found.kept)}\nThis is the joint position of "
-        f"{mrkdwn(found.cluster)}. Anyone in your cluster can edit it."
+        f"{title_of(view.kept)}\nThis is the joint position of "
+        f"{mrkdwn(view.cluster)}. Anyone in your cluster can edit it."
     )
-    texts = [head, _LATE] if found.is_late else [head]
-    if found.refused:
+    texts = [head, _LATE] if view.is_late else [head]
+    if view.refused:
         both = "\n".join(filter(None, [saved.text, saved.proposal]))
         texts += [_CONFLICT, mrkdwn(both)]
     options = {
         str(each.comment.id): plain(f"{each.by}: {_gist(each.comment)}", 75)
-        for each in found.colleagues[-90:]
+        for each in view.colleagues[-90:]
     }
     chosen = [str(each) for each in shown.consolidates if str(each) in options]
     label = "Colleagues' comments that it includes"
     inputs = _fields(shown.text, shown.proposal)
     taken_up = forms.multi_select("consolidates", label, options, chosen)
     return forms.modal(
-        POSITION_MODAL, about, texts, inputs, taken_up, title="Cluster position"
+        POSITION_MODAL, state, texts, inputs, taken_up, title="Cluster position"
     )
 
 
@@ -202,11 +206,11 @@ def _gist(comment: Comment) -> str:
     return " ".join((comment.text or comment.proposal).split())
 
 
-def answer(about: RecordModalState, kept: StoredSection, said: CommentView) -> View:
+def answer(state: RecordModalState, section: StoredSection, said: CommentView) -> View:
     """Return the modal for replying to a comment."""
     comment = said.comment
     blocks = (
-        title_of(kept),
+        title_of(section),
         _comment(said),
         forms.menu("state", "Status", _CHOICES, comment.state, required=True),
         forms.text(
@@ -218,11 +222,11 @@ def answer(about: RecordModalState, kept: StoredSection, said: CommentView) -> V
             hint="I'll send this privately to the comment's author.",
         ),
     )
-    return forms.modal(REPLY, about, blocks, title="Reply")
+    return forms.modal(REPLY, state, blocks, title="Reply")
 
 
 def window(
-    about: RecordModalState, sections: Sequence[StoredSection], *, until: date
+    state: RecordModalState, sections: Sequence[StoredSection], *, until: date
 ) -> View:
     """Return the modal that opens a comment period."""
     options = {each.section.key: each.section.title for each in sections[:100]}
@@ -243,22 +247,22 @@ def window(
             "before it closes."
         ),
     )
-    return forms.modal(WINDOW, about, blocks, title="Request comments", submit="Send")
+    return forms.modal(WINDOW, state, blocks, title="Request comments", submit="Send")
 
 
-def comment_saved(comment: Comment, kept: StoredSection) -> Post:
+def comment_saved(comment: Comment, section: StoredSection) -> Post:
     """Confirm a comment."""
-    text = f"Thanks. Your comment on {title_of(kept)} has been saved."
+    text = f"Thanks. Your comment on {title_of(section)} has been saved."
     return paragraph(f"{text}\n{_LATE}" if comment.is_late else text)
 
 
-def position_saved(found: PositionView) -> Post:
+def position_saved(view: PositionView) -> Post:
     """Confirm a position."""
     text = (
-        f"The position of {mrkdwn(found.cluster)} on {title_of(found.kept)} has been "
+        f"The position of {mrkdwn(view.cluster)} on {title_of(view.kept)} has been "
         "saved."
     )
-    return paragraph(f"{text}\n{_LATE}" if found.is_late else text)
+    return paragraph(f"{text}\n{_LATE}" if view.is_late else text)
 
 
 def reply_saved(comment: Comment) -> Post:
@@ -267,30 +271,30 @@ def reply_saved(comment: Comment) -> Post:
     return paragraph(text)
 
 
-def period_opened(found: CommentPeriod) -> Post:
+def period_opened(period: CommentPeriod) -> Post:
     """Confirm that a comment period has opened."""
-    return paragraph(f"{_open_until(found)} I'll announce it in the channel.")
+    return paragraph(f"{_open_until(period)} I'll announce it in the channel.")
 
 
-def period_ended(found: CommentPeriod) -> Post:
+def period_ended(period: CommentPeriod) -> Post:
     """Confirm that a comment period has ended."""
-    when = reader_time(found.closes_at)
+    when = reader_time(period.closes_at)
     return paragraph(
         f"The comment period ended {when}. Later comments will be considered for the "
         "next edition."
     )
 
 
-def period_announcement(found: CommentPeriodNotice) -> Post:
+def period_announcement(notice: CommentPeriodNotice) -> Post:
     """Announce a comment period in the channel."""
     text = (
-        f":memo: *Please comment on {_about(found)}* by {_until(found)}.\nEach "
+        f":memo: *Please comment on {_about(notice)}* by {_until(notice)}.\nEach "
         "cluster can also submit one joint position. Later comments will be "
         "considered for the next edition."
     )
-    if found.window.note:
-        text += f"\n{mrkdwn(found.window.note)}"
-    return paragraph(text, _choose_section(found))
+    if notice.window.note:
+        text += f"\n{mrkdwn(notice.window.note)}"
+    return paragraph(text, _choose_section(notice))
 
 
 def _choose_section(period: CommentPeriodNotice) -> ButtonElement:
@@ -299,12 +303,12 @@ def _choose_section(period: CommentPeriodNotice) -> ButtonElement:
     )
 
 
-def reminder(found: CommentPeriodNotice) -> Post:
+def reminder(notice: CommentPeriodNotice) -> Post:
     """Remind the channel before a comment period ends."""
     return paragraph(
-        f":hourglass: The comment period for {_about(found)} ends on {_until(found)}, "
-        f"with {count(found.comments, 'comment')} so far.",
-        _choose_section(found),
+        f":hourglass: The comment period for {_about(notice)} ends on "
+        f"{_until(notice)}, with {count(notice.comments, 'comment')} so far.",
+        _choose_section(notice),
     )
 
 
@@ -321,12 +325,12 @@ def _until(period: CommentPeriodNotice) -> str:
     return f"{long_date(last)} ({mrkdwn(period.zone)})"
 
 
-def reply_notification(found: CommentReplyNotice) -> Post:
+def reply_notification(notice: CommentReplyNotice) -> Post:
     """Notify a comment's author of the reply."""
-    comment = found.comment
+    comment = notice.comment
     text = (
-        f"Your comment on *{mrkdwn(found.section)}* in the white paper of "
-        f"{mrkdwn(found.group)}: {STATES[comment.state]}.\n"
+        f"Your comment on *{mrkdwn(notice.section)}* in the white paper of "
+        f"{mrkdwn(notice.group)}: {STATES[comment.state]}.\n"
         f"> {mrkdwn(truncate(_gist(comment), 300))}"
     )
     if comment.answer:

@@ -127,36 +127,36 @@ _CONFLICT = (
 )
 
 
-def roles_modal(about: RecordModalState, found: ContributorRoles) -> View:
+def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
     """Return the modal for a contributor's roles.
 
     After a concurrent edit it keeps the user's selection and shows the current roles
     above it.
     """
-    counted = _listed(found.counted) if found.counted else "none yet"
-    who = "Your roles" if found.is_own else f"Roles for <@{found.user_id}>"
+    counted = _listed(roles.counted) if roles.counted else "none yet"
+    who = "Your roles" if roles.is_own else f"Roles for <@{roles.user_id}>"
     options = {str(role): role.word for role in CreditRole}
-    chosen = found.roles if found.refused is None else found.refused
+    chosen = roles.roles if roles.refused is None else roles.refused
     hint = "Leave empty for no roles."
     blocks = (
         ""
-        if found.refused is None
-        else _CONFLICT.format(_listed(found.roles) or "no roles"),
+        if roles.refused is None
+        else _CONFLICT.format(_listed(roles.roles) or "no roles"),
         f"{who}, based on activity in the group: {counted}.\n{_HOW}",
         forms.multi_select(ROLES, "Roles", options, map(str, chosen), hint=hint),
     )
     # Modal versions start at 1.
-    about = replace(about, version=found.version + 1)
-    return forms.modal(CREDIT, about, blocks, title="Contributor roles")
+    state = replace(state, version=roles.version + 1)
+    return forms.modal(CREDIT, state, blocks, title="Contributor roles")
 
 
-def roles_saved(found: ContributorRoles) -> Post:
+def roles_saved(roles: ContributorRoles) -> Post:
     """Confirm a contributor's roles."""
-    who = "You" if found.is_own else f"<@{found.user_id}>"
-    if not found.roles:
+    who = "You" if roles.is_own else f"<@{roles.user_id}>"
+    if not roles.roles:
         return paragraph(f"{who} won't be credited with any roles in the next draft.")
     return paragraph(
-        f"{who} will be credited in the next draft with: {_listed(found.roles)}."
+        f"{who} will be credited in the next draft with: {_listed(roles.roles)}."
     )
 
 

@@ -92,37 +92,39 @@ def comparison_progress(changes: EditionDiff) -> DeliveryMessages:
     )
 
 
-def status(found: Readiness) -> Post:
+def status(readiness: Readiness) -> Post:
     """Show the latest edition, the sections, the editor's check and the next step."""
-    lines = [_newest(found.newest), *_comments(found)]
-    rows = [_section(e, found) for e in found.sections if e.section.is_protected]
+    lines = [_newest(readiness.newest), *_comments(readiness)]
+    rows = [
+        _section(e, readiness) for e in readiness.sections if e.section.is_protected
+    ]
     return Post.of(
         "\n".join(lines),
         pack_lines(rows),
-        checks.blocks(found, most=checks.PREVIEW),
-        _next_step(found),
-        _next_buttons(found),
+        checks.blocks(readiness, most=checks.PREVIEW),
+        _next_step(readiness),
+        _next_buttons(readiness),
         text=lines[0],
     )
 
 
 def publish_confirmation(
-    found: Readiness, sig_id: int, waiting: Sequence[Block] = ()
+    readiness: Readiness, sig_id: int, waiting: Sequence[Block] = ()
 ) -> Post:
     """Ask for confirmation to publish; ``waiting`` lists pending decisions."""
-    head = f"*Publish edition {found.version}?*"
-    lines = [*_comments(found)]
-    if found.not_agreed:
-        names = ", ".join(mrkdwn(each.section.title) for each in found.not_agreed)
+    head = f"*Publish edition {readiness.version}?*"
+    lines = [*_comments(readiness)]
+    if readiness.not_agreed:
+        names = ", ".join(mrkdwn(each.section.title) for each in readiness.not_agreed)
         lines.append(f"Not marked as agreed yet: {truncate(names, _WORDS)}")
-    listed = [*checks.blocks(found, most=_SHOWN * 2), *waiting]
-    if found.is_blocked:
+    listed = [*checks.blocks(readiness, most=_SHOWN * 2), *waiting]
+    if readiness.is_blocked:
         after = "You can publish once the :warning: items have been resolved."
         return Post.of(head, listed, "\n".join([*lines, after]))
     is_clean = not listed and not lines
     lines += ["The editor's check found nothing to fix."] if is_clean else []
     lines.append("A published edition can't be changed, and copies can't be recalled.")
-    title = f"Publish edition {found.version}?"
+    title = f"Publish edition {readiness.version}?"
     sure = Confirm(title, "I'll post it in the group's channel.", "Publish", "Not yet")
     label = "Publish" if is_clean else "Publish anyway"
     value = forms.pack_metadata({"g": sig_id})

@@ -75,7 +75,7 @@ def upload_modal(*, channel: str | None, sig_id: int) -> View:
 
 
 def preview(
-    name: str, plan: PaperImportPlan, asked: ImportTarget, *, is_again: bool = False
+    name: str, plan: PaperImportPlan, target: ImportTarget, *, is_again: bool = False
 ) -> Post:
     """Show a file's changes, with buttons to import or discard them."""
     head = f"*{mrkdwn(truncate(name, _EXCERPT))}*{previews.summary(plan)}."
@@ -90,7 +90,7 @@ def preview(
         )
     text = truncate("\n".join([head, *lines]), _LONGEST)
     content = pack_lines(lines)[:_MOST_SECTIONS]
-    return Post.of(head, content, _steps(plan, asked), text=text)
+    return Post.of(head, content, _steps(plan, target), text=text)
 
 
 def _steps(plan: PaperImportPlan, target: ImportTarget) -> Iterator[ButtonElement]:
@@ -103,7 +103,7 @@ def _steps(plan: PaperImportPlan, target: ImportTarget) -> Iterator[ButtonElemen
 
 
 def import_result(
-    plan: PaperImportPlan, conflicts: Sequence[Conflict], asked: ImportTarget
+    plan: PaperImportPlan, conflicts: Sequence[Conflict], target: ImportTarget
 ) -> Post:
     """Report what was imported, with buttons to resolve any conflicts."""
     text = f"*Imported:* {previews.change_counts(plan)}."
@@ -113,16 +113,16 @@ def import_result(
             " Text that doesn't belong to a section is in *Unplaced text*. Move or "
             "delete it before you publish."
         )
-        steps.append(_command("Edit unplaced text", "edit unplaced", 1, asked))
+        steps.append(_command("Edit unplaced text", "edit unplaced", 1, target))
     if plan.taken or plan.unplaced or plan.title:
         text += " It will be in the next draft."
-        steps.insert(0, _command("Create draft", "draft", 0, asked))
+        steps.insert(0, _command("Create draft", "draft", 0, target))
     keep = (
-        (_NOT_TAKEN, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, asked))
+        (_NOT_TAKEN, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))
         if plan.generated
         else ()
     )
-    return Post.of(text, steps, keep, _conflict_rows(conflicts, asked.sig_id))
+    return Post.of(text, steps, keep, _conflict_rows(conflicts, target.sig_id))
 
 
 def comments_saved(titles: Sequence[str], left: int) -> Post:

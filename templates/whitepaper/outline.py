@@ -87,11 +87,11 @@ _OWNER_LEFT = (
 _ROWS = 40
 
 
-def outline_list(found: OutlineView, *, offset: int = 0) -> Post:
+def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
     """List the sections by page, with the chair's outline buttons."""
-    page = pagination.ListPage(found.cards, offset)
+    page = pagination.ListPage(view.cards, offset)
     head = f"*White paper outline*: {count(page.total, 'section')}{page.shown}"
-    if waiting := sum(each.kept.needs_owner for each in found.cards):
+    if waiting := sum(each.kept.needs_owner for each in view.cards):
         head += f"\n:bust_in_silhouette: Sections without an owner: {waiting}"
     lines = [_line(each, at) for at, each in enumerate(page.entries, page.first + 1)]
     both = zip(lines, page.entries, strict=True)
@@ -99,7 +99,7 @@ def outline_list(found: OutlineView, *, offset: int = 0) -> Post:
         head,
         [pagination.row(line, SHOW, each.kept.id) for line, each in both],
         row(*page.buttons(FEATURE)),
-        [_outline_buttons(found), forms.note(_TEMPLATES)] if found.may_change else None,
+        [_outline_buttons(view), forms.note(_TEMPLATES)] if view.may_change else None,
         text=fallback_text(head, *lines),
     )
 
@@ -130,9 +130,9 @@ def _outline_buttons(outline: OutlineView) -> Iterator[ButtonElement]:
         yield button(f"Removed sections ({len(outline.removed)})", REMOVED)
 
 
-def title_of(kept: StoredSection) -> str:
+def title_of(section: StoredSection) -> str:
     """Return the title of a section in bold."""
-    return f"*{mrkdwn(kept.section.title)}*"
+    return f"*{mrkdwn(section.section.title)}*"
 
 
 def state_of(part: Section) -> str:
@@ -151,22 +151,22 @@ def _owner(card: SectionCard) -> str:
 
 
 def section_card(
-    found: SectionCard, outline: OutlineView, *, said: str = "", waiting: int = 0
+    card: SectionCard, outline: OutlineView, *, said: str = "", waiting: int = 0
 ) -> Post:
     """Show a section and the reader's actions; ``said`` is a notice shown above."""
     places = {each.kept.id: at for at, each in enumerate(outline.cards, start=1)}
-    place = places.get(found.kept.id)
-    head = _line(found, place)
+    place = places.get(card.kept.id)
+    head = _line(card, place)
     if said:
         head = f"{mrkdwn(said)}\n{head}"
-    if found.kept.section.is_removed:
+    if card.kept.section.is_removed:
         head += (
             "\nThis section has been removed from the paper. Its text has been kept."
         )
     if waiting:
         head += f"\n:speech_balloon: Comments waiting for a reply: {waiting}"
-    leading = _management_buttons(found, place, leads=outline.may_change)
-    return Post.of(head, row(*_text_buttons(found)), leading, text=fallback_text(head))
+    leading = _management_buttons(card, place, leads=outline.may_change)
+    return Post.of(head, row(*_text_buttons(card)), leading, text=fallback_text(head))
 
 
 def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
@@ -196,25 +196,25 @@ def _management_buttons(
         yield button("Remove", REMOVE, value)
 
 
-def removed_sections(found: OutlineView) -> Post:
+def removed_sections(view: OutlineView) -> Post:
     """List the removed sections."""
-    if not found.removed:
+    if not view.removed:
         return paragraph("No sections have been removed.")
     rows = [
-        pagination.row(title_of(each), SHOW, each.id) for each in found.removed[:_ROWS]
+        pagination.row(title_of(each), SHOW, each.id) for each in view.removed[:_ROWS]
     ]
-    more = len(found.removed) - _ROWS
+    more = len(view.removed) - _ROWS
     rest = forms.note(f"And {more} more, which will appear as you restore these.")
     head = "*Removed sections*. Their text has been kept."
     return Post.of(head, rows, rest if more > 0 else None)
 
 
 def new_section_modal(
-    about: RecordModalState, found: NewSectionOptions, templates: Sequence[str]
+    state: RecordModalState, options: NewSectionOptions, templates: Sequence[str]
 ) -> View:
     """Return the modal for a new section."""
     blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
-    if standard := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in found.known}:
+    if standard := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in options.known}:
         label = "Standard section"
         blocks.append(forms.menu("known", label, standard, None))
     # Without a custom template there is nothing to generate.
@@ -233,15 +233,15 @@ def new_section_modal(
     if names := {name: name for name in templates}:
         label = "Template for automatic content"
         blocks.append(forms.menu("template", label, names, None))
-    if places := {str(each.id): each.section.title for each in found.sections}:
-        last = str(found.sections[-1].id)
+    if places := {str(each.id): each.section.title for each in options.sections}:
+        last = str(options.sections[-1].id)
         blocks.append(forms.menu("after", "Insert after", places, last))
-    return forms.modal(NEW, about, blocks, title="Add section", submit="Add")
+    return forms.modal(NEW, state, blocks, title="Add section", submit="Add")
 
 
-def settings_modal(about: RecordModalState, found: SectionSettings) -> View:
+def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
     """Return the modal for a section's settings."""
-    part, kept = found.kept.section, found.kept
+    part, kept = settings.kept.section, settings.kept
     blocks: list[Content] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Content", MODES, part.mode, required=True),
@@ -251,8 +251,8 @@ def settings_modal(about: RecordModalState, found: SectionSettings) -> View:
         blocks.append(forms.menu("aside", "If you switch to automatic", options, None))
     if kept.has_lost_owner:
         blocks.append(forms.note(_OWNER_LEFT))
-    blocks.append(forms.user_select("person", "Owner", found.user_id))
-    if clusters := {str(each.id): each.name for each in found.clusters}:
+    blocks.append(forms.user_select("person", "Owner", settings.user_id))
+    if clusters := {str(each.id): each.name for each in settings.clusters}:
         current, hint = (
             str(kept.owner_cluster_id),
             "To assign a cluster, leave the owner field above empty.",
@@ -266,10 +266,12 @@ def settings_modal(about: RecordModalState, found: SectionSettings) -> View:
             f"In commands, you can always refer to this section as `{part.key}`."
         )
     )
-    return forms.modal(CHANGE, about, blocks, title="Section settings")
+    return forms.modal(CHANGE, state, blocks, title="Section settings")
 
 
-def section_removed(kept: StoredSection) -> Post:
+def section_removed(section: StoredSection) -> Post:
     """Confirm that a section was removed, with a button to restore it."""
-    text = f"{title_of(kept)} has been removed. Its text and comments have been kept."
-    return paragraph(text, button("Restore section", RESTORE, kept.id))
+    text = (
+        f"{title_of(section)} has been removed. Its text and comments have been kept."
+    )
+    return paragraph(text, button("Restore section", RESTORE, section.id))

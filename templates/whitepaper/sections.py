@@ -73,8 +73,8 @@ _UNSAVED_NOTICE = (
 
 
 def edit_modal(
-    about: RecordModalState,
-    kept: StoredSection,
+    state: RecordModalState,
+    stored_section: StoredSection,
     *,
     unsaved: UnsavedText | None,
     is_stale: bool,
@@ -85,17 +85,18 @@ def edit_modal(
     ``is_stale`` means someone else has saved since, so their text is shown too.
     ``composed`` is the default text printed while the section is empty.
     """
-    body = unsaved.body if unsaved else kept.body or composed
+    body = unsaved.body if unsaved else stored_section.body or composed
     reason = unsaved.reason if unsaved else ""
-    title = truncate(mrkdwn(kept.section.title), TITLE_LIMIT)
+    title = truncate(mrkdwn(stored_section.section.title), TITLE_LIMIT)
     blocks: list[Content] = [f"*{title}*"]
     if is_stale:
-        blocks += [_STALE, *_text(kept.body, "Their version:")]
+        blocks += [_STALE, *_text(stored_section.body, "Their version:")]
     elif unsaved:
         blocks.append(_UNSAVED_NOTICE)
-        if unsaved.base_revision != kept.section.revision:
+        if unsaved.base_revision != stored_section.section.revision:
             blocks += _text(
-                kept.body, "The section has been edited since. Current version:"
+                stored_section.body,
+                "The section has been edited since. Current version:",
             )
     elif composed:
         blocks.append(forms.note(_DEFAULT_TEXT_NOTICE))
@@ -106,7 +107,7 @@ def edit_modal(
             "reason", "Reason for the change", reason, limit=REASON_LIMIT, hint=hint
         ),
     ]
-    return forms.modal(EDIT, about, blocks, title="Edit section")
+    return forms.modal(EDIT, state, blocks, title="Edit section")
 
 
 def _text(body: str, head: str) -> list[Block]:
@@ -140,12 +141,13 @@ def fits(editing: SectionEditView) -> bool:
     return utf16_length(body) <= FORM_LIMIT
 
 
-def too_long(kept: StoredSection) -> Post:
+def too_long(stored_section: StoredSection) -> Post:
     """Explain how to edit a text that is too long for a modal."""
     return paragraph(
-        f"{title_of(kept)} has {utf16_length(kept.body)} characters, and Slack forms "
-        f"only allow {FORM_LIMIT}. I'll send it to you as a file. Edit the text "
-        "between the two markers, then upload it with `/whitepaper import`."
+        f"{title_of(stored_section)} has {utf16_length(stored_section.body)} "
+        f"characters, and Slack forms only allow {FORM_LIMIT}. I'll send it to you as "
+        "a file. Edit the text between the two markers, then upload it with "
+        "`/whitepaper import`."
     )
 
 
@@ -168,18 +170,18 @@ def saved(result: SectionSaveResult) -> Post:
     )
 
 
-def history(found: SectionHistory, *, offset: int = 0) -> Post:
+def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
     """Show a section's text and one page of its revisions, newest first."""
-    part = found.kept.section
-    facts = [state_of(part), f"revision {part.revision}", mrkdwn(found.owner)]
+    part = section_history.kept.section
+    facts = [state_of(part), f"revision {part.revision}", mrkdwn(section_history.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
-    page = pagination.ListPage(found.revisions, offset)
-    rows = [_revision(found, each) for each in page.entries]
-    paging = row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
+    page = pagination.ListPage(section_history.revisions, offset)
+    rows = [_revision(section_history, each) for each in page.entries]
+    paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.kept.id}:{at}"))
     return Post.of(
         head,
-        _body(found),
-        _action_buttons(found),
+        _body(section_history),
+        _action_buttons(section_history),
         rows,
         paging,
         text=fallback_text(head),
@@ -231,10 +233,10 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
     return [section("\n".join(filter(None, lines))), *row(*buttons)]
 
 
-def difference(found: RevisionDiff) -> Post:
+def difference(diff: RevisionDiff) -> Post:
     """Show a revision's diff: deletions struck through, additions in bold."""
-    head = f"{title_of(found.kept)}: changes in revision {found.revision.number}"
-    changes = [each for each in found.pieces if each.change is not DiffKind.SAME]
+    head = f"{title_of(diff.kept)}: changes in revision {diff.revision.number}"
+    changes = [each for each in diff.pieces if each.change is not DiffKind.SAME]
     if not changes:
         return paragraph(f"{head}: none.")
     # A text version for screen readers and notifications.
@@ -246,7 +248,7 @@ def difference(found: RevisionDiff) -> Post:
     )
     note = forms.note("~removed~   *added*")
     return Post.of(
-        head, note, _rich(_diff_elements(found.pieces)), text=fallback_text(head, words)
+        head, note, _rich(_diff_elements(diff.pieces)), text=fallback_text(head, words)
     )
 
 
@@ -275,14 +277,16 @@ def restored(result: SectionSaveResult, number: int) -> Post:
     )
 
 
-def discarded(kept: StoredSection) -> Post:
+def discarded(stored_section: StoredSection) -> Post:
     """Confirm that an unsaved text has been discarded."""
-    return paragraph(f"Your unsaved text for {title_of(kept)} has been discarded.")
+    return paragraph(
+        f"Your unsaved text for {title_of(stored_section)} has been discarded."
+    )
 
 
-def file_of(kept: StoredSection) -> OutgoingFile:
+def file_of(stored_section: StoredSection) -> OutgoingFile:
     """Return a section as a Markdown file, between the same markers as in a draft."""
-    part = kept.section
+    part = stored_section.section
     return OutgoingFile(
         name=f"section-{part.key}-r{part.revision}.md",
         title=part.title,
@@ -291,16 +295,16 @@ def file_of(kept: StoredSection) -> OutgoingFile:
     )
 
 
-def file_progress(kept: StoredSection) -> DeliveryMessages:
+def file_progress(stored_section: StoredSection) -> DeliveryMessages:
     """Return the progress messages for sending a section as a file."""
     title, draft = (
-        title_of(kept),
+        title_of(stored_section),
         "the Markdown file of the latest draft (`/whitepaper draft`).",
     )
     done = (
-        f"Here's {title}, revision {kept.section.revision}. Edit the text between the "
-        "two markers without changing the markers themselves, then upload the file "
-        "with `/whitepaper import`."
+        f"Here's {title}, revision {stored_section.section.revision}. Edit the text "
+        "between the two markers without changing the markers themselves, then "
+        "upload the file with `/whitepaper import`."
     )
     unsure = (
         "Slack didn't confirm the upload. If the file is missing, please try again."

@@ -140,9 +140,9 @@ def require_date_order(record: type[Any], begin: str, *ends: str) -> None:
 
 
 @singledispatch
-def customise_export(_record: Any, said: Json) -> Json:
+def customise_export(_record: Any, json: Json) -> Json:
     """Adjust a record's serialised fields before export."""
-    return said
+    return json
 
 
 def read(record: type[R], given: ObjectReader) -> R:
@@ -157,23 +157,23 @@ def read(record: type[R], given: ObjectReader) -> R:
 
 
 def read_field(
-    given: ObjectReader, name: str, kind: Any, default: Any = MISSING
+    reader: ObjectReader, name: str, kind: Any, default: Any = MISSING
 ) -> Any:
     """Parse one field, which is required unless it has a default."""
     parsed = None
-    if given.raw.get(name) is not None or type(kind) in _UNNAMED:
-        parsed = _READ[type(kind)](given, name, kind)
+    if reader.raw.get(name) is not None or type(kind) in _UNNAMED:
+        parsed = _READ[type(kind)](reader, name, kind)
     if default is not MISSING:
         return default if parsed is None or (parsed == "" and default) else parsed
     if parsed == "" and not getattr(kind, "blank", True):
-        given.add_errors({name: "This is empty."})
+        reader.add_errors({name: "This is empty."})
     if parsed is not None:
         return parsed
     if isinstance(kind, EnumField):
         choose = f"Choose one of: {', '.join(kind.of)}."
-        given.add_errors({name: f"This is missing. {choose}"})
+        reader.add_errors({name: f"This is missing. {choose}"})
         return next(iter(kind.of))
-    given.add_errors({name: "This is missing."})
+    reader.add_errors({name: "This is missing."})
     return _PLACEHOLDERS.get(type(kind), "")
 
 
@@ -291,18 +291,18 @@ def _unknown(reader: ObjectReader, record: type[Any], *others: str) -> list[str]
     ]
 
 
-def reject_unknown(given: ObjectReader, record: type[Any]) -> None:
+def reject_unknown(reader: ObjectReader, record: type[Any]) -> None:
     """Record an error for each undeclared key."""
-    for name in _unknown(given, record):
-        given.add_error(name, "Unknown field.")
+    for name in _unknown(reader, record):
+        reader.add_error(name, "Unknown field.")
 
 
 def warn_unknown(
-    given: ObjectReader, record: type[Any], who: str, *others: str
+    reader: ObjectReader, record: type[Any], who: str, *others: str
 ) -> None:
     """Record a warning for each undeclared key, which may be a typo."""
-    given.scene.doubts.extend(
-        f"{who}: unknown field {name}." for name in _unknown(given, record, *others)
+    reader.scene.doubts.extend(
+        f"{who}: unknown field {name}." for name in _unknown(reader, record, *others)
     )
 
 

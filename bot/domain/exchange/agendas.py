@@ -63,18 +63,18 @@ field_order(
 
 
 def check_agenda_position(
-    given: ObjectReader, point: int | None, points: int, name: str = "point"
+    reader: ObjectReader, point: int | None, points: int, name: str = "point"
 ) -> None:
     """Record a problem if the position is beyond the end of the agenda."""
     if point is not None and point > points:
-        given.add_error(name, f"There is no item {point} on this agenda.")
+        reader.add_error(name, f"There is no item {point} on this agenda.")
 
 
 @validate_record.register
-def _from_point(value: AgendaItemRef, given: ObjectReader) -> AgendaItemRef:
+def _from_point(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
     if value.meeting:
         check_agenda_position(
-            given, value.point, given.scene.points.get(value.meeting, 0)
+            reader, value.point, reader.scene.points.get(value.meeting, 0)
         )
     return value
 

@@ -174,43 +174,43 @@ field_order(
 
 
 @validate_record.register
-def _decision(decision: DecisionRecord, given: ObjectReader) -> DecisionRecord:
-    if not given.path:  # taken outside a meeting, so there is no agenda
-        check_agenda_position(given, decision.point, 0)
+def _decision(decision: DecisionRecord, reader: ObjectReader) -> DecisionRecord:
+    if not reader.path:  # taken outside a meeting, so there is no agenda
+        check_agenda_position(reader, decision.point, 0)
     return decision
 
 
 @validate_record.register
-def _attendance(value: Attendance, given: ObjectReader) -> Attendance:
+def _attendance(value: Attendance, reader: ObjectReader) -> Attendance:
     for one, other in combinations(("present", "apologies", "absent"), 2):
         for key in sorted({*getattr(value, one)} & {*getattr(value, other)}):
-            given.add_error(other, f"{key} is also listed under {one}.")
+            reader.add_error(other, f"{key} is also listed under {one}.")
     return value
 
 
 @validate_record.register
-def _meeting(meeting: MeetingRecord, given: ObjectReader) -> MeetingRecord:
-    starts_at = _start(meeting, given)
-    given.check_order(meeting, "began_at", "ended_at")
+def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
+    starts_at = _start(meeting, reader)
+    reader.check_order(meeting, "began_at", "ended_at")
     points = len(meeting.agenda)
     for place, decision in enumerate(meeting.decisions):
         check_agenda_position(
-            given, decision.point, points, f"decisions[{place}].point"
+            reader, decision.point, points, f"decisions[{place}].point"
         )
     for place, note in enumerate(meeting.notes):
-        check_agenda_position(given, note.point, points, f"notes[{place}].point")
+        check_agenda_position(reader, note.point, points, f"notes[{place}].point")
     texts = {each.revision for each in meeting.minutes}
     if meeting.approval and meeting.approval.revision not in texts:
-        given.add_error(
+        reader.add_error(
             "approval.revision", "The minutes have no revision with this number."
         )
     turn = meeting.series, meeting.occurs_on
-    if meeting.series and turn in given.scene.seen:
+    if meeting.series and turn in reader.scene.seen:
         reason = f"{meeting.series} already has a meeting on that day."
-        given.add_error("occurs_on", reason)
-    given.scene.seen.add(turn)
+        reader.add_error("occurs_on", reason)
+    reader.scene.seen.add(turn)
     if len(meeting.guests) > MAX_GUESTS:
-        given.add_error("guests", f"List no more than {MAX_GUESTS} guests.")
+        reader.add_error("guests", f"List no more than {MAX_GUESTS} guests.")
     return replace(
         meeting,
         starts_at=starts_at,
@@ -222,14 +222,14 @@ def _meeting(meeting: MeetingRecord, given: ObjectReader) -> MeetingRecord:
     )
 
 
-def _start(meeting: Meeting, given: ObjectReader) -> datetime:
+def _start(meeting: Meeting, reader: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
-    is_sure = given.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
-    if given.has("starts_utc") and is_sure and meeting.starts_at != derived:
+    is_sure = reader.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
+    if reader.has("starts_utc") and is_sure and meeting.starts_at != derived:
         reason = f"{local:%Y-%m-%dT%H:%M} in {zone} is {derived:%Y-%m-%dT%H:%MZ}."
-        given.add_error("starts_utc", reason)
+        reader.add_error("starts_utc", reason)
     return derived
 
 

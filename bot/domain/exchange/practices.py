@@ -95,44 +95,44 @@ field_order(
 
 
 @validate_record.register
-def _content(content: PracticeContent, given: ObjectReader) -> PracticeContent:
+def _content(content: PracticeContent, reader: ObjectReader) -> PracticeContent:
     """Validate a practice's content by the same rules as the form."""
     content = tidy(content)
-    is_lenient = given.raw.get("status") in _MAY_BE_INCOMPLETE
+    is_lenient = reader.raw.get("status") in _MAY_BE_INCOMPLETE
     errors = (check_limits if is_lenient else check_submission)(content)
     if not content.title:
         errors |= {"title": "Please enter a title."}
-    given.add_errors(errors)
+    reader.add_errors(errors)
     return content
 
 
 @validate_record.register
-def _consent(consent: PublicationConsent, given: ObjectReader) -> PublicationConsent:
-    reject_unknown(given, PublicationConsent)
+def _consent(consent: PublicationConsent, reader: ObjectReader) -> PublicationConsent:
+    reject_unknown(reader, PublicationConsent)
     return consent
 
 
 @validate_record.register
-def _practice(practice: PracticeRecord, given: ObjectReader) -> PracticeRecord:
+def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     if practice.status is PracticeStatus.DRAFT:
-        given.add_errors({"status": "Drafts are private and cannot be imported."})
-    licence = read_field(given, "licence", ShortText(40), DEFAULT_LICENCE)
+        reader.add_errors({"status": "Drafts are private and cannot be imported."})
+    licence = read_field(reader, "licence", ShortText(40), DEFAULT_LICENCE)
     consent, content = practice.consent, practice.content
     if consent is not None:
         consent = replace(consent, licence=licence)
-        if not given.has("attribution"):
+        if not reader.has("attribution"):
             content = replace(content, attribution=consent.attribution)
-    name = short_id(given.identifier)
-    warn_unknown(given, PracticeRecord, name, "licence")
-    if practice.accepted and (text := given.child("accepted_text")):
+    name = short_id(reader.identifier)
+    warn_unknown(reader, PracticeRecord, name, "licence")
+    if practice.accepted and (text := reader.child("accepted_text")):
         warn_unknown(text, PracticeContent, name)
-    held = given.scene.known[MADE_HERE].get(given.identifier)
+    held = reader.scene.known[MADE_HERE].get(reader.identifier)
     if held and _is_another(practice, held):
         number = practice.number
         reason = (
             f"The number {number} is already used by another practice in this group."
         )
-        given.add_error("", reason)
+        reader.add_error("", reason)
     return replace(practice, consent=consent, content=content)
 
 
@@ -143,13 +143,13 @@ def _is_another(new: PracticeRecord, held: PracticeRecord) -> bool:
 
 
 @customise_export.register
-def _shown_practice(practice: Practice, said: Json) -> Json:
+def _shown_practice(practice: Practice, json: Json) -> Json:
     consent = practice.consent
     # If omitted, the attribution defaults to that of the consent.
     expected = consent.attribution if consent else Attribution.ORGANISATION
     if practice.content.attribution is expected:
-        del said["attribution"]
-    return said | ({"licence": consent.licence} if consent else {})
+        del json["attribution"]
+    return json | ({"licence": consent.licence} if consent else {})
 
 
 def _keeps_status(new: PracticeRecord, old: PracticeRecord) -> bool:

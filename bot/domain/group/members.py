@@ -252,9 +252,9 @@ def read_proposed(typed: FormReader) -> ProposedCluster:
     )
 
 
-def same_cluster(name: str, known: Iterable[Cluster]) -> Cluster | None:
+def same_cluster(name: str, clusters: Iterable[Cluster]) -> Cluster | None:
     """Return the cluster with this name, ignoring case, accents and script."""
-    owned = [(other, each) for each in known for other in each.names]
+    owned = [(other, each) for each in clusters for other in each.names]
     return names.same_as(name, owned)
 
 

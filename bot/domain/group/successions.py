@@ -341,15 +341,15 @@ def undo_obstacle(dependents: Sequence[Dependent]) -> str:
     )
 
 
-def name_problem(succession: Succession, known: Collection[Cluster]) -> str:
+def name_problem(succession: Succession, clusters: Collection[Cluster]) -> str:
     """Return the name clash that an undo would cause, or an empty string."""
     active = [
         (each.name, each)
-        for each in known
+        for each in clusters
         if each.status is OrganisationStatus.ACTIVE
         and each.key not in succession.successors
     ]
-    for cluster in (each for each in known if each.key in succession.predecessors):
+    for cluster in (each for each in clusters if each.key in succession.predecessors):
         if other := same_as(cluster.name, active):
             return (
                 f"This can't be undone while another cluster is called {other.name}. "

@@ -64,18 +64,20 @@ def holders(
     }
 
 
-def held_by(cluster_id: int, known: ClusterSuccessors) -> frozenset[int]:
+def held_by(cluster_id: int, successors: ClusterSuccessors) -> frozenset[int]:
     """Return the clusters that currently represent this one."""
-    return known.get(cluster_id, frozenset({cluster_id}))
+    return successors.get(cluster_id, frozenset({cluster_id}))
 
 
-def is_same_party(one: Offer, other: Offer, known: ClusterSuccessors) -> bool:
+def is_same_party(one: Offer, other: Offer, successors: ClusterSuccessors) -> bool:
     """Return whether both come from one person or cluster, allowing for mergers."""
     if one.cluster_id == other.cluster_id:
         return True
     if one.person_id is not None and one.person_id == other.person_id:
         return True
-    return bool(held_by(one.cluster_id, known) & held_by(other.cluster_id, known))
+    return bool(
+        held_by(one.cluster_id, successors) & held_by(other.cluster_id, successors)
+    )
 
 
 def match_pair(
@@ -128,8 +130,8 @@ def _words(text: str) -> str:
     return " ".join(sorted(words))
 
 
-def _is_alive(offer: Offer, day: date, known: ClusterSuccessors) -> bool:
-    return offer.is_open(day) and bool(held_by(offer.cluster_id, known))
+def _is_alive(offer: Offer, day: date, successors: ClusterSuccessors) -> bool:
+    return offer.is_open(day) and bool(held_by(offer.cluster_id, successors))
 
 
 def _rank(pair: OfferPair) -> tuple[bool, int, int, int, int]:

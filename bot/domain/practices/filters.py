@@ -89,7 +89,7 @@ class PracticeFilters:
         )
 
 
-def parse(text: str, known: FilterOptions) -> PracticeFilters:
+def parse(text: str, options: FilterOptions) -> PracticeFilters:
     """Parse filters from command text.
 
     Raises:
@@ -118,8 +118,8 @@ def parse(text: str, known: FilterOptions) -> PracticeFilters:
             message = f"I don't recognise the filter “{match[1][:_SHOWN]}:”."
             raise _filter_error(f"{message} {_AVAILABLE}")
         values[name].append(value.strip(_QUOTES).strip())
-    themes = [_theme(value, known.themes) for value in values["theme"]]
-    clusters = [_cluster(value, known.clusters) for value in values["cluster"]]
+    themes = [_theme(value, options.themes) for value in values["theme"]]
+    clusters = [_cluster(value, options.clusters) for value in values["cluster"]]
     return PracticeFilters(
         mine=is_mine,
         themes={theme.slug: theme.label for theme in themes},

@@ -74,9 +74,9 @@ class Readiness:
         """Whether conflicts, unplaced text or having no practices block publishing."""
         return bool(self.conflicts) or self.unplaced or not self.practices
 
-    def is_overdue(self, kept: StoredSection) -> bool:
+    def is_overdue(self, section: StoredSection) -> bool:
         """Whether a section is overdue."""
-        return kept.section.is_overdue(self.today)
+        return section.section.is_overdue(self.today)
 
 
 # The evidence that a recommendation should have.

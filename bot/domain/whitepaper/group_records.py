@@ -109,7 +109,7 @@ def network_entries(
 
 
 def meeting_log(
-    snapshot: Snapshot, decisions: Sequence[DecisionEntry], shown: PrintedNumbers
+    snapshot: Snapshot, decisions: Sequence[DecisionEntry], numbers: PrintedNumbers
 ) -> Iterator[MeetingEntry]:
     """Yield the meetings by number, with attendance as counts only.
 
@@ -118,7 +118,7 @@ def meeting_log(
     """
     for meeting in sorted(snapshot.meetings, key=lambda each: each.number):
         day, attendance = meeting.starts_local.date(), meeting.attendance
-        discloses = _mentions_unprinted(meeting.title, shown)
+        discloses = _mentions_unprinted(meeting.title, numbers)
         yield MeetingEntry(
             meeting=replace(meeting, title="Group meeting") if discloses else meeting,
             clusters_present=len(
@@ -132,7 +132,7 @@ def meeting_log(
 
 
 def decision_log(
-    snapshot: Snapshot, shown: PrintedNumbers
+    snapshot: Snapshot, numbers: PrintedNumbers
 ) -> tuple[DecisionEntry, ...]:
     """Return the adopted decisions that mention no unprinted record.
 
@@ -153,14 +153,15 @@ def decision_log(
             superseded_by=later.get(decision.number),
         )
         for meeting, decision in sorted(adopted, key=lambda pair: pair[1].number)
-        if not _mentions_unprinted(decision.text, shown)
+        if not _mentions_unprinted(decision.text, numbers)
     )
 
 
-def _mentions_unprinted(text: str, shown: PrintedNumbers) -> bool:
+def _mentions_unprinted(text: str, numbers: PrintedNumbers) -> bool:
     """Whether the text names a practice or recommendation that is not printed."""
     return any(
-        int(number) not in shown[kind.upper()] for kind, number in _NAMED.findall(text)
+        int(number) not in numbers[kind.upper()]
+        for kind, number in _NAMED.findall(text)
     )
 
 

@@ -121,9 +121,9 @@ class UnsavedText:
     base_revision: int
 
 
-def may_write(actor: Actor, kept: StoredSection) -> bool:
+def may_write(actor: Actor, section: StoredSection) -> bool:
     """Whether the person may write this section: an editor, or its owner."""
-    return actor.role in EDITORS or kept.is_owned_by(actor)
+    return actor.role in EDITORS or section.is_owned_by(actor)
 
 
 def state_after(state: SectionState, body: str) -> SectionState:
@@ -140,25 +140,25 @@ def first_state(body: str | None) -> SectionState:
     return state_after(SectionState.EMPTY, body or "")
 
 
-def next_states(kept: StoredSection) -> tuple[SectionState, ...]:
+def next_states(section: StoredSection) -> tuple[SectionState, ...]:
     """Return the states that a section can be moved to.
 
     An empty section cannot be agreed, unless it is generated.
     """
-    state = kept.section.state
-    if state is SectionState.EMPTY and not kept.section.is_protected:
+    state = section.section.state
+    if state is SectionState.EMPTY and not section.section.is_protected:
         return (SectionState.AGREED,)
     return _NEXT[state]
 
 
-def require_transition(kept: StoredSection, state: SectionState) -> None:
+def require_transition(section: StoredSection, state: SectionState) -> None:
     """Check that a state transition is allowed.
 
     Raises:
         InvalidTransitionError: It is not.
     """
-    part = kept.section
-    if state in next_states(kept):
+    part = section.section
+    if state in next_states(section):
         return
     problem = f"can't be changed from “{part.state}” to “{state}”.".replace("_", " ")
     if part.state is SectionState.EMPTY:

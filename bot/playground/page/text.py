@@ -125,9 +125,9 @@ def button(label: Child, act: str, **attributes: str | None) -> DomElement:
     return el("button", label, type="button", data_act=act, **attributes)
 
 
-def paragraph(shown: Child) -> DomElement:
+def paragraph(child: Child) -> DomElement:
     """Wrap user text so that it follows its own writing direction."""
-    return el("div", shown, class_="text", dir="auto")
+    return el("div", child, class_="text", dir="auto")
 
 
 def text_content(trees: Iterable[Tree]) -> str:
@@ -161,13 +161,13 @@ def plain(text: Json | None) -> str:
     return str(text["text"]) if text.get("emoji") is False else with_emoji(text["text"])
 
 
-def text(given: Json | None, reader: RenderContext) -> list[Tree]:
+def text(json: Json | None, reader: RenderContext) -> list[Tree]:
     """Render a mrkdwn or plain_text object."""
-    if given is None:
+    if json is None:
         return []
-    if given["type"] == "mrkdwn":
-        return mrkdwn(given["text"], reader)
-    return [plain(given)]
+    if json["type"] == "mrkdwn":
+        return mrkdwn(json["text"], reader)
+    return [plain(json)]
 
 
 def mrkdwn(source: str, reader: RenderContext) -> list[Tree]:

@@ -163,14 +163,14 @@ def apply_change(
 
 
 def _recipients(
-    work: UnitOfWork, found: ActionView, verb: ActionChange
+    work: UnitOfWork, view: ActionView, verb: ActionChange
 ) -> Iterator[int | None]:
     """Yield who to notify: the owners, the creator and, if blocked, the chairs."""
-    yield from found.people
+    yield from view.people
     # A completed action from a meeting is reported at the next meeting instead.
-    is_reported = verb is ActionChange.DONE and found.action.meeting is not None
+    is_reported = verb is ActionChange.DONE and view.action.meeting is not None
     if verb is not ActionChange.MOVED and not is_reported:
-        yield found.action.recorded_by
+        yield view.action.recorded_by
     if verb in {ActionChange.BLOCKED, ActionChange.UNBLOCKED}:
         leaders = work.people_with(_LEADERS)
         yield from (each.id for each in leaders)
@@ -189,16 +189,16 @@ def _apply_event(
 
 
 def _unchanged(
-    work: UserUnitOfWork, found: ActionView, verb: ActionChange
+    work: UserUnitOfWork, view: ActionView, verb: ActionChange
 ) -> ActionResult:
     """Return the unchanged action, with who had already made the change if known."""
-    action, session, sig_id = found.action, work.session, work.sig.id
+    action, session, sig_id = view.action, work.session, work.sig.id
     by = action.done_by if verb is ActionChange.DONE else None
     by = by or action_rows.latest_actor(session, sig_id, action.id, verb=verb)
     who = work.directory()
     title = who.names.get(who.people.get(by or 0, ""), "")
     return ActionResult(
-        shown=found,
+        shown=view,
         today=work.today,
         is_new=False,
         by="you" if by == work.caller.person.id else title,

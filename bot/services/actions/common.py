@@ -167,28 +167,28 @@ def slack_user_ids(session: Session, sig_id: int) -> dict[int, str]:
     }
 
 
-def is_theirs(work: UserUnitOfWork, found: ActionView) -> bool:
+def is_theirs(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller, or the cluster they represent, is an owner or co-owner."""
     actor = work.caller.actor
-    speaks = actor.role in REPRESENTATIVE_ROLES and actor.cluster_id in found.clusters
-    return speaks or work.caller.person.id in found.people
+    speaks = actor.role in REPRESENTATIVE_ROLES and actor.cluster_id in view.clusters
+    return speaks or work.caller.person.id in view.people
 
 
-def is_visible(work: UserUnitOfWork, found: ActionView) -> bool:
+def is_visible(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller may see it. Guests only see their own actions."""
-    return work.caller.actor.role is not Role.EXTERNAL or is_theirs(work, found)
+    return work.caller.actor.role is not Role.EXTERNAL or is_theirs(work, view)
 
 
-def may_update(work: UserUnitOfWork, found: ActionView) -> bool:
+def may_update(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller may update an action item."""
     if work.may(Permission.MANAGE_ACTIONS):
         return True
-    return work.may(Permission.WORK_ACTION) and is_theirs(work, found)
+    return work.may(Permission.WORK_ACTION) and is_theirs(work, view)
 
 
-def owner_in_words(found: ActionView) -> str:
+def owner_in_words(view: ActionView) -> str:
     """Return the owner for plain-text errors, which cannot mention a Slack user."""
-    return "someone else" if found.owner_user_id else found.owner
+    return "someone else" if view.owner_user_id else view.owner
 
 
 def store(work: UserUnitOfWork, changed: ActionItem, verb: ActionChange) -> ActionView:
@@ -226,7 +226,7 @@ recorded_message = earlier_message_loader(
 
 def notify(
     work: UserUnitOfWork,
-    found: ActionView,
+    view: ActionView,
     verb: ActionChange,
     whom: Iterable[int | None],
 ) -> None:
@@ -234,7 +234,7 @@ def notify(
 
     The caller and anyone who has left are skipped.
     """
-    user_ids, action = slack_user_ids(work.session, work.sig.id), found.action
+    user_ids, action = slack_user_ids(work.session, work.sig.id), view.action
     for person_id in sorted({each for each in whom if each} - {work.caller.person.id}):
         to = user_ids.get(person_id)
         key = f"action:{action.id}:{verb}:v{action.version}:{to}"
@@ -264,11 +264,11 @@ def notify_owners(
             work.enqueue(kind, new.action_id, to=to, key=key, until=_EXPIRES_AFTER)
 
 
-def owner_ids(shown: ActionView, members: tuple[Member, ...]) -> set[int]:
+def owner_ids(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     """Return the owner's id, or those of the owning cluster's representatives."""
-    if shown.owner_user_id:
-        return {*shown.people[:1]}
-    return {*representative_ids(shown.clusters[:1], members)} if shown.owner else set()
+    if view.owner_user_id:
+        return {*view.people[:1]}
+    return {*representative_ids(view.clusters[:1], members)} if view.owner else set()
 
 
 def representative_ids(
@@ -284,12 +284,12 @@ def representative_ids(
     )
 
 
-def sponsors_of(shown: ActionView, members: tuple[Member, ...]) -> set[int]:
+def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     """Return the ids of the sponsor's representatives if the owner is a guest."""
     return {
         person_id
         for member in members
-        if member.person.id in shown.people[:1] and member.place.role is Role.EXTERNAL
+        if member.person.id in view.people[:1] and member.place.role is Role.EXTERNAL
         for person_id in representative_ids(
             (member.place.sponsor_cluster_id or 0,), members
         )

@@ -229,11 +229,11 @@ def interpret(
     )
 
 
-def _draft(line: ParsedActionLine, found: dates.DueDateMatch) -> ActionDraft:
-    sure = found.reading if isinstance(found.reading, ExactDate) else None
+def _draft(line: ParsedActionLine, match: dates.DueDateMatch) -> ActionDraft:
+    sure = match.reading if isinstance(match.reading, ExactDate) else None
     cluster = line.cluster.key if line.cluster else None
     return ActionDraft(
-        title=found.title,
+        title=match.title,
         owner=line.owner,
         co_owners=line.co_owners,
         cluster=ALL_CLUSTERS if line.is_for_all else cluster,
@@ -324,7 +324,7 @@ def draft_from_message(
 
 
 def _with_group_owners(
-    line: ParsedActionLine, said: SourceMessage, people: Collection[str]
+    line: ParsedActionLine, message: SourceMessage, people: Collection[str]
 ) -> ParsedActionLine:
     """Drop assignees outside the group, and infer the owner from a mention.
 
@@ -335,13 +335,13 @@ def _with_group_owners(
     if line.owner:
         owner = line.owner if line.owner in people else ""
         return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
-    mentioned_members = [each for each in said.named if each in people]
+    mentioned_members = [each for each in message.named if each in people]
     is_one = line.cluster is None and len(mentioned_members) == 1
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
 
 def _drafted(
-    line: ParsedActionLine, until: ParsedDueDate, said: SourceMessage
+    line: ParsedActionLine, until: ParsedDueDate, message: SourceMessage
 ) -> ActionDraft:
     """Build the draft, keeping the full text as its details if the title omits any.
 
@@ -349,13 +349,13 @@ def _drafted(
     """
     parsed, is_dated = until.found, isinstance(until.found.reading, ExactDate)
     title = parsed.title if is_dated and parsed.is_sure else parsed.whole
-    is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
+    is_all = normalise_line(message.whole) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated
     return replace(
         _draft(line, parsed),
         title=_cut(title, MAX_TITLE),
-        detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
-        permalink=said.permalink,
+        detail="" if is_all or only_names else _cut(message.whole, MAX_DETAIL),
+        permalink=message.permalink,
     )
 
 

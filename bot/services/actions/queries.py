@@ -48,18 +48,18 @@ def editable(work: UserUnitOfWork, *, number: int) -> ActionDetails:
     return details(work, common.get_editable(work, number))
 
 
-def details(work: UserUnitOfWork, found: ActionView) -> ActionDetails:
+def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
     """Return an action item with the linked records that the caller may see."""
-    session, sig_id, action = work.session, work.sig.id, found.action
+    session, sig_id, action = work.session, work.sig.id, view.action
     decision = _decision(work, action)
     meeting = _meeting(work, action.meeting or (decision.meeting if decision else None))
     points = meeting.agenda if meeting else ()
     titles = action_rows.section_titles(session, sig_id) if action.section else {}
     said_by, _ = work.directory().find(action.said_by)
     return ActionDetails(
-        shown=found,
+        shown=view,
         today=work.today,
-        may_work=common.may_update(work, found),
+        may_work=common.may_update(work, view),
         meeting=meeting,
         point=next((each for each in points if each.id == action.agenda_item), None),
         decision=decision,

@@ -55,14 +55,18 @@ _UNREACHABLE = {
 }
 
 
-def belongs_to(offer: Offer, cluster_id: int | None, known: ClusterSuccessors) -> bool:
+def belongs_to(
+    offer: Offer, cluster_id: int | None, successors: ClusterSuccessors
+) -> bool:
     """Return whether an offer belongs to this cluster, allowing for mergers."""
     if cluster_id is None:
         return False
-    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, known)}
+    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, successors)}
 
 
-def contact(work: UnitOfWork, offer: Offer, known: ClusterSuccessors) -> Person | None:
+def contact(
+    work: UnitOfWork, offer: Offer, successors: ClusterSuccessors
+) -> Person | None:
     """Return the contact for an offer or request, or None if there is none.
 
     Someone who has left, been deactivated, changed cluster or stopped representing one
@@ -73,7 +77,7 @@ def contact(work: UnitOfWork, offer: Offer, known: ClusterSuccessors) -> Person 
     actor = member_rows.actor(work.session, offer.sig_id, offer.person_id)
     if actor is None or not may(actor, Permission.STATE_OFFER, today=work.today):
         return None
-    if not belongs_to(offer, actor.cluster_id, known):
+    if not belongs_to(offer, actor.cluster_id, successors):
         return None
     person = member_rows.person(work.session, offer.person_id)
     return person if person.user_id else None
@@ -83,12 +87,12 @@ def request(
     work: UnitOfWork,
     introduction: Introduction,
     side: OfferKind,
-    known: ClusterSuccessors,
+    successors: ClusterSuccessors,
 ) -> IntroductionRequest:
     """Return an introduction as one of its two people sees it."""
     own, other = _both(work, introduction, side)
     is_open = own.is_open(work.today) and other.is_open(work.today)
-    person, is_reachable = contact(work, other, known), False
+    person, is_reachable = contact(work, other, successors), False
     if person and person.id == introduction.person_of(other_side(side)):
         asked = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
         is_reachable = asked is None or asked.state is not MessageState.FAILED
@@ -368,8 +372,10 @@ def answer(
     return request(work, after, side, known)
 
 
-def _contact(work: UserUnitOfWork, offer: Offer, known: ClusterSuccessors) -> Person:
-    person = contact(work, offer, known)
+def _contact(
+    work: UserUnitOfWork, offer: Offer, successors: ClusterSuccessors
+) -> Person:
+    person = contact(work, offer, successors)
     if person is None:
         raise NotFoundError(
             f"There's no one to ask at {offer.cluster_name}, because the contact no "

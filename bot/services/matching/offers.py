@@ -224,16 +224,18 @@ def _cluster_of(caller: Caller) -> int:
     return caller.actor.cluster_id
 
 
-def _belongs(offer: Offer, shown: OfferFilter, *, is_ours: bool, is_open: bool) -> bool:
-    if shown is OfferFilter.OURS:
+def _belongs(
+    offer: Offer, offer_filter: OfferFilter, *, is_ours: bool, is_open: bool
+) -> bool:
+    if offer_filter is OfferFilter.OURS:
         return is_ours
     kinds = {OfferFilter.NEEDS: OfferKind.NEED, OfferFilter.OFFERS: OfferKind.OFFER}
-    return is_open and offer.kind is kinds.get(shown, offer.kind)
+    return is_open and offer.kind is kinds.get(offer_filter, offer.kind)
 
 
-def _is_ours(work: UserUnitOfWork, offer: Offer, known: ClusterSuccessors) -> bool:
+def _is_ours(work: UserUnitOfWork, offer: Offer, successors: ClusterSuccessors) -> bool:
     is_mine = offer.person_id == work.caller.person.id
-    return is_mine or belongs_to(offer, work.caller.actor.cluster_id, known)
+    return is_mine or belongs_to(offer, work.caller.actor.cluster_id, successors)
 
 
 def _require_ours(work: UserUnitOfWork, offer: Offer) -> ClusterSuccessors:

@@ -184,11 +184,11 @@ def _current_or_next(work: UserUnitOfWork) -> Meeting:
 
 
 def _require_invited(
-    work: UserUnitOfWork, found: Meeting | None, number: int
+    work: UserUnitOfWork, meeting: Meeting | None, number: int
 ) -> Meeting:
-    if found is None or not work.caller.actor.may_attend(number):
+    if meeting is None or not work.caller.actor.may_attend(number):
         raise NotFoundError(
             f"I can't find a meeting {label(RecordKind.MEETING, number)} that you're "
             "invited to. Use /meeting list to see your meetings."
         )
-    return found
+    return meeting

@@ -89,7 +89,7 @@ def _retry_notice(session: Session, notice: OutboxMessage, *, now: datetime) -> 
 
 def _enqueue_notice(
     session: Session,
-    about: OutboxMessage,
+    message: OutboxMessage,
     reader: str,
     *,
     reason: str,
@@ -100,10 +100,10 @@ def _enqueue_notice(
     outbox_rows.enqueue(
         session,
         OutboxMessage(
-            key=f"failed:{about.sig_id}:{reason}:{reader}:{number + 1}",
+            key=f"failed:{message.sig_id}:{reason}:{reader}:{number + 1}",
             kind=MessageKind.DELIVERY_FAILED,
-            sig_id=about.sig_id,
-            object_id=about.id,
+            sig_id=message.sig_id,
+            object_id=message.id,
             recipient=reader,
             due_at=due_at,
             not_after=due_at + timedelta(days=7),

@@ -143,9 +143,9 @@ def collect_for(
     return kept.practice
 
 
-def _notify_sponsor(work: UnitOfWork, kept: StoredDraft, person: Person) -> None:
-    if kept.is_new:
-        kind, about = MessageKind.PRACTICE_IMPORTED, kept.practice.id
+def _notify_sponsor(work: UnitOfWork, draft: StoredDraft, person: Person) -> None:
+    if draft.is_new:
+        kind, about = MessageKind.PRACTICE_IMPORTED, draft.practice.id
         work.notify_user(
             person,
             kind,

@@ -104,17 +104,17 @@ def reopened(work: UnitOfWork, meeting: Meeting) -> Meeting:
 
 
 def reported_actions(
-    work: UnitOfWork, known: tuple[ActionItem, ...], meeting: Meeting
+    work: UnitOfWork, items: tuple[ActionItem, ...], meeting: Meeting
 ) -> tuple[ActionItem, ...]:
     """Return the completed actions that a meeting reports, fixed once it is held."""
     if meeting.status is MeetingStatus.HELD:
         ids = action_rows.reported_in(work.session, meeting.id)
-        return tuple(each for each in known if each.id in ids)
+        return tuple(each for each in items if each.id in ids)
     zone = ZoneInfo(work.sig.zone)
     moments = action_rows.last_reported(work.session, work.sig.id)
     last = last_held(meeting_rows.all_meetings(work.session, work.sig.id), meeting)
     return to_report(
-        known,
+        items,
         heard={each: at.astimezone(zone).date() for each, at in moments.items()},
         last=last.starts_at.astimezone(zone).date() if last else None,
     )

@@ -85,20 +85,20 @@ def count_unanswered(work: UserUnitOfWork, *, section_id: int) -> int:
 
 
 def current_period(
-    work: UserUnitOfWork, kept: StoredSection
+    work: UserUnitOfWork, section: StoredSection
 ) -> tuple[CommentPeriod | None, bool]:
     """Return the period that a new comment belongs to, and whether it has ended."""
     periods = comment_rows.windows(work.session, work.sig.id)
-    return rules.period_for(periods, kept.section.key, work.now)
+    return rules.period_for(periods, section.section.key, work.now)
 
 
 def visible_comments(
-    work: UserUnitOfWork, kept: StoredSection
+    work: UserUnitOfWork, section: StoredSection
 ) -> tuple[CommentView, ...]:
     """Return the comments on a section that the caller may see."""
-    comments = comment_rows.listed(work.session, work.sig.id, section_id=kept.id)
+    comments = comment_rows.listed(work.session, work.sig.id, section_id=section.id)
     actor = work.caller.actor
-    sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, kept)
+    sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, section)
     return tuple(
         each
         for each in (_comment_views(work, comments) if comments else ())
@@ -154,12 +154,12 @@ def add_comment(
 
 
 def store_comment(
-    work: UserUnitOfWork, kept: StoredSection, *, said: tuple[str, str], nonce: str
+    work: UserUnitOfWork, section: StoredSection, *, said: tuple[str, str], nonce: str
 ) -> Comment:
     """Store a comment; ``said`` is its text and suggested wording."""
-    window, is_late = current_period(work, kept)
+    window, is_late = current_period(work, section)
     new = Comment(
-        section_id=kept.id,
+        section_id=section.id,
         window_id=window.id if window else None,
         person_id=work.actor_id,
         cluster_id=work.caller.actor.cluster_id,
@@ -196,25 +196,25 @@ def position(work: UserUnitOfWork, *, name: str | int) -> PositionView:
 
 
 def _position(
-    work: UserUnitOfWork, kept: StoredSection, cluster_id: int
+    work: UserUnitOfWork, section: StoredSection, cluster_id: int
 ) -> tuple[PositionView, str]:
     """Return a cluster's position and its idempotency key."""
-    window, is_late = current_period(work, kept)
-    nonce = rules.position_nonce(kept.id, cluster_id, window)
+    window, is_late = current_period(work, section)
+    nonce = rules.position_nonce(section.id, cluster_id, window)
     blank = Comment(
-        section_id=kept.id,
+        section_id=section.id,
         window_id=window.id if window else None,
         kind=CommentKind.POSITION,
         cluster_id=cluster_id,
         text="",
     )
     view = PositionView(
-        kept=kept,
+        kept=section,
         cluster=next(each.name for each in work.clusters() if each.id == cluster_id),
         comment=comment_rows.first(work.session, work.sig.id, nonce=nonce) or blank,
         colleagues=tuple(
             e
-            for e in visible_comments(work, kept)
+            for e in visible_comments(work, section)
             if e.is_ours and not e.comment.is_position
         ),
         is_late=is_late,

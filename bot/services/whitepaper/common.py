@@ -166,12 +166,12 @@ def list_sections(
 
 
 def write(
-    work: UnitOfWork, kept: StoredSection, body: str, base: int, reason: str
+    work: UnitOfWork, section: StoredSection, body: str, base: int, reason: str
 ) -> int:
     """Save a text based on revision ``base``, and return the new revision number."""
     return section_rows.write(
         work.session,
-        kept.id,
+        section.id,
         body,
         author_id=work.actor_id,
         reason=reason,
@@ -180,31 +180,31 @@ def write(
     )
 
 
-def is_writer(work: UserUnitOfWork, kept: StoredSection) -> bool:
+def is_writer(work: UserUnitOfWork, section: StoredSection) -> bool:
     """Whether the caller may write this section."""
-    return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, kept)
+    return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, section)
 
 
-def require_writer(work: UserUnitOfWork, kept: StoredSection) -> None:
+def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
     """Check that the caller is an editor or the section's owner.
 
     Raises:
         NotAllowedError: They are neither.
     """
-    if may_write(work.caller.actor, kept):
+    if may_write(work.caller.actor, section):
         return
-    who = owner_label(kept, member_labels(work))
+    who = owner_label(section, member_labels(work))
     raise NotAllowedError(
-        f"Only the editors and the owner ({who}) can edit {kept.section.title}. You "
-        f"can comment with /whitepaper comment {kept.section.key}"
+        f"Only the editors and the owner ({who}) can edit {section.section.title}. You "
+        f"can comment with /whitepaper comment {section.section.key}"
     )
 
 
-def owner_label(kept: StoredSection, known: Mapping[int, str]) -> str:
+def owner_label(section: StoredSection, known: Mapping[int, str]) -> str:
     """Describe a section's owner by role or cluster, never by name."""
-    if kept.owner_person_id is not None and not kept.has_lost_owner:
-        return known.get(kept.owner_person_id, FORMER_MEMBER)
-    return kept.section.owner_name or "unassigned"
+    if section.owner_person_id is not None and not section.has_lost_owner:
+        return known.get(section.owner_person_id, FORMER_MEMBER)
+    return section.section.owner_name or "unassigned"
 
 
 def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:

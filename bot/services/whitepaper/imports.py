@@ -230,7 +230,9 @@ def _apply(work: UnitOfWork, import_id: int) -> PaperImportPreview:
     return replace(result, is_taken=True)
 
 
-def _store(work: UnitOfWork, kept: PaperImport, import_plan: PaperImportPlan) -> None:
+def _store(
+    work: UnitOfWork, paper_import: PaperImport, import_plan: PaperImportPlan
+) -> None:
     edited = [each.key for each in import_plan.taken if not each.chapter]
     paper_id = ensure_paper(work.session, work.sig, written=edited)
     _change_outline(work, paper_id, import_plan)
@@ -240,7 +242,7 @@ def _store(work: UnitOfWork, kept: PaperImport, import_plan: PaperImportPlan) ->
         if import_plan.version
         else "Imported from"
     )
-    reason = f"{source} {kept.name}"[:REASON_LIMIT]
+    reason = f"{source} {paper_import.name}"[:REASON_LIMIT]
     for edit in import_plan.taken:
         write(work, by_key[edit.key], edit.result, edit.revision, reason)
     open_conflicts = (
@@ -252,13 +254,15 @@ def _store(work: UnitOfWork, kept: PaperImport, import_plan: PaperImportPlan) ->
         if any((e.key, e.edited) == (edit.key, edit.edited) for e in open_conflicts):
             continue  # the same file again
         section_id = by_key[edit.key].id if edit.key in by_key else None
-        edition_rows.add_conflict(work.session, work.sig.id, kept.id, edit, section_id)
+        edition_rows.add_conflict(
+            work.session, work.sig.id, paper_import.id, edit, section_id
+        )
     if import_plan.unplaced:
         unplaced = by_key.get(UNPLACED) or _unplaced_section(work, paper_id)
         text = "\n\n".join(filter(None, [unplaced.body, import_plan.unplaced]))
         write(work, unplaced, text, unplaced.section.revision, reason)
-    edition_rows.update_import(work.session, kept, state=ImportState.TAKEN)
-    work.audit("imported", "paper_import", kept.id)
+    edition_rows.update_import(work.session, paper_import, state=ImportState.TAKEN)
+    work.audit("imported", "paper_import", paper_import.id)
 
 
 def _change_outline(

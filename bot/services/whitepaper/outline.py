@@ -66,13 +66,13 @@ def card(work: UserUnitOfWork, *, section_id: int) -> SectionCard:
 
 
 def _card(
-    work: UserUnitOfWork, kept: StoredSection, known: Mapping[int, str]
+    work: UserUnitOfWork, section: StoredSection, known: Mapping[int, str]
 ) -> SectionCard:
     return SectionCard(
-        kept=kept,
-        owner=owner_label(kept, known) if kept.section.owner else "",
-        may_write=is_writer(work, kept),
-        is_overdue=kept.section.is_overdue(work.today),
+        kept=section,
+        owner=owner_label(section, known) if section.section.owner else "",
+        may_write=is_writer(work, section),
+        is_overdue=section.section.is_overdue(work.today),
     )
 
 
@@ -108,12 +108,12 @@ def _lock_and_find(work: UserUnitOfWork, section_id: int) -> StoredSection:
 
 
 def _update(
-    work: UserUnitOfWork, kept: StoredSection, verb: str, **values: object
+    work: UserUnitOfWork, section: StoredSection, verb: str, **values: object
 ) -> StoredSection:
     """Update a section and return the result."""
-    section_rows.update(work.session, kept, **values)
-    work.audit(verb, "section", kept.id)
-    return find(work, kept.id)
+    section_rows.update(work.session, section, **values)
+    work.audit(verb, "section", section.id)
+    return find(work, section.id)
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
@@ -240,11 +240,11 @@ def settings(work: UserUnitOfWork, *, section_id: int) -> SectionSettings:
     )
 
 
-def _owner_user_id(work: UserUnitOfWork, kept: StoredSection) -> str | None:
+def _owner_user_id(work: UserUnitOfWork, section: StoredSection) -> str | None:
     """Return the Slack user id of a section's owner, if there is one."""
-    if kept.owner_person_id is None or kept.has_lost_owner:
+    if section.owner_person_id is None or section.has_lost_owner:
         return None
-    return member_rows.person(work.session, kept.owner_person_id).user_id
+    return member_rows.person(work.session, section.owner_person_id).user_id
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
@@ -283,7 +283,7 @@ def update_settings(
 
 
 def _owner(
-    work: UserUnitOfWork, form: FormReader, kept: StoredSection
+    work: UserUnitOfWork, form: FormReader, section: StoredSection
 ) -> tuple[int | None, int | None]:
     """Parse the selected owner: a member or a cluster."""
     user_id, chosen = form.raw("person"), form.raw("cluster")
@@ -297,8 +297,8 @@ def _owner(
         return None, cluster_ids.get(chosen)
     if not user_id:
         # Keep an owner who has no Slack account, as the user menu cannot show them.
-        stays = not kept.has_lost_owner and not _owner_user_id(work, kept)
-        return kept.owner_person_id if stays else None, None
+        stays = not section.has_lost_owner and not _owner_user_id(work, section)
+        return section.owner_person_id if stays else None, None
     membership = membership_of(work, user_id)
     if membership is None or membership.role is Role.EXTERNAL:
         form.add_error("person", _NOT_A_MEMBER)

@@ -49,11 +49,11 @@ def section_for_editing(work: UserUnitOfWork, *, name: str | int) -> SectionEdit
     return SectionEditView(kept=stored, unsaved=unsaved)
 
 
-def _require_writable(work: UserUnitOfWork, kept: StoredSection) -> None:
-    require_writer(work, kept)
+def _require_writable(work: UserUnitOfWork, section: StoredSection) -> None:
+    require_writer(work, section)
     # The chair and secretariat can unlock or restore a section themselves.
     leads = work.may(Permission.OUTLINE_WHITEPAPER)
-    require_writable(kept.section, leads=leads)
+    require_writable(section.section, leads=leads)
 
 
 def save(

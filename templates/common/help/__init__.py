@@ -94,7 +94,7 @@ def _format_line(line: HelpLine) -> str:
     return f"`{line.example}` — {line.does}"
 
 
-def _unlisted_subcommands(command: str, shown: Sequence[HelpLine]) -> list[str]:
+def _unlisted_subcommands(command: str, lines: Sequence[HelpLine]) -> list[str]:
     """Return the subcommands that none of these lines mentions."""
-    mentioned = {line.example.split()[1] for line in shown if " " in line.example}
+    mentioned = {line.example.split()[1] for line in lines if " " in line.example}
     return [f"`{word}`" for word in subcommands(command) if word not in mentioned]

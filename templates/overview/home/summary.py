@@ -120,7 +120,7 @@ def _meeting(home: Home) -> list[Block]:
     return [section(truncate(f"{line}\n{own}", _LINE_LENGTH)), rsvps.buttons(meeting)]
 
 
-def chair_alerts(home: Home, found: ChairAlerts) -> Iterator[Block]:
+def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
     """Yield the alerts for the chair and secretariat, most urgent first."""
     sig_id = home.sig.id
     if home.next is not None and home.next.is_in_danger(home.as_of):
@@ -130,17 +130,17 @@ def chair_alerts(home: Home, found: ChairAlerts) -> Iterator[Block]:
             f":rotating_light: *{ref}* {rsvps.quorum_forecast(home.next.forecast)}",
             attendees,
         )
-    if found.without_minutes:
-        refs = _refs(found.without_minutes, RecordKind.MEETING)
-        latest = label(RecordKind.MEETING, found.without_minutes[0])
+    if alerts.without_minutes:
+        refs = _refs(alerts.without_minutes, RecordKind.MEETING)
+        latest = label(RecordKind.MEETING, alerts.without_minutes[0])
         write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
         yield _row(f":memo: The minutes of {refs} are due.", write)
-    if found.without_owner:
-        many = count(len(found.without_owner), "action")
-        refs = _refs(found.without_owner, RecordKind.ACTION)
+    if alerts.without_owner:
+        many = count(len(alerts.without_owner), "action")
+        refs = _refs(alerts.without_owner, RecordKind.ACTION)
         show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
         yield _row(f":bust_in_silhouette: {many} without an owner: {refs}.", show)
-    if lost := words.tally({"failed": found.failed, "missed": found.missed}):
+    if lost := words.tally({"failed": alerts.failed, "missed": alerts.missed}):
         log = button("Delivery log", status.BUTTON)
         yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
     for each in home.calls[:_MAX_SURVEYS]:
@@ -212,13 +212,13 @@ def poll(asked: Poll, sig_id: int) -> SectionBlock:
     return _row(text, open_button)
 
 
-def recommendation(asked: RecommendationRecord) -> SectionBlock:
+def recommendation(record: RecommendationRecord) -> SectionBlock:
     """Show a recommendation that the user's cluster has not responded to."""
-    text = recommendation_words.ref_and_title(asked)
-    if asked.round is not None:
-        until = reader_time(asked.round.closes_at)
+    text = recommendation_words.ref_and_title(record)
+    if record.round is not None:
+        until = reader_time(record.round.closes_at)
         text += f"\nRespond by {until}. Silence counts as agreement."
-    return _row(text, recommendations.open_button(asked))
+    return _row(text, recommendations.open_button(record))
 
 
 def _practice_heading(practice: Practice) -> str:

@@ -31,10 +31,10 @@ class CustomTemplates:
         source = dict(self.sources).get(name)
         return None if source is None else (source, self.path_of(name), None)
 
-    def error_at(self, name: str, line: int | None, said: str) -> ConvenorError:
+    def error_at(self, name: str, line: int | None, text: str) -> ConvenorError:
         """Return an error that names the template file and line."""
         where = f"{self.path_of(name)}, line {line}" if line else self.path_of(name)
-        return ConvenorError(f"Error in template {where}: {said}")
+        return ConvenorError(f"Error in template {where}: {text}")
 
 
 NO_CUSTOM_TEMPLATES = CustomTemplates()

@@ -219,10 +219,10 @@ def nth_unit(span: DateSpan, nth: int, unit: int) -> DateMeaning | None:
 
 
 def any_of(
-    found: Iterable[DateMeaning | None], *, is_range: bool = False
+    meanings: Iterable[DateMeaning | None], *, is_range: bool = False
 ) -> DateMeaning | None:
     """Combine readings into alternatives; if none has a day, return the first."""
-    every = [each for each in found if each]
+    every = [each for each in meanings if each]
     days = [day for each in every for day in _days(each)]
     if not days:
         return every[0] if every else None

@@ -172,10 +172,10 @@ def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     return None
 
 
-def combine(found: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
+def combine(date_phrases: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
     """Combine several dates into one ambiguous phrase."""
-    meant = days.any_of((each.meant for each in found), is_range=is_range)
-    return replace(found[0], meant=meant or UNCLEAR, end=found[-1].end)
+    meant = days.any_of((each.meant for each in date_phrases), is_range=is_range)
+    return replace(date_phrases[0], meant=meant or UNCLEAR, end=date_phrases[-1].end)
 
 
 def _meaning(

@@ -130,7 +130,7 @@ def _headings_in(rows: Sequence[Cells]) -> tuple[int, int]:
 
 
 def tables_in(
-    sheet: SheetGrid, labels: Mapping[str, str], told: ColumnMapping | None = None
+    sheet: SheetGrid, labels: Mapping[str, str], mapping: ColumnMapping | None = None
 ) -> Sequence[DetectedTable]:
     """Return all tables on a sheet, whether stacked or side by side.
 
@@ -150,7 +150,7 @@ def tables_in(
     beside = [
         [
             *_stacked_tables(
-                replace(sheet, rows=[row[a + 1 : b] for row in rows]), labels, told
+                replace(sheet, rows=[row[a + 1 : b] for row in rows]), labels, mapping
             )
         ]
         for a, b in pairwise([-1, *gaps, width])
@@ -158,7 +158,7 @@ def tables_in(
     ]
     if len(beside) == 1 or all(any(map(_stands_alone, each)) for each in beside):
         return [table for each in beside for table in each]
-    return [*_stacked_tables(replace(sheet, rows=rows), labels, told)]
+    return [*_stacked_tables(replace(sheet, rows=rows), labels, mapping)]
 
 
 def _readable(cell: str) -> str:
@@ -175,12 +175,12 @@ def _stands_alone(table: DetectedTable) -> bool:
 
 
 def _stacked_tables(
-    sheet: SheetGrid, labels: Mapping[str, str], told: ColumnMapping | None
+    sheet: SheetGrid, labels: Mapping[str, str], mapping: ColumnMapping | None
 ) -> Sequence[DetectedTable]:
     """Return vertically stacked tables; the first one lists all unused rows."""
     heads = [*_header_rows(sheet.rows)]
     spans = pairwise([*heads, len(sheet.rows)])
-    detected = [_table(sheet, head, end, labels, told) for head, end in spans]
+    detected = [_table(sheet, head, end, labels, mapping) for head, end in spans]
     used = {
         number
         for head, table in zip(heads, detected, strict=True)
@@ -213,12 +213,12 @@ def _table(
     head: int,
     end: int,
     labels: Mapping[str, str],
-    told: ColumnMapping | None,
+    mapping: ColumnMapping | None,
 ) -> DetectedTable:
     rows, records = sheet.rows, []
     full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
     headings = [label_and_link(each)[0] for each in rows[head]]
-    kind, matched_columns = match_columns(headings, full, labels=labels, told=told)
+    kind, matched_columns = match_columns(headings, full, labels=labels, told=mapping)
     columns = [
         each._replace(heading=f"Column {at + 1}")
         if not each.heading and any(row[at] for row in rows[head + 1 : end])
@@ -240,7 +240,7 @@ def _table(
             records.append(record)
     return DetectedTable(
         kind=kind,
-        is_guess=not told and is_guess(kind, columns),
+        is_guess=not mapping and is_guess(kind, columns),
         sheet=sheet.name,
         columns=columns,
         rows=records,

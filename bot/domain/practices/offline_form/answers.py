@@ -203,10 +203,10 @@ class _AnswerParser:
     questions: Sequence[FormQuestion]
     problems: dict[str, str] = field(default_factory=dict)
 
-    def complain(self, name: str, said: str) -> None:
+    def complain(self, name: str, text: str) -> None:
         """Record the first error of an answer; unanswered questions have none."""
         if name in self.answers:
-            self.problems.setdefault(name, said)
+            self.problems.setdefault(name, text)
 
     def read(self, question: FormQuestion) -> Any:
         """Return the value of one answer; an invalid one is recorded and omitted."""

@@ -112,10 +112,10 @@ class _TableParser:
         )
 
     def _answer(
-        self, asked: FormQuestion, place: FilePosition, column: int, cell: str
+        self, question: FormQuestion, place: FilePosition, column: int, cell: str
     ) -> None:
         line = normalise_line(cell)
-        if any(hint[:_HINT_PREFIX] in line for hint in asked.all_hints):
+        if any(hint[:_HINT_PREFIX] in line for hint in question.all_hints):
             return
         head = self.heads[column] if column < len(self.heads) else ""
         if self.heads and column >= len(self.heads):
@@ -123,10 +123,10 @@ class _TableParser:
                 "This is beyond the last column. If an answer contains the column "
                 "separator, put that answer in quotation marks."
             )
-            self.problems.append(FileProblem(place, asked.label, message))
+            self.problems.append(FileProblem(place, question.label, message))
         elif names.are_same(head, HELP):
             message = f"This is in the “{HELP}” column. Please move it to “{ANSWER}”."
-            self.problems.append(FileProblem(place, asked.label, message))
+            self.problems.append(FileProblem(place, question.label, message))
         elif head.strip() and not _is_answer(head) and any(map(_is_answer, self.heads)):
             message = (
                 f"I skipped the column “{head}”. If it contains a practice, rename it "
@@ -135,9 +135,9 @@ class _TableParser:
             self.notes[message] = None
         else:
             answers = self.practices.setdefault(column, {})
-            above = answers.get(asked.name)
+            above = answers.get(question.name)
             text = f"{above.text}\n{cell}" if above else cell
-            answers[asked.name] = RawAnswer(above.place if above else place, text)
+            answers[question.name] = RawAnswer(above.place if above else place, text)
 
     def _place(self, row: int, column: int) -> FilePosition:
         return FilePosition(row + 1, self.table.cell(row, column))
