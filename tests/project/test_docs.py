@@ -67,6 +67,7 @@ def test_the_errors_of_each_method_that_the_bot_calls_are_known():
         for each in sources
         if "playground" not in each.parts
         for name in re.findall(rf"\.((?:{groups})_\w+)\b", each.read_text("utf-8"))
+        if name not in {"views_of", "views_where"}  # our own, for action items
     }
 
     assert {"auth.test", "canvases.edit", "views.push"} < called
@@ -216,7 +217,7 @@ def test_every_page_can_be_reached_from_the_readme():
     assert reached >= set(PAGES)
 
 
-@pytest.mark.parametrize("name", ["house.md", "developers.md"])
+@pytest.mark.parametrize("name", ["architecture.md", "developers.md"])
 def test_the_files_that_developers_are_sent_to_are_there(name):
     text = (ROOT / "docs" / name).read_text("utf-8")
     named = re.findall(r"`((?:bot|handlers|storage|templates|tests)/[\w/.]*)`", text)
