@@ -11,7 +11,7 @@ from bot.jobs.leases import JobLeases
 from bot.metrics import Metrics
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
-from templates.whitepaper.documents.custom_templates import (
+from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )

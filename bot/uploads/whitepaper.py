@@ -23,11 +23,11 @@ from bot.services.practices import images
 from bot.services.whitepaper import import_bases
 from storage.common.database import Database
 from templates.whitepaper import documents
-from templates.whitepaper.documents.custom_templates import (
+from templates.whitepaper.documents.pages import read_front_matter
+from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
-from templates.whitepaper.documents.pages import read_front_matter
 from templates.whitepaper.documents.word import is_office_file, snapshot_of
 
 # The text to import, and the file's suggestions and losses.

@@ -27,12 +27,12 @@ from bot.domain.whitepaper import (
 from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import ExportFormat
 from templates.common.words import count, first_of, long_date
-from templates.whitepaper.documents.custom_templates import (
+from templates.whitepaper.documents.export import file_name
+from templates.whitepaper.documents.pages import render_html
+from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
-from templates.whitepaper.documents.export import file_name
-from templates.whitepaper.documents.pages import render_html
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

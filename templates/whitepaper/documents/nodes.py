@@ -11,6 +11,8 @@ from templates.whitepaper.documents.pages import HtmlElement, parse_html
 # A node is a string, or a list whose first item is its type. ``paper.typ`` reads the
 # same format.
 Node = str | list[Any]
+# Hidden Word bookmarks that link an edited file to its source edition.
+OWN, END = "_own", "_end"
 
 _BOXES = {"case", "advice"}
 _WRAPPED = {"em", "strong", "s", "sub", "sup"}

@@ -169,8 +169,6 @@ class _TreeBuilder(HTMLParser):
 # Matches nh3's output, in which quotes inside a value are character references.
 _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
 _SOURCE = re.compile(r'(?<=<img src=")[^"]+')
-# Marks the start or end of a hand-written region, for files that are re-imported.
-REGION_BOUNDARY = '<p id="own{}:{}"></p>'
 _HEADER_END = "</header>"
 _CONTENTS = """<nav class="contents" aria-labelledby="contents">
 <h2 id="contents">Contents</h2>

@@ -50,7 +50,7 @@ from templates.common.text import (
 )
 from templates.common.text import yaml_string as quoted
 from templates.whitepaper.documents import figures, labels, layout, summaries, words
-from templates.whitepaper.documents.custom_templates import (
+from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )

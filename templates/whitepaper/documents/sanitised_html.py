@@ -24,8 +24,9 @@ from templates.common.text import markdown_block, slug
 from templates.whitepaper.documents import handwritten
 from templates.whitepaper.documents.handwritten import Heading, RenderedHtml
 from templates.whitepaper.documents.layout import split_prompt
-from templates.whitepaper.documents.pages import REGION_BOUNDARY
 
+# Marks the start or end of a hand-written region, for files that are re-imported.
+REGION_BOUNDARY = '<p id="own{}:{}"></p>'
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)

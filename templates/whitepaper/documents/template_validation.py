@@ -30,12 +30,12 @@ from bot.domain.whitepaper import (
     contains_marker,
 )
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
-from templates.whitepaper.documents.custom_templates import CustomTemplates
 from templates.whitepaper.documents.paper_markdown import (
     FOLDER,
     environment,
     template_errors,
 )
+from templates.whitepaper.documents.template_sources import CustomTemplates
 
 AS_OF = date(2026, 1, 15)
 _STARTS = datetime(2026, 1, 12, 13, tzinfo=UTC)

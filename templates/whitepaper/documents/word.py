@@ -15,6 +15,7 @@ from xml.parsers.expat import ExpatError
 from bot.domain.common.errors import ConvenorError, NotInstalledError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.markers import import_error
+from templates.whitepaper.documents.nodes import OWN
 from templates.whitepaper.documents.pages import ExportedFile, render_content
 
 MAIN = "word/document.xml"
@@ -27,8 +28,6 @@ MALFORMED_FILE_ERRORS = (
 # 1,000 practices have 6 MB of text, and each MB takes 25 MB of memory to read.
 _MAX_UNCOMPRESSED_BYTES = 30_000_000
 OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
-# Hidden bookmarks that link an edited file to its source edition.
-OWN, END = "_own", "_end"
 _MARK = re.compile(rf'"{OWN}_(?P<snapshot>[0-9a-f]+)_\d+"'.encode())
 
 

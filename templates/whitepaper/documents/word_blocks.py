@@ -19,8 +19,8 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.whitepaper.losses import Loss, LossKind
 from templates.common.text import markdown_inline
+from templates.whitepaper.documents.nodes import END, OWN
 from templates.whitepaper.documents.pages import HtmlElement
-from templates.whitepaper.documents.word import END, OWN
 from templates.whitepaper.documents.word_numbering import ITEM
 
 _EDGE = re.compile(rf"(?P<kind>{OWN}|{END})_(?P<snapshot>[0-9a-f]*)_\d+")

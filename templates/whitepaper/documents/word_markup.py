@@ -7,9 +7,8 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 from xml.sax.saxutils import escape
 
-from templates.whitepaper.documents.nodes import Node
+from templates.whitepaper.documents.nodes import END, OWN, Node
 from templates.whitepaper.documents.pages import ACCENT
-from templates.whitepaper.documents.word import END, OWN
 
 NAMESPACES = (
     'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '

@@ -14,8 +14,8 @@ from bot.settings import load
 from templates.practices import labels
 from templates.whitepaper import documents
 from templates.whitepaper.documents import custom_templates, words
-from templates.whitepaper.documents.custom_templates import NO_CUSTOM_TEMPLATES
 from templates.whitepaper.documents.paper_markdown import FOLDER
+from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
 from support.factories_paper import AS_OF, a_practice, a_section, a_snapshot
 
