@@ -72,17 +72,17 @@ def search(
         work = UserUnitOfWork.for_caller(caller, session, clock())
         searcher = Searcher(session, _scope(work, kinds, only))
         offset = max(0, offset)
-        exact = searcher.exact(query, max(MAX_COUNT, offset + PAGE) + 1)
-        offset = min(offset, max(0, len(exact) - 1) // PAGE * PAGE)
+        total = searcher.count(query, max(MAX_COUNT, offset + PAGE) + 1)
+        offset = min(offset, max(0, total - 1) // PAGE * PAGE)
         return Results(
             sig_id=work.sig.id,
             zone=work.sig.zone,
             text=normalise_line(words),
             words=query.text,
             kinds=kinds,
-            total=len(exact),
+            total=total,
             offset=offset,
-            hits=tuple(_page(work, searcher, query, exact, offset)),
+            hits=tuple(_page(work, searcher, query, total, offset)),
         )
 
 
@@ -113,16 +113,17 @@ def _page(
     work: UserUnitOfWork,
     searcher: Searcher,
     query: SearchQuery,
-    exact: Collection[Match],
+    total: int,
     offset: int,
 ) -> Iterator[Hit]:
-    matches = searcher.ranked(query, min(len(exact), offset + PAGE))[offset:]
+    exact = searcher.ranked(query, min(total, offset + PAGE))
+    matches = exact[offset:]
     exact_count, similar = len(matches), []
-    if len(exact) <= offset + PAGE:
+    if total <= offset + PAGE:
         vocabulary, documents = searcher.vocabulary(*similarity.lookups(query))
         if variants := similarity.variants(query, vocabulary, documents):
             room = max(_MIN_NEAREST, PAGE - exact_count)
-            nearest = searcher.nearest(variants, len(exact) + room)
+            nearest = searcher.nearest(variants, total + room)
             matches += [each for each in nearest if each not in exact][:room]
             similar = similarity.by_term(variants)
     loaded = {

@@ -54,12 +54,19 @@ class Searcher:
         self._connection, self._scope = session.connection(), scope
         self._is_sqlite = self._connection.dialect.name == "sqlite"
         self._in_scope = _condition(scope)
+        matching = self._matching("search_document", ":query")
+        self._hits = f"FROM {matching} WHERE {self._in_scope}"
         if not self._is_sqlite:
             self._connection.exec_driver_sql(_USE_INDEXES)
 
-    def exact(self, query: SearchQuery, limit: int) -> set[Match]:
-        """Return up to ``limit`` records that have every word, in no order."""
-        return set(self._matches(self._within(query, Zone.BODY), "", limit))
+    def count(self, query: SearchQuery, limit: int) -> int:
+        """Count the records that have every word, up to ``limit``."""
+        rows = self._run(
+            f"SELECT count(*) FROM (SELECT 1 {self._hits} LIMIT :limit) hits",
+            query=self._within(query, Zone.BODY),
+            limit=limit,
+        )
+        return int(rows[0][0])
 
     def ranked(self, query: SearchQuery, limit: int) -> list[Match]:
         """Return the best records that have every word.
@@ -74,8 +81,13 @@ class Searcher:
         matches: list[Match] = []
         for retired, tier in product(("NOT", ""), tiers):
             if len(matches) < limit:
-                rest = f"AND {retired} d.is_retired ORDER BY {_NEWEST_FIRST}"
-                matches += self._matches(tier, rest, limit - len(matches))
+                rows = self._run(
+                    f"SELECT {_COLUMNS} {self._hits} AND {retired} d.is_retired "
+                    f"ORDER BY {_NEWEST_FIRST} LIMIT :limit",
+                    query=tier,
+                    limit=limit - len(matches),
+                )
+                matches += map(Match._make, rows)
         return matches
 
     def vocabulary(
@@ -101,14 +113,13 @@ class Searcher:
     def nearest(self, variants: Sequence[Variant], limit: int) -> list[Match]:
         """Return the records that score highest, summing each term's best match."""
         scores = self._scores(variants)
-        candidates = sorted(scores, key=lambda each: (scores[each], each), reverse=True)
+        candidates = sorted(scores, reverse=True)  # of equal scores, the newest first
+        candidates.sort(key=scores.__getitem__, reverse=True)
         ranking: list[tuple[float, Match]] = []
         for start in range(0, len(candidates), _CANDIDATES):
             rows = self._run(
-                f"SELECT d.id, d.size, d.is_retired, {_COLUMNS} "
-                f"FROM {self._list('ids')} CROSS JOIN search_document d "
-                f"WHERE d.id = CAST(l.value AS bigint) AND {self._in_scope} "
-                f"ORDER BY {_NEWEST_FIRST}",
+                f"SELECT d.id, d.size, d.is_retired, {_COLUMNS} FROM {self._by_ids()} "
+                f"WHERE {self._in_scope} ORDER BY {_NEWEST_FIRST}",
                 ids=json.dumps(candidates[start : start + _CANDIDATES]),
             )
             for document_id, size, is_retired, *match in rows:
@@ -157,14 +168,14 @@ class Searcher:
             return f"json_each(:{parameter}) l"
         return f"json_array_elements_text(CAST(:{parameter} AS json)) l"
 
-    def _matches(self, query: str, rest: str, limit: int) -> list[Match]:
-        rows = self._run(
-            f"SELECT {_COLUMNS} FROM {self._matching('search_document', ':query')} "
-            f"WHERE {self._in_scope} {rest} LIMIT :limit",
-            query=query,
-            limit=limit,
-        )
-        return list(map(Match._make, rows))
+    def _by_ids(self) -> str:
+        """Return a FROM clause of the documents in the JSON array ``:ids`` as ``d``."""
+        ids = self._list("ids")
+        if self._is_sqlite:
+            return f"{ids} CROSS JOIN search_document d ON d.id = l.value"
+        # With a join, the planner reads all of the group's documents.
+        condition = f"id = ANY(ARRAY(SELECT CAST(l.value AS bigint) FROM {ids}))"
+        return f"(SELECT * FROM search_document WHERE {condition} OFFSET 0) d"
 
     def _matching(self, table: str, query: str) -> str:
         """Return a FROM clause of the matching rows as ``d``, read from the index."""

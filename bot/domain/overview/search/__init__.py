@@ -210,13 +210,14 @@ def hit_for(
 
     def count(words: Collection[str]) -> int:
         stems = {*words, *(prefix for e in words if e.startswith(prefix))}
-        return sum(not stems.isdisjoint(term) for term in terms)
+        return len(terms) - sum(map(stems.isdisjoint, terms))
 
     best, most = next(iter(record.passages), Passage("", "")), 0
     for passage in record.passages:
         # Most passages have none of the words, and a substring test is much cheaper.
         folded = fold(passage.text).replace("-", "")
-        if count([word for word in wanted if word in folded]) > most:
+        present = [word for word in wanted if word in folded]
+        if present and count(present) > most:
             found = count(matched(words_of(passage.text)))
             best, most = (passage, found) if found > most else (best, most)
         if most == len(terms):
