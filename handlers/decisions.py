@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings.decisions import VoteChoice
 from bot.services import decisions
@@ -73,7 +74,8 @@ def _card(request: Request, number: int) -> Post:
     around = request.read(
         action_queries.related_to, kind=RecordKind.DECISION, number=number
     )
-    return with_actions(cards.card(view), around)
+    may_edit = request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
+    return with_actions(cards.card(view, is_public=not may_edit), around)
 
 
 def _supersede(request: Request, names: str) -> None:

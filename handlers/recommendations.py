@@ -1,5 +1,7 @@
 """`/whitepaper recommend`: propose recommendations, consult clusters and decide."""
 
+from datetime import timedelta
+
 from slack_sdk.models.views import View
 
 from bot.domain.common.references import RecordKind, is_reference, parse
@@ -15,6 +17,7 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.recommendations.rules import from_sentence
 from bot.services import recommendations
+from bot.services.group.callers import today
 from bot.services.recommendations import rounds
 from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router
@@ -25,6 +28,7 @@ from templates.common.messages import Post
 from templates.recommendations import modals as recommendation_modals
 
 COMMAND = "/whitepaper"
+_USUAL_CONSULTATION = timedelta(weeks=2)
 # The modal that each button opens.
 _FORMS = {
     cards.ASK: recommendation_modals.ROUND,
@@ -142,9 +146,13 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
 
 def _open_step_modal(request: Request) -> None:
     proposal = _button_target(request)[1].proposed
+    closes_on = today(request.deps.clock, request.caller.sig) + _USUAL_CONSULTATION
     request.open_modal(
         recommendation_modals.step_modal(
-            _FORMS[request.action_id], _modal_state(request, proposal), proposal
+            _FORMS[request.action_id],
+            _modal_state(request, proposal),
+            proposal,
+            typed={"closes_on": closes_on.isoformat()},
         )
     )
 

@@ -128,7 +128,8 @@ def _deadlines(
         return moment.astimezone(home.sig.zone_for(None)).date()
 
     for survey in home.calls:
-        text = f"reply to the survey {survey_messages.subject(survey)}"
+        name = f"the survey {survey_messages.subject(survey)}"
+        text = f"{name} closes" if survey.own else f"reply to {name}"
         yield survey.last_day, (text, "View", "/sig ask list")
     for poll in open_polls:
         row = f"vote in {polls.named(poll)}", "View", f"/meeting poll {poll.number}"

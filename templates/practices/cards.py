@@ -189,8 +189,8 @@ def _meta(practice: Practice) -> str:
     by = f"shared by {mrkdwn(practice.cluster_name)}" if practice.cluster_name else None
     country = labels.country(content.country) if content.country else ""
     place = ", ".join(filter(None, (content.nuts_name, country)))
-    where, who = mrkdwn(place), mrkdwn(content.organisation)
-    parts = (where, who, by, stage, as_of, _status(practice))
+    who = "" if content.organisation == practice.cluster_name else content.organisation
+    parts = (mrkdwn(place), mrkdwn(who), by, stage, as_of, _status(practice))
     return truncate(" · ".join(filter(None, parts)), _SECTION)
 
 
@@ -217,8 +217,8 @@ def _for_the_channel(practice: Practice) -> str:
         else formatting.named(practice)
     )
     if practice.status in REMOVED:
-        which = f"*{practice.ref}* "
-    elif practice.content.visibility is Visibility.SIG_ONLY:
+        return f"*{practice.ref}* has been {practice.status.word}."
+    if practice.content.visibility is Visibility.SIG_ONLY:
         which = f"*{practice.ref}* (members only)"
     return f"{which} {_state(practice)}"
 

@@ -286,7 +286,7 @@ def _notices(form: PracticeModalState, choices: PracticeFormContext) -> list[Blo
     if choices.others and form.practice_id is not None:
         named = mrkdwn(", ".join(map(formatting.field, choices.others)))
         value = f"{form.practice_id}:{choices.since}:{form.sig_id or ''}"
-        look = button("Show what changed", buttons.COMPARE, value)
+        look = button("Show changes", buttons.COMPARE, value)
         blocks.append(section(_CHANGED.format(number=form.number, fields=named)))
         blocks += row(look, block_id="changed_actions")
     if choices.warned:

@@ -55,6 +55,10 @@ def listing(
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
         rest = f" Use `/practice list` to see all {total}." * bool(total)
+        if filters == PracticeFilters(mine=True):
+            return paragraph(
+                f"You haven't shared a practice yet.{rest}", share_button()
+            )
         return paragraph(f"*No practices* match {asked}.{rest}")
     page = pagination.ListPage(practices, offset)
     among = f" of {total}: {asked}" if asked else ""

@@ -106,7 +106,7 @@ def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:
         )
         for each in page.entries
     ]
-    head = f"*{count(page.total, 'question')}*{page.shown}"
+    head = f"*{count(page.total, 'survey')}*{page.shown}"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 

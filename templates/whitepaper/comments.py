@@ -100,7 +100,8 @@ def overview(comments_overview: CommentsOverview) -> Post:
         (button("Request comments", OPEN), ends)
         if comments_overview.may_open
         else None,
-        rows or "No comments yet. To add one, use `/whitepaper comment SECTION`.",
+        rows or "No comments yet.",
+        _choose_section(comments_overview.sig_id),
     )
     return Post(text=fallback_text(*lines), blocks=blocks[:50])
 
@@ -294,13 +295,11 @@ def period_announcement(notice: CommentPeriodNotice) -> Post:
     )
     if notice.window.note:
         text += f"\n{mrkdwn(notice.window.note)}"
-    return paragraph(text, _choose_section(notice))
+    return paragraph(text, _choose_section(notice.window.sig_id))
 
 
-def _choose_section(period: CommentPeriodNotice) -> ButtonElement:
-    return command_button(
-        "Choose a section", "/whitepaper outline", period.window.sig_id
-    )
+def _choose_section(sig_id: int) -> ButtonElement:
+    return command_button("Choose a section", "/whitepaper outline", sig_id)
 
 
 def reminder(notice: CommentPeriodNotice) -> Post:
@@ -308,7 +307,7 @@ def reminder(notice: CommentPeriodNotice) -> Post:
     return paragraph(
         f":hourglass: The comment period for {_about(notice)} ends on "
         f"{_until(notice)}, with {count(notice.comments, 'comment')} so far.",
-        _choose_section(notice),
+        _choose_section(notice.window.sig_id),
     )
 
 

@@ -263,7 +263,7 @@ def test_a_refresh_waits_for_an_announcement_whose_answer_was_lost(
     worker.deliver_due()
 
     assert state(database, "refresh") is MessageState.SENT
-    assert posted(slack) == ["*P-1*  is withdrawn."]
+    assert posted(slack) == ["*P-1* has been withdrawn."]
 
 
 @pytest.mark.parametrize(

@@ -110,8 +110,8 @@ def test_mrkdwn_is_shown_as_in_slack(source, shown):
         ("{date_short}", "1 Jun 2026"),
         ("{date_long}", "Monday 1 June 2026"),
         ("{date_slash}", "01/06/2026"),
-        ("{date_pretty} at {time_secs}", "tomorrow at 00:30:00"),
-        ("{ago}", "in 10 hours"),
+        ("{date_pretty} at {time_secs}", "Tomorrow at 00:30:00"),
+        ("{ago}", "In 10 hours"),
         ("{strange}", "{strange}"),
     ],
 )
@@ -249,3 +249,12 @@ def test_every_emoji_that_the_bot_writes_is_known():
 
     assert len(written) > 10
     assert written - EMOJI.keys() == set()
+
+
+def test_a_date_has_a_capital_only_at_the_start_of_a_line():
+    late = int(datetime(2026, 5, 31, 21, 30, tzinfo=UTC).timestamp())
+    day = f"<!date^{late}^{{date_pretty}}|fallback>"
+
+    drawn = mrkdwn(f"Due {day} or *{day}*\n{day}", READER)
+
+    assert text_content(drawn) == "Due tomorrow or tomorrow\nTomorrow"

@@ -189,7 +189,8 @@ def is_slack_message(link: str) -> bool:
         return False
     parts = urlsplit(link)
     is_slack = (parts.hostname or "").endswith((".slack.com", ".slack-gov.com"))
-    return is_slack and parts.path.startswith("/archives/")
+    is_permalink = re.fullmatch(r"/archives/[CDG][A-Z0-9]+/p\d{16}", parts.path)
+    return bool(is_permalink) or (is_slack and parts.path.startswith("/archives/"))
 
 
 def changed_fields(before: PracticeContent, after: PracticeContent) -> tuple[str, ...]:

@@ -179,6 +179,7 @@ class CommentsOverview:
     sections: tuple[tuple[StoredSection, int, int], ...]
     windows: tuple[CommentPeriod, ...]
     may_open: bool
+    sig_id: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -226,7 +226,8 @@ def _piece(match: re.Match[str], reader: RenderContext, depth: int) -> Tree:
     if match["code"]:
         return el("code", _decoded(match["code"]))
     if match["reference"]:
-        return _reference(match["reference"], reader)
+        is_first = not depth and match.string[: match.start()][-1:] in {"", "\n"}
+        return _reference(match["reference"], reader, starts_line=is_first)
     if match["sign"] and depth < _MAX_STYLE_DEPTH:
         styled = _inline(match["styled"], reader, depth + 1)
         return el(_STYLES[match["sign"]], styled)
@@ -236,12 +237,14 @@ def _piece(match: re.Match[str], reader: RenderContext, depth: int) -> Tree:
     return EMOJI.get(match["emoji"] or "", _decoded(match[0]))
 
 
-def _reference(body: str, reader: RenderContext) -> Tree:
+def _reference(body: str, reader: RenderContext, *, starts_line: bool = False) -> Tree:
     target, _, label = body.partition("|")
     target, label = _decoded(target), _decoded(label)
     if target.startswith("!date^"):
         stamp, form, url = [*target.split("^")[1:], "", "", ""][:3]
-        return _date(stamp, form, url=url, fallback=label, reader=reader)
+        return _date(
+            stamp, form, url=url, fallback=label, reader=reader, capital=starts_line
+        )
     if target.lower().startswith(_LINK_SCHEMES):
         return link(target, label or re.sub("^(mailto|tel):", "", target))
     return _mentioned(target, label, reader) or f"<{_decoded(body)}>"
@@ -264,13 +267,21 @@ def _mention(sign: str, name: str) -> Tree:
 
 
 def _date(
-    stamp: str, form: str, *, url: str, fallback: str, reader: RenderContext
+    stamp: str,
+    form: str,
+    *,
+    url: str,
+    fallback: str,
+    reader: RenderContext,
+    capital: bool = False,
 ) -> Tree:
     try:
         formatted = reader.date(float(stamp), form)
         exact = reader.moment(float(stamp)).isoformat()
     except ValueError:
         return fallback or form
+    if capital:
+        formatted = formatted[:1].upper() + formatted[1:]
     time = el("time", formatted, datetime=exact)
     return link(url, time) if url else time
 

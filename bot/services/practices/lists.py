@@ -102,10 +102,10 @@ def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
     selection = _filtered(work, filters)
     numbered = tuple(each for each in selection.practices if each.number)
     if not numbered:
-        matching = (
-            f" matching {', '.join(selection.filters.words)}" if filters.strip() else ""
-        )
-        raise NotFoundError(f"There are no practices{matching} to export.")
+        others = ", ".join(replace(selection.filters, mine=False).words)
+        start = "You have" if selection.filters.mine else "There are"
+        matching = others and f" matching {others}"
+        raise NotFoundError(f"{start} no practices{matching} to export.")
     work.audit("exported", "sig", work.sig.id)
     return replace(selection, practices=numbered)
 

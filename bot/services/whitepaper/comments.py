@@ -45,6 +45,7 @@ def overview(work: UserUnitOfWork) -> CommentsOverview:
         sections=tuple(counted),
         windows=tuple(each for each in periods if each.is_open(work.now)),
         may_open=work.may(Permission.OUTLINE_WHITEPAPER),
+        sig_id=work.sig.id,
     )
 
 

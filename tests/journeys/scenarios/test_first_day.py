@@ -294,3 +294,54 @@ def test_the_same_file_again_is_the_same_practice(day):
     day.bruno.upload(day.direct(day.bruno), "care (1).docx", data)
 
     day.told(day.bruno, "already shared this as *P-1*")
+
+
+def test_a_survey_opens_from_the_search(day):
+    day.type(day.chair, "/sig", "ask Who runs a voucher scheme?")
+    day.submit(day.chair, "call_new", {})
+    day.submit(day.chair, "call_send", {})
+    day.stage.answer(day.chair, "Survey sent")
+
+    day.type(day.bruno, "/sig", "search vouchers")
+    day.bruno.press(day.stage.answer(day.bruno, "Nearest matches"), "Open")
+
+    day.stage.answer(day.bruno, "Who runs a voucher scheme?", "Answer")
+
+
+def test_only_those_who_may_edit_a_decision_are_offered_to(day):
+    day.type(day.chair, "/decision", "We adopt the voucher model")
+    day.submit(day.chair, "decision_form", {})
+    day.stage.answer(day.chair, "Recorded as D-1")
+
+    for person, may_edit in ((day.chair, True), (day.bruno, False)):
+        day.type(person, "/decision", "show D-1")
+        card = day.stage.answer(person, "We adopt the voucher model")
+        assert ("Edit wording" in str(card.blocks)) is may_edit
+
+
+def test_the_first_comment_is_reached_by_buttons(day):
+    day.type(day.bruno, "/whitepaper", "comments")
+
+    day.bruno.press(day.stage.answer(day.bruno, "No comments yet"), "Choose a section")
+
+    day.stage.answer(day.bruno, "White paper outline")
+
+
+def test_a_consultation_has_a_closing_date_by_default(day):
+    day.type(day.chair, "/whitepaper", "recommend Fund voucher schemes")
+    day.submit(day.chair, "recommendation_form", {"addressees": ["eu"]})
+    day.chair.press(day.stage.answer(day.chair, "Saved as"), "Consult clusters…")
+
+    day.submit(day.chair, "recommendation_round", {})
+
+    day.stage.message(day.bruno, "Does your cluster support this recommendation?")
+
+
+def test_a_cluster_that_shares_its_own_practice_is_named_once(day):
+    day.share(day.bruno, "Calls after discharge")
+    day.stage.answer(day.bruno, "has been sent")
+
+    day.type(day.bruno, "/practice", "show P-1")
+
+    card = day.stage.answer(day.bruno, "shared by")
+    assert str(card.blocks).count("Example Health Porto") == 1

@@ -141,5 +141,5 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     withdraw(slack, author)
     assert stored(convenor, 2).status is PracticeStatus.WITHDRAWN
     assert "412 checks" not in printed(convenor)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*P-2*  is withdrawn"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "*P-2* has been withdrawn"))
     assert slack.complaints == []

@@ -130,7 +130,7 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     assert typed_in(chair.view, "evidence") == "What the chair says."
     assert newest(convenor, 1).content.evidence == "What the author says."
 
-    chair.press(chair.view, "Show what changed")
+    chair.press(chair.view, "Show changes")
     slack.wait_until(lambda: "changes" in chair.view["title"]["text"])
     assert "What the author says." in str(chair.view["blocks"])
     chair.close_view()

@@ -209,7 +209,7 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
     slack.wait_until(
         lambda: seen(member, CHANNEL, "*P-1* has been withdrawn and won't")
     )
-    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1*  is withdrawn."))
+    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1* has been withdrawn."))
 
     shown = [m.text for m in other.messages(CHANNEL) if not m.ephemeral]
     assert not any(STEP_1["title"] in text for text in shown)

@@ -211,7 +211,7 @@ def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
     slack.wait_until(lambda: told(author, "hasn't been accepted"))
     assert "speaks of a product" in told(author, "hasn't been accepted")[0].text
     assert stored(convenor, 1).status is PracticeStatus.REJECTED
-    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1*  is rejected."))
+    slack.wait_until(lambda: seen(author, CHANNEL, "*P-1* has been rejected."))
 
 
 def test_the_chair_may_rule_and_replace(slack, convenor, board):
@@ -278,7 +278,7 @@ def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     slack.wait_until(lambda: not seen(chair, CHANNEL, "has been submitted"))
-    assert seen(author, CHANNEL, "*P-1*  is withdrawn.")
+    assert seen(author, CHANNEL, "*P-1* has been withdrawn.")
 
 
 def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):

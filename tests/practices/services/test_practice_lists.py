@@ -134,9 +134,7 @@ def noted(database):
 def test_a_file_of_nothing_is_refused_and_drafts_are_in_none(database, member):
     a_draft(database, member)
 
-    with pytest.raises(
-        NotFoundError, match="There are no practices matching yours to export"
-    ):
+    with pytest.raises(NotFoundError, match="You have no practices to export"):
         export(database, member, "mine")
     with pytest.raises(InvalidInputError, match="I don't recognise the theme “zzz”"):
         export(database, member, "theme:zzz")

@@ -154,9 +154,9 @@ def test_the_chair_ends_it_gives_more_time_and_takes_it_back(slack, people):
 def press(slack, chair, button, *, form=False):
     """Open the list of questions, the first of them, and press a button there."""
     assert chair.command("/sig", "ask list", channel=CHANNEL).ok
-    slack.wait_until(lambda: told(chair, "*1 question*"))
+    slack.wait_until(lambda: told(chair, "*1 survey*"))
     before = len(told(chair, "cluster", button))
-    chair.press(told(chair, "*1 question*")[-1], "View")
+    chair.press(told(chair, "*1 survey*")[-1], "View")
     slack.wait_until(lambda: len(told(chair, "cluster", button)) > before)
     chair.press(told(chair, "cluster", button)[-1], button)
     if form:

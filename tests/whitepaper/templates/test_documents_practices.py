@@ -51,6 +51,8 @@ def test_a_message_that_only_the_group_can_read_is_no_reference():
         (MESSAGE, True),
         ("https://group.enterprise.slack.com/archives/G0A/p1", True),
         ("https://team.slack-gov.com/archives/C012/p1", True),
+        ("http://127.0.0.1:3000/archives/CSIG/p1795309779944441", True),
+        ("https://example.org/archives/2024/p12", False),
         ("https://slack.com/intl/en-gb/help", False),
         ("https://team.slack.com/help", False),
         ("https://slack.com.example.org/archives/C012/p1", False),
