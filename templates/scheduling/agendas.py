@@ -85,7 +85,8 @@ def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
         buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
         shown += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
     if not page.total:
-        shown.append("No agenda items yet. Be the first to propose one.")
+        invitation = "No agenda items yet. Be the first to propose one."
+        shown.append(invitation if agenda.is_open else "No agenda items.")
     shown += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
     if agenda.is_open and (practice := agenda.suggestion):
         name = f"*{practice.ref}* {_short(practice.content.title)}"

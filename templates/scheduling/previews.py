@@ -27,6 +27,7 @@ _SHOWN = 24
 _LIST = 2500
 _PLACES = 600
 _SATURDAY = 5
+_FIFTH = 5
 _STALE = (
     ":warning: *Someone else changed this series while you were editing.* The preview "
     "below includes their change. Nothing has been saved yet."
@@ -75,6 +76,10 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
     if isinstance(preview, SeriesChange) and (address := safe_url(series.join_url)):
         rule += f"\nJoin link: <{address}>"
     yield "\n".join((rule, *meetings.recurrence_notes(series), reminded))
+    if series.nth == _FIFTH:
+        yield (
+            ":bulb: To meet every month, go back and select “Monthly by last weekday”."
+        )
     meeting = sum(turn.moment is not None for turn in preview.turns)
     heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
     yield f"*{heading}*, with members' local times:"

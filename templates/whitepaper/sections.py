@@ -166,7 +166,7 @@ def saved(result: SectionSaveResult) -> Post:
     return paragraph(
         "\n".join(lines),
         button("Edit text", WRITE, result.kept.id),
-        button("View changes", DIFF, value),
+        button("Show changes", DIFF, value),
     )
 
 
@@ -227,7 +227,7 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
     ]
     lines = [" · ".join(filter(None, facts)), mrkdwn(revision.reason)]
     value = f"{history.kept.id}:{revision.number}"
-    buttons = [button("View changes", DIFF, value)]
+    buttons = [button("Show changes", DIFF, value)]
     if history.may_write and revision.number != newest:
         buttons.append(button("Restore", RESTORE, value, newest))
     return [section("\n".join(filter(None, lines))), *row(*buttons)]

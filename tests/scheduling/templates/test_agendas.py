@@ -103,6 +103,9 @@ def test_a_meeting_without_points_says_what_to_do():
 
     assert "Be the first to propose one" in str(agendas.listing(agenda).content())
     assert "You can propose one below" in str(agendas.posted(agenda).content())
+    closed = str(agendas.listing(replace(agenda, is_open=False)).content())
+    assert "No agenda items." in closed
+    assert "propose" not in closed
 
 
 def test_the_form_of_a_point_keeps_every_word_of_a_long_text():

@@ -89,7 +89,7 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     other.fill({"body": "The chair's text. The editor's text."})
     other.submit()
     slack.wait_until(lambda: seen(other, CHANNEL, "has been saved as revision 3"))
-    press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "View changes", "Added")
+    press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "Show changes", "Added")
     history = ask(slack, other, "section introduction", "revision 3")
     assert "First attempt" in str(history.blocks)
     press(

@@ -1,0 +1,23 @@
+"""The preview of a new meeting series."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.domain.common.form_input import FormReader
+from bot.domain.meetings.planning import read_schedule
+from templates.scheduling.modals import MeetingModalState
+from templates.scheduling.previews import schedule_preview
+
+
+@pytest.mark.parametrize(
+    ("day", "has_hint"), [("2026-12-31", True), ("2026-12-24", False)]
+)
+def test_a_series_on_a_fifth_weekday_points_to_the_last_weekday(day, has_hint):
+    typed = {"title": "Monthly", "day": day, "time": "14:00", "repeats": "weekday"}
+    form = FormReader(typed | {"zone": "Europe/Brussels"})
+    schedule = read_schedule(form, now=datetime(2026, 12, 1, tzinfo=UTC))
+
+    preview = schedule_preview(MeetingModalState(sig_id=1), schedule)
+
+    assert ("Monthly by last weekday" in str(preview.to_dict())) is has_hint
