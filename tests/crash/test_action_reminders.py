@@ -76,7 +76,9 @@ def plan(database, *, due, now):
         sig = sigs.add(session, Sig(name="Group", zone=zone, **night))
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     for user in PEOPLE:
-        act(database, sig, join(database, sig, user, zone=zone), local.date(), now=now)
+        # A snooze that ends today brings a reminder on a weekend too.
+        owner, today = join(database, sig, user, zone=zone), local.date()
+        act(database, sig, owner, today, now=now, snoozed_until=today)
     found = {due_at for *_, due_at, _ in everything(database)}
     assert found == {due}
 

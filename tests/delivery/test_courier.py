@@ -62,7 +62,7 @@ def test_what_fails_hinders_nothing_else():
 
 def test_upkeep_waits_a_while_but_not_when_the_clock_was_set_back(sqlite_database):
     moments = [START, START + timedelta(seconds=29), START - timedelta(hours=1)]
-    clock = iter([moments[0], moments[0], moments[1], moments[2], moments[2]])
+    clock = iter(moments)
     upkeep = PeriodicJobs(sqlite_database, lambda: next(clock))
 
     counted = [len(list(upkeep.when_due())) for _ in moments]

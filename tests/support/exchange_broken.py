@@ -243,7 +243,7 @@ _LIFE = {
     "fraction of a year": (CLUSTER, "established", 2014.5, "This must be a whole"),
     "count": (CLUSTER, "members_care", -1, "Enter a number from 0 to 2147483647."),
     "large count": (CLUSTER, "members_public", 10**8, "Please enter a whole number"),
-    "as of": (CLUSTER, "members_as_of", "last year", "I do not know the date"),
+    "as of": (CLUSTER, "members_as_of", "last year", "I don't recognise the date"),
     "as of later": (CLUSTER, "members_as_of", "2999", "That date is in the future."),
     "staff": (CLUSTER, "staff_fte", 1001, "Enter a number from 0 to 1000."),
     "exact staff": (CLUSTER, "staff_fte", 0.12345, "Please enter a number up to 1000"),

@@ -169,7 +169,7 @@ def test_days_are_typed_as_people_say_them(office):
     assert office.read().due_on == days(14)
     office.do(action_commands.snooze, "member", number=1, words="tomorrow")
     assert office.read().snoozed_until == days(1)
-    with pytest.raises(InvalidInputError, match="can be Thursday 4 March 2027 or"):
+    with pytest.raises(InvalidInputError, match="mean Thursday 4 March 2027 or"):
         office.do(action_commands.set_due_date, "member", number=1, words="03/04/2027")
     with pytest.raises(
         InvalidInputError,

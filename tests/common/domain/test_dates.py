@@ -198,12 +198,12 @@ def test_a_fact_has_a_date_as_exact_as_it_is_known(typed, stored):
 @pytest.mark.parametrize(
     ("typed", "said"),
     [
-        ("15.03.21", "“15.03.21” needs its whole year. Write 2021-03-15."),
-        ("March 21", "“March 21” needs its whole year. Write 2021-03."),
-        ("03/04/2021", "can be read in two ways. Write 2021-03-04 or 2021-04-03."),
-        ("2021-02-30", "“2021-02-30” is no date: February 2021 has 28 days. Write"),
-        ("31 April 2021", "is no date: April 2021 has 30 days. Write a date like"),
-        ("2021-13", "“2021-13” is no date: there is no month 13. Write a date like"),
+        ("15.03.21", "“15.03.21” needs a four-digit year. Enter 2021-03-15."),
+        ("March 21", "“March 21” needs a four-digit year. Enter 2021-03."),
+        ("03/04/2021", "is ambiguous. Enter 2021-03-04 or 2021-04-03."),
+        ("2021-02-30", "“2021-02-30” isn't a valid date: February 2021 has 28 days."),
+        ("31 April 2021", "valid date: April 2021 has 30 days. Enter a date such as"),
+        ("2021-13", "“2021-13” isn't a valid date: there's no month 13. Enter"),
         *(
             (bad, f"date “{bad}”")
             for bad in ("", "21", "soon", "2019-2023", "15 March")
@@ -211,7 +211,7 @@ def test_a_fact_has_a_date_as_exact_as_it_is_known(typed, stored):
     ],
 )
 def test_what_is_no_date_of_a_fact_is_named_with_what_to_write(typed, said):
-    with pytest.raises(ValueError, match="Write") as refused:
+    with pytest.raises(ValueError, match="Enter") as refused:
         dates.parse_partial(typed)
 
     assert said in str(refused.value)

@@ -148,7 +148,7 @@ import sys
 sys.path.insert(0, sys.argv[1])
 sys.path[:0] = [sys.argv[1] + "/tests", sys.argv[1] + "/tests/common/storage"]
 from test_numbers import submit
-from storage import engines
+from storage.common import engines
 from storage.common.database import open_database
 engines.BUSY_MILLISECONDS = 20_000
 database = open_database(sys.argv[2])

@@ -26,7 +26,7 @@ THEMES = [
         ("staff_fte", "-1", "enter a number up to 1000"),
         ("established", "1066", "enter a year"),
         ("established", "2031", "That year is in the future."),
-        ("members_as_of", "2021-13", "Write a date like"),
+        ("members_as_of", "2021-13", "Enter a date such as"),
         ("members_as_of", "2030", "That date is in the future."),
         ("strategy_period", "2027-2023", "enter years, for example"),
         ("strategy_url", "javascript:alert(1)", "https://"),

@@ -234,7 +234,7 @@ def line_of(text, words):
         ),
         (
             {"start": "last year"},
-            "Start: I do not know the date “last year”. Write",
+            "Start: I don't recognise the date “last year”. Enter",
         ),
         (
             {"start": "2022", "end": "2021"},

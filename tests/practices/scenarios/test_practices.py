@@ -48,8 +48,8 @@ def test_an_error_stands_beside_its_field_and_keeps_what_was_typed(slack, conven
     outcome = member.submit()
 
     assert outcome.errors == {
-        "start": "“2024-13” is no date: there is no month 13. Write a date like 2021, "
-        "2021-03 or 2021-03-15."
+        "start": "“2024-13” isn't a valid date: there's no month 13. Enter a date "
+        "such as 2021, 2021-03 or 2021-03-15."
     }
     assert typed_in(member.view, "description") == STEP_1["description"]
 

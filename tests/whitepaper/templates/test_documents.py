@@ -399,8 +399,8 @@ def test_the_file_is_clean_utf_8(corpus):
 def test_the_same_data_give_the_same_bytes_in_another_process(corpus):
     code = (
         "import sys\n"
-        "from factories_paper import AS_OF, corpus_snapshot\n"
-        "from templates import documents\n"
+        "from support.factories_paper import AS_OF, corpus_snapshot\n"
+        "from templates.whitepaper import documents\n"
         "draft = documents.draft(corpus_snapshot(), as_of=AS_OF)\n"
         "sys.stdout.buffer.write(b''.join(draft.files().values()))\n"
     )
