@@ -4,8 +4,8 @@ import json
 
 import pytest
 
+from bot.domain.common import json_files
 from bot.domain.common.errors import ImportRejectedError
-from bot.domain.exchange import parsing as exchange_parsing
 from bot.domain.exchange.tables import csv_files
 from bot.services import exchange
 
@@ -44,7 +44,7 @@ def test_a_misspelt_field_of_a_consent_is_refused(sqlite_database, corpus):
 def test_of_a_file_on_disk_no_more_than_the_limit_is_read(
     sqlite_database, tmp_path, monkeypatch
 ):
-    monkeypatch.setattr(exchange_parsing, "MAX_BYTES", 2**20)
+    monkeypatch.setattr(json_files, "MAX_BYTES", 2**20)
     monkeypatch.setattr(exchange, "MAX_BYTES", 2**20)
     (tmp_path / "large.json").write_bytes(b" " * (2**20 + 2))
 

@@ -60,7 +60,7 @@ def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
             {"ends_on": "2025-01-01"},
             "ends_on: The end date can't be before the start date.",
         ),
-        ({"country": "Greece"}, "country: This code isn't in the right format."),
+        ({"country": "Greece"}, "country: Unknown country code"),
         ({"website": "ftp://example.org"}, "website: Please enter an address"),
         ({"name": ""}, "name: This is empty."),
         ({"eligible": "x" * 301}, "eligible: That's 301 characters; the limit is 300."),
@@ -84,6 +84,6 @@ def test_a_paper_prints_them_last_and_is_the_same_without_any():
     assert "funding schemes" not in without.markdown
     last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]
     assert last.endswith(": funding schemes {#sec-annex_schemes}")
-    (table,) = [t for t in Page(paper.html).tables if "Who can apply" in t[0]]
+    (table,) = [t for t in Page(paper.html).tables if "Eligibility" in t[0]]
     assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
     assert table[1][1] == "Estonia"

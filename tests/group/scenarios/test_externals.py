@@ -125,7 +125,7 @@ def test_an_external_sees_nothing_that_is_for_members(slack, convenor):
     external.press(seen(external, CHANNEL, "(members only)")[0], "Read")
     slack.wait_until(lambda: len(seen(external, CHANNEL, "can see")) >= 3)
     external.command("/sig", "help", channel=CHANNEL)
-    slack.wait_until(lambda: seen(external, CHANNEL, "/sig help"))
+    slack.wait_until(lambda: seen(external, CHANNEL, "`/sig setup`"))
 
     assert external.view is None
     everything = str(external.messages(CHANNEL)) + str(external.direct_messages())

@@ -162,11 +162,13 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     slack.wait_until(chair.direct_messages)
     (asked,) = chair.direct_messages()
     assert "Health &lt;Lithuania&gt;*, Lithuania, <https://example.org>" in asked.text
+    question = asked.text
     chair.press(asked, "Confirm cluster")
     slack.wait_until(newcomer.direct_messages)
 
     assert "You represent it" in newcomer.direct_messages()[0].text
-    slack.wait_until(lambda: "confirmed it" in chair.direct_messages()[0].text)
+    slack.wait_until(lambda: chair.direct_messages()[0].text != question)
+    assert "confirmed it" in chair.direct_messages()[0].text
     assert "Confirm cluster" not in str(chair.direct_messages()[0].blocks)
     assert slack.complaints == []
 
