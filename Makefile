@@ -18,7 +18,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS))
 endif
 
-.PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container strings wishes refused picture lock clean
+.PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container strings intents wishes refused picture lock clean
 
 install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -93,8 +93,8 @@ container: $(READY)  ## build the image and try it; needs root and buildah
 strings: $(READY)  ## every text that people read, for proofreading
 	@$(BIN)/python tests/tools/list_strings.py
 
-wishes: $(TOOLS)  ## train the intent classifier on templates/wishes/*.txt
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/learn_wishes.py
+intents wishes: $(TOOLS)  ## train the intent classifier on bot/intents/*.txt
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/learn_intents.py
 
 refused: $(TOOLS)  ## what people do while Slack refuses, then a month of it
 	$(BIN)/pytest tests/delivery/test_refused_group.py --refused-scenes 300

@@ -10,6 +10,7 @@ from bot.intents import classifier
 from bot.intents.catalogue import (
     GREETING,
     INTENTS,
+    INTERCHANGEABLE,
     OTHER_LANGUAGE,
     UNCLEAR,
     Effect,
@@ -33,9 +34,8 @@ __all__ = [
 Commands = Mapping[str, Collection[str]]
 _LONGEST = 300
 # The probability above which an intent is acted on, and above which it is offered.
-_SURE = {Effect.READS: 0.45, Effect.CHANGES: 0.4, Effect.DESTROYS: 0.8}
+_SURE = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
 _OFFERED = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
-_LEAD = 2
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
@@ -55,6 +55,11 @@ _REFUSAL = re.compile(
     r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
 )
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
+_SPELLED_REFERENCE = re.compile(
+    r"\b(practice|action|decision|recommendation) (?:number |no\.? ?|#)?(\d{1,3})"
+    r"(?=[ ?.!]*$| (?:is|done|to|please)\b)",
+    re.IGNORECASE,
+)
 _SHORT_REQUEST = 4
 # Typed without a slash, only these run without confirmation.
 _SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
@@ -163,17 +168,20 @@ def _is_denied(name: str, line: str) -> bool:
 
 
 def _is_likely(predictions: Sequence[Prediction]) -> bool:
-    """Whether the best intent is probable enough, and well ahead of the next."""
+    """Whether the best intent is probable enough, with any that would do as well."""
     best, *others = predictions
     intent = INTENTS.get(best.intent)
-    is_ahead = not others or best.probability > _LEAD * others[0].probability
-    return (
-        is_ahead and best.probability > _SURE[intent.effect if intent else Effect.READS]
+    probability = best.probability + sum(
+        other.probability
+        for other in others[:1]
+        if any({best.intent, other.intent} <= group for group in INTERCHANGEABLE)
     )
+    return probability > _SURE[intent.effect if intent else Effect.READS]
 
 
 def with_references(line: str) -> str:
     """Write references in their usual form; "p7" is one only in a short request."""
+    line = _SPELLED_REFERENCE.sub(lambda m: f"{m[1][0]}-{m[2]}", line)
     dash = r"[-\u2010-\u2015]"
     if re.fullmatch(r"\w \d+\W*", line):
         dash = " "

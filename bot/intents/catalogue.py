@@ -44,6 +44,17 @@ class Intent(NamedTuple):
 # Small talk, and requests that no command answers.
 GREETING, THANKS, GOODBYE, ABOUT = "greeting", "thanks", "goodbye", "about"
 OFF_TOPIC, UNCLEAR, OTHER_LANGUAGE = "off topic", "unclear", "other language"
+# Intents that answer much the same question, so a doubt between them is harmless.
+INTERCHANGEABLE = (
+    {"/meeting next", "/meeting show", "/meeting list"},
+    {"/meeting next", "/meeting join"},
+    {"/practice search …", "/sig search …"},
+    {"/practice search …", "/practice list"},
+    {"/whitepaper coverage", "/whitepaper status"},
+    {"/whitepaper coverage", "/sig pending practices"},
+    {"/sig pending", "/sig pending practices"},
+    {GREETING, THANKS, GOODBYE},
+)
 _OPTIONAL = re.compile(r"\[([^][]*)\]")
 # Name | arguments, or a whole command line | label.
 _TABLES = {
@@ -53,6 +64,7 @@ _TABLES = {
 /meeting join | [{M}] | Get the join link
 /meeting list | | Show upcoming meetings
 /meeting list past | | Show past meetings
+/meeting list cancelled | | Show cancelled meetings
 /meeting agenda | [{M}] | Show the agenda[ of {M}]
 /meeting rsvp | [{M}] | Reply or see who's attending[ {M}]
 /meeting attendance | [{M}] | Show who attended[ {M}]
@@ -64,7 +76,7 @@ _TABLES = {
 /action list | [{overdue}][ {M}][ cluster {cluster}] | Show [{overdue} ]action items
 /action export | | Export the action items
 /action show | {A} | Show {A}
-/practice list | [country:{country}] | Show the practices
+/practice list | [theme:{text} ][country:{country}] | Show the practices
 /practice mine | | Show your practices
 /practice search … | {text} | Search the practices for “{text}”
 /practice review | | Show the practices awaiting review
@@ -85,7 +97,8 @@ _TABLES = {
 /sig clusters | | Show the clusters
 /sig clusters show | /sig clusters[ show {cluster}] | Show a cluster's profile
 /sig themes | | Show the group's themes
-/sig networks | | Show other networks
+/sig merge list | | Show mergers and name changes
+/sig networks | [{text}] | Show other networks
 /sig funding | | Show funding schemes
 /sig status | | Show the group's status
 /sig report | [{year}] | Show the annual report
@@ -97,6 +110,7 @@ _TABLES = {
 /whitepaper outline | | Show the white paper's outline
 /whitepaper section | {section} | Show the section “{section}”
 /whitepaper comments | | Show comments on the white paper
+/whitepaper conflicts | | Show conflicting edits
 /whitepaper export | {format} | Download the white paper
 /whitepaper check | | Check the white paper
 /whitepaper diff | [{editions}] | Compare editions
@@ -117,7 +131,7 @@ _TABLES = {
 /meeting reopen | [{M}] | Restore {meeting}
 /meeting start | [{M}] | Start the meeting now
 /meeting note … | {text} | Add “{text}” to the meeting notes
-/meeting remind | [{M}] | Send a reminder about {meeting}
+/meeting remind | [{M} ]{audience} | Send a reminder about {meeting}[ to {audience}]
 /action … | {text} | Create the action item “{text}”
 /action done | {A}[ {text}] | Mark {A} as done[ (“{text}”)]
 /action start | {A} | Mark {A} as in progress
@@ -129,6 +143,7 @@ _TABLES = {
 /action unblock | {A} | Unblock {A}
 /action reopen | {A} | Reopen {A}
 /action link | {A}[ {other}] | Link {A}[ to {other}]
+/action unlink | {A}[ {other}] | Unlink {A}[ from {other}]
 /practice new | [{text}] | Share a practice[ about “{text}”]
 /practice edit | {P} | Edit {P}
 /practice picture | {P} | Add an image to {P}
@@ -141,8 +156,12 @@ _TABLES = {
 /sig ask | [{text}] | Send all clusters a survey[: “{text}”]
 /sig members invite | | Invite someone to the group
 /sig clusters edit | | Edit your cluster's profile
-/sig clusters add | | Add a cluster
-/sig themes add | | Add a theme
+/sig clusters add | [{text}] | Add a cluster[: “{text}”]
+/sig themes add | [{text}] | Add a theme[: “{text}”]
+/sig themes merge | [{text}] | Merge a theme into another[: “{text}”]
+/sig networks add | [{text}] | Add a network[: “{text}”]
+/sig funding add | | Add a funding scheme
+/sig page | | Add a group page to the channel
 /sig merge | | Record a merger or a new name
 /sig networks contact | {text} | Log a contact with {text}
 /sig offer | [{side} {text}] | Post {posting}[: “{text}”]
@@ -154,7 +173,8 @@ _TABLES = {
 /whitepaper edit | {section} | Edit the section “{section}”
 /whitepaper comment | {section} | Comment on the section “{section}”
 /whitepaper position | {section} | State your cluster's position on “{section}”
-/whitepaper title | | Change the white paper's title
+/whitepaper title | [{text}] | Change the white paper's title[ to “{text}”]
+/whitepaper logo | | Set the white paper's logo
 /whitepaper credit | | Show how you're credited
 /whitepaper amend | {R} | Amend {R}
 /whitepaper import | | Import an edited draft
@@ -165,7 +185,7 @@ _TABLES = {
 /meeting end | [{M}] | End the meeting now
 /action cancel | {A}[ {text}] | Cancel {A}[ (“{text}”)]
 /practice withdraw | {P} | Withdraw {P}
-/practice reject | {P} | Reject {P}
+/practice reject | {P}[ {text}] | Reject {P}[ (“{text}”)]
 /decision supersede | {D}[ {successor}] | Replace {D}[ with {successor}]
 /practice supersede | {P}[ {successor}] | Replace {P}[ with {successor}]
 /whitepaper withdraw | [{editions}] | Withdraw the published edition[ {editions}]

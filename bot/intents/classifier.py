@@ -2,7 +2,7 @@
 
 Both are linear models trained on the sentences in the neighbouring ``.txt`` files.
 Each sentence is listed under its intent; square brackets mark the slot, and ``[]`` says
-that there is none. ``make wishes`` trains the models and writes ``learned.gz``.
+that there is none. ``make intents`` trains the models and writes ``learned.gz``.
 """
 
 import gzip
@@ -11,7 +11,7 @@ import json
 import math
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
@@ -68,6 +68,7 @@ class SpanFeatures(NamedTuple):
     last: Sequence[str]
 
 
+@lru_cache(maxsize=65536)
 def normalise(token: str) -> str:
     """Fold case and accents; numbers, mentions, links and references become classes."""
     if token.startswith(("@", "<@")):

@@ -41,6 +41,13 @@ _REPLIES = {
     "maybe": "Reply “maybe” to",
     "substitute": "Send a substitute to",
 }
+_CALL_FOR_PRACTICES = re.compile(
+    r"^(?:(?:their|some|good|best) )*(?:practices|examples|cases) (?:about|on|of) "
+)
+_VOTE_COUNT = re.compile(
+    r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
+)
+_QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
 _SECTIONS = {
     "introduction": r"intro|einleitung|inleiding|wstep",
@@ -102,15 +109,29 @@ def complete(
 
 
 def _free_text(intent: Intent, line: str) -> str:
-    """Return the tagged text, completed where the tagger stopped short."""
+    """Return the tagged text, or the quotation that it is part of."""
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
+    if slots.REFERENCE.fullmatch(text) and not intent.needs_text:
+        return ""
+    if (quoted := _QUOTED.search(line)) and text and text in quoted[0]:
+        return quoted[1]
+    return _completed(intent, line, text)
+
+
+def _completed(intent: Intent, line: str, text: str) -> str:
+    """Complete the tagged text where the tagger stopped short."""
     before, _, rest = line.rpartition(text or "\0")
     if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
-        return ""  # evidence is a clause of its own
+        # Evidence is a clause of its own, or a link.
+        return next(iter(slots.URL.findall(line)), "")
     if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
         return ""
     if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
         return text + rest
+    if intent.name == "/decision …" and (
+        votes := _VOTE_COUNT.findall(f"{before} {rest}")
+    ):
+        return f"{text}, {' '.join(votes)}"
     is_dated = intent.name in {"/action …", "/sig ask"}
     if text and is_dated and slots.find_dates(slots.in_english(rest)):
         return text + rest
@@ -136,8 +157,8 @@ def _narrowed(intent: Intent, values: Slots) -> str:
 
 def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     values = {
-        slot: slots.keyword(slot, line)
-        for slot in ("overdue", "format", "label", "side")
+        slot: slots.keyword(slot, line.replace(text or "\0", " "))
+        for slot in ("overdue", "format", "label", "side", "audience")
         if f"{{{slot}}}" in intent.line
     }
     if intent.name == "/meeting rsvp":
@@ -149,8 +170,16 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         values["format"] = "html"
     elif intent.name == "/practice list":
         values["country"] = slots.find_country(line)
+        values["text"] = "" if slots.find_country(text) else text
     elif intent.name in {"/action …", "/sig ask"}:
         values["text"] = slots.with_english_deadline(text)
+    if intent.name == "/sig ask":
+        values["text"] = _CALL_FOR_PRACTICES.sub("practices about ", values["text"])
+    if intent.name == "/action …":
+        # In "remind me to ...", the owner comes just before the task.
+        before = re.findall(r"\w+", line.partition(text)[0]) if text else []
+        if owner := slots.keyword("owner", " ".join(before[-4:])):
+            values["text"] = f"{owner}: {values['text']}"
     known = (
         name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text))
     )
@@ -183,7 +212,9 @@ def _time_slots(
             due = context.due_dates.get(values["A"]) if is_extension else None
             times["when"] = _long((due or context.today) + duration)
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
-        first_day = re.search(r"\b(\d\d?) (?:and|or|to|-) \d\d? ([A-Z]\w+)", english)
+        first_day = re.search(
+            r"\b(\d\d?)(?:, \d\d?)* (?:and|or|to|-) \d\d? ([A-Z]\w+)", english
+        )
         start = [" ".join(first_day.groups())] if first_day else phrases[:1]
         times["since"] = _day(start, context)
     elif context and intent.name == "/sig recap":

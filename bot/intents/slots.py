@@ -99,6 +99,7 @@ _REWRITES = tuple(
         (rf"\b(week|month|{_WEEKDAY}) next\b(?! week)", r"next \1"),
         (rf"(\d)(?:st|nd|rd|th|er|\.)? ?({_MONTH})", r"\1 \2"),
         (rf"(?<!\d )\b({_MONTH}) (\d\d?)(?:st|nd|rd|th)?\b(?![:.]\d)", r"\2 \1"),
+        (rf"\b(?:{_WEEKDAY}),? (?:the )?(\d\d?(?:st|nd|rd|th))\b", r"the \1"),
         (r"\b(i|we|you|it|abbiamo|non) May\b|^May (?=i|we)", r"\1"),
         (r"\b(guten|good) tomorrow|\bgood day", ""),
     )
@@ -106,18 +107,20 @@ _REWRITES = tuple(
 _DATE = re.compile(
     rf"\b(?:(?:(?:{_WEEKDAY}),? )?\d\d? (?:{_MONTH})(?: 20\d\d)?|20\d\d-\d\d-\d\d"
     r"|\d\d?[./]\d\d?[./](?:20)?\d\d|\d\d?\.\d\d?\.(?!\d)|\d\d?/\d\d?"
+    rf"|(?:1st|2nd|3rd|4th|last) (?:{_WEEKDAY}) (?:in )?(?:{_MONTH})"
     rf"|end (?:next )?(?:week|month|{_MONTH})|(?:{_WEEKDAY}) next week"
     rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|the \d\d?(?:st|nd|rd|th)"
     rf"|today|tomorrow|yesterday|Easter|Christmas|{_MONTH})(?!\w)"
 )
-_CLOCK = r"\d\d?(?:[:hu]\d\d ?(?:[ap]m|h|uhr)?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"
+_CLOCK = r"\d\d?(?:[:hu]\d\d(?: ?(?:[ap]m|h|uhr))?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"
 _TIME = re.compile(
     rf"\b(?P<clock>{_CLOCK}(?: ?- ?{_CLOCK})?(?: (?:[cew]es?t|utc|gmt|bst|uk time)\b)?)"
     r"|\b(?:om|a) (?P<with_unit>\d\d?) hour\b(?! (?:later|earlier))"
-    rf"|\b(?:at|um|alle|om|o|las) (?P<bare>\d\d?(?:\.\d\d)?)\b"
+    r"|(?:\b(?:at|um|alle|om|o|las) | (?=\d\d?\.(?:00|15|30|45)\b))"
+    r"(?P<bare>\d\d?(?:\.\d\d)?)\b"
     rf"(?![:.]\d| ?(?:{_UNIT}|{_MONTH}|[ap]m|h\b|uhr))"
 )
-_DURATION = re.compile(rf"\b(\d{{1,3}}(?:[.,]5)?)[ -]?(?:\w+ )??({_UNIT})\b")
+_DURATION = re.compile(rf"\b(\d{{1,3}}(?:[.,]5)?)[ '-]?(?:\w+ )??({_UNIT})\b")
 _RECURRENCE = re.compile(
     rf"\b(?:(?P<nth>1st|2nd|3rd|4th|last) |(?P<weeks>2) week \w+ )?(?P<day>{_WEEKDAY})"
 )
@@ -125,6 +128,7 @@ _KEYWORDS = {
     # The first value that matches wins.
     "reply": _table("""
 : who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
+ : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
 substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
 substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
 maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
@@ -153,13 +157,22 @@ lessons: lessons?
 good: as_(a_)?good
 """),
     "side": _table("""
-new: offer* provide* available bieten biete* propos* offr* ofrec* disposizione bieden
-new : aanbod oferuj* zaoferowac udostepni*
+new: offer* host provide* available bieten biete* propos* offr* ofrec* disposizione
+new : bieden aanbod oferuj* zaoferowac udostepni*
 need: .
 """),
+    "audience": _table("""
+: repl* answer* respon* confirm* rsvp* silent others those missing repond* antwort*
+ : zugesagt contest* rispo* conferm* gereageerd odpowi* potwierdz*
+everyone: .
+"""),
+    "owner": _table("""
+all: everyone everybody all each every tous alle todos tutti iedereen wszystkich
+me: me my myself moi mich recuerdame ricordami mi
+"""),
     "earlier": _table("""
-earlier: earlier forward sooner fruher vorzieh* vorverleg* plus_tot avance* adelant*
-earlier : antes anticip* prima eerder vervroeg* wczesniej
+earlier: earlier before forward sooner fruher vorzieh* vorverleg* plus_tot avance*
+earlier : adelant* antes anticip* prima eerder vervroeg* wczesniej
 """),
     "reversed": _table("""
 reversed: replaces supersedes overrides place_of ersetzt remplace sustituye reemplaza
@@ -199,6 +212,7 @@ def _translate(word: str) -> str:
     return next((name for name, words in _CALENDAR.items() if words.match(word)), word)
 
 
+@lru_cache(maxsize=65536)
 def word_class(word: str) -> str:
     """Return the class of a folded word that is part of a date; otherwise nothing."""
     english = _translate(word)
@@ -288,6 +302,7 @@ def resolve(phrase: str, today: date, *, is_past: bool = False) -> date | None:
         phrase = f"1 {phrase}" if phrase in MONTHS else phrase
         return next((day for day in days if describes(phrase, day, today)), None)
     words = f"1 {phrase}" if phrase in MONTHS else phrase.replace("end ", "end of ")
+    words = re.sub(rf"({_WEEKDAY}) ({_MONTH})", r"\1 of \2", words)
     match dates.read(f"by {words}", dates.DateContext(day=today)):
         case dates.ExactDate(day=day):
             return day

@@ -69,7 +69,8 @@ class RegisterHandlers(Generic[C]):
         if word.lower() in {"", "list"}:
             request.reply(self.listing(request.read(self.listed), 0))
         elif word.lower() == "add":
-            self.edit(request)
+            blank = self.form(request, request.new_modal_state(), None)
+            request.open_modal(register_views.with_name(blank, name.strip()))
         elif self.own and text.lower() == "edit":
             self.edit(request, request.read(self.own))
         elif does := self.words.get(word.lower()):

@@ -34,8 +34,12 @@ def _rsvp_command(request: Request, text: str) -> None:
 
 
 def _remind(request: Request, text: str) -> None:
-    name = text if any(map(str.isdigit, text)) else ""  # not "the others"
-    request.reply(rsvp_views.reminded(request.save(rsvps.remind, text=name)))
+    name, _, last = text.rpartition(" ")
+    in_channel = last.lower() in {"everyone", "everybody", "all"}
+    name = name if in_channel else text
+    name = name if any(map(str.isdigit, name)) else ""  # not "the others"
+    number = request.save(rsvps.remind, text=name, in_channel=in_channel)
+    request.reply(rsvp_views.reminded(number, in_channel=in_channel))
 
 
 def _answer(request: Request) -> None:

@@ -16,6 +16,7 @@ from bot.domain.whitepaper.editions import (
     parse_export_request,
     parse_publication,
 )
+from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
 from bot.jobs.job import Job
 from bot.services import inbox, whitepaper
 from bot.services.group.setup import channels
@@ -103,13 +104,11 @@ def _check(request: Request, *, most: int = checks.FULL_REPORT) -> None:
     request.reply(checks.check_report(request.read(publishing.status), most=most))
 
 
-def _open_title(request: Request, _: str) -> None:
+def _open_title(request: Request, title: str) -> None:
     request.require(Permission.OUTLINE_WHITEPAPER)
-    request.open_modal(
-        checks.title_form(
-            request.new_modal_state(), request.read(whitepaper.current_document)
-        )
-    )
+    paper = request.read(whitepaper.current_document)
+    paper = replace(paper, title=title[:PAPER_TITLE_LIMIT] or paper.title)
+    request.open_modal(checks.title_form(request.new_modal_state(), paper))
 
 
 def _submit_title(request: Request) -> Post:

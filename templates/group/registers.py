@@ -3,7 +3,13 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import Block, ButtonElement, InputBlock, PlainTextObject
+from slack_sdk.models.blocks import (
+    Block,
+    ButtonElement,
+    InputBlock,
+    PlainTextInputElement,
+    PlainTextObject,
+)
 from slack_sdk.models.views import View
 
 from bot.domain.common.countries import COUNTRIES
@@ -163,3 +169,11 @@ def card(
     lines = [f"*{name}:* {value}" for name, value in parts if value]
     body = forms.note(meta), "\n".join(lines), map(forms.note, remarks)
     return Post.of(head, body, buttons, text=fallback_text(head, *lines))
+
+
+def with_name(blank: View, name: str) -> View:
+    """Enter a name in a blank form, whose first text field is the record's name."""
+    elements = (getattr(block, "element", None) for block in blank.blocks or ())
+    first = next(each for each in elements if isinstance(each, PlainTextInputElement))
+    first.initial_value = name[: first.max_length] or None
+    return blank

@@ -177,12 +177,15 @@ def _line(guest: PersonReply) -> str:
     return truncate(f"• {name} ({place}) {reply}", _LINE)
 
 
-def reminded(number: int) -> Post:
+def reminded(number: int, *, in_channel: bool = False) -> Post:
     """Confirm how many clusters will be reminded."""
+    start = "I'll remind everyone in the channel, once today. " if in_channel else ""
     if not number:
-        return paragraph("Every other cluster that I can contact has already replied.")
+        return paragraph(
+            f"{start}Every other cluster that I can contact has already replied."
+        )
     return paragraph(
-        f"I'll remind {count(number, 'cluster')} privately. Anyone who has already "
-        "had a message from me this week will be asked in their weekly digest "
+        f"{start}I'll remind {count(number, 'cluster')} privately. Anyone who has "
+        "already had a message from me this week will be asked in their weekly digest "
         "instead."
     )

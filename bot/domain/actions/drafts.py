@@ -45,6 +45,10 @@ _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
 # Separators allowed between the owner and the task.
 _BETWEEN = re.compile(r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE)
+_MYSELF = re.compile(
+    r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to)) ",
+    re.IGNORECASE,
+)
 _REF = re.compile(r"A-[0-9]{1,9}", re.IGNORECASE)
 # Subcommands that are also verbs. As subcommands they are followed by a reference.
 VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show")
@@ -183,9 +187,15 @@ def read(
     clusters: Collection[Cluster] = (),
     members: Collection[Member] = (),
     names: Mapping[str, str],
+    author: str | None = None,
 ) -> ParsedActionLine:
-    """Parse a typed line. ``names`` maps Slack user ids to display names."""
+    """Parse a typed line.
+
+    ``names`` maps Slack user ids to display names. "I" and "me" mean ``author``.
+    """
     typed = normalise(typed)
+    if author and (myself := _MYSELF.match(typed)):
+        typed = f"<@{author}> {typed[myself.end() :]}"
     who, rest = _leading(typed)
     if who:
         first, *others = who

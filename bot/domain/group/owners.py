@@ -46,7 +46,9 @@ _SEPARATOR = re.compile(
 )
 _BRACKETS = re.compile(r"([^()\[\]]*)[(\[]([^()\[\]]*)[)\]]\s*")
 _AFTER_OWNER = re.compile(
-    r":|\s[-\u2013\u2014]\s|,?\s(?:to|will|should|shall|please)\s(?!be\s)",
+    r":|\s[-\u2013\u2014]\s|,?\s(?:(?:(?:has|have|needs?|is going) )?to|will|should"
+    r"|shall|must|please|doit|doivent|soll(?:en)?|muss|müssen|deben?|deve|devono"
+    r"|moet(?:en)?|musi)\s(?!be\s)",
     re.IGNORECASE,
 )
 _UMLAUT = re.compile(r"(?<=[aou])e(?=.)")

@@ -208,7 +208,11 @@ def interpret(
     people = {e.person.user_id: e for e in work.roster() if e.person.user_id}
     members, clusters = owners.named_members(work, names or {}), work.active_clusters()
     line = drafts.read(
-        typed, clusters=clusters, members=members, names=_names(work, people)
+        typed,
+        clusters=clusters,
+        members=members,
+        names=_names(work, people),
+        author=work.caller.person.user_id,
     )
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     parsed = dates.find(line.title, _date_context(work, meetings, work.now))

@@ -92,15 +92,21 @@ def list_replies(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
 
 
 @command(Permission.SCHEDULE_MEETINGS)
-def remind(work: UserUnitOfWork, *, text: str) -> int:
-    """Remind clusters that have not replied, at most daily, and return how many."""
+def remind(work: UserUnitOfWork, *, text: str, in_channel: bool = False) -> int:
+    """Remind clusters that have not replied, at most daily, and return how many.
+
+    With ``in_channel``, everyone else is reminded in the group's channel.
+    """
     meeting = resolve_meeting(work, text)
     rules.require_open(meeting, now=work.now)
     silent = [each for each in _not_replied(work, meeting) if each.id != work.actor_id]
+    kind, key = MessageKind.MEETING_NUDGE, f"meeting:{meeting.id}:nudge:{work.today}"
     for each in silent:
-        kind = MessageKind.MEETING_NUDGE
-        key = f"meeting:{meeting.id}:nudge:{work.today}:{each.id}"
-        work.notify_user(each, kind, meeting.id, key=key, until=meeting.starts_at)
+        work.notify_user(
+            each, kind, meeting.id, key=f"{key}:{each.id}", until=meeting.starts_at
+        )
+    if in_channel:
+        work.notify_channel(kind, meeting.id, key=key, until=meeting.starts_at)
     return len(silent)
 
 
@@ -109,10 +115,9 @@ def unanswered(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load a reminder's meeting, unless the cluster has replied since."""
-    is_silent = message.recipient in {
-        each.user_id for each in _not_replied(work, meeting)
-    }
-    return meeting if is_silent and rules.is_open(meeting, now=work.now) else None
+    silent = (each.user_id for each in _not_replied(work, meeting))
+    is_wanted = message.recipient in {work.sig.channel_id, *silent}
+    return meeting if is_wanted and rules.is_open(meeting, now=work.now) else None
 
 
 def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:

@@ -248,7 +248,8 @@ MEETING = (
     ),
     HelpLine(
         "/meeting remind",
-        "remind the clusters that haven't replied",
+        "remind the clusters that haven't replied; add `everyone` to post in the "
+        "channel too",
         Permission.SCHEDULE_MEETINGS,
     ),
     HelpLine("/meeting join", "get the join link", Permission.READ_MEETINGS),

@@ -15,9 +15,8 @@ class TokenKind(StrEnum):
     """What a word, number or punctuation mark is; the comments give examples."""
 
     MONTH = auto()  # March
-    # The spreadsheet import compares with these two values.
-    WEEKDAY = "W"  # Friday
-    SHORT_WEEKDAY = "w"  # sat: also an ordinary word
+    WEEKDAY = auto()  # Friday
+    SHORT_WEEKDAY = auto()  # sat: also an ordinary word
     WEEKDAY_LETTERS = auto()  # Mo, jeu: a weekday only next to a date
     RELATIVE_DAY = auto()  # tomorrow
     END_OF_DAY = auto()

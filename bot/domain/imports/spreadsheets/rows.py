@@ -14,6 +14,7 @@ from bot.domain.common import country_names, dates
 from bot.domain.common.dates import cells as dated
 from bot.domain.common.dates.times import read_times
 from bot.domain.common.dates.tokeniser import tokenise
+from bot.domain.common.dates.tokens import TokenKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import normalise_line, shortened
@@ -140,7 +141,8 @@ class RowReader:
             days.append(parsed.day)
         if days[0] > days[-1]:  # 30 December - 2 January 2027
             days[0] -= relativedelta(years=1)
-        weekday = next((e.value for e in tokenise(cell) if e.kind in "Ww"), None)
+        kinds = (TokenKind.WEEKDAY, TokenKind.SHORT_WEEKDAY)
+        weekday = next((e.value for e in tokenise(cell) if e.kind in kinds), None)
         if weekday not in {None, days[0].weekday()}:
             self.doubt(name, f"is a {days[0]:%A}")
         if self.table.kind is TableKind.DATES and dated.has_extra_words(

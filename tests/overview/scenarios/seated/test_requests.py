@@ -251,3 +251,52 @@ def test_a_series_starts_on_its_first_date(chair):
 
 def test_thanks(member):
     assert member.say("thanks!").text == "You're welcome!"
+
+
+def test_reminding_everyone_reaches_the_channel(slack, chair, member, meeting):
+    question = chair.say("remind everybody about the meeting")
+    assert "to everyone" in question.text
+
+    assert "everyone in the channel" in chair.press(question, "Yes").text
+    slack.wait_until(lambda: seen(member.person, CHANNEL, "Is your cluster attending"))
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("add cybersecurity as new theme", "cybersecurity"),
+        ("add EIT Health to our networks", "EIT Health"),
+        ("new cluster: MedSilesia", "MedSilesia"),
+        ('rename the paper to "Care for All"', "Care for All"),
+    ],
+)
+def test_a_new_name_goes_into_the_form(chair, text, name):
+    assert name in chair.form(text).values()
+
+
+@pytest.mark.parametrize(
+    "text", ["remind me to call the printer", "I will call the printer by Friday"]
+)
+def test_an_action_for_oneself(member, text):
+    preview = member.press(member.say(text), "Yes")
+
+    assert "<@UMEMBER>" in str(preview.blocks)
+    assert "call the printer" in preview.text.lower()
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["task for all: check your profile", "every cluster must send a logo by Friday"],
+)
+def test_an_action_for_all_clusters(chair, meeting, text):
+    preview = chair.press(chair.say(text), "Yes")
+
+    assert "all clusters" in str(preview.blocks).lower()
+
+
+def test_a_time_with_its_zone(convenor, chair):
+    day = convenor.deps.clock() + timedelta(days=30)
+
+    form = chair.form(f"organise a meeting on {day:%-d %B} at 10:00 CET, 90 minutes")
+
+    assert (form["day"], form["time"]) == (f"{day:%Y-%m-%d}", "10:00")

@@ -137,7 +137,7 @@ def test_the_first_regression_set():
         ("we have a project on remote monitoring", "/practice new remote monitoring"),
         ("a-13 is done", "/action done A-13"),
         ("put data protection on the agenda", "/meeting agenda data protection"),
-        ("remind everybody to send the figures", "/action send the figures"),
+        ("remind everybody to send the figures", "/action all: send the figures"),
         (
             "Ask the clusters for practices about home care until 15 January.",
             "/sig ask practices about home care until 15 January",
@@ -164,7 +164,7 @@ def test_what_changes_nothing_comes_at_once(said, asked):
 
 
 def test_the_model_was_trained_on_the_current_sentences():
-    assert classifier.model().source == classifier.source_hash(), "run `make wishes`"
+    assert classifier.model().source == classifier.source_hash(), "run `make intents`"
 
 
 def a_meeting_on(number, *day):
@@ -216,8 +216,18 @@ def outcome(text):
         ("I'm away next week, no reminders", "/sig pause until 1 January 2027"),
         ("what did I miss since November", "/sig recap since 1 November 2026"),
         ("give A-3 to <@U123ABC>", "/action assign A-3 <@U123ABC>"),
-        ("we cannot accept P-24, no evidence", "/practice reject P-24"),
+        ("we cannot accept P-24, no evidence", "/practice reject P-24 no evidence"),
         ("meeting start time?", "/meeting next M-5"),
+        ("is Marta coming on Tuesday?", "/meeting rsvp M-5"),
+        ("open practice 12", "/practice show P-12"),
+        ("quiet until Monday 11th", "/sig pause until 11 January 2027"),
+        ("remind those who haven't replied", "/meeting remind M-5"),
+        ("remind everyone about M-6", "/meeting remind M-6 everyone"),
+        ("practices with theme skills", "/practice list theme:skills"),
+        (
+            "new meeting first Friday of April 9.30",
+            "/meeting schedule 2 April 2027 9:30",
+        ),
         ("cancela a reunião", "other language"),
         ("flytta mötet till fredag", "other language"),
     ],
@@ -262,3 +272,11 @@ def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():
     for intent in INTENTS.values():
         command, word, *_ = intent.line.replace("[", " ").split()
         assert word in EVERY[command] or word == "{text}", intent
+
+
+def test_every_subcommand_has_an_intent():
+    covered = {tuple(name.split()[:2]) for name in classifier.model().intents}
+    words = {(name, word) for name in EVERY for word in helps.subcommands(name)}
+
+    # The bot's own answers stand in for help, and /sig pause for the digest's settings.
+    assert {word for _, word in words - covered} == {"help", "reminders"}

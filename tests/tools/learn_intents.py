@@ -1,7 +1,7 @@
-"""Trains the intent classifier and the slot tagger: `make wishes`.
+"""Trains the intent classifier and the slot tagger: `make intents`.
 
 The classifier is a softmax regression and the tagger an averaged perceptron. A language
-model wrote and labelled the training sentences in ``templates/wishes/``. Training takes
+model wrote and labelled the training sentences in ``bot/intents/``. Training takes
 two minutes and is deterministic.
 """
 
@@ -10,20 +10,39 @@ import json
 import math
 import random
 import re
+import struct
+import tomllib
 from collections import Counter, defaultdict
 from functools import cache
+from pathlib import Path
 from typing import NamedTuple
 
 from bot.intents import classifier
-from bot.intents.catalogue import GREETING, INTENTS, OTHER_LANGUAGE, THANKS
+from bot.intents.catalogue import (
+    GREETING,
+    INTENTS,
+    OFF_TOPIC,
+    OTHER_LANGUAGE,
+    THANKS,
+    UNCLEAR,
+)
 from bot.intents.classifier import TOKEN, Model, features, words_of
 
-EPOCHS = 9
+EPOCHS = 14
 STEP = 2.6
 DROPOUT = 0.2
 COURTESY = 0.03
+FILLER = 0.07
+SYNONYM = 0.25
+TYPO = 0.03
+TOPIC_WEIGHT = 15
 SMALLEST_WEIGHT = 5
 SMALLEST_ERROR = 0.005
+# Errors and steps are fixed-point numbers in these parts of one.
+UNIT = 2**16
+VARIATIONS = tomllib.loads(
+    Path(__file__).with_name("intent_variations.toml").read_text("utf-8")
+)
 
 
 class Example(NamedTuple):
@@ -45,35 +64,71 @@ def examples():
                 yield Example(intent, path.stem, *re.split(r"[][]", line)[:3])
 
 
-def variations(data, rng):
-    """Yield each intent with the words of a sentence, varied anew in every epoch.
+@cache
+def synonyms(language):
+    groups = VARIATIONS.get(language, {}).get("synonyms", "").splitlines()
+    return {
+        word.lower(): [each.replace("_", " ") for each in group.split()]
+        for group in groups
+        for word in group.split()
+    }
 
-    Slots are swapped between sentences and courtesies are added, so that an intent is
+
+@cache
+def fillers(language, place):
+    return re.split(r"[|\n]", VARIATIONS.get(language, {}).get(place, "").strip())
+
+
+def reworded(text, language, rng):
+    """Return the text with a few synonyms and typing mistakes."""
+    words = text.split()
+    for index, word in enumerate(words):
+        chance, others = rng.random(), synonyms(language).get(word.lower())
+        if others and chance > 1 - SYNONYM:
+            words[index] = rng.choice(others)
+        elif chance < TYPO and len(word) > 4 and word.isalpha():
+            at = rng.randrange(1, len(word) - 1)
+            slip = rng.choice((word[at], word[at + 1], word[at + 1] + word[at]))
+            words[index] = word[:at] + slip + word[at + 2 :]
+    return " ".join(words)
+
+
+def variations(data, rng):
+    """Yield the examples, varied anew in every epoch.
+
+    Topics are swapped between sentences and courtesies are added, so that an intent is
     recognised by its wording and not by a topic or a greeting.
     """
-    cached_words, pools = cache(words_of), defaultdict(list)
+    pools = defaultdict(list)
     for intent, language, before, slot, _ in data:
         if intent in {GREETING, THANKS}:
             pools[intent, language].append(before)
         elif slot and intent not in {"/action …", "/sig ask"}:
             pools["topic", language].append(slot)
 
-    def sometimes(pool, language, probability):
-        return rng.choice(pools[pool, language]) if rng.random() < probability else ""
+    for language in VARIATIONS:
+        pools["topic", language] += fillers(language, "topics") * TOPIC_WEIGHT
+
+    def sometimes(pool, probability):
+        return rng.choice(pool) if pool and rng.random() < probability else ""
 
     for _ in range(EPOCHS):
         rng.shuffle(data)
         for intent, language, before, slot, after in data:
             swap = 0.5 if slot and intent != "/action …" else 0
-            courtesy = COURTESY if intent in INTENTS else 0
-            parts = (
-                sometimes(GREETING, language, courtesy),
-                before,
-                sometimes("topic", language, swap) or slot or "",
-                after,
-                sometimes(THANKS, language, courtesy),
+            is_request = intent in INTENTS or intent in {OFF_TOPIC, UNCLEAR}
+            opening, closing = (
+                sometimes(pools[courtesy, language], COURTESY * is_request)
+                or sometimes(fillers(language, place), FILLER * is_request)
+                for courtesy, place in ((GREETING, "openings"), (THANKS, "closings"))
             )
-            yield intent, [word for part in parts for word in cached_words(part)]
+            yield Example(
+                intent,
+                language,
+                f"{opening} {reworded(before, language, rng)}",
+                sometimes(pools["topic", language], swap) or slot or "",
+                f"{reworded(after, language, rng)} {closing}",
+            )
 
 
 def train_classifier(data, intents, rng):
@@ -89,22 +144,29 @@ def train_classifier(data, intents, rng):
             if name not in INTENTS or INTENTS[name].accepts(kinds)
         ]
 
-    weights, squares = defaultdict(lambda: [0.0] * len(intents)), Counter()
-    for intent, words in variations(data, rng):
+    # A feature's weights for all intents are packed into one integer, 64 bits each, so
+    # one addition updates them all. The offset keeps each of them positive to unpack.
+    layout = struct.Struct(f"<{len(intents)}Q")
+    offset = sum(2**62 << 64 * index for index in range(len(intents)))
+
+    def unpack(packed):
+        row = layout.unpack((packed + offset).to_bytes(layout.size, "little"))
+        return [(weight - 2**62) / UNIT**2 for weight in row]
+
+    weights, squares, cached_words = defaultdict(int), defaultdict(int), cache(words_of)
+    for intent, _, *texts in variations(data, rng):
+        words = [word for text in texts for word in cached_words(text)]
         values = {
             name: value
             for name, value in features(words).items()
             if rng.random() > DROPOUT
         }
-        kinds = frozenset(w[1].upper() for w in words if re.fullmatch("<.>", w))
+        kinds = frozenset(w[1].upper() for w in words if w[::2] == "<>")
         target = intents.index(intent)
         if not values or target not in rivals(kinds):
             continue
-        rows, length = (
-            [weights[name] for name in values],
-            math.hypot(*values.values()),
-        )
-        scores = list(map(sum, zip(*rows, strict=True)))
+        length = math.hypot(*values.values())
+        scores = unpack(sum(map(weights.__getitem__, values)))
         odds = {index: math.exp(scores[index] / length) for index in rivals(kinds)}
         total = sum(odds.values())
         errors = [
@@ -113,45 +175,39 @@ def train_classifier(data, intents, rng):
             if abs(error := odd / total - (index == target)) > SMALLEST_ERROR
         ]
         size = sum(error**2 for _, error in errors) / length**2
-        for (name, value), row in zip(values.items(), rows, strict=True):
+        packed = sum(round(error * UNIT) << 64 * index for index, error in errors)
+        for name, value in values.items() if errors else ():
             squares[name] += size
             step = STEP * value**2 / length / math.sqrt(squares[name] + 0.1)
-            for index, error in errors:
-                row[index] -= step * error
-    return dict(_rounded(weights))
+            weights[name] -= round(step * UNIT) * packed
+    rows = ((name, _rounded(unpack(weights[name]))) for name in sorted(weights))
+    return {name: row for name, row in rows if row}
 
 
-def _rounded(weights):
-    for name, row in sorted(weights.items()):
-        scaled = (round(weight * classifier.PRECISION) for weight in row)
-        if kept := [
-            pair for pair in enumerate(scaled) if abs(pair[1]) >= SMALLEST_WEIGHT
-        ]:
-            yield name, kept
+def _rounded(row):
+    return [
+        (index, round(weight * classifier.PRECISION))
+        for index, weight in enumerate(row)
+        if abs(weight) * classifier.PRECISION > SMALLEST_WEIGHT - 0.5
+    ]
 
 
 def train_tagger(data, frame_words, rng):
     """Return the tagger's weights, averaged over all steps."""
     weights, weighted_changes, step = Counter(), Counter(), 0
-    for _ in range(EPOCHS):
-        rng.shuffle(data)
-        for intent, _, *texts in data:
-            before, slot, after = (
-                [t[0] for t in TOKEN.finditer(text)] for text in texts
-            )
-            tokens = [*before, *slot, *after]
-            known = {
-                w for w in map(classifier.normalise, tokens) if rng.random() > 0.08
-            }
-            rows = classifier.span_features(tokens, intent, known & frame_words)
-            right = range(len(before), len(before) + len(slot))
-            is_required = INTENTS[intent].needs_text
-            guess = classifier.best_span(rows, weights, is_required=is_required)
-            step += 1
-            for span, change in ((right, 1), (guess, -1)) if guess != right else ():
-                for name in _span_names(rows, span):
-                    weights[name] += change
-                    weighted_changes[name] += change * step
+    for intent, _, *texts in variations(data, rng):
+        before, slot, after = ([t[0] for t in TOKEN.finditer(text)] for text in texts)
+        tokens = [*before, *slot, *after]
+        known = {w for w in map(classifier.normalise, tokens) if rng.random() > 0.08}
+        rows = classifier.span_features(tokens, intent, known & frame_words)
+        right = range(len(before), len(before) + len(slot))
+        is_required = INTENTS[intent].needs_text
+        guess = classifier.best_span(rows, weights, is_required=is_required)
+        step += 1
+        for span, change in ((right, 1), (guess, -1)) if guess != right else ():
+            for name in _span_names(rows, span):
+                weights[name] += change
+                weighted_changes[name] += change * step
     averages = {
         name: round(classifier.PRECISION * (weight - weighted_changes[name] / step))
         for name, weight in sorted(weights.items())
@@ -187,6 +243,9 @@ def train():
         words.update(words_of(f"{before} {slot or ''} {after}"))
         if slot is not None:
             frame_words.update(words_of(f"{before} {after}"))
+    for texts in VARIATIONS.values():
+        vocabulary.update(words_of(" ".join(texts.values())))
+        frame_words.update(words_of(" ".join(texts.values())))
     tagged = [example for example in data if example.slot is not None]
     return Model(
         source=classifier.source_hash(),
