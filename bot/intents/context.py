@@ -48,6 +48,7 @@ _VOTE_COUNT = re.compile(
     r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
 )
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
+_PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
 _SECTIONS = {
     "introduction": r"intro|einleitung|inleiding|wstep",
@@ -111,11 +112,27 @@ def complete(
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
+    if "search" in intent.name:
+        text = _PREPOSITION.sub("", text)
     if slots.REFERENCE.fullmatch(text) and not intent.needs_text:
         return ""
     if (quoted := _QUOTED.search(line)) and text and text in quoted[0]:
         return quoted[1]
+    label, _, statement = line.partition(": ")
+    if intent.name in _STATEMENTS and text and statement and ":" not in text:
+        # What follows a label such as "new task:" is the text, from its first word.
+        end = statement.find(text) + len(text) if text in statement else None
+        is_owner = label.endswith(text) or _content_words(label) == [label.lower()]
+        owner = text if label.endswith(text) else label
+        prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
+        text = prefix + statement[:end]
     return _completed(intent, line, text)
+
+
+def _content_words(text: str) -> list[str]:
+    """Return the words that training has never seen outside a slot."""
+    frame_words = classifier.model().frame_words
+    return [word for word in classifier.words_of(text) if word not in frame_words]
 
 
 def _completed(intent: Intent, line: str, text: str) -> str:

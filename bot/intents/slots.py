@@ -159,16 +159,16 @@ good: as_(a_)?good
     "side": _table("""
 new: offer* host provide* available bieten biete* propos* offr* ofrec* disposizione
 new : bieden aanbod oferuj* zaoferowac udostepni*
-need: .
+need: *
 """),
     "audience": _table("""
 : repl* answer* respon* confirm* rsvp* silent others those missing repond* antwort*
  : zugesagt contest* rispo* conferm* gereageerd odpowi* potwierdz*
-everyone: .
+everyone: *
 """),
     "owner": _table("""
 all: everyone everybody all each every tous alle todos tutti iedereen wszystkich
-me: me my myself moi mich recuerdame ricordami mi
+me: me my myself i_(will|ll|must|promised) moi mich recuerdame ricordami mi
 """),
     "earlier": _table("""
 earlier: earlier before forward sooner fruher vorzieh* vorverleg* plus_tot avance*

@@ -291,7 +291,7 @@ def test_an_action_for_oneself(member, text):
 def test_an_action_for_all_clusters(chair, meeting, text):
     preview = chair.press(chair.say(text), "Yes")
 
-    assert "all clusters" in str(preview.blocks).lower()
+    assert "*Owner:* every cluster" in str(preview.blocks)
 
 
 def test_a_time_with_its_zone(convenor, chair):
