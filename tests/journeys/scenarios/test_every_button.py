@@ -48,7 +48,7 @@ _OF_TABLES = (
 _POLITE = (
     GUESTS,
     "You are not in this group any more.",
-    "You are in no group yet.",
+    "You're not in a group yet.",
     "This group has nothing stored about you.",
     "Only an admin or owner of this workspace can make a channel the home of a group.",
     "Nobody leads Group at the moment. Ask an admin or owner of this workspace",

@@ -84,7 +84,7 @@ def test_somebody_in_no_group_is_told_how_to_get_into_one(slack, sig, callback_i
     assert newcomer.shortcut(callback_id).ok
 
     slack.wait_until(newcomer.direct_messages)
-    assert "You are in no group yet." in newcomer.direct_messages()[-1].text
+    assert "You're not in a group yet." in newcomer.direct_messages()[-1].text
 
 
 def test_no_meeting_is_planned(slack, sig):
