@@ -113,8 +113,9 @@ class Floor:
         """Press a button that was shown to somebody else."""
         site, space = self.slack.site, self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}
-        # A checkbox has no value: its block id says what it is about.
-        block_id = pressed.value if action_id == "notes_tick" else "forged"
+        # The block id of a checkbox or a text field says what it is about.
+        is_input = action_id in {"notes_tick", "search_field"}
+        block_id = pressed.value if is_input else "forged"
         action |= {"block_id": block_id, "action_ts": space.new_ts()}
         if pressed.view is None:
             message = self._first_message(person)

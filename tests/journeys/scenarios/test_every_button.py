@@ -27,7 +27,7 @@ from templates.common import buttons
 from templates.common import help as helps
 from templates.group import checklist
 from templates.imports import spreadsheets, uploads
-from templates.overview import conversation
+from templates.overview import conversation, search
 
 from support import every_message
 from support.scenarios_buttons import CHANNEL, Floor, Pressed, bare_view
@@ -36,8 +36,8 @@ from who_may.building import build
 from who_may.scene import Scene, clock
 
 GUESTS = (
-    "Guests take part when a member cluster invites them. Please ask the chair of this "
-    "group; you are welcome to write in the channel."
+    "Guests need an invitation from a member cluster, so please ask the group's "
+    "chair. You're still welcome to post in the channel."
 )
 _OF_TABLES = (
     spreadsheets.SAVE,
@@ -47,16 +47,17 @@ _OF_TABLES = (
 )
 _POLITE = (
     GUESTS,
-    "You are not in this group any more.",
+    "You're no longer in this group.",
+    "You haven't joined a group yet.",
     "You're not in a group yet.",
-    "This group has nothing stored about you.",
-    "Only an admin or owner of this workspace can make a channel the home of a group.",
-    "Nobody leads Group at the moment. Ask an admin or owner of this workspace",
-    "Only the chair and the secretariat of that group, or an admin of this workspace",
+    "This group hasn't stored any data about you.",
+    "Only a workspace admin or owner can set up a group.",
+    "Group has no chair at the moment. Ask a workspace admin or owner",
+    "Only the group's chair or secretariat, or a workspace admin",
     # The help says the same to everybody who is in no group.
-    ":warning: You are not in this group any more.",
+    ":warning: You're no longer in this group.",
     "`/",
-    "I do not know `/",
+    "I don't recognise `/",
     # What happens with people's data is no secret either.
     "*Who is responsible:*",
 )
@@ -233,6 +234,7 @@ def _forged(sig_id):
             ("search_page_before", "search_page_after", "search_everything"),
             f'{{"g": {sig_id}, "q": "health", "o": 10}}',
         ),
+        "search_field": search.field(sig_id).block_id,
         "search_open": f'{{"g": {sig_id}, "a": "/meeting show M-1"}}',
         "practice_search_before": '{"q": "health", "o": 0}',
         "practice_search_after": '{"q": "health", "o": 5}',

@@ -213,7 +213,11 @@ def test_the_doctor_notices_a_port_that_is_taken(environment):
         ("DATABASE_URL", "postgresql://me:a@b:hunter2@localhost/db", "write %40"),
         ("DATABASE_URL", "postgresql://me:a@hunter2?b@localhost/db", "write %40"),
         ("DATABASE_URL", "postgresql://me:a@hunter2=@localhost/db?a=b", "write %40"),
-        ("DATABASE_URL", "postgresql:///db?host=HERE&password=hunter2", "prepared"),
+        (
+            "DATABASE_URL",
+            "postgresql:///db?host=HERE&password=hunter2",
+            "Couldn't prepare",
+        ),
         ("DATABASE_URL", "sqlite://data/convenor.db", "Use sqlite:///"),
     ],
 )

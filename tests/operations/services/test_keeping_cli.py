@@ -76,8 +76,8 @@ def rewritten(changes):
 @pytest.mark.parametrize(
     ("member", "change", "said"),
     [
-        ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "declares"),
-        ("consent.jsonl", lambda _: b"", "but holds 0"),
+        ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "should have"),
+        ("consent.jsonl", lambda _: b"", "but has 0"),
         ("sig.jsonl", lambda _: b"[]\n", "damaged"),
         ("about.json", lambda _: b'{"schema": "0017", "rows": []}', "no archive"),
         ("about.json", lambda _: b'{"schema": "0017", "rows": {}}', "no archive"),
