@@ -300,7 +300,7 @@ class Router:
         handler: Callable[[Request, SharedFile], None],
         matches: Callable[[bytes], bool] | None = None,
     ) -> None:
-        """Register a handler for all files, or those that ``is_it`` recognises."""
+        """Register a handler for all files, or those that ``matches`` recognises."""
 
         def run(args: Args, who: Caller, file: SharedFile) -> None:
             handler(self.request(args, who), file)
@@ -339,7 +339,7 @@ class Router:
         who: Callable[[Request], Caller] | None = None,
         anybody: bool = False,
     ) -> None:
-        """Register modals; ``take`` saves a submission before it is acknowledged.
+        """Register modals; ``on_submit`` saves a submission before it is acknowledged.
 
         ``above`` pushes the resulting view on top of the modal; ``closes_all`` closes
         the whole stack. ``whole`` returns an expandable modal with all its fields, for

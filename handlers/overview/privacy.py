@@ -38,7 +38,7 @@ def register(on: Router) -> None:
         privacy_views.SHOW: _show,
         privacy_views.SEND: _send,
         privacy_views.CHOOSE: _open_choices,
-        privacy_views.PREVIEW: lambda request: _preview(request, request.who.person),
+        privacy_views.PREVIEW: lambda request: _preview(request, request.caller.person),
         privacy_views.OTHER: _open_other,
         privacy_views.ERASE: _erase,
     }.items():

@@ -216,7 +216,7 @@ def conflict_resolved(title: str) -> Post:
 
 
 def read_target(value: str) -> ImportTarget:
-    """Parse a button's value."""
+    """Return the import or conflict id and the group id in a button's value."""
     payload = read_value(value)
     return ImportTarget(int(payload.get("i", 0)), int(payload.get("g", 0)))
 

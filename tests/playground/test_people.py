@@ -99,7 +99,7 @@ def test_buttons_of_the_same_name_are_told_apart(slack, app, connect, client, ch
     chair.press(message, "Done", value="A-2")
     chair.press(message, "done", block_id="row-A-1")
     slack.wait_until(lambda: seen == ["A-2", "A-1"])
-    with pytest.raises(ClientRefusalError, match="0 things called 'Undo'"):
+    with pytest.raises(ClientRefusalError, match="0 buttons called 'Undo'"):
         chair.press(message, "Undo")
 
 

@@ -189,7 +189,7 @@ def link_warning(
 def _working_morning(
     sig: Sig, zone: str | None, moment: datetime, step: int
 ) -> datetime:
-    """Return that day's morning; from a weekend, go ``step`` days at a time."""
+    """Return that day's morning; a weekend moves to Monday (``step`` 1) or Friday."""
     clock = sig.zone_for(zone)
     day = moment.astimezone(clock).date()
     while day.weekday() >= _SATURDAY:

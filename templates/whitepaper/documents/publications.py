@@ -147,7 +147,7 @@ def markdown(
 
 
 def _opening(paper: Document) -> list[str]:
-    """Return a position paper's opening: the group's own summary, if it has one."""
+    """Return the summary: the group's key messages, or else the introduction."""
     texts = [*map(with_section_markers, key_message_sections(paper))] or [
         summaries.introduction(paper)
     ]

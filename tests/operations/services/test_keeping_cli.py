@@ -79,11 +79,27 @@ def rewritten(changes):
         ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "should have"),
         ("consent.jsonl", lambda _: b"", "but has 0"),
         ("sig.jsonl", lambda _: b"[]\n", "damaged"),
-        ("about.json", lambda _: b'{"schema": "0017", "rows": []}', "no archive"),
-        ("about.json", lambda _: b'{"schema": "0017", "rows": {}}', "no archive"),
-        ("about.json", lambda _: b'{"schema": 1, "rows": {"sig": 1}}', "no archive"),
-        ("about.json", lambda _: b'{"name": "another program"}', "no archive"),
-        ("about.json", lambda _: b"[" * 50_000, "no archive"),
+        (
+            "about.json",
+            lambda _: b'{"schema": "0017", "rows": []}',
+            "isn't a Convenor archive",
+        ),
+        (
+            "about.json",
+            lambda _: b'{"schema": "0017", "rows": {}}',
+            "isn't a Convenor archive",
+        ),
+        (
+            "about.json",
+            lambda _: b'{"schema": 1, "rows": {"sig": 1}}',
+            "isn't a Convenor archive",
+        ),
+        (
+            "about.json",
+            lambda _: b'{"name": "another program"}',
+            "isn't a Convenor archive",
+        ),
+        ("about.json", lambda _: b"[" * 50_000, "isn't a Convenor archive"),
     ],
 )
 def test_an_incomplete_or_foreign_backup_is_refused(member, change, said):
@@ -95,7 +111,7 @@ def test_an_incomplete_or_foreign_backup_is_refused(member, change, said):
 
 
 def test_a_backup_writes_over_nothing_else():
-    assert "no archive" in run("backup convenor.db", ends=1)
+    assert "isn't a Convenor archive" in run("backup convenor.db", ends=1)
     assert rows("sig")
 
 
@@ -166,7 +182,7 @@ def test_the_site_loses_what_is_withdrawn_and_no_file_of_others():
     assert not [*Path("public").glob("[pb]*")]
     assert Path("public/CNAME").exists()
     Path("index.html").touch()
-    assert "not mine" in run("site .", ends=1)
+    assert "Convenor didn't create" in run("site .", ends=1)
 
 
 @pytest.mark.parametrize("command", ["restore", "import"])

@@ -82,7 +82,7 @@ def test_help_shows_each_what_they_can_do(slack, convenor):
     first = ask(slack, chair, "help", answer="`/sig setup`").text
     for_chair = every_command(slack, chair, answer="`/sig merge`")
     for_member = every_command(slack, member, answer="`/sig report 2026`")
-    for_guest = ask(slack, guest, "help", answer="`/sig help`").text
+    for_guest = every_command(slack, guest, answer="`/sig help`")
 
     assert "`/sig report 2026`" in for_chair
     assert len(first.splitlines()) == 5

@@ -122,7 +122,7 @@ def test_facts_are_not_of_the_future(slack, member):
     assert "can't be later than today" in member.submit().errors["valid_as_of"]
 
     member.fill({"valid_as_of": "20x"})
-    assert "Write a date" in member.submit().errors["valid_as_of"]
+    assert "Enter a date" in member.submit().errors["valid_as_of"]
     send(slack, member, {"valid_as_of": "2024"})
 
 

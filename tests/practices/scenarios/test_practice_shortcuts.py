@@ -135,7 +135,7 @@ def test_a_message_of_the_bot_or_without_text_is_refused(slack, convenor):
     member.command("/practice", "help", channel=CHANNEL)
     own = convenor_says(slack, "Hello")
     member.message_shortcut("save_as_practice", CHANNEL, own.ts)
-    slack.wait_until(lambda: "That is a message of mine" in str(member.view))
+    slack.wait_until(lambda: "one of my own messages" in str(member.view))
     member.close_view()
 
     member.upload(CHANNEL, "picture.png", b"x")
