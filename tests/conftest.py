@@ -1,4 +1,4 @@
-"""Fixtures that several folders of tests share."""
+"""Fixtures and hooks shared by all test folders."""
 
 import gc
 import os
@@ -26,25 +26,25 @@ from support import exchange_files, moments, postgres
 from support.engines import Engines
 from support.factories import NOW
 
-# Collecting makes millions of objects and hardly any garbage.
+# Test collection allocates millions of objects and very little garbage.
 gc.disable()
 
-# How long an example takes says how busy the machine is. A test ends by its time-out.
+# No deadlines: they only measure machine load. The test timeout still applies.
 settings.register_profile(
     "any machine", deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("any machine")
-# In CI the same examples each time: a new finding should not stop another change.
+# Use fixed examples in CI, so a new finding does not block an unrelated change.
 settings.register_profile("ci", derandomize=True, max_examples=12)
 if os.environ.get("CI"):
     settings.load_profile("ci")
 
-# SQLite waits for the disk at each commit. Where files can be kept in memory, nothing
-# else is lost by it: a process that is killed leaves them as they are on a disk.
+# SQLite syncs to disk on each commit, so use a RAM-backed folder if there is one. Files
+# there survive a killed process just as they do on disk.
 if memory := postgres.memory():
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", memory)
 
-# Only the tests of backups need one on each of their days.
+# Only the backup tests need daily backups.
 os.environ["CONVENOR_BACKUPS"] = "off"
 
 _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
@@ -57,7 +57,7 @@ _NO_SERVER = (
 
 
 def pytest_configure(config):
-    """Leave the time of the machine before any test is read."""
+    """Switch to the simulated time before tests are collected."""
     try:
         moment = moments.read(config.getoption("--at"))
     except ValueError as error:
@@ -69,17 +69,17 @@ def pytest_configure(config):
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item):
-    """Let each test begin at the same moment, however long the others took."""
+    """Reset the clock so that every test starts at the same time."""
     traveller, moment = item.config.stash[_MOMENT]
     traveller.move_to(moment)
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_timeout_set_timer(settings):
-    """Let a test wait for each event nearly as long as it may take at all.
+    """Set the wait for each event to just under the test timeout.
 
-    What is left is for saying what there was instead. A wait in vain takes as long, so
-    `pytest --timeout 10` is for a test that is to fail.
+    The remainder is for reporting what arrived instead. A failing wait takes that long
+    too, so use `pytest --timeout 10` for a test that you expect to fail.
     """
     Playground.patience = PayloadDispatcher.timeout = Triggers.lifetime = (
         0.9 * settings.timeout
@@ -99,13 +99,13 @@ def pytest_xdist_setupnodes(config):
 
 
 def pytest_configure_node(node):
-    """Tell a worker what was prepared for it."""
+    """Pass the prepared databases to an xdist worker."""
     node.workerinput["prepared"] = node.config.stash[_PREPARED]
 
 
 @pytest.fixture(scope="session")
 def shared_databases(request) -> dict[str, str]:
-    """Where the empty databases are that all workers share; one process has none."""
+    """The empty databases shared by xdist workers; none in a single-process run."""
     return getattr(request.config, "workerinput", {}).get("prepared", {})
 
 
@@ -135,7 +135,7 @@ def sample_sqlite(migrated_sqlite, tmp_path_factory) -> Path:
 
 @pytest.fixture(scope="session")
 def postgresql_server(shared_databases) -> Iterator[str]:
-    """The address of a PostgreSQL server, started when the first test asks."""
+    """The URL of a PostgreSQL server, started on first use."""
     if "server" in shared_databases:
         yield shared_databases["server"]
         return
@@ -149,7 +149,7 @@ def postgresql_server(shared_databases) -> Iterator[str]:
 
 @pytest.fixture(scope="session")
 def migrated_postgresql(shared_databases, postgresql_server) -> Iterator[str]:
-    """The address of a PostgreSQL database with all tables."""
+    """The URL of a migrated PostgreSQL database."""
     template = shared_databases.get("postgresql")
     with (
         postgres.new_database(postgresql_server, template=template)
@@ -168,7 +168,7 @@ def _new_postgresql(server: str) -> Iterator[str]:
 
 @pytest.fixture(scope="session")
 def clear_postgresql(migrated_postgresql) -> Iterator[Callable[[], None]]:
-    """Empties the tables."""
+    """A function that empties all tables."""
     tables = [*metadata.tables, *search.TABLES]
     with postgres.clearing(migrated_postgresql, tables) as clear:
         yield clear
@@ -176,13 +176,13 @@ def clear_postgresql(migrated_postgresql) -> Iterator[Callable[[], None]]:
 
 @pytest.fixture(scope="session")
 def sqlite_path(tmp_path_factory) -> Path:
-    """Where this process puts one SQLite database after the other."""
+    """The path that this process reuses for each test's SQLite database."""
     return tmp_path_factory.mktemp("current") / "convenor.db"
 
 
 @pytest.fixture
 def sqlite_url(migrated_sqlite, sqlite_path) -> str:
-    """The address of a fresh SQLite database with all tables."""
+    """The URL of a fresh, migrated SQLite database."""
     for old in sqlite_path.parent.glob(f"{sqlite_path.name}*"):
         old.unlink()
     return f"sqlite:///{shutil.copy(migrated_sqlite, sqlite_path)}"
@@ -190,32 +190,32 @@ def sqlite_url(migrated_sqlite, sqlite_path) -> str:
 
 @pytest.fixture(scope="session")
 def engines() -> Engines:
-    """What opens databases in this process."""
+    """This process's cache of database engines."""
     return Engines()
 
 
 @pytest.fixture
 def postgresql_url(migrated_postgresql, clear_postgresql) -> str:
-    """The address of a PostgreSQL database whose tables are empty."""
+    """The URL of a PostgreSQL database with empty tables."""
     clear_postgresql()
     return migrated_postgresql
 
 
 @pytest.fixture(params=_KINDS)
 def database_url(request) -> str:
-    """The address of an empty database, on each kind in turn."""
+    """The URL of an empty database, parametrised by backend."""
     return request.getfixturevalue(f"{request.param}_url")
 
 
 @pytest.fixture
 def database(database_url, engines) -> Iterator[Database]:
-    """An empty database, on each kind in turn."""
+    """An empty database, parametrised by backend."""
     yield from _opened(database_url, engines)
 
 
 @pytest.fixture
 def sqlite_database(sqlite_url, engines) -> Iterator[Database]:
-    """An empty SQLite database, where one kind is enough."""
+    """An empty SQLite database, for tests that need only one backend."""
     yield from _opened(sqlite_url, engines)
 
 
@@ -256,18 +256,18 @@ def pytest_addoption(parser):
 
 
 def pytest_collection_finish():
-    """Let the garbage collector forget the thousands of tests: none of them goes."""
+    """Exclude the collected tests from garbage collection; they are never freed."""
     gc.freeze()
     gc.set_threshold(20_000, 20, 50)
     gc.enable()
 
 
 def pytest_collection_modifyitems(config, items):
-    """Sort, and let each use case's test run on one kind of database; storage has both.
+    """Order the tests and run each use case test on one backend; storage uses both.
 
-    Which kind is drawn from the test's name, so that it is always the same one.
+    The backend is derived from the test's name, so the choice is stable.
     """
-    # What takes longest comes first, so that no worker is left alone with it.
+    # Run the slowest tests first, so that no worker finishes long after the others.
     items.sort(key=lambda item: "who_may" not in item.path.parts)
     if config.getoption("--every-database"):
         return
@@ -286,5 +286,5 @@ def _is_spared(item: pytest.Item) -> bool:
 
 @pytest.fixture
 def kills(request) -> int:
-    """How often the crash test kills a bot."""
+    """The number of times the crash test kills a bot."""
     return request.config.getoption("--kills")

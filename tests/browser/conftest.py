@@ -1,4 +1,4 @@
-"""A local Slack with its page, the sample app connected to it, and a real browser."""
+"""Fixtures: the local Slack's web UI, the sample app and a real browser."""
 
 import contextlib
 import json
@@ -26,7 +26,7 @@ from playground.kit import client_of
 
 _NAMES = ("chromium", "chromium-browser", "google-chrome")
 _ARGUMENTS = [
-    # One process draws all pages: starting another takes longer than most tests.
+    # Share one renderer process: starting another takes longer than most tests.
     "--renderer-process-limit=1",
     "--disable-site-isolation-trials",
     "--no-sandbox",
@@ -42,7 +42,7 @@ _NO_BROWSER = f"no browser: none of {', '.join(_NAMES)} is installed"
 
 @pytest.fixture(scope="session")
 def chromium() -> Iterator[Browser]:
-    """A browser without a window."""
+    """A headless browser."""
     found = next(filter(None, map(shutil.which, _NAMES)), None)
     if found is None and os.environ.get("CI"):
         pytest.fail(_NO_BROWSER)
@@ -56,10 +56,10 @@ def chromium() -> Iterator[Browser]:
 
 
 class Pool:
-    """The tabs of the browser, used again and again, in a context for each screen.
+    """A pool of reusable browser tabs, with one context per screen configuration.
 
-    A new context costs a second of the processor, a new tab half of one, another page
-    in a tab a third. Between two tests a tab is blank, and nothing is left of the page.
+    A new context costs a second of CPU time, a new tab half a second, and loading a
+    page in an existing tab a third. Tabs are reset to blank between tests.
     """
 
     def __init__(self, browser: Browser) -> None:
@@ -81,7 +81,7 @@ class Pool:
         return tab
 
     def clear(self) -> list[str]:
-        """Make every tab blank; return what went wrong in them."""
+        """Reset every tab to blank and return the errors logged in them."""
         for kind, tab in self._used:
             tab.goto("about:blank")
             self._free[kind].append(tab)
@@ -98,20 +98,19 @@ class Pool:
         return context
 
     def _note(self, message: ConsoleMessage) -> None:
-        # A demo that has ended cannot be reached, which the page says itself.
+        # A stopped demo is unreachable, which the page reports itself.
         if message.type == "error" and "net::ERR_" not in message.text:
             self._problems.append(message.text)
 
 
 @pytest.fixture(scope="session")
 def pool(chromium) -> Pool:
-    """The tabs that tests share."""
     return Pool(chromium)
 
 
 @pytest.fixture(scope="session")
 def ports() -> list[int]:
-    """The port that the local Slack of each test takes; a free one to begin with."""
+    """The port for each test's local Slack; initially any free port."""
     return [0]
 
 
@@ -132,7 +131,7 @@ def slack(ports) -> Iterator[Playground]:
     """The local Slack with the sample app connected by Socket Mode."""
     try:
         running = _serving(ports[0])
-    except OSError:  # somebody else took the port meanwhile
+    except OSError:  # another process took the port
         running = _serving(0)
     ports[0] = int(urlsplit(running.url).port or 0)
     with contextlib.closing(running):
@@ -143,14 +142,14 @@ def slack(ports) -> Iterator[Playground]:
 
 @pytest.fixture
 def new_tab(pool) -> Iterator[Callable[..., Page]]:
-    """Give blank tabs; in the end no script may have failed."""
+    """Provide blank tabs, and assert at teardown that no script failed."""
     yield pool.tab
     assert pool.clear() == []
 
 
 @pytest.fixture
 def visit(slack, new_tab) -> Callable[..., Page]:
-    """Open the page as somebody."""
+    """Open the page as a given user."""
 
     def opening(person: str = "", place: str = "", **options) -> Page:
         tab = new_tab(**options)

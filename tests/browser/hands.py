@@ -1,4 +1,4 @@
-"""What somebody does on the demo's page with mouse and keyboard, and sees there."""
+"""Browser helpers for operating and inspecting the demo page."""
 
 import re
 
@@ -7,7 +7,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
-# Roles of the accessibility tree that people operate.
+# Interactive roles in the accessibility tree.
 OPERATED = {
     "button",
     "checkbox",
@@ -75,7 +75,7 @@ def unnamed(tab: Page) -> list[str]:
 
 
 def assert_open_to_all(tab, rules=20):
-    # The page forbids scripts; axe is one, so only in these tests it may run.
+    # The page's policy blocks injected scripts, so only these tests allow axe to run.
     options = {"runOnly": {"type": "tag", "values": RULES}, "preload": False}
     found = Axe().run(tab, options=options)
 

@@ -1,4 +1,4 @@
-"""A small Bolt app that shows everything the page has to draw, and a cast for it."""
+"""A small Bolt app, with sample users, that uses everything the page can render."""
 
 import threading
 import time
@@ -20,7 +20,7 @@ from browser.sample_blocks import (
     short,
 )
 
-# A test may hold the answer to the short form back, to see what is shown meanwhile.
+# Lets a test delay the response to the short form, to check the pending state.
 may_answer = threading.Event()
 may_answer.set()
 
@@ -77,7 +77,6 @@ def settle(slack: Playground) -> None:
 
 
 def make(client: WebClient) -> App:
-    """Return the app."""
     app = App(
         client=client, process_before_response=True, token_verification_enabled=False
     )

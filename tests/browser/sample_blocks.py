@@ -1,4 +1,4 @@
-"""Forms and messages of the sample app: every kind of field and of block."""
+"""The sample app's forms and messages, covering every field and block type."""
 
 from typing import Any
 
@@ -126,7 +126,7 @@ def everything() -> dict[str, Any]:
 
 
 def short(step: int = 1) -> dict[str, Any]:
-    """Return a form whose second step is pushed by a button, and that updates."""
+    """Return a form that updates itself and pushes its second step from a button."""
     return modal(
         f"Step {step}",
         field("Name", "plain_text_input", optional=False),
@@ -150,7 +150,7 @@ def short(step: int = 1) -> dict[str, Any]:
 
 
 def question() -> list[dict[str, Any]]:
-    """Return something to decide, with a question before the dangerous button."""
+    """Return a prompt whose destructive button asks for confirmation."""
     confirm = {
         "title": plain("Remove it?"),
         "text": plain("Nobody can bring it back."),

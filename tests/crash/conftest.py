@@ -1,4 +1,4 @@
-"""A Slack and a database of their own for bots that run as processes."""
+"""A dedicated local Slack and database for bots that run as subprocesses."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`convenor run` of the version in a folder, with short leases and a log in a file."""
+"""Runs `convenor run` from a given checkout, with short leases and a log file."""
 
 import os
 import sys

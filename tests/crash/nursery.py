@@ -1,8 +1,8 @@
-"""Bots that start at once: `python tests/crash/nursery.py LEASE`, then a line for each.
+"""A fork server for starting bots quickly: `python tests/crash/nursery.py LEASE`.
 
-The program is imported once, then each line forks a bot and answers with the id of its
-process. A bot is the same as any other; only the seconds are saved that importing
-takes, in which there is nothing to kill.
+The application is imported once; each input line then forks a bot and prints its pid.
+The bots are ordinary ones. Forking only skips the import time, during which a kill
+would test nothing.
 """
 
 import os
@@ -19,8 +19,8 @@ LOG = "bots.log"
 
 def main() -> None:
     lease = timedelta(seconds=float(sys.argv[1]))
-    composition.TICK_SECONDS = 1  # what is looked up again waits for the next tick
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # nobody waits for the dead
+    composition.TICK_SECONDS = 1  # rechecks wait for the next tick
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # reap children automatically
     born = []
     for _ in sys.stdin:
         child = os.fork()
@@ -36,7 +36,7 @@ def main() -> None:
 
 
 def live(lease: timedelta) -> None:
-    """Be a bot until somebody kills it; what it logs is in a file."""
+    """Run a bot until it is killed, logging to a file."""
     log = os.open(LOG, os.O_CREAT | os.O_APPEND | os.O_WRONLY)
     nothing = os.open(os.devnull, os.O_RDONLY)
     for old, new in ((0, nothing), (1, log), (2, log)):

@@ -1,4 +1,4 @@
-"""A worker of the outbox, and a Slack that misbehaves when it is told to."""
+"""Fixtures: an outbox worker and a local Slack with fault injection."""
 
 import pytest
 
@@ -19,7 +19,7 @@ def server():
 
 @pytest.fixture
 def slack(server):
-    """The server, emptied: one is started for all tests of this folder."""
+    """The Slack server shared by this folder's tests, reset for each test."""
     space = server.workspace
     with space.change():
         space.channels.clear()

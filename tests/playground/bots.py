@@ -1,4 +1,4 @@
-"""A Bolt app connected to the local Slack for the time of a test."""
+"""Connects a Bolt app to the local Slack for the duration of a test."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,15 +13,14 @@ from playground.kit import client_of
 
 @contextmanager
 def connected(slack: Playground, app: App) -> Iterator[None]:
-    """Connect an app by Socket Mode."""
     handler = SocketModeHandler(
         app, slack.app_token, web_client=client_of(slack), ping_interval=0.1
     )
     handler.connect()
     slack.wait_for_bot()
     yield
-    # The SDK's threads notice an end only when something comes in: its reader a
-    # message or the end of the socket, which is brought about here.
+    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
+    # closed socket, which is provided here.
     handler.client.auto_reconnect_enabled = False
     slack.sockets.drop()
     slack.wait_until(lambda: not handler.client.is_connected())

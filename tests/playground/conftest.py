@@ -1,4 +1,4 @@
-"""A running Playground with a small cast, and bots that connect to it."""
+"""Fixtures: a running Playground with a few users, and bots connected to it."""
 
 import http.server
 import threading
@@ -35,8 +35,8 @@ def app(client):
 
 
 def hang_up(handler: SocketModeHandler) -> None:
-    # The SDK's threads notice an end only when something comes in: its reader a
-    # message or the end of the socket, which the fixture brings about.
+    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
+    # closed socket, which the fixture provides.
     handler.client.closed = True
     handler.client.message_queue.put("{}")
     handler.close()
@@ -44,7 +44,7 @@ def hang_up(handler: SocketModeHandler) -> None:
 
 @pytest.fixture
 def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
-    """Connect the app by Socket Mode, as often as wanted."""
+    """Connect the app over Socket Mode; can be called repeatedly."""
     handlers = []
 
     def connecting(*, ping_interval: float = 0.1) -> SocketModeHandler:
@@ -66,7 +66,7 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
 
 @pytest.fixture
 def paged() -> Iterator[Playground]:
-    """A local Slack with its page."""
+    """A local Slack that serves its web UI."""
     running = Playground()
     running.extra_routes += page.routes(running, manifest=MANIFEST)
     with running:
@@ -75,7 +75,7 @@ def paged() -> Iterator[Playground]:
 
 @pytest.fixture
 def connect_paged(paged) -> Iterator[Callable]:
-    """Connect a bot that `register` has told what to do."""
+    """Connect a bot whose listeners are set up by `register`."""
     with ExitStack() as bots:
 
         def connecting(register: Callable) -> None:

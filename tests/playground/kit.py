@@ -1,4 +1,4 @@
-"""The cast, and short names for clients and Block Kit."""
+"""Sample users, and shorthands for clients and Block Kit."""
 
 import http.client
 from collections.abc import Callable
@@ -13,7 +13,7 @@ from slack_sdk.errors import SlackApiError
 from bot.playground.server import Playground
 
 OTHER_TEAM = "T0ELSEWHERE"
-# For what the stand-in can do and the bot does not ask for.
+# Scopes that the local Slack supports but the bot does not request.
 MORE_SCOPES = {
     *("chat:write.public", "im:read", "mpim:read", "canvases:read"),
     *("reactions:read", "reactions:write", "team:read"),
@@ -21,7 +21,7 @@ MORE_SCOPES = {
 
 
 def settle(slack: Playground) -> Playground:
-    """Add a chair, a member, two guests, somebody from elsewhere, and channels."""
+    """Add a chair, a member, two guests, a user from another workspace, and channels."""
     space = slack.workspace
     space.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
     space.add_user(id="UMEMBER", name="member", tz="Europe/Lisbon")
@@ -63,7 +63,7 @@ def bolt_app(client: WebClient, secret: str | None = None) -> App:
 
 
 def refused(call: Callable[..., object], **kwargs: Any) -> str:
-    """Return the error with which a call is refused."""
+    """Return the error code of a rejected call."""
     with pytest.raises(SlackApiError) as caught:
         call(**kwargs)
     return caught.value.response["error"]

@@ -1,4 +1,4 @@
-"""Requests as the page sends them, without a browser."""
+"""Sends the page's HTTP requests without a browser."""
 
 import http.client
 import json
@@ -22,7 +22,7 @@ MANIFEST = {
 
 
 class Answer:
-    """Status, headers and body of one answer."""
+    """The status, headers and body of a response."""
 
     def __init__(self, response: http.client.HTTPResponse) -> None:
         self.status, self.headers = response.status, response.headers
@@ -41,7 +41,7 @@ def ask(
     headers: dict[str, str | None] | None = None,
     **query: str | int,
 ) -> Answer:
-    """Do one request as the page does it; headers that are None are left out."""
+    """Send a request as the page would, omitting headers that are None."""
     parts = urlsplit(slack.url)
     sent = {"Sec-Fetch-Site": "same-origin"} | (headers or {})
     data = None
@@ -71,7 +71,7 @@ def act(slack: Playground, me: str, place: str, verb: str, **body: Any) -> Any:
 
 
 def shown(trees: list) -> str:
-    """Return the text in trees that went through JSON."""
+    """Return the text of JSON-decoded render trees."""
     return "".join(t if isinstance(t, str) else shown(t[2]) for t in trees)
 
 

@@ -19,12 +19,12 @@ TODAY = NOW.date()
 
 
 def days(count):
-    """Return the day so many days from now."""
+    """Return the date that many days from now."""
     return TODAY + timedelta(days=count)
 
 
 class Office:
-    """A hall whose people do things."""
+    """A ``Hall`` with helpers for action items."""
 
     def __init__(self, database):
         self.hall = a_hall(database)
@@ -35,7 +35,6 @@ class Office:
         return self.hall.do(use_case, name, **arguments)
 
     def key(self, name):
-        """Return the key of a person."""
         with self.database.read() as session:
             who = directory(session, self.sig.id)
         return who.people[self.hall.people[name].person.id]
@@ -57,7 +56,7 @@ class Office:
             return actions.find(session, self.sig.id, number)
 
     def told(self, kind=None):
-        """Return who is to hear what: the keys' verbs and the accounts."""
+        """Return the queued notifications as key verbs and recipient accounts."""
         with self.database.read() as session:
             rows = session.exec(select(OutboxRow).order_by(OutboxRow.id)).all()
             return [
@@ -67,7 +66,6 @@ class Office:
             ]
 
     def messages(self, kind):
-        """Return the messages of a kind."""
         with self.database.read() as session:
             keys = session.exec(
                 select(OutboxRow.key).where(OutboxRow.kind == kind)
@@ -76,12 +74,12 @@ class Office:
 
 
 def an_office(database):
-    """Store the group: a chair, an editor, members of two clusters, an external."""
+    """Store a group with a chair, an editor, members of two clusters and a guest."""
     return Office(database)
 
 
 def many(convenor, user_id, count, *, channel="CSIG"):
-    """Give somebody many things to do, some of them late."""
+    """Assign many action items to one person, some of them overdue."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, channel)
         person = members.find_person(session, TEAM, user_id)

@@ -1,4 +1,4 @@
-"""`convenor run` that tells when Slack asks something, and is never in a hurry."""
+"""`convenor run` with generous time limits; it reports incoming Slack requests."""
 
 from contextlib import contextmanager
 

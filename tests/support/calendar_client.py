@@ -1,4 +1,4 @@
-"""What a calendar program does with the files it gets (RFC 5546, 2.1.5)."""
+"""Simulates how a calendar client processes invitations (RFC 5546, 2.1.5)."""
 
 from datetime import UTC
 
@@ -9,7 +9,7 @@ from support.calendar_rules import check_method
 
 
 def parse(data):
-    """Read a file strictly: any error of the library is one, or of its method."""
+    """Parse a file strictly, failing on any parser error or method violation."""
     found = icalendar.Calendar.from_ical(data)
     assert not found.errors
     assert all(not event.errors for event in found.walk("VEVENT"))
@@ -18,7 +18,7 @@ def parse(data):
 
 
 def instants(data):
-    """Return when the entries of a file begin and end, in UTC, in order."""
+    """Return the sorted start and end times of a file's events, in UTC."""
     events = recurring_ical_events.of(parse(data)).between((1990,), (2060,))
     return sorted(
         (each.start.astimezone(UTC), each.end.astimezone(UTC)) for each in events
@@ -26,7 +26,7 @@ def instants(data):
 
 
 class Client:
-    """Keeps the entry of the highest SEQUENCE, then the latest DTSTAMP, for a UID."""
+    """Keeps, per UID, the event with the highest SEQUENCE, then the latest DTSTAMP."""
 
     def __init__(self):
         self.entries = {}
@@ -40,13 +40,13 @@ class Client:
                 self.entries[uid] = event
 
     def subscribe(self, data):
-        """Take a feed: what it holds is all there is."""
+        """Replace all events with those of a feed."""
         self.entries.clear()
         self.take(data)
 
     @property
     def shown(self):
-        """When the entries that are not cancelled begin, in UTC."""
+        """The start times of the events that are not cancelled, in UTC."""
         return sorted(
             event.start.astimezone(UTC)
             for event in self.entries.values()

@@ -1,4 +1,4 @@
-"""A group with a meeting that is announced, moved and cancelled, for calendars."""
+"""A group for calendar tests: a meeting is announced, rescheduled and cancelled."""
 
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
@@ -27,7 +27,7 @@ ZONE = "Europe/Brussels"
 
 
 def in_days(days, *, clock=NOW):
-    """Return a wall time in that many days."""
+    """Return a local time that many days from now."""
     day = (clock + timedelta(days=days)).date()
     return datetime(day.year, day.month, day.day, 14)  # noqa: DTZ001 - wall time
 
@@ -50,7 +50,7 @@ def a_meeting(local, **changes):
 
 @dataclass
 class Group:
-    """A group in a database, and what can happen to its meetings."""
+    """A stored group, with helpers for changing its meetings."""
 
     database: object
     clock: Clock
@@ -78,7 +78,7 @@ class Group:
         )
 
     def put_on_agenda(self, meeting, title, by="UCHAIR"):
-        """Let somebody add a point; by the chair it is accepted at once."""
+        """Propose an agenda item; the chair's is accepted immediately."""
         role = Role.CHAIR if by == "UCHAIR" else Role.MEMBER
         typed = {"kind": "discussion", "title": title, "minutes": "10"}
         agendas.propose(
@@ -100,7 +100,7 @@ class Group:
         return saved
 
     def guest(self, email="guest@example.eu", **place):
-        """Give somebody without Slack a place, with an address."""
+        """Add a guest who has an email address but no Slack account."""
         with self.database.begin() as session:
             person = members.add_person(session, Person(display_name="A hospital"))
             values = {"purpose": "Advice", "expires_on": None} | place

@@ -1,7 +1,7 @@
-"""What a file of each method may hold (RFC 5546, 3.2.1, 3.2.2 and 3.2.5).
+"""The properties allowed for each method (RFC 5546, 3.2.1, 3.2.2 and 3.2.5).
 
-Properties that may be there any number of times, or that no table speaks of, are not
-listed.
+Properties that may occur any number of times, or that the RFC's tables do not mention,
+are omitted.
 """
 
 from collections import Counter
@@ -29,7 +29,7 @@ STATUS = {
 
 
 def check_method(calendar):
-    """Compare a calendar with the table of its method."""
+    """Validate a calendar against the rules for its method."""
     method = str(calendar["METHOD"])
     for event in calendar.walk("VEVENT"):
         counts = Counter(name for name, _ in event.property_items(recursive=False))

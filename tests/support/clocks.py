@@ -1,4 +1,4 @@
-"""Clocks that a test sets."""
+"""Adjustable clocks for tests."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -10,7 +10,7 @@ from support.factories import NOW
 
 @dataclass
 class Clock:
-    """It stands still until a test lets time pass."""
+    """A frozen clock that moves only when a test advances it."""
 
     moment: datetime = NOW
 
@@ -18,13 +18,13 @@ class Clock:
         return self.moment
 
     def later(self, **time):
-        """Let so much time pass: ``days``, ``minutes``, and so on."""
+        """Advance the clock by ``days``, ``minutes`` and so on."""
         self.moment += timedelta(**time)
 
 
 @dataclass
 class RunningClock:
-    """It goes as time goes, and a test lets more time pass."""
+    """A clock that runs normally and that a test can also advance."""
 
     ahead: timedelta = timedelta()
 
@@ -32,5 +32,5 @@ class RunningClock:
         return system_clock() + self.ahead
 
     def later(self, **time):
-        """Let so much more time pass."""
+        """Advance the clock."""
         self.ahead += timedelta(**time)

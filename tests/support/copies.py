@@ -1,6 +1,6 @@
-"""What fills an empty database is done once; later ones are given a copy of it.
+"""Caches populated databases, so that later tests get a copy.
 
-Importing the sample group takes a third of a second, and many tests begin with it.
+Importing the sample group takes a third of a second, and many tests start with it.
 """
 
 import sqlite3
@@ -25,12 +25,12 @@ _COUNT_ON = "SELECT setval(%s::regclass, coalesce(%s, 1), %s)"
 
 
 def filled(database: Database, key: object, fill: Callable[[], Any]) -> Any:
-    """Fill a database and return what that gave; an empty one may get a copy.
+    """Populate a database, from the cache if it is empty, and return the result.
 
     Args:
-        database: what is to be filled.
-        key: what it is filled with; the same key stands for the same rows.
-        fill: does it, the first time and where there is something already.
+        database: The database to populate.
+        key: The cache key; equal keys must produce the same rows.
+        fill: Populates the database, on a cache miss or if it is not empty.
     """
     if not _is_empty(database):
         return fill()
@@ -39,7 +39,7 @@ def filled(database: Database, key: object, fill: Callable[[], Any]) -> Any:
         result, kept = _KEPT[name]
         (_put_file if database.is_sqlite else _put_rows)(database, kept)
     else:
-        # Each test begins at the same moment: what it is given was there before.
+        # Every test starts at the same time, so its fixture data must be older.
         with time_machine.travel(system_clock() - _BEFORE):
             result = fill()
         kept = (_keep_file if database.is_sqlite else _keep_rows)(database)

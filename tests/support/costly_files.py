@@ -1,4 +1,4 @@
-"""Small files that once took, or still take, a parser far too much time or memory."""
+"""Small files that cost, or used to cost, a parser excessive time or memory."""
 
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile

@@ -1,6 +1,6 @@
-"""Five Danish clusters in the sample group, as they were before they became one.
+"""The sample group with five Danish clusters, as they were before their merger.
 
-The names and the day are public facts; who did what for them is made up.
+The names and the date are public facts; the people and their work are fictional.
 """
 
 import json
@@ -27,7 +27,7 @@ TEAM, CHANNEL, CHAIR = "T0PLAYGROUND", "CSIG", "UCHAIR"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 AS_OF = date(2021, 11, 15)
 SUCCESSOR = "Danish Life Science Cluster"
-# Key -> name and seat.
+# Key -> name and location.
 CLUSTERS = {
     "biopeople": ("Biopeople", "Copenhagen"),
     "chc": ("Copenhagen Healthtech Cluster", "Copenhagen"),
@@ -35,7 +35,7 @@ CLUSTERS = {
     "mtic": ("MedTech Innovation Consortium", "Aarhus"),
     "welfare-tech": ("Welfare Tech", "Odense"),
 }
-# Whose practice it is, and whom the text names as the organisation.
+# The cluster that owns each practice, and the organisation named in its text.
 _PRACTICES = {
     "P-06": ("mtic", "MedTech Innovation Consortium"),
     "P-07": ("mtic", "MTIC with hospitals and municipalities"),
@@ -49,7 +49,7 @@ def clock():
 
 
 def the_file():
-    """Return the sample group with the five clusters in the place of the one."""
+    """Return the sample group with the five clusters in place of the merged one."""
     value = json.loads(json.dumps(the_corpus()).replace('"cl-dk"', '"welfare-tech"'))
     (model,) = (each for each in value["clusters"] if each["id"] == "welfare-tech")
     value["clusters"].remove(model)
@@ -78,7 +78,7 @@ def the_file():
 
 
 def _give_work(actions):
-    """Leave two actions open, owned by one cluster each and helped by another."""
+    """Add two open actions, each owned by one cluster and supported by another."""
     owned = [each for each in actions if each["owner"] == "welfare-tech"]
     first, second = owned[0], owned[-1]
     assert first["status"] == "done", "what is done stays where it is"
@@ -112,7 +112,7 @@ def chair(database):
 
 
 def ids(database, sig_id):
-    """Return the clusters of the group: ids by key."""
+    """Return the group's cluster ids by key."""
     with database.read() as session:
         return {each.key: each.id for each in clusters.clusters(session, sig_id)}
 
@@ -130,7 +130,7 @@ def the_plan(database, who, **changes):
 
 
 def merge(database, who, nonce="nonce", **changes):
-    """Preview and agree; return the succession."""
+    """Preview and confirm the merger, and return it."""
     plan = the_plan(database, who, **changes)
     shown = mergers.preview(database, clock, caller=who, plan=plan)
     return mergers.commit(
@@ -139,7 +139,7 @@ def merge(database, who, nonce="nonce", **changes):
 
 
 def paper(database, sig_id):
-    """Return the paper drafted now, as a fixed day has it."""
+    """Return a draft of the paper, generated for a fixed date."""
     return build_draft(snapshot_for_operator(database, sig_id), as_of=AS_OF)
 
 
@@ -166,7 +166,7 @@ def action(database, who, key):
 
 
 def everything(database, who, folder):
-    """Return the export of the group and the paper: what people can see of it."""
+    """Return the group's export and its paper, i.e. all user-visible state."""
     value = give(database, folder, sig_id=who.sig.id)
     with database.read() as session:
         profiles = clusters.clusters(session, who.sig.id)
@@ -179,5 +179,5 @@ def undo(database, who, made):
 
 
 def new_id(database, who):
-    """Return the id of the cluster that the five became."""
+    """Return the id of the merged cluster."""
     return ids(database, who.sig.id)["danish-life-science-cluster"]

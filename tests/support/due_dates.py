@@ -1,8 +1,8 @@
-"""Due dates in words, where and when they are said, and what they mean.
+"""Due date phrases, with the time and zone they are typed in and the expected result.
 
-Each line of the tables below is a phrase and what it means: a day; "?" with the days
-that it may mean; "over" with the day it was, and perhaps the same a year later; "no
-day" for what no calendar has; "none" for words that are no date at all.
+Each table line has a phrase and its result: a date; "?" with the candidate dates;
+"over" with the past date, and possibly the same date a year later; "no day" for an
+impossible date; "none" for text that is not a date.
 """
 
 from datetime import date
@@ -233,7 +233,7 @@ by Monday morning | 2027-02-15
 noon on Friday | 2027-02-12
 3 December, 14:00 CET | 2027-12-03
 """
-# Where the clocks are changed, and where it is another day already or still.
+# Daylight saving changes, and time zones where the date differs.
 ELSEWHERE = [
     # Half an hour before midnight in winter time, and after it in summer time.
     (BRUSSELS, "2027-03-27T22:30", "today | 2027-03-27"),
@@ -289,7 +289,7 @@ ELSEWHERE = [
     (BRUSSELS, "2028-02-29T12:00", "in a month | 2028-03-29"),
     (BRUSSELS, "2028-03-01T12:00", "29 February | over 2028-02-29"),
     (BRUSSELS, "2028-08-29T12:00", "in six months | 2029-02-28"),
-    # The ends of months and years.
+    # Month and year ends.
     (BRUSSELS, "2027-01-31T12:00", "in a month | 2027-02-28"),
     (BRUSSELS, "2027-01-31T12:00", "end of next month | 2027-02-28"),
     (BRUSSELS, "2027-01-31T12:00", "next month | 2027-02-28"),
@@ -317,7 +317,7 @@ ELSEWHERE = [
     (BRUSSELS, "2027-02-13T12:00", "in 1 working day | 2027-02-15"),
 ]
 
-# A line; its title, where that is another; and what its date means.
+# An input line, its title if different, and the expected date.
 FOUND = """
 send the figures by 3 December | send the figures | 2027-12-03
 send the figures in two weeks | send the figures | 2027-02-24

@@ -1,4 +1,4 @@
-"""Databases that are opened for one test after the other."""
+"""Database engines reused across tests."""
 
 import sqlalchemy as sa
 
@@ -7,17 +7,17 @@ from storage.common.database import Database, open_database
 
 
 class Engines:
-    """Opens databases; an engine remembers the statements that it has compiled.
+    """Opens databases, reusing engines for their compiled statement cache.
 
-    Each test has a ``Database`` of its own: what the program keeps beside one, such as
-    texts to compare with, was kept for other rows.
+    Each test gets its own ``Database``, because the application's per-database caches
+    (such as texts for similarity checks) would be stale.
     """
 
     def __init__(self) -> None:
         self._known: dict[tuple[str, Clock], sa.Engine] = {}
 
     def open(self, url: str, *, clock: Clock = system_clock) -> Database:
-        """Return the database at an address, whatever is there now."""
+        """Return the database at a URL with its current contents."""
         if (url, clock) not in self._known:
             self._known[url, clock] = open_database(url, clock=clock)._engine
         return Database(self._known[url, clock])

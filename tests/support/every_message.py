@@ -1,7 +1,7 @@
-"""One message of every kind that the bot ever posts, about things of one scene.
+"""One example of every kind of message that the bot posts, built from one scene.
 
-The scene's database is changed on the way: some messages are true only when a group
-has lost its channel, or its chairs. Give a copy.
+This modifies the scene's database, because some messages apply only to a group that has
+lost its channel or its chairs. Pass a copy.
 """
 
 from collections.abc import Callable, Iterator
@@ -34,13 +34,13 @@ from support.factories import NOW
 from who_may.meeting_doings import a_draft
 from who_may.scene import TODAY, Scene
 
-# A channel of no group: where the bot says hello.
+# A channel without a group, where the bot posts its welcome.
 FREE = "CFREE"
 Say = Callable[[Scene], OutboxMessage]
 
 
 def _of(kind, about, *, to="author", key="a:b:r1:c") -> Say:
-    """Return what makes a message to a person about a thing of the scene."""
+    """Return a factory for a message to a person about a record of the scene."""
 
     def say(scene: Scene) -> OutboxMessage:
         object_id = about(scene) if callable(about) else getattr(scene.ids, about)
@@ -105,14 +105,14 @@ def _answered(scene: Scene) -> str:
 
 
 def _before(scene: Scene) -> str:
-    """Return the key of the reminder that asks who comes."""
+    """Return the key of the RSVP reminder."""
     with scene.database.read() as session:
         _, coming = meetings.find_by_id(session, scene.ids.coming_id)
     return reminder_key(coming.id, DEFAULT_LEAD_TIMES[0], coming.starts_at)
 
 
 def _without_minutes(scene: Scene) -> OutboxMessage:
-    """Return the request for notes of a meeting that nobody started."""
+    """Return the request for notes of a meeting that was never started."""
     reader = scene.callers["secretariat"].person
     with scene.database.read() as session:
         meeting = meetings.find(session, scene.sig.id, scene.ids.unattended)
@@ -134,7 +134,7 @@ def _forwarded(scene: Scene) -> str:
 
 
 def _to_do(kind: MessageKind) -> Say:
-    """Return what makes a reminder of an action of the member that is due today."""
+    """Return a factory for a reminder of the member's action that is due today."""
 
     def say(scene: Scene) -> OutboxMessage:
         sig, source = scene.sig, "reminded"
@@ -168,7 +168,7 @@ def _to_do(kind: MessageKind) -> Say:
 
 
 def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
-    """Return what makes a notice about a meeting that was changed so often."""
+    """Return a factory for a notice about a meeting changed that many times."""
 
     def say(scene: Scene) -> str:
         return f"meeting:{getattr(scene.ids, name)}:{kind}:{sequence}:channel"
@@ -177,7 +177,7 @@ def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
 
 
 def _question(scene: Scene) -> OutboxMessage:
-    """Return what an author hears once a week about what an idea lacks."""
+    """Return the weekly question to an author about what an idea is missing."""
     person = scene.callers["author"].person
     asked = _of(
         K.PRACTICE_PERMISSION, "idea", key=f"practice:{scene.ids.idea}:permission"
@@ -345,12 +345,12 @@ _WITHOUT_CHANNEL = {K.CHANNEL_ARCHIVED, K.CHANNEL_DELETED, K.CHANNEL_LEFT}
 
 
 def covered() -> set[MessageKind]:
-    """Return the kinds for which there is a message here."""
+    """Return the message kinds that have an example here."""
     return set(_MESSAGES)
 
 
 def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
-    """Yield a message of every kind with what is posted, as the worker renders it."""
+    """Yield each kind of message with its post, as rendered by the worker."""
     tell_all(scene)
     for kind, say in _MESSAGES.items():
         with scene.database.begin() as session:
@@ -368,7 +368,7 @@ def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
 
 
 def tell_all(scene: Scene) -> None:
-    """Let everything be sent that waits, as far as the database is concerned."""
+    """Mark all pending messages as sent in the database."""
     with scene.database.begin() as session:
         for row in session.exec(select(OutboxRow)):
             row.state = MessageState.SENT

@@ -1,4 +1,4 @@
-"""Ways to break the corpus, each with what the report must say."""
+"""Ways to corrupt the corpus, each with the expected error report."""
 
 import re
 
@@ -200,7 +200,7 @@ HISTORY = "objectives_history"
 
 
 def broken(case):
-    """Return what breaks a group and the beginning of what is said then."""
+    """Return a corruption of a group and the start of the expected error."""
     record, field, value, reason = case
     steps = [int(step) if step.isdigit() else step for step in field.split(".")]
     named = re.sub(r"\.(\d+)", r"[\1]", field)
@@ -208,7 +208,7 @@ def broken(case):
     return change([*RECORDS[record], *steps], value), f"{place}: {reason}"
 
 
-# Of the group's life: each field with what its form refuses.
+# The group's activity records: each field with a value that its form rejects.
 _LIFE = {
     "acronym": (CLUSTER, "acronym", "x" * 31, "That's 31 characters; the limit is 30."),
     "city": (CLUSTER, "city", "x" * 81, "That's 81 characters; the limit is 80."),

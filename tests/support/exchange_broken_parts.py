@@ -1,4 +1,4 @@
-"""Ways to break what belongs to records, each with what the report must say."""
+"""Ways to corrupt nested records, each with the expected error report."""
 
 RECOMMENDATION = "recommendations[0] R-01"
 PAPER = "white_paper"
@@ -28,7 +28,7 @@ _LIST = "This must be a list [ ... ]."
 _MISSING = "This is missing."
 _TWICE = "appears twice."
 _FIRST = "The end date can't be before the start date."
-# The record, the field that is changed, its value, and what is said of which field.
+# The record, the changed field, its value, and the expected error and its field.
 PARTS = {
     "rounds": (RECOMMENDATION, "rounds", {}, _LIST),
     "author": (RECOMMENDATION, "author", "nobody", _UNKNOWN),
@@ -225,7 +225,7 @@ PARTS = {
 
 
 def breaking(case):
-    """Return how a case breaks the full group, whose it is and what is said."""
+    """Return a case's corruption of the full group, its record and the expected error."""
     record, field, value, reason = case
     *there, last = [
         *RECORDS[record],

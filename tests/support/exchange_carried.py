@@ -1,6 +1,6 @@
-"""Which tables the files of a group carry, and why the others are in no file.
+"""The tables included in a group's export, and why the others are excluded.
 
-A test fails for a table, and for a column, that is neither carried nor named here.
+A test fails for any table or column that is neither exported nor listed here.
 """
 
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ _THREAD = "belongs to a message in a channel of the old server"
 _PLAIN = _TIMES
 _LOCKED = _TIMES | _LOCK
 
-# The tables whose rows are carried, with the columns that are not.
+# Exported tables, with their excluded columns.
 CARRIED: Mapping[str, Mapping[str, str]] = {
     "action_carry": _PLAIN,
     "action_co_owner": _PLAIN,
@@ -110,7 +110,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     | {"moved": "what changed hands is undone only where it was done"},
     "white_paper": _LOCKED | _EXTRA,
 }
-# The tables that are in no file.
+# Tables that are never exported.
 LEFT_OUT: Mapping[str, str] = {
     "audit_event": "who did what by ids that mean something in this database only",
     "calendar_feed": "secret addresses of calendars; they are made anew",

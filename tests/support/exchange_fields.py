@@ -1,4 +1,4 @@
-"""The reference of the fields of a file, written from how records are declared."""
+"""Generates the exchange format's field reference from the record declarations."""
 
 from dataclasses import MISSING, replace
 
@@ -51,7 +51,6 @@ _NUMBERED = {
 
 
 def page():
-    """Return the whole page."""
     return "\n".join(
         [HEAD, *(line for name in PARTS for line in _table(name, PARTS[name]))]
     )
@@ -63,7 +62,7 @@ def _table(path, record):
     yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
     for each in fields:
         is_needed = usual.get(each.attribute, each.default) is MISSING
-        if isinstance(each.kind, kinds.Numbered):  # its identifier may tell it
+        if isinstance(each.kind, kinds.Numbered):  # may be derived from the identifier
             is_needed = each.default is MISSING
         is_needed |= record is PracticeRecord and each.name in REQUIRED
         name = f"**`{each.name}`**" if is_needed else f"`{each.name}`"
@@ -79,7 +78,7 @@ def _fields(record):
         if isinstance(each.kind, kinds.Inline):
             yield from _fields(each.kind.of)
         elif record is PracticeContent and each.name in LIMITS:
-            # It counts what one reads, without the signs of formatting.
+            # The limit counts visible text, without formatting characters.
             yield replace(each, kind=kinds.LongText(LIMITS[each.name]))
         else:
             yield each

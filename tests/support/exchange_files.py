@@ -1,4 +1,4 @@
-"""Importing and exporting in tests: the corpus, and short ways to take and give it."""
+"""Import and export helpers for tests, and the corpus."""
 
 import json
 from datetime import UTC, datetime
@@ -12,7 +12,7 @@ from storage.group import sigs
 from support import copies
 from support.paths import ROOT
 
-# The sample group of the demo is what the tests read, so that there is one.
+# The tests use the demo's sample group, so there is only one to maintain.
 CORPUS = ROOT / "bot" / "cli" / "sample_group.json"
 
 
@@ -31,7 +31,7 @@ def take(database, value, **options):
 
 
 def prepare(database, value):
-    """Let a database hold what the import of a file into an empty one leaves there."""
+    """Populate a database as if the file had been imported into an empty one."""
     data = json.dumps(value).encode()
     copies.filled(database, data, lambda: take(database, data))
 
@@ -43,7 +43,7 @@ def give(database, folder, sig_id=None):
 
 
 def problems_of(database, value):
-    """Import a file that must be refused as a whole, and return the reasons."""
+    """Import a file that must be rejected entirely, and return the errors."""
     with database.read() as session:
         before = sigs.all_sigs(session)
     with pytest.raises(ImportRejectedError) as caught:

@@ -1,4 +1,4 @@
-"""A file that says everything a group can say beyond what the sample says."""
+"""An exchange file that uses every field that the sample group leaves out."""
 
 import copy
 
@@ -80,7 +80,7 @@ SCHEME = {
     "starts_on": "2026-09-01",
     "ends_on": "2027-03-31",
     "website": "https://example.org/vouchers",
-    "acronym": "IV",  # a field that only a later version knows
+    "acronym": "IV",  # a field from a future version
 }
 MEMBER = {
     "id": "m-ee",

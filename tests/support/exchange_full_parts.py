@@ -1,4 +1,4 @@
-"""What belongs to the records of the full group, and records of its own."""
+"""Nested and additional records of the full group."""
 
 MEANWHILE = "2026-11-10T09:30:15.000007Z"
 ASKED = {

@@ -1,4 +1,4 @@
-"""A small group for tests of what belongs to records, and people at work in it."""
+"""A small group with work in progress, for tests of nested records."""
 
 from support.exchange_files import give
 from support.exchange_full_parts import COMMENTS, DRAFTS, WINDOWS
@@ -21,7 +21,7 @@ def a_position(cluster, stance, said_at=AT, **said):
 
 
 def the_small_group():
-    """Return a small group in which people have begun to work."""
+    """Return a small group with work in progress."""
     return {
         "clusters": [
             {"id": "c", "name": "C", "country": "EE"},
@@ -79,7 +79,7 @@ def summary_of(given):
 
 
 def talk(given):
-    """Let people speak about the paper of a group."""
+    """Add comments on the group's paper."""
     everybody = {"m-ee": "m", "chair": "m", "cl-ee": "c"}
     paper_of(given)["comment_windows"] = named(WINDOWS, everybody)
     paper_of(given)["comments"] = named(COMMENTS, everybody)
@@ -96,7 +96,7 @@ def named(value, names):
 
 
 def held(given):
-    """Let the meeting have been held and its minutes been written."""
+    """Record the meeting as held, with minutes."""
     given["meetings"][0] |= {
         "notes": [
             {"position": 1, "point": 2, "text": "A note.", "author": "m"},

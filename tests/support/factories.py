@@ -1,4 +1,4 @@
-"""Values with sensible defaults: name only what the test is about."""
+"""Factories with sensible defaults; pass only what the test is about."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -58,7 +58,7 @@ def a_practice(**changes):
 
 
 def a_member(person_id, role=Role.MEMBER, cluster_id=None, **person):
-    """Return somebody in a group; whoever has the higher id came later."""
+    """Return a member; a higher id means that they joined later."""
     return Member(
         person=Person(id=person_id, team_id="T1", user_id=f"U{person_id}", **person),
         place=Membership(

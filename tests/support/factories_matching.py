@@ -1,4 +1,4 @@
-"""Needs and offers for tests: name only what the test is about."""
+"""Factories for offers and requests; pass only what the test is about."""
 
 from datetime import time, timedelta
 
@@ -41,7 +41,7 @@ def a_statement(**changes):
 
 
 def two_clusters(database, channel="CSIG", quiet=(time(0), time(0))):
-    """Store a group that has themes and two clusters, by default no quiet hours."""
+    """Store a group with themes, two clusters and, by default, no quiet hours."""
     with database.begin() as session:
         group = Sig(name="Group", quiet_from=quiet[0], quiet_until=quiet[1])
         sig = sigs.add(session, group)

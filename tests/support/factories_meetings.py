@@ -1,4 +1,4 @@
-"""Meetings with sensible defaults: name only what the test is about."""
+"""Meeting factories with sensible defaults; pass only what the test is about."""
 
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
@@ -9,7 +9,7 @@ BRUSSELS = "Europe/Brussels"
 
 
 def a_meeting(starts_local=None, **changes):
-    """Return a meeting of an hour at a wall time of its zone."""
+    """Return a one-hour meeting at a local time in its zone."""
     zone = changes.pop("zone", BRUSSELS)
     wall = starts_local or datetime(2026, 12, 8, 14, 0)  # noqa: DTZ001 - wall time
     values = {

@@ -72,7 +72,7 @@ def a_consent(**changes):
 
 
 def a_practice(number=1, *, consent=None, **changes):
-    """Return an accepted, public practice; ``changes`` go where their names belong."""
+    """Return an accepted, public practice; ``changes`` are applied by field name."""
     content = {
         "title": f"Practice {number}",
         "summary": "A summary.",

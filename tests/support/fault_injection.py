@@ -1,4 +1,4 @@
-"""Bots as processes, people who share practices meanwhile, and what goes wrong."""
+"""Fault injection for bot processes while simulated users share practices."""
 
 import hashlib
 import itertools
@@ -25,7 +25,7 @@ PASSING = ("internal_error", "service_unavailable", "request_timeout")
 
 
 class Site:
-    """A Slack and a database; ``accepted`` is what people were told is saved."""
+    """A local Slack and a database; ``accepted`` is what was confirmed as saved."""
 
     def __init__(self, slack, url, folder, stack):
         self.slack, self.url, self.folder, self.stack = slack, url, folder, stack
@@ -47,7 +47,7 @@ class Site:
 
     @contextmanager
     def people_write(self, pause=0.1):
-        """Let them share one practice after another until the block ends."""
+        """Have users share practices continuously until the block exits."""
         over = threading.Event()
 
         def write(user):
@@ -64,7 +64,7 @@ class Site:
                 each.result()
 
     def _share(self, person):
-        """Do as people do: press again until the form closes."""
+        """Resubmit until the form closes, as a user would."""
         title = hashlib.sha256(bytes(next(self._numbers))).hexdigest()
         title = title.translate(str.maketrans("0123456789", "ghijklmnop"))
 
@@ -93,7 +93,7 @@ class Site:
             return session.scalars(sa.text(query)).all()
 
     def outcome(self):
-        """Wait for the last announcement; return how many are lost and doubled."""
+        """Wait for the last announcement; return the lost and duplicated counts."""
         unsent = "state IN ('pending', 'claimed') AND recipient = 'CSIG'"
         wait_for(lambda: not self.ask(f"SELECT id FROM outbox WHERE {unsent}"))  # noqa: S608
         stored = Counter(self.ask("SELECT title FROM practice_revision"))
@@ -116,7 +116,7 @@ class Site:
 
     @contextmanager
     def database_away(self):
-        """Cut all connections to PostgreSQL, and let none in."""
+        """Drop all PostgreSQL connections and refuse new ones."""
         url = sa.make_url(self.url)
         allow = f"ALTER DATABASE {url.database} ALLOW_CONNECTIONS"
         ours = f"pg_stat_activity WHERE datname = '{url.database}'"
@@ -130,7 +130,7 @@ class Site:
 
     @contextmanager
     def disk_full(self, *bots):
-        """Let the system refuse writes to SQLite; PostgreSQL raises its own error."""
+        """Simulate a full disk: the OS fails SQLite's writes; PostgreSQL raises an error."""
         with ExitStack() as mending:
             if self.database.is_sqlite:
                 for bot in bots:

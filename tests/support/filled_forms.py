@@ -1,4 +1,4 @@
-"""Forms for people without Slack, filled in as they would."""
+"""Fills in the offline forms as someone without Slack would."""
 
 import csv
 import io
@@ -28,15 +28,15 @@ ANSWERS = {
 
 
 def as_markdown(*practices):
-    """Write each practice's answers below their questions, as the form asks to."""
+    """Write each practice's answers below the questions, as the form instructs."""
     return "\n".join(_one(answers) for answers in practices)
 
 
 def _one(answers):
     form = EMPTY
     for name, text in answers.items():
-        # The form says: a line that begins with # needs a \ in front of it. One that
-        # begins with \ or > needs it to stay as it is.
+        # As the form instructs, escape a leading # with a backslash. A leading
+        # backslash or > needs one too, to be preserved.
         typed = re.sub(r"^([^\S\n]*)(?=[#>\\])", r"\1\\", text, flags=re.MULTILINE)
         heading = f"## {LABELS[name]}\n"
         head, _, rest = form.partition(heading)
@@ -58,7 +58,7 @@ def as_table(*practices, separator=";", newline="\r\n"):
 
 
 def answers_of(content):
-    """Return a text of a practice as somebody would type it."""
+    """Return a practice's text as a user would type it."""
     found = {}
     for question in QUESTIONS:
         if question.name.startswith("funding_"):

@@ -44,7 +44,7 @@ def a_submitted_practice(database, *, channel, chair):
 
 
 def onboard(database, channel, *user_ids, team=TEAM):
-    """Let people be members of the channel's group who have seen the notice."""
+    """Add members to the channel's group who have already seen the privacy notice."""
     with database.begin() as session:
         sig = sigs.by_channel(session, team, channel)
         if sig is None:
@@ -77,7 +77,7 @@ def enqueue(database, practice, key="first", *, recipient, due_at=NOW, **changes
 
 
 def the_sample_group(database):
-    """Import the group of the year 2021 and return it."""
+    """Import the 2021 sample group and return it."""
 
     def fill():
         return exchange.import_file(database, lambda: NOW, CORPUS).sig
@@ -86,14 +86,14 @@ def the_sample_group(database):
 
 
 def the_sample_group_in(url):
-    """Import that group into a database that a bot is to begin with."""
+    """Import the sample group into the database that a bot will start with."""
     database = open_database(url)
     the_sample_group(database)
     database.close()
 
 
 def a_caller(database, sig, role, user="UCALLER", **place):
-    """Put somebody into a group and return them as a caller."""
+    """Add a member to a group and return them as a caller."""
     with database.begin() as session:
         person = members.add_person(session, Person(team_id=TEAM, user_id=user))
         members.set_membership(
@@ -104,7 +104,7 @@ def a_caller(database, sig, role, user="UCALLER", **place):
 
 
 def a_cluster(database, sig_id, country):
-    """Store a cluster of a country, or return the one there is; its id."""
+    """Get or create a country's cluster and return its id."""
     with database.begin() as session:
         for known in clusters.clusters(session, sig_id):
             if known.country == country:
@@ -116,7 +116,7 @@ def a_cluster(database, sig_id, country):
 
 
 def seat(database, channel, user_id, role, country=None, *, team=TEAM):
-    """Give somebody a role in the channel's group, and a cluster to speak for."""
+    """Give someone a role in the channel's group and a cluster to represent."""
     onboard(database, channel, user_id, team=team)
     with database.read() as session:
         sig = sigs.by_channel(session, team, channel)
@@ -130,6 +130,6 @@ def seat(database, channel, user_id, role, country=None, *, team=TEAM):
 
 
 def remove_membership(session, sig_id, person_id):
-    """Take somebody's place away, as whoever leaves a group loses it."""
+    """Remove a membership, as when someone leaves the group."""
     session.delete(session.get_one(MembershipRow, (sig_id, person_id)))
     session.flush()

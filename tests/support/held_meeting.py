@@ -1,4 +1,4 @@
-"""A small group with a meeting that is held, for tests of use cases."""
+"""A small group with a meeting in progress, for tests of use cases."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -20,7 +20,7 @@ from support.scenarios_meetings import a_planned_meeting
 
 @dataclass
 class Hall:
-    """A group of two clusters, its people, and a clock that can be set."""
+    """A group of two clusters, its members and an adjustable clock."""
 
     database: object
     sig: Sig
@@ -77,7 +77,7 @@ class Hall:
 
 
 def a_hall(database, *, meeting=True):
-    """Store the group; its chair speaks for no cluster."""
+    """Store the group; its chair represents no cluster."""
     sig, people, number = copies.filled(
         database, ("hall", meeting), lambda: _fill(database, meeting=meeting)
     )

@@ -1,4 +1,4 @@
-"""A group with much to do for one person, and Home as its people see it."""
+"""A group with one very busy member, and helpers for rendering the Home tab."""
 
 import json
 from dataclasses import replace
@@ -45,7 +45,7 @@ _STATES = (
 
 
 def fill(session, who, *, actions=0, practices=0, polls=0, rounds=0, first=1):
-    """Give somebody so many actions, practices, reviews of them, polls and rounds."""
+    """Give a member that many actions, practices, reviews, polls and rounds."""
     sig_id, person_id = who.sig.id, who.person.id
     session.add_all(
         ActionItemRow(
@@ -106,7 +106,7 @@ def fill(session, who, *, actions=0, practices=0, polls=0, rounds=0, first=1):
 
 
 def _recommendation(sig_id, number):
-    """Return a recommendation about which the clusters are asked."""
+    """Return a recommendation on which the clusters are being consulted."""
     return RecommendationRow(
         sig_id=sig_id,
         number=number,
@@ -149,7 +149,7 @@ def clock():
 
 
 def somebody(database, sig, role=Role.MEMBER, user="UCALLER", country=None, **place):
-    """Put somebody into the group who has seen the privacy notice."""
+    """Add a member who has already seen the privacy notice."""
     if country:
         place["cluster_id"] = a_cluster(database, sig.id, country)
     who = a_caller(database, sig, role, user, **place)
@@ -168,7 +168,7 @@ def screen(database, user="UCALLER", now=NOW):
 
 
 def shown(found, notice=""):
-    """Return Home with all below *More*, checked as Slack checks it."""
+    """Return the Home tab with *More* expanded, validated against Slack's rules."""
     if found.home is not None:
         found = replace(found, home=replace(found.home, is_unfolded=True))
     view = page.view(found, notice=notice).to_dict()

@@ -1,4 +1,4 @@
-"""Hostile texts, and what holds of the paper and of Slack's messages for each."""
+"""Hostile input, and the invariants that the paper and Slack messages must keep."""
 
 import json
 import re
@@ -18,7 +18,7 @@ TEXTS = sorted(
     {each["value"] for entry in ENTRIES for each in entry["inputs"]}
     | {"a" + "\u0301" * 2999, "<!subteam^S1> & <@U1> `x` \\", "[x]: y {: .c}"}
 )
-# Signs that mean something to one reader of Markdown or another, or to a template.
+# Characters with a special meaning in some Markdown parser or in a template.
 MORE_TEXTS = [
     "Heading\n===\nand text",
     "Heading\n---\nand text",
@@ -48,7 +48,7 @@ OUTSIDERS = {
     *("button", "link", "base", "video", "audio"),
 }
 PINGS = ("<!channel", "<!here", "<!everyone", "<!subteam", "<@U", "<javascript:")
-# The texts of a practice that stand in its box.
+# The practice fields that are printed in its box.
 PRINTED = {
     *("title", "title_original", "summary", "problem", "description", "organisation"),
     *("stakeholders", "resources", "evidence", "difficulties", "transfer"),
@@ -57,9 +57,9 @@ PRINTED = {
 
 
 def assert_paper_holds(snapshot, *, bare, as_of, printed):
-    """Read the paper as every reader does; ``bare`` is the same without the texts.
+    """Check the paper with every parser; ``bare`` is the paper without the texts.
 
-    ``printed`` are the texts with the printed fields that each was typed into.
+    ``printed`` pairs each text with the printed fields it was entered in.
     """
     draft = documents.build_draft(snapshot, as_of=as_of)
     without = documents.build_draft(bare, as_of=as_of)
@@ -77,7 +77,7 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
         assert len(found) == 2, name
         assert not FORBIDDEN & {tag for path in found for tag in path}, name
         assert not OUTSIDERS & set(page.elements), name
-        # The paper's own pictures, and no other.
+        # Only the paper's own images are allowed.
         assert page.elements.count("img") in {0, len(alt_texts_by_name(draft.document))}
         assert not [each for each in page.attributes if each[:2] == "on"], name
         assert all(len(set(shape)) == 1 for shape in page.shapes), name
@@ -95,7 +95,7 @@ def headings(page):
 
 
 def _said(printed):
-    """Return how often each text was typed into a field that the paper prints."""
+    """Count how often each text was entered in a printed field."""
     times = Counter()
     for text, fields in printed:
         times[folded(normalise(text))] += len(PRINTED & set(fields))
@@ -103,7 +103,7 @@ def _said(printed):
 
 
 def assert_slack_shows_text(*, views=(), posts=()):
-    """What Slack would not show is refused; nobody is called by a text."""
+    """Assert that Slack would display the content and that no text mentions anyone."""
     seen = [view.to_dict() for view in views]
     for view in seen:
         playground_validation.check_view(view, kind="modal")
@@ -124,7 +124,7 @@ def mrkdwn_in(value):
     elif hasattr(value, "to_dict"):
         yield from mrkdwn_in(value.to_dict())
     elif isinstance(value, dict):
-        # What has no type is a message with its own text.
+        # An object without a type is a message with top-level text.
         if value.get("type", "mrkdwn") == "mrkdwn" and isinstance(
             value.get("text"), str
         ):

@@ -1,4 +1,4 @@
-"""A mail server that keeps what it gets, and can misbehave."""
+"""A mail server that records messages and can simulate failures."""
 
 import asyncio
 import email
@@ -18,11 +18,11 @@ FROM = "group@example.eu"
 
 @dataclass
 class Postbox:
-    """The handler of a mail server that keeps what it gets, and can misbehave.
+    """An SMTP handler that records messages and can simulate failures.
 
-    ``answers`` are given in place of a yes, one after another; ``hangs_up``: it takes
-    the e-mail and ends the connection without an answer. ``seconds`` are how long it
-    thinks about a recipient.
+    ``answers`` are returned in order instead of a success reply. With ``hangs_up`` it
+    accepts the email and disconnects without replying. ``seconds`` is the delay per
+    recipient.
     """
 
     mails: list = field(default_factory=list)
@@ -76,7 +76,7 @@ def calendar_of(mail):
 
 
 def hang_up(server, callers):
-    """End every connection at once, and count them."""
+    """Close every connection immediately, and count them."""
     with suppress(OSError):
         while True:
             connection, _ = server.accept()

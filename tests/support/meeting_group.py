@@ -1,4 +1,4 @@
-"""Meetings in a value or in a real database, ready for a test."""
+"""Meeting helpers for tests, in memory or in a real database."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -24,7 +24,7 @@ ZONE = "Europe/Brussels"
 
 
 def a_meeting(starts_at=NOW + timedelta(days=10), **changes):
-    """Return a meeting in ten days, unless told otherwise."""
+    """Return a meeting, by default ten days from now."""
     local = starts_at.astimezone(ZoneInfo(ZONE)).replace(tzinfo=None)
     values = {
         "id": 1,
@@ -42,7 +42,7 @@ def a_meeting(starts_at=NOW + timedelta(days=10), **changes):
 
 
 def an_item(item_id, position=None, **changes):
-    """Return a point of ten minutes that is on the agenda."""
+    """Return an accepted ten-minute agenda item."""
     values = {
         "id": item_id,
         "position": item_id if position is None else position,
@@ -62,20 +62,20 @@ def plan(database, sig_id, *, now=NOW, days=10, **changes):
 
 
 def change(database, sig_id, meeting, **changes):
-    """Let something become of a meeting."""
+    """Update a stored meeting."""
     with database.begin() as session:
         known = meetings.find(session, sig_id, meeting.number)
         return meetings.change(session, sig_id, replace(known, **changes))
 
 
 def read(database, sig_id, meeting):
-    """Return a meeting as it is stored."""
+    """Load a meeting from the database."""
     with database.read() as session:
         return meetings.find(session, sig_id, meeting.number)
 
 
 def put(database, sig_id, meeting, *titles, **changes):
-    """Put points on a meeting's agenda; return them."""
+    """Add items to a meeting's agenda and return them."""
     with database.begin() as session:
         last = len(meetings.find(session, sig_id, meeting.number).agenda)
         return [
@@ -90,13 +90,12 @@ def put(database, sig_id, meeting, *titles, **changes):
 
 
 def group_in(database, channel, *, team=TEAM):
-    """Return the channel's group."""
     with database.read() as session:
         return sigs.by_channel(session, team, channel)
 
 
 def seated(database, channel):
-    """Seat a chair, two people of one cluster, one of another, and an observer."""
+    """Add a chair, two members of one cluster, one of another, and an observer."""
     seat(database, channel, "UCHAIR", Role.CHAIR)
     seat(database, channel, "UMEMBER", Role.MEMBER, "EE")
     seat(database, channel, "UOTHER", Role.ALTERNATE, "EE")
@@ -106,7 +105,7 @@ def seated(database, channel):
 
 
 def guest(database, channel, user_id, *, team=TEAM, **terms):
-    """Invite an external to some meetings, or to all."""
+    """Invite a guest to some or all meetings."""
     onboard(database, channel, user_id, team=team)
     sig = group_in(database, channel, team=team)
     with database.begin() as session:

@@ -1,8 +1,8 @@
-"""What time it is while tests run: never what the clock of the machine says.
+"""The simulated time at which tests run, independent of the system clock.
 
-Each test begins at the same moment, and time goes on from there. ``pytest --at`` names
-another one, with a place if the machine is to stand there:
-``2028-02-29T12:00+00:00`` or ``2026-12-20T23:59 Pacific/Auckland``.
+Each test starts at the same moment, and time runs on from there. ``pytest --at`` sets
+another moment, optionally with the machine's time zone: ``2028-02-29T12:00+00:00`` or
+``2026-12-20T23:59 Pacific/Auckland``.
 """
 
 import os
@@ -20,10 +20,10 @@ _TESTS = ROOT / "tests"
 
 
 def read(text: str) -> datetime:
-    """Return the moment that somebody typed.
+    """Parse a moment given on the command line.
 
     Raises:
-        ValueError: it is not written like one.
+        ValueError: The format is invalid.
     """
     moment, _, place = text.partition(" ")
     found = datetime.fromisoformat(moment)
@@ -37,7 +37,7 @@ def read(text: str) -> datetime:
 
 
 def handed_over() -> dict[str, str]:
-    """Return the environment in which a new process of Python has the same time."""
+    """Return the environment that gives a Python subprocess the same simulated time."""
     if not time_machine.escape_hatch.is_travelling():
         return {"PYTHONPATH": str(_TESTS.parent)}
     path = os.pathsep.join((str(_TESTS.parent), str(_TESTS / "support/started")))

@@ -1,4 +1,4 @@
-"""The outbox's worker, and what became of the messages that it was to send."""
+"""Helpers for running the outbox worker and inspecting delivery results."""
 
 from bot.delivery import OutboxWorker
 from bot.slack.workspaces import SingleWorkspace
@@ -10,7 +10,7 @@ CHANNEL = "CSIG"
 
 
 def a_worker(slack, database, clock, name="first", **more):
-    """Return a worker that asks Slack once."""
+    """Return a worker whose Slack client does not retry."""
     client = client_of(slack)
     return OutboxWorker(
         db=database,
@@ -23,11 +23,11 @@ def a_worker(slack, database, clock, name="first", **more):
 
 
 def state(database, key="first"):
-    """Return how far a message has come."""
+    """Return a message's delivery state."""
     with database.read() as session:
         return outbox.by_key(session, key).state
 
 
 def posted(slack, channel=CHANNEL):
-    """Return what the chair reads in a channel, oldest first."""
+    """Return the messages that the chair sees in a channel, oldest first."""
     return [each.text for each in slack.person("UCHAIR").messages(channel)]

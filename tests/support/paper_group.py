@@ -1,4 +1,4 @@
-"""A group with a paper that was drafted, for tests of edited drafts."""
+"""A group with a drafted paper, for tests of importing edited drafts."""
 
 from dataclasses import dataclass
 
@@ -17,7 +17,7 @@ OUTLOOK = "The next edition follows.\n"
 
 @dataclass
 class Desk:
-    """A chair and an editor of a group, at work on its paper."""
+    """A group's chair and editor, with helpers for working on the paper."""
 
     group: Group
     chair: object
@@ -38,7 +38,7 @@ class Desk:
         return self.kept(key).body
 
     def bodies(self):
-        """Return everything that people wrote, by section."""
+        """Return all user-written text, by section."""
         with self.group.database.read() as session:
             listed = sections.list_sections(session, self.group.sig.id)
             return {each.section.key: each.body for each in listed if each.body}
@@ -61,7 +61,7 @@ class Desk:
             sections.update(session, self.kept(key), **values)
 
     def draft(self):
-        """Assemble an edition, keep it, and return its Markdown."""
+        """Create and store an edition, and return its Markdown."""
         snapshot, as_of = self.do(whitepaper.load_snapshot)
         edition = documents.build_draft(snapshot, as_of=as_of).edition
         return self.do(whitepaper.save_edition, edition=edition).markdown
@@ -78,7 +78,7 @@ class Desk:
         )
 
     def bring(self, markdown, caller=None):
-        """Look at an edited draft and say yes to it."""
+        """Preview an edited draft and confirm the import."""
         return self.take(self.look(markdown, caller), caller)
 
 

@@ -1,4 +1,4 @@
-"""Ways to read the paper: what our page, other Markdown tools and a person see."""
+"""Parsers that show how the paper renders in our HTML and in other Markdown tools."""
 
 import re
 from html.parser import HTMLParser
@@ -11,7 +11,7 @@ from templates.whitepaper import documents
 _VOID = {"br", "hr", "img", "meta", "link", "input"}
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
 _ANCHOR = re.compile(r"\s*\{#[^{}\s]+\}")
-# Everything that people switch on, to see that a text cannot reach it.
+# All commonly enabled extensions, to check that user text cannot trigger them.
 _ALL_EXTENSIONS = [
     *("tables", "toc", "footnotes", "fenced_code", "attr_list", "def_list", "abbr"),
     *("sane_lists", "admonition"),
@@ -19,7 +19,7 @@ _ALL_EXTENSIONS = [
 
 
 class Page(HTMLParser):
-    """What a page holds: headings, tables, paragraphs, links, ids, elements."""
+    """A parsed page: headings, tables, paragraphs, links, ids and elements."""
 
     def __init__(self, html):
         super().__init__(convert_charrefs=True)
@@ -86,7 +86,7 @@ class Page(HTMLParser):
 
     @property
     def outline(self):
-        """The headings without the table of contents' own and without anchors."""
+        """The headings, without anchors or the table of contents heading."""
         return [
             (
                 level,
@@ -105,19 +105,19 @@ def folded(text):
 
 
 def our_page(markdown):
-    """Read the page that goes with the paper, without its table of contents."""
+    """Parse the paper's HTML page, without its table of contents."""
     page = documents.render_html(markdown, title="A title", language="en")
     return Page(re.sub(r"<nav.*?</nav>", "", page, flags=re.DOTALL))
 
 
 def other_page(markdown):
-    """Read the file as Python-Markdown with everything switched on shows it."""
+    """Render the file with Python-Markdown, with all extensions enabled."""
     body = _FRONT_MATTER.sub("", markdown)
     return Page(Markdown(extensions=_ALL_EXTENSIONS).convert(body))
 
 
 def commonmark_page(markdown):
-    """Read the file as a CommonMark tool with tables shows it."""
+    """Render the file as CommonMark with tables."""
     body = _FRONT_MATTER.sub("", markdown)
     return Page(MarkdownIt("commonmark").enable("table").render(body))
 

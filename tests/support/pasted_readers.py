@@ -1,8 +1,8 @@
-"""The paper as its readers see it, in one notation for every format.
+"""Converts each output format of the paper to one plain-text notation.
 
-A line is a paragraph, "• " or "1. " an item (two spaces deeper for each level),
-"| a | b |" a row, "> " a quotation, "# " a heading, "` " code. " / " is a line break,
-``_{2}`` and ``^{2}`` stand low and high, ``words → address`` is a link.
+A line is a paragraph, "• " or "1. " a list item (indented two spaces per level), "| a |
+b |" a table row, "> " a quotation, "# " a heading and "` " code. " / " is a line break,
+``_{2}`` a subscript, ``^{2}`` a superscript and ``words → address`` a link.
 """
 
 from collections import Counter

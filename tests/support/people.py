@@ -1,4 +1,4 @@
-"""A group with two clusters and its people, for tests of who is in it."""
+"""A group with two clusters, for membership tests."""
 
 from dataclasses import dataclass, field
 
@@ -21,7 +21,7 @@ CHANNEL = "CSIG"
 
 @dataclass
 class Group:
-    """A group in a real database: Estonia, Latvia, and whoever was added."""
+    """A stored group with the clusters Estonia and Latvia, and any added members."""
 
     database: object
     channel: str = CHANNEL
@@ -90,7 +90,7 @@ class Group:
 
 
 def reload(group, caller):
-    """Return the caller as the group sees them now."""
+    """Reload the caller from the database."""
     return group.find(caller.person.user_id, caller.person.team_id)
 
 

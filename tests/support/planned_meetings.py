@@ -1,4 +1,4 @@
-"""Meetings in a real database, changed as people change them, and what waits then."""
+"""Helpers for changing stored meetings and inspecting the queued messages."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -47,7 +47,7 @@ def moved(meeting, **delta):
 
 
 def planned(database, state=MessageState.PENDING):
-    """Return what waits, and when it is due."""
+    """Return the pending messages and when they are due."""
     with database.read() as session:
         query = select(OutboxRow).where(OutboxRow.state == state)
         return [
@@ -68,7 +68,7 @@ def ladder(start=START):
 
 
 def due(database, now):
-    """Claim what is due, as the worker does, and return it with what it would say."""
+    """Claim the due messages, as the worker does, and return them rendered."""
     found = []
     with database.begin() as session:
         while message := outbox.claim(session, now, LEASE, "worker"):

@@ -1,7 +1,7 @@
-"""A PostgreSQL server for one test session, from what the machine offers.
+"""A PostgreSQL server for one test session.
 
-The server of ``TEST_DATABASE_URL``, or one made from the programs on this machine: it
-listens on a socket in a private folder only.
+Uses ``TEST_DATABASE_URL`` if set. Otherwise starts a server from the installed
+binaries, listening only on a socket in a private folder.
 """
 
 import glob
@@ -41,7 +41,7 @@ _BEGIN_AGAIN = (
 
 
 def memory() -> str | None:
-    """Return a folder that is kept in memory, where there is one with enough room."""
+    """Return a RAM-backed folder, if there is one with enough space."""
     if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > _ROOM:
         return str(_MEMORY)
     return None
@@ -49,7 +49,7 @@ def memory() -> str | None:
 
 @contextmanager
 def server() -> Iterator[str | None]:
-    """Yield the address of a server, or None where there is none."""
+    """Yield a server's URL, or None if no server is available."""
     if url := os.environ.get("TEST_DATABASE_URL"):
         yield url
         return
@@ -57,8 +57,8 @@ def server() -> Iterator[str | None]:
     if binaries is None:
         yield None
         return
-    # Short names: the path of a socket ends at 103 bytes on macOS. Not pytest's own
-    # folders: those are closed to the unprivileged user.
+    # Keep names short: macOS limits socket paths to 103 bytes. Avoid pytest's own
+    # folders, which the unprivileged user cannot access.
     with (
         tempfile.TemporaryDirectory(prefix="pg", dir=memory()) as data,
         tempfile.TemporaryDirectory(prefix="s", dir="/tmp") as socket,
@@ -69,12 +69,11 @@ def server() -> Iterator[str | None]:
 
 @contextmanager
 def new_database(server_url: str, *, template: str | None = None) -> Iterator[str]:
-    """Yield the address of a new database that is dropped at the end.
+    """Yield the URL of a new database, and drop it afterwards.
 
     Args:
-        server_url: the server.
-        template: the address of a database to copy, which nobody uses meanwhile;
-            empty without.
+        server_url: The server's URL.
+        template: The URL of an idle database to copy; omit for an empty one.
     """
     url = sa.make_url(server_url).set(drivername="postgresql+psycopg")
     name = f"convenor_test_{os.getpid()}_{os.urandom(3).hex()}"
@@ -93,10 +92,10 @@ def new_database(server_url: str, *, template: str | None = None) -> Iterator[st
 
 @contextmanager
 def clearing(url: str, tables: list[str]) -> Iterator[Callable[[], None]]:
-    """Yield what empties tables and lets their numbers begin again.
+    """Yield a function that empties the tables and resets their sequences.
 
-    Most of them are empty already, and TRUNCATE would write a new file for each: so a
-    function on the server looks first.
+    Most tables are already empty and TRUNCATE would write a new file for each, so a
+    server-side function checks first.
     """
     engine = sa.create_engine(url, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool)
     with engine.connect() as connection:
@@ -106,7 +105,7 @@ def clearing(url: str, tables: list[str]) -> Iterator[Callable[[], None]]:
         steps += [_BEGIN_AGAIN.format(name=name) for name in counters]
         connection.exec_driver_sql(
             "CREATE FUNCTION pg_temp.clear() RETURNS void LANGUAGE plpgsql "
-            # References are not looked at: the order of the tables does not matter.
+            # Disable foreign key checks so that the table order does not matter.
             "SET session_replication_role = replica "
             f"AS $$ BEGIN {' '.join(steps)} END $$"
         )
@@ -174,7 +173,7 @@ def _find_binaries() -> Path | None:
 
 
 def _unprivileged_user() -> dict[str, Any]:
-    # The server refuses to run as root, which is what containers usually are.
+    # The server refuses to run as root, the usual user in containers.
     if os.geteuid() != 0:
         return {}
     for name in ("postgres", "nobody"):

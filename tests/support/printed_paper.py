@@ -1,4 +1,4 @@
-"""A paper with everything a format has to show, for tests of PDF and Word."""
+"""A paper that uses every formatting feature, for PDF and Word tests."""
 
 from io import BytesIO
 
@@ -95,7 +95,7 @@ def paper(analysis=ANALYSIS, **changes):
 
 
 def photo(size=(1600, 1200), **more):
-    """Return a picture as a camera saves it."""
+    """Return an image as a camera would save it."""
     made = BytesIO()
     Image.radial_gradient("L").resize(size).save(made, "JPEG", **more)
     return made.getvalue()

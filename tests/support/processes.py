@@ -21,7 +21,7 @@ from support.paths import ROOT
 def environment_of(
     slack: Playground, database_url: str, *, channel: str | None = None
 ) -> dict[str, str]:
-    """Return the settings of a bot in a process of its own, at home in a channel."""
+    """Return the environment for a bot subprocess bound to a channel."""
     at_home = {"CONVENOR_CHANNEL": channel, "CONVENOR_CHAIRS": "UCHAIR"}
     return {
         "SLACK_BOT_TOKEN": slack.bot_token,
@@ -45,7 +45,7 @@ def process(
     folder: Path,
     **options: Any,
 ) -> Iterator[subprocess.Popen[str]]:
-    """Run a command; it is killed at the end if it still runs."""
+    """Run a command, and kill it on exit if it is still running."""
     keep = {
         name: value
         for name, value in os.environ.items()
@@ -70,7 +70,7 @@ def process(
 def nursery(
     environment: dict[str, str], folder: Path, *, lease: float
 ) -> Iterator[Callable[[], int]]:
-    """Yield what starts a bot and returns the id of its process; none is left."""
+    """Yield a function that starts a bot and returns its pid; stop all bots on exit."""
     script = [str(ROOT / "tests" / "crash" / "nursery.py"), str(lease)]
     with process(script, environment, folder, stdin=subprocess.PIPE) as running:
 
@@ -89,7 +89,6 @@ def nursery(
 
 
 def get(url: str) -> tuple[int, str]:
-    """Return status and body."""
     try:
         with urllib.request.urlopen(url, timeout=Playground.patience) as answer:  # noqa: S310 - loopback
             return answer.status, answer.read().decode()
@@ -100,7 +99,7 @@ def get(url: str) -> tuple[int, str]:
 
 
 def wait_for(condition) -> None:
-    """Wait until something outside the local Slack holds."""
+    """Wait for a condition outside the local Slack."""
     deadline = time.monotonic() + Playground.patience
     while not condition():
         assert time.monotonic() < deadline, "it did not come true in time"
@@ -108,5 +107,5 @@ def wait_for(condition) -> None:
 
 
 def resident(pid: int) -> float:
-    """Return how many MB of memory a process has."""
+    """Return a process's resident memory in MB."""
     return int(subprocess.check_output(["/bin/ps", "-o", "rss=", str(pid)])) / 1024  # noqa: S603

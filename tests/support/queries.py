@@ -1,4 +1,4 @@
-"""What is asked of a database."""
+"""Records the SQL statements sent to a database."""
 
 from contextlib import contextmanager
 
@@ -7,7 +7,7 @@ import sqlalchemy as sa
 
 @contextmanager
 def noted(database):
-    """Yield a list that gets each statement with its values."""
+    """Yield a list that collects each statement with its parameters."""
     sent = []
 
     def note(_connection, _cursor, statement, values, *_):

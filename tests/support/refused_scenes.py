@@ -1,4 +1,4 @@
-"""What people do on the days when Slack refuses; a step that cannot go on ends it."""
+"""User scenarios to run while Slack returns errors; each ends at its first blocked step."""
 
 import asyncio
 import json
@@ -24,7 +24,7 @@ SERIES = {"title": "Monthly meeting", "day": "2026-12-08", "time": "14:00"}
 
 
 class Direct:
-    """Carries payloads to a bot in this process, without a connection."""
+    """Delivers payloads to an in-process bot, without a connection."""
 
     def __init__(self, app):
         self.app = app
@@ -37,7 +37,7 @@ class Direct:
 
 
 class Hand:
-    """One person's steps, each with its time to be answered."""
+    """One user's interactions, each with a timeout for the response."""
 
     def __init__(self, living, name):
         self.living = living
@@ -48,13 +48,13 @@ class Hand:
         self.living.settle()
 
     def send(self, **values):
-        """Fill in the form that is open, and send it."""
+        """Fill in and submit the open form."""
         self.person.fill(values)
         self.person.submit()
         self.living.settle()
 
     def unfold(self, what):
-        """Press the button in the form that is open which shows all of it."""
+        """Press the button that expands the open form."""
         if self.person.view is None:
             raise ClientRefusalError("no form is open")
         self.person.press(self.person.view, what)
@@ -102,7 +102,7 @@ def poll(living):
 
 
 def question(living):
-    """Ask all clusters; what came in is told while Slack still refuses."""
+    """Run a survey whose results are announced while Slack is still failing."""
     chair = Hand(living, "chair")
     chair.type("/sig", "ask What would help you?")
     chair.send(until="2026-11-22")
@@ -175,6 +175,6 @@ SCENES = (
 
 
 def play(living, scene):
-    """Let people do something as far as they come."""
+    """Run a scenario as far as it gets."""
     with suppress(ClientRefusalError):
         scene(living)

@@ -1,4 +1,4 @@
-"""A group whose people have things to do, and what they are told when days pass."""
+"""A group with action items, for testing reminders as time passes."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -35,7 +35,7 @@ def a_group(database, name="Group", channel=CHANNEL):
 
 
 def join(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
-    """Let somebody be in the group; return their key there."""
+    """Add a member and return their key."""
     zone = terms.pop("zone", "Europe/Brussels")
     cluster_id = a_cluster(database, sig.id, country) if country else None
     with database.begin() as session:
@@ -53,14 +53,14 @@ def join(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
 
 
 def move(database, user_id, **changes):
-    """Change a person: their zone, or whether their account works."""
+    """Change a person's time zone or whether their account is active."""
     with database.begin() as session:
         person = members.find_person(session, TEAM, user_id)
         members.save_person(session, replace(person, **changes))
 
 
 def act(database, sig, owner=None, due_on=None, *, now=START, **facts):
-    """Record an action, and plan for it."""
+    """Record an action and schedule its reminders."""
     title = facts.pop("title", "Send the figures")
     new = ActionItem(number=0, title=title, owner=owner, due_on=due_on, **facts)
     with database.begin() as session:
@@ -72,7 +72,7 @@ def act(database, sig, owner=None, due_on=None, *, now=START, **facts):
 
 
 def change(database, sig, action, *, now=START, **facts):
-    """Let something become of an action."""
+    """Update an action."""
     with database.begin() as session:
         known = actions.find(session, sig.id, action.number)
         changed = actions.change(session, sig.id, replace(known, **facts))
@@ -83,9 +83,10 @@ def change(database, sig, action, *, now=START, **facts):
 
 
 def deliver(database, now, *, dies=False):
-    """Send what is due, as the worker does, to people's pockets.
+    """Deliver the due messages to in-memory inboxes, as the worker would.
 
-    ``dies``: the worker is killed after the first message, before it says so.
+    With ``dies`` the worker is killed after sending the first message, before recording
+    it as sent.
     """
     told = []
     while True:
@@ -112,9 +113,9 @@ def deliver(database, now, *, dies=False):
 
 
 def pass_by(database, since, until, *, step=timedelta(hours=12)):
-    """Let time pass where the bot runs; return what was told, and when.
+    """Advance time with the bot running; return what was sent and when.
 
-    Beginning at noon it looks at noon and at midnight.
+    Starting at noon, it checks at noon and at midnight.
     """
     told, now = [], since
     while now <= until:
@@ -134,7 +135,7 @@ def everything(database):
 
 
 def planned(database, kind="action"):
-    """Return who is told what when, as long as nobody begins it."""
+    """Return the recipient, content and time of messages not yet started."""
     return [
         (recipient, f"{due_at:%F %R}")
         for key, recipient, state, due_at, _ in everything(database)
@@ -143,7 +144,7 @@ def planned(database, kind="action"):
 
 
 def text_of(post):
-    """Return everything that a post says, in its blocks too."""
+    """Return all the text of a post, including its blocks."""
     found = [post.text]
     for block in post.blocks:
         said = getattr(block, "text", None)

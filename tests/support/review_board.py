@@ -44,7 +44,7 @@ DECLINE = Opinion(answers=ANSWERS, verdict=Verdict.DECLINE, comment="No.")
 
 
 class Board:
-    """The people of a group, and what they do; each step is one use case."""
+    """A group's members and their review steps; each method calls one use case."""
 
     def __init__(self, database, channel="CSIG", cast=CAST):
         self.database = database
@@ -76,7 +76,7 @@ class Board:
         return a_caller(self.database, self.sig, role, user, **place)
 
     def move(self, name, country):
-        """Let somebody speak for another cluster from now on."""
+        """Move a member to another cluster."""
         caller = self.people[name]
         cluster_id = a_cluster(self.database, self.sig.id, country)
         with self.database.begin() as session:
@@ -98,7 +98,6 @@ class Board:
         )
 
     def share(self, name="author", **answers):
-        """Share an idea."""
         self.submitted += 1
         return practices.share(
             self.database,

@@ -1,4 +1,4 @@
-"""Formatted texts that hypothesis makes up."""
+"""Hypothesis strategies for rich text."""
 
 from hypothesis import strategies as st
 

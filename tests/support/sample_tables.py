@@ -1,4 +1,4 @@
-"""Tables as people keep them, saved in the ways in which people save them."""
+"""Realistic spreadsheets, saved in the formats that people use."""
 
 import csv
 import io
@@ -16,7 +16,7 @@ from support.paths import DATA
 
 
 def examples(name):
-    """Return tables with what they mean; a language model wrote and labelled them."""
+    """Return model-written tables with their model-labelled interpretations."""
     return json.loads((DATA / name).read_text("utf-8"))
 
 
@@ -57,7 +57,7 @@ def tables_of(data):
 
 
 def read(example):
-    """Return kind, fields and titles as they are understood."""
+    """Return the detected kind, fields and titles."""
     data = saved(example["rows"], example["saved_as"])
     if not workbooks.is_table(data) or not (found := tables_of(data)):
         return None, [None] * len(example["columns"]), []

@@ -21,12 +21,12 @@ from support.groups import TEAM, onboard
 
 CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
-# These are in the group and have seen the privacy notice; UNEW has not.
+# These members have seen the privacy notice; UNEW has not.
 KNOWN = (CHAIR, "UMEMBER", "UOTHER")
 
 
 class _ClockOfNow:
-    """The clock of the test that runs now: an open database outlives tests."""
+    """Delegates to the current test's clock, as an open database outlives tests."""
 
     def __init__(self) -> None:
         self.clock: Clock = system_clock
@@ -57,7 +57,7 @@ def slack() -> Iterator[Playground]:
 
 @pytest.fixture
 def database_url(sqlite_url) -> str:
-    """Where one kind of database is enough; a module may say otherwise."""
+    """Use a single backend by default; a module may override this."""
     return sqlite_url
 
 
@@ -76,13 +76,13 @@ def settings(slack, database_url) -> Settings:
 
 @pytest.fixture
 def clock() -> Clock:
-    """What time it is for the bot; a module may say otherwise."""
+    """The bot's clock; a module may override this."""
     return system_clock
 
 
 @pytest.fixture
 def known() -> tuple[str, ...]:
-    """Who is in the group when a bot has started; a module may say otherwise."""
+    """The group's initial members; a module may override this."""
     return KNOWN
 
 
@@ -94,10 +94,9 @@ def start(
     clock: Clock,
     known: tuple[str, ...],
 ) -> Iterator[Callable[[], Convenor]]:
-    """Start a bot whose group knows its people; all of them are closed at the end.
+    """Start bots for a group with its members, and close them all at teardown.
 
-    The first one is given a database that has been open before, as an engine
-    remembers the statements it has compiled.
+    The first bot reuses an open database, for the engine's compiled statement cache.
     """
     _clock_of_now.clock = clock
     given = [engines.open(settings.database_url, clock=_clock_of_now)]
@@ -118,7 +117,7 @@ def start(
 
 
 def _stay_awake(database: Database) -> None:
-    """Let private messages come at any hour, where the test takes place at any."""
+    """Disable quiet hours for tests that can run at any time of day."""
     with database.begin() as session:
         if sig := sigs.by_channel(session, TEAM, CHANNEL):
             sigs.save(session, replace(sig, quiet_from=sig.quiet_until))

@@ -1,4 +1,4 @@
-"""A bot with a whole group, and people who press and send what was never for them."""
+"""A bot with a full group, and helpers to forge interactions by the wrong users."""
 
 import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
@@ -30,7 +30,7 @@ Json = dict[str, Any]
 
 @dataclass(frozen=True)
 class Pressed:
-    """A button as it was shown: its value, and the form it is in, if it is in one."""
+    """A displayed button: its value and, if any, the form that contains it."""
 
     value: str
     view: Json | None = None
@@ -46,17 +46,17 @@ class Floor:
 
     @property
     def bound(self) -> Listeners:
-        """Return the names of everything that any feature has bound."""
+        """Return the names of all listeners registered by any feature."""
         app = App(token="xoxb-none", token_verification_enabled=False)
         return features.register(app, self.convenor.deps)
 
     def post(self, post: Post) -> None:
-        """Let the bot post a message in the channel that strangers share."""
+        """Post a bot message in the channel shared with outsiders."""
         client = WebClient(self.slack.bot_token, base_url=self.slack.api_url)
         client.chat_postMessage(channel=CHANNEL, **post.arguments())
 
     def type_as(self, name: str, lines: Iterable[str]) -> None:
-        """Let somebody of the group type commands, and look at what they are shown."""
+        """Run commands as a member and record what they are shown."""
         person = self.slack.person(self.scene.account(name))
         for line in lines:
             self._type(person, line)
@@ -71,9 +71,10 @@ class Floor:
             person.close_view()
 
     def settle(self) -> None:
-        """Wait until the bot has told everybody what there was to tell.
+        """Wait until the bot has sent all pending messages.
 
-        Its chores too, which its clock would begin in the middle of a test.
+        Also covers its periodic jobs, which would otherwise start in the middle of a
+        test.
         """
         self.convenor.tick()
         self.slack.wait_until(lambda: not is_telling(self.convenor.deps, *UNTOLD))
@@ -85,7 +86,7 @@ class Floor:
                 for block, element in elements(message.blocks):
                     yield message, block, element
 
-    # What was shown to people of the group
+    # What the group's members were shown
 
     def buttons(self) -> dict[str, list[Pressed]]:
         """Return where each button was seen, and with which values."""
@@ -107,13 +108,13 @@ class Floor:
     def _shown(self) -> list[Json]:
         return [each.body for each in self.slack.workspace.published]
 
-    # What the stand-in's own people could not do: Slack's client would not let them
+    # Forged interactions that Slack's client would not allow
 
     def forge_press(self, person, action_id: str, pressed: Pressed) -> None:
-        """Press a button that was shown to somebody else."""
+        """Press a button that was shown to someone else."""
         site, space = self.slack.site, self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}
-        # The block id of a checkbox or a text field says what it is about.
+        # The block id of a checkbox or text field identifies its subject.
         is_input = action_id in {"notes_tick", "search_field"}
         block_id = pressed.value if is_input else "forged"
         action |= {"block_id": block_id, "action_ts": space.new_ts()}
@@ -126,13 +127,13 @@ class Floor:
         self._send(payload)
 
     def forge_submission(self, person, view: Json) -> Json:
-        """Send a form that was opened for somebody else."""
+        """Submit a form that was opened for someone else."""
         opened = self._held(person, view)
         payload = payloads.view_submission(self.slack.site, person.user, opened)
         return self._send(payload)
 
     def forge_query(self, person, action_id: str, view: Json) -> Json:
-        """Ask for the entries of a menu that is in no form of theirs."""
+        """Request the options of a menu that the user was never shown."""
         opened, ids = self._held(person, view), ("forged", action_id)
         payload = payloads.suggestion(
             self.slack.site, person.user, opened, ids=ids, value="e"
@@ -140,12 +141,12 @@ class Floor:
         return self._send(payload)
 
     def forge_shortcut(self, person, callback_id: str) -> None:
-        """Choose a shortcut of the workspace."""
+        """Trigger a global shortcut."""
         payload = payloads.shortcut(self.slack.site, person.user, callback_id)
         self._send(payload)
 
     def forge_message_shortcut(self, person, callback_id: str) -> None:
-        """Choose a shortcut in the menu of a message."""
+        """Trigger a message shortcut."""
         message = self._first_message(person)
         payload = payloads.message_shortcut(
             self.slack.site, person.user, message, callback_id
@@ -153,7 +154,7 @@ class Floor:
         self._send(payload)
 
     def forge_command(self, person, command: str, text: str) -> None:
-        """Type a command; Slack gives none to people of other workspaces."""
+        """Send a command; Slack offers none to users from other workspaces."""
         place = self.slack.workspace.channels[CHANNEL]
         site, user = self.slack.site, person.user
         payload = payloads.command(site, user, place, name=command, text=text)
@@ -166,7 +167,7 @@ class Floor:
         return delivery.answer or {}
 
     def _held(self, person, body: Json) -> SlackView:
-        """Return a modal in somebody's hands that the bot did not open for them."""
+        """Return a forged modal that the bot did not open for this user."""
         space = self.slack.workspace
         view = space.new_view(person.id, body | {"title": FORGED})
         with space.change():
@@ -178,9 +179,9 @@ class Floor:
         return self.slack.workspace.visible_to(person.id, CHANNEL)[0]
 
     def answers(self, person) -> list[str]:
-        """Return what the person was told alone, oldest first."""
+        """Return the user's private replies, oldest first."""
         space = self.slack.workspace
-        with space.look():  # and copy nothing: the channel is full of messages
+        with space.look():  # avoid copying: the channel holds many messages
             here = [
                 m for m in space.ephemerals.get(person.id, ()) if m.channel == CHANNEL
             ]
@@ -188,9 +189,9 @@ class Floor:
             return [m.text for m in (*here, *direct)]
 
     def told(self, person, ask: Callable[[], object]) -> list[str]:
-        """Let somebody ask for something, and return what they are told alone.
+        """Perform a request as a user and return the private reply.
 
-        That is a message, or a sentence on top of the form that is open.
+        The reply is a message or a notice at the top of the open form.
         """
         heard = len(self.answers(person))
         ask()
@@ -204,9 +205,9 @@ class Floor:
         return sentences
 
     def opened(self, people: Collection[str]) -> list[Json]:
-        """Return the forms that the bot has opened for people, or gone on with.
+        """Return the forms that the bot has opened or updated.
 
-        Not those that were forged, or that only say why nothing was done.
+        Excludes forged forms and those that only explain a refusal.
         """
         return [
             each.body
@@ -219,7 +220,7 @@ class Floor:
 
 
 def bare_view(callback_id: str, **about: Any) -> Json:
-    """Return a form with nothing but its name and where it began."""
+    """Return a form with only its name and origin."""
     field = {"type": "plain_text_input", "action_id": "value"}
     block = {"type": "input", "block_id": "forged", "label": FORGED, "element": field}
     return {
@@ -233,7 +234,7 @@ def bare_view(callback_id: str, **about: Any) -> Json:
 
 
 def _problems(view: Json | None) -> list[str]:
-    """Return what a form says on top since it was answered."""
+    """Return the errors shown at the top of a form after submission."""
     blocks = (view or {}).get("blocks", ())
     found = [block for block in blocks if block["block_id"] == PROBLEM]
     return [block["text"]["text"] for block in found]

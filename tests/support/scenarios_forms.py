@@ -1,4 +1,4 @@
-"""What people type in the scenarios."""
+"""Helpers for filling in forms in scenario tests."""
 
 from bot.domain.common.rich_text import from_slack, to_plain_text
 
@@ -33,14 +33,14 @@ def share(slack, person, *, channel, step_1=STEP_1, step_2=STEP_2):
 
 
 def say_it_is_new(person):
-    """Answer the question about look-alikes, where it is asked."""
+    """Answer the possible-duplicates prompt, if it appears."""
     if person.view is not None and person.view["callback_id"] == "practice_alike":
         person.fill({"choice": "new"})
         assert person.submit().errors == {}
 
 
 def open_form(slack, person, *, channel, text=""):
-    """Open the whole practice form; somebody new comes into the group on the way."""
+    """Open the full practice form, onboarding a new user if necessary."""
     open_small_form(slack, person, channel=channel, text=text)
     if person.view["callback_id"] == "practice_first_idea":
         person.close_view()
@@ -53,19 +53,19 @@ def open_form(slack, person, *, channel, text=""):
 
 
 def ask_more(slack, person):
-    """Go on from the form of three questions to the whole one."""
+    """Switch from the three-question form to the full form."""
     person.press(person.view, "More questions")
     slack.wait_until(lambda: person.view["callback_id"] == "practice_step_1")
 
 
 def open_small_form(slack, person, *, channel, text=""):
-    """Open the form of three questions."""
+    """Open the three-question form."""
     assert person.command("/practice", text, channel=channel).ok
     slack.wait_until(lambda: person.view is not None)
 
 
 def come_in(slack, person, **answers):
-    """Answer the welcome, where it is what the person sees, and wait for the rest."""
+    """Complete the welcome form, if shown, and wait for the next view."""
     if person.view["callback_id"] != "members_welcome":
         return
     answer_welcome(person, **answers)
@@ -73,14 +73,14 @@ def come_in(slack, person, **answers):
 
 
 def answer_welcome(person, **answers):
-    """Come into the group, for no cluster unless the answers say another."""
+    """Join the group, without a cluster unless the answers name one."""
     if "cluster" in [block["block_id"] for block in person.view["blocks"]]:
         person.fill({"cluster": "none"} | answers)
     assert person.submit().errors == {}
 
 
 def typed_in(view, name):
-    """Return the text that stands in a field of a form, whatever kind it is."""
+    """Return the text in a form field of any type."""
     (state,) = view["state"]["values"][name].values()
     if "rich_text_value" in state:
         return to_plain_text(from_slack(state["rich_text_value"] or {}))
@@ -88,7 +88,7 @@ def typed_in(view, name):
 
 
 def seen(person, channel, *words):
-    """Return the messages with these words that the person sees, oldest first."""
+    """Return the visible messages that contain these words, oldest first."""
     return [m for m in person.messages(channel) if all(e in m.text for e in words)]
 
 
@@ -104,7 +104,7 @@ def asked_in(view):
 
 
 def fill(slack, person, values):
-    """Fill in a form; what it does not ask at first stands below *More options*."""
+    """Fill in a form, expanding *More options* for hidden fields."""
     is_short = "More options" in str(person.view["blocks"])
     if is_short and not values.keys() <= {*asked_in(person.view)}:
         unfold(slack, person)

@@ -1,4 +1,4 @@
-"""What people do in the scenarios of needs and offers."""
+"""Helpers for scenario tests of offers and requests."""
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership
@@ -16,10 +16,10 @@ MATCHES = "Matching offers and requests"
 
 
 def seated(slack, convenor):
-    """Return somebody of each of two clusters, and a chair of none."""
+    """Return a member of each of two clusters, and a chair without a cluster."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        # Otherwise the questions would wait for the morning when tests run at night.
+        # Otherwise quiet hours would delay the questions when tests run at night.
         row = session.get(SigRow, sig.id)
         row.quiet_until = row.quiet_from
         clusters = two_more_clusters(session, sig.id)

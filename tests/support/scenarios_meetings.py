@@ -1,4 +1,4 @@
-"""What people do in the scenarios of meetings."""
+"""Helpers for scenario tests of meetings."""
 
 from dataclasses import replace
 
@@ -22,7 +22,7 @@ CHANNEL = "CSIG"
 
 
 def a_planned_meeting(database, sig_id, now, **changes):
-    """Store a meeting that begins now, with two points on its agenda."""
+    """Store a meeting that starts now, with two agenda items."""
     values = {
         "number": 0,
         "title": "Licence and figures",
@@ -45,7 +45,7 @@ def a_planned_meeting(database, sig_id, now, **changes):
 
 
 def seated(slack, convenor):
-    """Return somebody of each of two clusters and the chair, in a planned meeting."""
+    """Schedule a meeting; return a member of each of two clusters and the chair."""
     db = convenor.deps.db
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -65,7 +65,7 @@ def seated(slack, convenor):
 
 
 def mark_present(convenor, meeting, *, count=2):
-    """Note that the first clusters of the group were there."""
+    """Mark the group's first clusters as present."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         keys = [each.key for each in clusters.active(session, sig.id)]
@@ -75,7 +75,7 @@ def mark_present(convenor, meeting, *, count=2):
 
 
 def say(slack, person, command, text, words):
-    """Type a command and return the private answer that has these words."""
+    """Run a command and return the private reply that contains these words."""
     before = len(seen(person, CHANNEL, words))
     assert person.command(command, text, channel=CHANNEL).ok
     slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
@@ -83,7 +83,7 @@ def say(slack, person, command, text, words):
 
 
 def in_channel(person, words):
-    """Return what everybody reads in the channel or a thread of it."""
+    """Return the public messages in the channel or one of its threads."""
     return [
         message
         for message in person.messages(CHANNEL)
@@ -92,13 +92,13 @@ def in_channel(person, words):
 
 
 def posted(slack, person, words):
-    """Wait for a message that everybody reads, and return it."""
+    """Wait for a public message and return it."""
     slack.wait_until(lambda: in_channel(person, words))
     return in_channel(person, words)[-1]
 
 
 def mark_all(hall, count, *, percent=50):
-    """Note who was there, and how many percent make a quorum."""
+    """Record attendance and the quorum percentage."""
     with hall.database.begin() as session:
         sig = replace(sigs.get(session, hall.sig.id), quorum_percent=percent)
         sig = sigs.save(session, sig)

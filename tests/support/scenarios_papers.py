@@ -10,7 +10,7 @@ def files(person, channel=CHANNEL):
 
 
 def draft(slack, person, channel=CHANNEL):
-    """Draft the paper and return its new texts by suffix; pictures come beside them."""
+    """Draft the paper and return the new text files by suffix, without the images."""
     before, told = len(files(person, channel)), len(seen(person, channel, "*Edition"))
     assert person.command("/whitepaper", "draft", channel=channel).ok
     slack.wait_until(lambda: len(seen(person, channel, "*Edition")) > told)

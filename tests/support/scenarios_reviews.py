@@ -1,4 +1,4 @@
-"""An author, two reviewers of other clusters and a chair, and what they press."""
+"""Helpers for review scenarios: an author, two outside reviewers and a chair."""
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
@@ -26,7 +26,7 @@ CHANGES = LOOKED_AT | {"evidence": "no", "verdict": "changes", "parts": ["eviden
 
 
 def the_board(slack, convenor):
-    """Seat the cast, and return them: the chair, the author, Denmark, Portugal."""
+    """Add and return the members: the chair, the author, Denmark and Portugal."""
     for user_id, (role, country) in CAST.items():
         if user_id not in slack.workspace.users:
             slack.workspace.add_user(id=user_id, name=user_id.lower())
@@ -41,7 +41,7 @@ def told(person, words):
 
 
 def review(slack, person, answers, words="Could you", *, remarks=None):
-    """Open the form from the newest direct message with these words and send it."""
+    """Open and submit the form from the latest direct message with these words."""
     slack.wait_until(lambda: told(person, words))
     person.press(told(person, words)[-1], "Review")
     slack.wait_until(lambda: person.view is not None)
@@ -51,13 +51,13 @@ def review(slack, person, answers, words="Could you", *, remarks=None):
 
 
 def stored(convenor, number):
-    """Return a practice as it is now."""
+    """Load a practice from the database."""
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)
 
 
 def printed(convenor):
-    """Return what a draft of the paper would be made of now."""
+    """Return the content that a draft of the paper would include now."""
     with convenor.deps.db.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
     return str(assemble(snapshot, as_of=system_clock().date()))

@@ -1,6 +1,6 @@
-"""A group whose seats are taken: a chair, members of two clusters, an observer.
+"""Fixtures: a group with a chair, members of two clusters and an observer.
 
-An external is in the channel and can be invited; see `meeting_group`.
+A guest is in the channel and can be invited; see `meeting_group`.
 """
 
 import pytest

@@ -1,4 +1,4 @@
-"""What admins type and press when they set a group up."""
+"""Helpers for setting up a group as a workspace admin."""
 
 from bot.slack import scopes
 
@@ -15,7 +15,7 @@ def an_admin(slack, user_id="UADMIN", *, channels=("CSIG", "CELSE"), **fields):
 
 
 def subscribe(slack):
-    """Let the local Slack send only the events that the manifest names."""
+    """Restrict the local Slack to the events listed in the manifest."""
     slack.installation.events = set(scopes.EVENTS)
 
 
@@ -26,19 +26,19 @@ def open_setup(slack, person, channel):
 
 
 def fill(person, values):
-    """Fill in the form that is open, and send it."""
+    """Fill in and submit the open form."""
     person.fill(values)
     return person.submit()
 
 
 def change(slack, person, part):
-    """Open a part of the settings, from their overview."""
+    """Open a settings section from the overview."""
     person.press(person.view, "Edit", value=str(part))
     slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
 
 
 def set_up(slack, person, channel, **typed):
-    """Set a group up in a channel; ``typed`` replaces the usual answers."""
+    """Set up a group in a channel; ``typed`` overrides the default answers."""
     open_setup(slack, person, channel)
     assert fill(person, GROUP | typed).errors == {}
 

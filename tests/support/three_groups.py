@@ -1,7 +1,7 @@
-"""Three groups in one database, every text of each with a word of its own.
+"""Three groups in one database, each with a unique marker word in all its text.
 
-Two are in one workspace; the third has the name, the channel id and the account ids of
-the first in another workspace, as can happen in channels that workspaces share.
+Two share a workspace. The third is in another workspace but has the first group's name,
+channel id and account ids, as can happen in shared channels.
 """
 
 import json
@@ -18,7 +18,7 @@ from who_may.building import build
 from who_may.scene import Scene
 
 ELSEWHERE = "TELSEWHERE"
-# Columns that hold no words: identifiers, codes, names of kinds, and when it was.
+# Columns without free text: identifiers, codes, kinds and timestamps.
 NO_WORDS = {
     *("key", "slug", "nonce", "submission_nonce", "sha256", "fingerprint", "label"),
     *("team_id", "user_id", "channel_id", "configured_channel_id", "ts", "recipient"),
@@ -30,13 +30,13 @@ NO_WORDS = {
     *("choice", "answer", "cadence", "on_holiday", "uid", "form"),
     *("thread_channel_id", "thread_ts", "thread_key"),
 }
-# These are about no group, or are made anew from the texts.
+# These tables belong to no group or are derived from other text.
 _OF_NOBODY = {"inbound", "practice_search"}
 _Owners = dict[tuple[str, int], int]
 
 
 def three(database) -> tuple[Scene, Scene, Scene]:
-    """Build the groups, and mark what they have not written themselves."""
+    """Build the groups and add the marker word to any text that lacks it."""
     scenes = (
         build(Scene(database, word="alphaword"), "Group"),
         build(
@@ -54,7 +54,7 @@ def three(database) -> tuple[Scene, Scene, Scene]:
 
 
 def unmarked(database, scene: Scene) -> set[str]:
-    """Return the columns for words in which a group has none of its own."""
+    """Return the text columns in which a group's marker word is missing."""
     seen: dict[str, bool] = {}
     with database.read() as session:
         for table, row, sig_id in owned(session.connection()):
@@ -67,7 +67,7 @@ def unmarked(database, scene: Scene) -> set[str]:
 
 
 def owned(connection) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
-    """Yield every row with the group it belongs to, found by way of its parents."""
+    """Yield every row with its group, resolved through its parent rows."""
     rows = (
         (table, row._asdict())
         for table in metadata.sorted_tables
@@ -77,7 +77,7 @@ def owned(connection) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
 
 
 class Ledger:
-    """Which group each row belongs to, and whose rows have changed since."""
+    """Tracks which group owns each row and whose rows have changed."""
 
     def __init__(self, connection) -> None:
         self._rows = _as_stored(connection)
@@ -87,7 +87,7 @@ class Ledger:
             pass
 
     def touched(self, connection) -> set[int]:
-        """Return the groups of which a row came, went or is another one."""
+        """Return the groups with an inserted, deleted or updated row."""
         now = _as_stored(connection)
         people = self._people | _groups_of_people(connection)
         gone = self._in_order({name: self._rows[name] - now[name] for name in now})
@@ -100,14 +100,14 @@ class Ledger:
         }
 
     def _in_order(self, rows) -> Iterator[tuple[sa.Table, dict[str, Any]]]:
-        """Yield parents before what belongs to them."""
+        """Yield parents before their children."""
         for table in metadata.sorted_tables:
             for row in rows[table.name]:
                 yield table, dict(zip(table.columns.keys(), row, strict=True))
 
 
 def _as_stored(connection) -> dict[str, frozenset[tuple[Any, ...]]]:
-    """Return all rows as the driver gives them: that is several times faster."""
+    """Return all rows as raw driver values, which is several times faster."""
     found = {}
     for table in metadata.sorted_tables:
         names = ", ".join(f'"{column.name}"' for column in table.columns)
@@ -154,7 +154,7 @@ def _owner(table, row, owners, people) -> int | None:
 
 @cache
 def _parents(table) -> list[tuple[str, str]]:
-    """Return the columns that name a row of another table, and that table."""
+    """Return the foreign key columns and the tables they refer to."""
     return [
         (column.name, key.column.table.name)
         for column in table.columns
@@ -194,7 +194,7 @@ def _mark(connection, table, row, word) -> None:
 
 
 def _marked(value: Any, word: str, *, is_text: bool) -> Any:
-    """Return a value with the word in every text; in JSON only in what is prose."""
+    """Add the marker word to every text in a value; in JSON, only to prose."""
     if isinstance(value, dict):
         return {key: _marked(each, word, is_text=False) for key, each in value.items()}
     if isinstance(value, list):

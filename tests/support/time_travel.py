@@ -1,4 +1,4 @@
-"""Time that passes for a running bot."""
+"""Helpers for advancing time in a running bot."""
 
 import sqlalchemy as sa
 from sqlmodel import select
@@ -10,17 +10,17 @@ from support.processes import wait_for
 
 
 def tick(convenor):
-    """Let the bot do what is due, and finish what it began by itself meanwhile."""
+    """Run the bot's due jobs and wait for any that it started itself."""
     convenor.tick()
     wait_for(lambda: not is_telling(convenor.deps, MessageState.CLAIMED))
 
 
 def is_telling(deps, *states):
-    """Whether there is something in these states that is to be told by now."""
+    """Return whether any message in these states is due."""
     with deps.db.read() as session:
         query = select(OutboxRow.id).where(
             OutboxRow.state.in_(states),
-            # Not what comes back later, because it changes what never stands.
+            # Skip postponed updates to messages that were never posted.
             sa.func.coalesce(OutboxRow.retry_at, OutboxRow.due_at) <= deps.clock(),
         )
         return session.exec(query).first() is not None

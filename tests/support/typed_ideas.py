@@ -1,7 +1,7 @@
-"""Three answers as busy people type them in half a minute; all of it is model-written.
+"""Model-written examples of hurried answers to the three-question form.
 
-Each has what one does, where, and what came of it, then the title and the country that
-are expected of it, for somebody whose cluster is in Estonia.
+Each has the activity, place and result, followed by the expected title and country for
+a member of an Estonian cluster.
 """
 
 from typing import NamedTuple
@@ -27,7 +27,7 @@ TYPED = (
         "we call every patient the day after they go home",
     ),
     Typed("digital prescriptions", "Tartu", "works", "digital prescriptions"),
-    # A German one, who writes whole sentences.
+    # A German manager who writes full sentences.
     Typed(
         "Wir messen den Blutdruck in der Apotheke statt beim Arzt.",
         "Deutschland",
@@ -42,7 +42,7 @@ TYPED = (
         "Sprechstunde per Video für Pflegeheime",
         "DE",
     ),
-    # A French one on the phone, with line breaks.
+    # A French manager on a phone, with line breaks.
     Typed(
         "Une infirmière passe dans trois villages\n\nle mardi\nle jeudi",
         "Auvergne, France",
@@ -59,7 +59,7 @@ TYPED = (
         "DK",
     ),
     Typed("👩‍⚕️📱", "DK", "👩‍👩‍👧‍👦 happy", "👩‍⚕️📱", "DK"),
-    # A Greek one and a Ukrainian one, each in their own letters.
+    # Greek and Ukrainian managers, each in their own script.
     Typed(
         "Τηλεϊατρική στα νησιά",
         "Ελλάδα",
@@ -74,7 +74,7 @@ TYPED = (
         "Реабілітація ветеранів онлайн",
         "UA",
     ),
-    # A Dutch one who only has a link.
+    # A Dutch manager who only has a link.
     Typed(
         "https://www.example.org/projects/2024/remote-rehab?lang=en&page=2",
         "NL",
@@ -82,7 +82,7 @@ TYPED = (
         "https://www.example.org/projects/2024/remote-rehab?lang=en&page=2",
         "NL",
     ),
-    # Somebody who pastes a whole report, with spaces and without.
+    # A whole report pasted in, with and without spaces.
     Typed(
         _LONG.strip(),
         "Riga, Latvia",
@@ -92,7 +92,7 @@ TYPED = (
         "LV",
     ),
     Typed("x" * 3000, "Latvia", "y" * 3000, "x" * 99 + "…", "LV"),
-    # A Spaniard with the caps key on.
+    # A Spaniard with Caps Lock on.
     Typed(
         "TELEMONITORING FOR HEART FAILURE!!!",
         "SPAIN",
@@ -100,7 +100,7 @@ TYPED = (
         "TELEMONITORING FOR HEART FAILURE!!!",
         "ES",
     ),
-    # Those who are not sure.
+    # Uncertain answers.
     Typed(
         "idk yet, something with AI for radiology waiting lists",
         "",
@@ -124,7 +124,7 @@ TYPED = (
         "Etäkuntoutus kotona",
         "FI",
     ),
-    # Somebody at a border, and somebody who formats.
+    # A border location, and formatted text.
     Typed(
         "shared ambulance across the border",
         "Estonia and Latvia",

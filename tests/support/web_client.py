@@ -35,7 +35,7 @@ def listening():
 
 @contextmanager
 def served(convenor, on):
-    """Serve the pages of a bot that somebody else starts and stops."""
+    """Serve the pages of a bot that the caller starts and stops."""
     app = web.create(
         convenor,
         slack_over_http=False,
@@ -57,7 +57,7 @@ def served(convenor, on):
 
 
 def visit(address, /, **form):
-    """Open a page, or send its form."""
+    """Open a page or submit its form."""
     try:
         answer = urlopen(address, urlencode(form).encode() or None)  # noqa: S310 - ours
     except HTTPError as error:
@@ -67,6 +67,6 @@ def visit(address, /, **form):
 
 
 def links_in(mail):
-    """Return the links of an e-mail by what they are for."""
+    """Return an email's links by purpose."""
     words = mail.get_body(("plain",)).get_content()
     return {m[1]: m[0] for m in re.finditer(r"http\S+/answer/([a-z]+)-\S+", words)}

@@ -1,4 +1,4 @@
-"""Builds Word files from WordprocessingML, with what Word's own features write."""
+"""Builds Word files from the WordprocessingML that Word itself produces."""
 
 import re
 import zipfile
@@ -23,7 +23,7 @@ NAMESPACES = " ".join(
         "v": "urn:schemas-microsoft-com:vml",
     }.items()
 )
-# Lists by their number: format and label of the first and of the second level.
+# Lists by numbering id: the format and label of the first two levels.
 BULLETS, NUMBERS, LETTERS, OUTLINE, ROMAN = range(700, 705)
 _LISTS = {
     BULLETS: (("bullet", "•"), ("bullet", "o")),
@@ -86,7 +86,7 @@ def simple_field(instruction, result):
 
 
 def field(instruction, result, data=""):
-    """Return a complex field; Word may part its instruction anywhere."""
+    """Return a complex field; Word may split its instruction anywhere."""
     mark = '<w:r><w:fldChar w:fldCharType="{}">{}</w:fldChar></w:r>'.format
     said = "".join(
         f'<w:r><w:instrText xml:space="preserve">{each}</w:instrText></w:r>'
@@ -124,7 +124,7 @@ def text_box(*paragraphs):
 
 
 class WordBuilder:
-    """A new file, or an existing one, that blocks are put into."""
+    """Adds blocks to a new or existing Word file."""
 
     def __init__(self, content=None):
         if content is None:
@@ -146,7 +146,7 @@ class WordBuilder:
         self.files[name] = (text[:at] + markup + text[at:]).encode()
 
     def part(self, kind, markup):
-        """Add a part, and return the id that the text knows it by."""
+        """Add a part and return its relationship id."""
         self.files[f"word/{kind}.xml"] = markup.encode()
         relation = f"{_SCHEMAS}/officeDocument/2006/relationships/{kind}"
         listed = f'<Relationship Id="{kind}" Type="{relation}" Target="{kind}.xml"/>'
@@ -154,7 +154,7 @@ class WordBuilder:
         return kind
 
     def note(self, *parts, kind="footnote", properties=""):
-        """Add a note, and return its mark."""
+        """Add a note and return its reference mark."""
         if f"word/{kind}s.xml" not in self.files:
             self.part(f"{kind}s", f"<w:{kind}s {NAMESPACES}></w:{kind}s>")
         self.notes += 1

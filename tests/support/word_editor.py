@@ -1,4 +1,4 @@
-"""Somebody who edits a Word file with a program that knows nothing of our marks."""
+"""Simulates editing a Word file in a program that is unaware of our markers."""
 
 from io import BytesIO
 
@@ -13,14 +13,14 @@ _TRACKED = (
 
 
 class WordEditor:
-    """A file that is open."""
+    """An open Word document."""
 
     def __init__(self, content):
         self.document = docx.Document(BytesIO(content))
 
     @property
     def paragraphs(self):
-        """Everything one can write in, but for the contents, which Word writes."""
+        """All editable paragraphs, excluding the generated table of contents."""
         return [
             each
             for each in self.document.paragraphs
@@ -31,7 +31,7 @@ class WordEditor:
         return next(each for each in self.paragraphs if words in each.text)
 
     def write(self, words, more):
-        """Write on at the end of the paragraph with these words."""
+        """Append text to the paragraph that contains these words."""
         self.find(words).add_run(more)
 
     def replace(self, words, new):
@@ -50,19 +50,19 @@ class WordEditor:
         paragraph.getparent().remove(paragraph)
 
     def track(self, words, more, *, author):
-        """Write on while changes are tracked."""
+        """Append text as a tracked change."""
         markup = _TRACKED.format(nsdecls("w"), author, more)
         self.find(words)._p.append(parse_xml(markup))
 
     def track_paragraph(self, words, text, *, author):
-        """Add a paragraph before another one while changes are tracked."""
+        """Insert a paragraph before another as a tracked change."""
         mark = f'<w:pPr><w:rPr><w:ins w:id="901" w:author="{author}"/></w:rPr></w:pPr>'
         added = _TRACKED.format("", author, text)
         paragraph = parse_xml(f"<w:p {nsdecls('w')}>{mark}{added}</w:p>")
         self.find(words)._p.addprevious(paragraph)
 
     def track_deletion(self, words, *, author):
-        """Take the words of a paragraph out while changes are tracked."""
+        """Delete a paragraph's text as a tracked change."""
         for run in self.find(words).runs:
             deletion = parse_xml(
                 f'<w:del {nsdecls("w")} w:id="902" w:author="{author}"/>'
@@ -76,7 +76,7 @@ class WordEditor:
         self.document.add_comment(self.find(words).runs, text=text, author=author)
 
     def edit_somewhere(self, chance, sentence):
-        """Write a sentence somewhere, or take a paragraph out; return what is gone."""
+        """Insert a sentence or delete a paragraph; return the removed text."""
         paragraph = chance.choice(self.paragraphs)
         before = paragraph.text
         kind = chance.choice(["write", "write", "add", "replace", "delete"])

@@ -101,7 +101,7 @@ def short_practice(number, **changes):
 
 
 def young_group(practices=5, **changes):
-    """Return its snapshot, with the outline and the title that nobody has changed."""
+    """Return the group's snapshot, with the default outline and title."""
     snapshot = a_snapshot(
         group_name=NAME,
         objectives="We exchange what works in digital care and help small companies "

@@ -1,4 +1,4 @@
-"""The plainest Bolt app that opens a form and saves it; what bench compares with."""
+"""A minimal Bolt app that opens and saves a form: the benchmark's baseline."""
 
 import importlib
 import os
@@ -11,7 +11,7 @@ from slack_bolt import App
 from slack_bolt.adapter.socket_mode import SocketModeHandler
 from slack_sdk import WebClient
 
-THREADS = 32  # as Convenor
+THREADS = 32  # same as Convenor
 VIEW = {
     "type": "modal",
     "callback_id": "bare",
@@ -29,7 +29,7 @@ VIEW = {
 
 
 def main() -> None:
-    """Run it, with the libraries that are named loaded as well."""
+    """Run the app, also importing the named libraries."""
     for name in sys.argv[1:]:
         importlib.import_module(name)
     turn, database = (

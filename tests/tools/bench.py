@@ -35,8 +35,8 @@ from tools.bench_rows import percentiles, timed
 
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
 Times = list[float]
-# What people type: a word that most practices have, two words, its beginning, a word
-# that few have, letters with accents, what is nowhere, mistakes, another language.
+# Typical queries: a common word, two words, a prefix, a rare word, accented letters, no
+# match, typos and another language.
 QUERIES = {
     "search: health": "health",
     "search: digital prescription": "digital prescription",
@@ -68,7 +68,7 @@ def main() -> None:
 
 
 def searching(folder: Path, rounds: int) -> None:
-    """Find practices among 10,000 by words, and those that one looks like."""
+    """Time keyword and similarity search over 10,000 practices."""
     figures = {"SQLite": found_in(f"sqlite:///{folder}/search.db", rounds)}
     with postgres.server() as server:
         if server:
@@ -95,13 +95,13 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
         document = ExchangeDocument(lists={"practices": entries})
         exchange_rows.save(session, sig.id, document=document)
     refresh_index(database)
-    with database.begin() as session:  # what a server does by itself after a while
+    with database.begin() as session:  # a server would do this automatically
         session.connection().exec_driver_sql("ANALYZE")
     gc.collect()
-    gc.freeze()  # a bot does not hold the practices that were made here
+    gc.freeze()  # a real bot would not hold these practices in memory
     member, external = (a_reader(sig, role) for role in (Role.MEMBER, Role.EXTERNAL))
     who = {"db": database, "clock": system_clock, "caller": member}
-    practices.remember(database)  # as the bot does when it starts
+    practices.remember(database)  # as the bot does at startup
     times = {what: [] for what in (*QUERIES, ALL, OUTSIDE, ALIKE)}
     for number in range(rounds):
         for what, words in QUERIES.items():
@@ -155,7 +155,7 @@ def more_practices(known: Sequence[Practice]) -> Iterator[Practice]:
 
 
 def home_tab(folder: Path, rounds: int) -> None:
-    """Read and draw the Home of somebody with very much to do."""
+    """Time loading and rendering a very busy member's Home tab."""
     shown = percentiles(bench_home.times(folder, rounds))
     print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{shown:>18}\n")
 

@@ -1,4 +1,4 @@
-"""Commands, forms, the start and memory, beside a bare Bolt app."""
+"""Benchmarks commands, forms, startup and memory against a bare Bolt app."""
 
 import random
 import statistics
@@ -19,14 +19,14 @@ from tools.bench_rows import head, median, percentile, row
 CHANNEL = "CSIG"
 PEOPLE = [f"U{number:03}" for number in range(50)]
 BARE, OURS = [str(ROOT / "tests/tools/bare_bolt.py")], ["-m", "bot", "run"]
-# What a running bot has loaded.
+# The libraries that a running bot has loaded.
 LIBRARIES = (
     *("slack_bolt", "sqlmodel", "alembic.command", "apscheduler.schedulers.background"),
     *("markdown", "markdown_it", "jinja2", "nh3", "icalendar", "holidays", "rapidfuzz"),
     *("pydantic_settings", "typer", "uvicorn", "starlette.applications"),
     *("prometheus_client", "cryptography.fernet"),
 )
-# By these one practice looks like another.
+# The fields used to detect similar practices.
 _IN_COMMON = ("title", "summary", "organisation")
 _DICE = random.Random(7)  # noqa: S311 - the same words each time
 
@@ -53,7 +53,7 @@ def compare(what, theirs, ours, aim, which=50):
 
 
 def starting(folder, _rounds):
-    """Start until Slack is connected, five times in turn."""
+    """Time startup until Slack is connected, five times for each bot in turn."""
     migrate.upgrade(f"sqlite:///{folder}/bench.db")
     runs = [
         (*_started(folder, [*BARE, *LIBRARIES]), *_started(folder, OURS))
@@ -106,7 +106,7 @@ def practice(slack, person):
 
 
 def rare_words():
-    """Return words that make no practice look like another one."""
+    """Return rare words that keep practices from looking like duplicates."""
     return " ".join(f"w{_DICE.randrange(10**9):x}" for _ in range(4))
 
 
@@ -123,7 +123,9 @@ def form_times(slack, rounds, fill):
         person = slack.person(user)
         opened(slack, person)
         fill(slack, person)
-        time.sleep(0.1)  # nobody types so fast that the bot still works on the last
+        time.sleep(
+            0.1
+        )  # real users are too slow to overlap with their previous request
         return person
 
     alone = [submitted(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]

@@ -1,4 +1,4 @@
-"""One person's commands while somebody else's costly files are read."""
+"""Benchmarks one user's commands while another's expensive files are parsed."""
 
 import time
 
@@ -10,7 +10,7 @@ from tools.bench_rows import head, percentile, row
 
 
 def reading(folder, rounds):
-    """Time a command until its form is open: idle, then until each file is answered."""
+    """Time a command until its form opens, when idle and while each file is parsed."""
     with running(folder, OURS) as (slack, bot, _):
         user, sender = map(slack.person, PEOPLE[:2])
         for person in (user, sender):

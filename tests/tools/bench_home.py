@@ -1,4 +1,4 @@
-"""How long App Home takes: read from the database and drawn, without Slack."""
+"""Benchmarks loading and rendering the Home tab, without Slack."""
 
 import time
 from pathlib import Path

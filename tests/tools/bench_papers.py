@@ -1,4 +1,4 @@
-"""The paper's formats beside pandoc and WeasyPrint, and how drafting grows."""
+"""Benchmarks the paper's formats against pandoc and WeasyPrint, and at scale."""
 
 import gc
 import itertools
@@ -19,7 +19,7 @@ from templates.whitepaper.documents.export import export
 from support.factories_paper import AS_OF, corpus_snapshot
 from tools.bench_rows import head, median, row
 
-# The others are whole processes; ours is the bot, which runs already.
+# The other tools are timed as whole processes; ours runs in the started bot.
 OTHERS = (
     (ExportFormat.HTML, "pandoc paper.md -s --toc -o theirs.html", 0.5),
     (ExportFormat.DOCX, "pandoc paper.md --toc -o theirs.docx", 1),
@@ -36,7 +36,7 @@ def with_practices(size):
 
 
 def formats(folder, _rounds):
-    """Make each from the same Markdown; WeasyPrint is given our HTML."""
+    """Build each format from the same Markdown; WeasyPrint gets our HTML."""
     snapshot = with_practices(200)
     draft = documents.build_draft(snapshot, as_of=AS_OF)
     (folder / "paper.md").write_text(draft.markdown, "utf-8")
@@ -74,7 +74,7 @@ def growth(_folder, _rounds):
 
 
 def typesetter_megabytes(size):
-    """Return the peak of the largest child process so far, which is this one."""
+    """Return the peak memory of the largest child process, which is the typesetter."""
     export(
         documents.build_draft(with_practices(size), as_of=AS_OF).edition,
         ExportFormat.PDF,

@@ -1,4 +1,4 @@
-"""Time and memory of the publications, and the time to delete somebody."""
+"""Benchmarks the publications' time and memory, and erasing a person's data."""
 
 import multiprocessing
 import resource
@@ -25,7 +25,7 @@ SIZES = (20, 200, 1000)
 
 
 def printing(_folder, _rounds):
-    """Make each publication as PDF, each in a new process."""
+    """Render each publication as a PDF in a new process."""
     print(
         f"{'as PDF: s, MB of bot + typesetter':<36}"
         + "".join(f"{e:>20}" for e in SIZES)
@@ -52,7 +52,7 @@ def _printed(kind, size):
 
 
 def erasing(folder, _rounds):
-    """Delete somebody with 10,000 traces: comments, mentions, log lines, messages."""
+    """Erase a person with 10,000 comments, mentions, log entries and messages."""
     url = f"sqlite:///{folder}/erasing.db"
     migrate.upgrade(url)
     scene = build(Scene(open_database(url, clock=clock)), "Group")

@@ -1,4 +1,4 @@
-"""How the benchmark measures and prints."""
+"""Measurement and output helpers for the benchmarks."""
 
 import statistics
 import time
@@ -11,7 +11,7 @@ def timed(work):
 
 
 def median(work, rounds):
-    """Return milliseconds."""
+    """Return the median in milliseconds."""
     return statistics.median(timed(work) for _ in range(rounds)) * 1000
 
 

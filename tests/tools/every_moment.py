@@ -1,6 +1,7 @@
-"""Run tests at the moments that hurt, one after the other, and say where some failed.
+"""Run the tests at each edge-case date and time, and report which runs failed.
 
-`python tests/tools/every_moment.py tests/scenarios -n 2`: the arguments are pytest's.
+Arguments are passed to pytest: `python tests/tools/every_moment.py tests/meetings -n
+2`.
 """
 
 import subprocess

@@ -12,7 +12,7 @@ from bot.sandbox import LimitExceededError, Sandbox
 from tools import fuzz_cases as cases
 from tools.fuzz_targets import TARGETS, target
 
-# Ten times the input may cost this many times as much, and tiny costs are only noise.
+# The allowed cost ratio for ten times the input; tiny costs are ignored as noise.
 FACTOR = 30
 NOISE = {cases.seconds: 0.25, cases.megabytes: 20}
 SLOW = 1  # seconds; tracing the memory of a slower case would exceed the time limit
@@ -20,7 +20,7 @@ DAMAGED_PER_GROWN = 20
 
 
 def growth(sandbox, name, seed, worst):
-    """Yield what outgrows the input; keep the highest costs in ``worst``."""
+    """Yield costs that grow faster than the input; record the highest in ``worst``."""
     size, took = target(name).usual, 0
     (usual, what), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
@@ -51,8 +51,8 @@ def crashes(sandbox, name, seed):
 
 
 def fuzz(sandbox, name, seeds):
-    """Print each different finding once, then the costs; return how many there were."""
-    sandbox.run(cases.crash, name, cases.encoded(target(name).sample))  # warms it up
+    """Print each distinct finding and the costs; return the number of findings."""
+    sandbox.run(cases.crash, name, cases.encoded(target(name).sample))  # warm-up
     seen, worst = set(), dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
     for seed in seeds:
         grown = [(e, "grown") for e in growth(sandbox, name, seed, worst)]

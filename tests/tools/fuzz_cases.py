@@ -1,4 +1,4 @@
-"""Damaged and grown inputs, each made from a seed. Run these in a sandbox."""
+"""Seeded generators of corrupted and enlarged inputs. Run these in a sandbox."""
 
 import random
 import re
@@ -80,9 +80,9 @@ def grown(name, seed, size):
 
 
 def crash(name, data):
-    """Return the error and its place, if the parser raises one not meant for people."""
+    """Return the error and its location if the parser raises a non-user-facing one."""
     try:
-        with suppress(ConvenorError, RecursionError):  # the sandbox explains the second
+        with suppress(ConvenorError, RecursionError):  # the sandbox reports the latter
             target(name).parse(data)
     except MemoryError:
         raise

@@ -1,7 +1,7 @@
-"""Our parsers, each with a valid sample for the fuzzer to damage and to grow.
+"""Our parsers, each with a valid sample for the fuzzer to corrupt and enlarge.
 
-A sample is text. For a packed format it is the one part inside that gets damaged,
-because a damaged zip file never reaches our own code.
+Samples are text. For a zipped format the sample is one inner part, because a corrupt
+zip file never reaches our own code.
 """
 
 import json
@@ -178,7 +178,7 @@ def read_values(text):
     dates.find(text, dates.DateContext(day=TODAY))
     dates.read(text, dates.DateContext(day=TODAY))
     for read in (dates.parse_partial, money.read):
-        with suppress(ValueError):  # their documented answer to what they cannot read
+        with suppress(ValueError):  # their documented response to unreadable input
             read(text)
 
 

@@ -1,4 +1,4 @@
-"""Keeps a database of the present schema, filled by every feature: `make schema`."""
+"""Saves a database of the current schema, populated by every feature: `make schema`."""
 
 import lzma
 import sqlite3
@@ -34,7 +34,7 @@ def empty(database):
 
 
 def fill(scene, file):
-    """Try every use case, and keep what it did where that fills one more table."""
+    """Run every use case, keeping its changes if they populate another table."""
     origin = Origin(team_id=scene.team, user_id=scene.account("chair"))
     home.record_opened(scene.database, clock, origin=origin)
     home.claim_message(scene.database, clock, key="first")
@@ -50,7 +50,7 @@ def fill(scene, file):
 
 
 def fill_the_rest(scene):
-    """Do what needs more than one use case, or none."""
+    """Populate the tables that no single use case fills."""
     scene.do(
         form_drafts.save_draft,
         "member",

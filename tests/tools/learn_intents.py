@@ -38,7 +38,7 @@ TYPO = 0.03
 TOPIC_WEIGHT = 15
 SMALLEST_WEIGHT = 5
 SMALLEST_ERROR = 0.005
-# Errors and steps are fixed-point numbers in these parts of one.
+# The fixed-point scale for errors and steps.
 UNIT = 2**16
 VARIATIONS = tomllib.loads(
     Path(__file__).with_name("intent_variations.toml").read_text("utf-8")

@@ -1,7 +1,8 @@
-"""Print every text that people read, file by file: `make strings`.
+"""Print all user-facing text, file by file: `make strings`.
 
-The texts come from the source, so the list errs on the side of too much: every string
-literal that looks like prose, the command line's help, and the document templates.
+The text is extracted from the source, so the list errs on the side of too much: every
+string literal that looks like prose, the command line's help and the document
+templates.
 """
 
 import ast
@@ -34,7 +35,7 @@ def texts(node, *, with_docstrings):
 
 
 def is_command(node):
-    """Whether it is a function of the command line, whose docstring is its help."""
+    """Return whether this is a CLI command, whose docstring is its help text."""
     return isinstance(node, ast.FunctionDef) and "typer." in ast.unparse(node.args)
 
 

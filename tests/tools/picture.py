@@ -1,6 +1,6 @@
-"""Take the README's two pictures from the demo: `make picture`.
+"""Capture the README's two images from the demo: `make picture`.
 
-It needs a browser, and a font with emoji (Debian: fonts-noto-color-emoji).
+Requires a browser and an emoji font (Debian: fonts-noto-color-emoji).
 """
 
 import re
@@ -60,7 +60,6 @@ def draw_paper(folder: Path) -> None:
 
 
 def main() -> None:
-    """Take both pictures."""
     browser = next(filter(None, map(shutil.which, BROWSERS)))
     with tempfile.TemporaryDirectory() as folder:
         with (

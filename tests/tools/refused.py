@@ -1,6 +1,6 @@
-"""A group lives on while Slack refuses; then: what was lost, doubled and told.
+"""Simulates a group while Slack fails, and reports lost, duplicate and sent messages.
 
-``make refused`` prints it for a month in which a tenth of all calls is refused.
+``make refused`` prints the report for a month in which a tenth of all calls fail.
 """
 
 import asyncio
@@ -43,18 +43,18 @@ from who_may.scene import clock as still
 
 CHANNEL = "CSIG"
 UNHEARD = "an_error_that_nobody_has_heard_of"
-# What people type on most days, each with a private answer.
+# Everyday commands, each of which gets a private reply.
 TYPED = (
     *("/practice list", "/meeting list", "/action list", "/decision list"),
     *("/sig status", "/sig members", "/meeting", "/whitepaper sections"),
 )
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
-# Nobody is to read any of these.
+# Internal details that users must never see.
 _INNARDS = ("Traceback", "SlackApiError", "slack_sdk", "NoneType", 'File "')
 
 
 def a_group(folder):
-    """Make a group to which everything has happened, and let it wait in a file."""
+    """Build a group that has used every feature, and save it to a file."""
     path = Path(folder) / "group.db"
     upgrade(f"sqlite:///{path}")
     database = open_database(f"sqlite:///{path}", clock=still)
@@ -65,7 +65,7 @@ def a_group(folder):
 
 
 def quietened(path, scene):
-    """Return a copy of the group in which nothing waits to be told."""
+    """Return a copy of the group with no pending messages."""
     quiet = Path(shutil.copy(path, path.with_name("quiet.db")))
     database = open_database(f"sqlite:///{quiet}")
     with closing(database), database.begin() as session:
@@ -77,7 +77,7 @@ def quietened(path, scene):
 
 @dataclass
 class Outcome:
-    """What became of the messages of a group."""
+    """The delivery results of a group's messages."""
 
     calls: int
     refused: int
@@ -110,7 +110,7 @@ class Outcome:
 
 @dataclass
 class Life:
-    """A bot and its Slack; time passes only when a test says so."""
+    """A bot and its local Slack; time passes only when a test advances it."""
 
     slack: Playground
     convenor: composition.Convenor
@@ -129,7 +129,7 @@ class Life:
         return self.work[-1]
 
     def pass_time(self, *, step=timedelta(hours=3), plans=True, **time):
-        """Do what is due at each step; without ``plans`` nothing new comes up."""
+        """Run the due work at each step; without ``plans``, schedule nothing new."""
         end = self.clock() + timedelta(**time)
         work = self.convenor.tick if plans else self.convenor._delivery.deliver_due
         while self.clock() < end:
@@ -137,7 +137,7 @@ class Life:
             work()
 
     def type(self, name, line):
-        """Let somebody type a command, and wait until the bot is done with it."""
+        """Run a command as a user and wait until the bot has handled it."""
         command, _, text = line.partition(" ")
         shown = self.slack.workspace.published
         before = len(shown)
@@ -148,7 +148,7 @@ class Life:
         self.unanswered += len(shown) == before
 
     def see_channel(self):
-        """Let the bot see that the channel is open, as an event or a start tells it."""
+        """Tell the bot that the channel is available, as an event or restart would."""
         deps, sighting = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
         setup.record_state(
             deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting
@@ -164,10 +164,10 @@ class Life:
         )
 
     def settle(self):
-        """Wait until everything that was told to the bot is done, and what it began."""
+        """Wait until the bot has finished all requests and background work."""
         known = -1
         while True:
-            self.slack._wire.run(asyncio.sleep(0))  # events are under way now
+            self.slack._wire.run(asyncio.sleep(0))  # events are now in flight
             told = self.slack.deliveries[:]
             for each in told:
                 each.wait()
@@ -240,7 +240,7 @@ def _keys(slack):
 
 
 def _files(slack):
-    """Yield each file with its place: a second one of that name is one too many."""
+    """Yield each file with its location; a repeated name there is a duplicate."""
     for message in _messages(slack):
         for file in message.files:
             yield f"{file.name} in {message.channel} {message.thread_ts}"
@@ -248,7 +248,7 @@ def _files(slack):
 
 @contextmanager
 def life(path, scene):
-    """Start a bot on a copy of the group, in a Slack that has its people."""
+    """Start a bot on a copy of the group, with its members in the local Slack."""
     clock = Clock()
     copy = shutil.copy(path, path.with_name("life.db"))
     with Playground(clock=clock) as slack:
@@ -267,7 +267,7 @@ def life(path, scene):
             database_url=f"sqlite:///{copy}",
         )
         convenor = composition.build(settings, clock=clock, db=database)
-        convenor._outbox_worker.close()  # nothing is sent but in this thread
+        convenor._outbox_worker.close()  # only this thread sends messages
         identity = convenor.deps.workspaces
         identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
         identity.bot_id = slack.workspace.bot_id
@@ -282,9 +282,9 @@ def life(path, scene):
 
 
 def refused_scene(living, scene, *, share, seed):
-    """Let people do something while Slack refuses, then let it recover.
+    """Run a scenario while Slack fails, then let Slack recover.
 
-    Where everything is refused, each method has one error, and it stays for days.
+    When all calls fail, each method returns one fixed error for several days.
     """
     chance = random.Random(seed)  # noqa: S311 - the same refusals each time
     one = {method: chance.choice([*errors_of(method), UNHEARD]) for method in METHODS}
@@ -305,7 +305,7 @@ def refused_scene(living, scene, *, share, seed):
 
 
 def refused_days(living, *, days, share, seed):
-    """Let days pass in which a share of all calls is refused, then quiet ones."""
+    """Simulate days on which a share of calls fail, followed by fault-free days."""
     chance = random.Random(seed)  # noqa: S311 - the same days each time
     names = ("chair", "member", "secretariat", "author")
 
@@ -321,7 +321,7 @@ def refused_days(living, *, days, share, seed):
         living.pass_time(days=1)
     living.slack.faults.clear()
     living.see_channel()
-    # What passes has ended after a day, what is told together is after a week.
+    # Transient messages expire after a day; batched ones are sent within a week.
     living.pass_time(days=9, step=timedelta(hours=12))
     return living.outcome()
 

@@ -55,7 +55,7 @@ COUNTRIES = ("EE", "DK", "PT", "BE", "AT")
 
 
 class Process:
-    """A bot, and the groups whose people talk to it."""
+    """A bot and the groups that it serves."""
 
     this = None
 
@@ -73,7 +73,7 @@ class Process:
         return step(cls.this, *given)
 
     def found(self, number):
-        """Make a group with its monthly meeting."""
+        """Create a group with a monthly meeting."""
         channel, people = f"C{number:06}", self.groups.setdefault(number, [])
         with self.db.begin() as session:
             sig = sigs.add(session, Sig(name=channel, team_id=TEAM, channel_id=channel))
@@ -182,7 +182,7 @@ class Simulation:
             return session.exec(select(due).where(unsent)).one()
 
     def count(self):
-        """Note what Slack was sent, and let it forget what only takes memory."""
+        """Count what was sent to Slack, then discard it to save memory."""
         for call in self.slack.calls:
             if call.ok and call.method == "chat.postMessage":
                 self.posted[call.args["metadata"]["event_payload"]["key"]] += 1

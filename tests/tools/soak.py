@@ -27,7 +27,7 @@ SHOWN = {"Memory, MB": ("resident_memory_bytes", 2**20), "Open files": ("open_fd
 
 
 def type_commands(site, seconds):
-    """Send them by the clock, however long answers take; return those times."""
+    """Send commands at a fixed rate regardless of latency; return the latencies."""
 
     def send(user, line):
         name, _, text = line.partition(" ")
@@ -56,7 +56,7 @@ def make_trouble(site, seconds):
 def sample(site, bot):
     time.sleep(SAMPLE_SECONDS)
     slack, (_, figures) = site.slack, get(f"{bot.address}/metrics")
-    with slack.workspace.look():  # or the local Slack is what grows
+    with slack.workspace.look():  # otherwise the local Slack's own memory grows
         for kept in (
             slack.calls,
             slack.deliveries,

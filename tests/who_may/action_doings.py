@@ -1,4 +1,4 @@
-"""Action items in the states that use cases go on from: nobody's, and one's own."""
+"""Action item fixtures for the permission tests: unassigned and the caller's own."""
 
 from bot.domain.actions import ActionItem, ActionStatus
 from storage import actions, meetings
@@ -14,7 +14,7 @@ STATES = {
 
 
 def write(scene):
-    """Store one in each state; only those who change those of others may."""
+    """Store one in each state; these need permission to edit others' actions."""
     for name, values in STATES.items():
         new = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
         with scene.database.begin() as session:
@@ -30,7 +30,7 @@ def write(scene):
 
 
 def _one_each(scene):
-    """Give everybody one of their own."""
+    """Assign one action item to each member."""
     scene.ids.action_of = {}
     with scene.database.begin() as session:
         who = directory(session, scene.sig.id)

@@ -1,4 +1,4 @@
-"""Recommendations: one that is open, one that the clusters are being asked about."""
+"""Recommendation fixtures: one open, and one out for consultation."""
 
 from datetime import timedelta
 
@@ -23,7 +23,7 @@ def until(days=7):
 
 
 def write(scene):
-    """Let the chair propose two, and ask about one of them."""
+    """Propose two recommendations as the chair, and start a consultation on one."""
     made = [
         scene.do(
             recommendations.propose, "chair", nonce=f"advice{place}", typed=typed(scene)

@@ -1,4 +1,4 @@
-"""A meeting to come, with points that everybody proposed."""
+"""An upcoming meeting with an agenda item proposed by each member."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -21,7 +21,7 @@ from support.factories import NOW
 
 
 def write(scene):
-    """Plan a meeting, and let everybody propose a point for it."""
+    """Schedule a meeting and have each member propose an item."""
     starts = NOW + timedelta(days=10)
     new = Meeting(
         number=0,
@@ -57,7 +57,7 @@ def write(scene):
 
 
 def _answer(scene, session, meeting):
-    """Let somebody else go for the member, and a guest come."""
+    """Record a substitute for the member, and a guest as attending."""
     member = scene.callers["member"]
     reply = StoredRsvp(
         person_id=member.person.id,

@@ -1,7 +1,7 @@
-"""What a use case may ask of its caller: the words of the table in ``table.py``.
+"""The access rules used in the permission table in ``table.py``.
 
-Each rule says of a caller whether they have to get through. ``Permission`` itself is
-one; the others are for use cases that ask something else, or nothing, and say why.
+Each rule decides whether a caller must be allowed. ``Permission`` is itself a rule; the
+others cover use cases with a different check, or none, and give the reason.
 """
 
 from collections.abc import Callable, Mapping
@@ -23,15 +23,15 @@ class Asks:
         return any(may(who.actor, each, today=TODAY) for each in self.permissions)
 
     def problem(self, who: Caller, result: object) -> str | None:
-        """Return what is wrong with a result, where getting through is not all."""
+        """Return any problem with the result of an allowed call."""
 
 
 @dataclass(frozen=True)
 class Theirs(Asks):
-    """It is about what belongs to the caller; ``words`` say what that is.
+    """The use case acts on the caller's own data, which ``words`` describes.
 
-    Whoever has access to the group may, and of the roles those with a permission
-    where one is named. An external whose last day is over has no access any more.
+    Anyone with access to the group is allowed, subject to the permission if one is
+    named. A guest whose access has expired is not.
     """
 
     words: str = ""
@@ -43,7 +43,7 @@ class Theirs(Asks):
 
 @dataclass(frozen=True)
 class Everybody(Asks):
-    """Everybody may, also whose access is over; ``words`` say why."""
+    """Everyone is allowed, even after their access expires; ``words`` says why."""
 
     words: str = ""
     permissions: tuple[Permission, ...] = ()
@@ -54,10 +54,9 @@ class Everybody(Asks):
 
 @dataclass(frozen=True)
 class Sifts(Asks):
-    """Everybody with access gets an answer, and what they may not read is not in it.
+    """Everyone with access gets a result, filtered to what they may read.
 
-    ``shows`` is a text that is in the answer for whoever has a permission, and in
-    nobody else's.
+    ``shows`` is text that must appear only for callers with one of the permissions.
     """
 
     words: str = ""
@@ -75,7 +74,7 @@ class Sifts(Asks):
 
 @dataclass(frozen=True)
 class Answers(Asks):
-    """It is asked whether the caller may, and says yes or no."""
+    """The use case is a permission check that returns a boolean."""
 
     def lets(self, who: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
@@ -86,9 +85,9 @@ class Answers(Asks):
 
 @dataclass(frozen=True)
 class Helper(Asks):
-    """It only looks at values that a use case has read; ``words`` say what for.
+    """A helper that only inspects loaded values; ``words`` gives its purpose.
 
-    Such a function is given neither the database nor a transaction.
+    It receives neither the database nor a transaction.
     """
 
     words: str = ""
@@ -100,9 +99,9 @@ class Helper(Asks):
 
 @dataclass(frozen=True)
 class Step(Asks):
-    """It is a part of use cases that have asked before; ``words`` say of which.
+    """A step within already authorised use cases, which ``words`` names.
 
-    Such a function takes the transaction of the use case, so nobody else can call it.
+    It takes the use case's transaction, so it cannot be called on its own.
     """
 
     words: str = ""
@@ -113,7 +112,7 @@ class Step(Asks):
 
 
 def has_access(who: Caller) -> bool:
-    """Whether it is anybody but an external whose last day is over."""
+    """Return whether the caller is anyone but a guest whose access has expired."""
     last = who.actor.expires_on
     is_external = who.actor.role is Role.EXTERNAL
     return not (is_external and last is not None and last < TODAY)
@@ -128,11 +127,10 @@ def _none(_scene: Scene, _who: Caller) -> Mapping[str, object]:
 
 @dataclass(frozen=True)
 class Case:
-    """One way to call a use case: what it asks, and sensible arguments.
+    """One way to call a use case: its access rule and valid arguments.
 
-    ``arguments`` are those besides database, clock, caller and session. ``shared``
-    says why arguments that differ from group to group are no secret of a group, so
-    that another group may send them.
+    ``arguments`` excludes database, clock, caller and session. ``shared`` explains why
+    group-specific arguments are not confidential, so another group may send them.
     """
 
     asks: Asks
@@ -146,5 +144,5 @@ Table = Mapping[str, tuple[Case, ...]]
 def asks(
     *permissions: Permission, arguments: Arguments = _none, shared: str = ""
 ) -> Case:
-    """Return the usual case: one of these permissions lets somebody through."""
+    """Return the usual case, in which any of these permissions grants access."""
     return Case(Asks(permissions), arguments, shared)

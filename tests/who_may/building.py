@@ -1,4 +1,4 @@
-"""Builds the group: the sample group of the demo, and on top what each role needs."""
+"""Builds the test group: the demo's sample group plus what each role needs."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -91,7 +91,7 @@ def _people(scene, session):
     ):
         place = _terms(scene) | terms
         scene.callers[name] = _seat(scene, session, name, Role.EXTERNAL, **place)
-    # Somebody else has to be chair, or the chair could not leave.
+    # A second chair is needed, or the chair could not leave.
     _seat(scene, session, "second", Role.CHAIR)
     for name in ("author", "partner"):
         seat = _seat(scene, session, name, Role.MEMBER, cluster_id=ids.other)

@@ -1,4 +1,4 @@
-"""A guest of the group who has no Slack and is invited by e-mail."""
+"""A guest without Slack who is invited by email."""
 
 from datetime import timedelta
 
@@ -22,6 +22,6 @@ def typed(scene, email=EMAIL):
 
 
 def write(scene):
-    """Invite them to the meeting to come."""
+    """Invite the guest to the upcoming meeting."""
     guest = scene.do(guests.invite, "chair", typed=typed(scene))
     scene.ids.mail_guest = guest.person_id

@@ -1,4 +1,4 @@
-"""Questions to all clusters in the group that every use case is tried on."""
+"""Survey fixtures for the permission tests."""
 
 from bot.services import surveys
 
@@ -6,7 +6,7 @@ UNTIL = "2026-12-04"
 
 
 def write(scene) -> None:
-    """Ask two things; one of them is over."""
+    """Create two surveys, one of them closed."""
     for name in ("over", "open"):
         typed = {"text": scene.say(f"What is {name}?"), "until": UNTIL}
         asked = scene.do(surveys.ask, "chair", nonce=f"call-{name}", values=typed)

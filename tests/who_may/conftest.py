@@ -1,4 +1,4 @@
-"""One group for all tests of this folder; building it takes a while."""
+"""One group shared by this folder's tests, because it is slow to build."""
 
 import shutil
 
@@ -13,7 +13,7 @@ from who_may.walking import Stage
 
 @pytest.fixture(scope="session")
 def stage(migrated_sqlite, tmp_path_factory):
-    """A group that is as it was again whenever ``set`` is called."""
+    """A group that is reset each time ``set`` is called."""
     path = tmp_path_factory.mktemp("who_may") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)

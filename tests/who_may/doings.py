@@ -1,4 +1,4 @@
-"""What has happened in the group: practices in every state, offers, a merger."""
+"""Fixtures for the permission tests: practices in every state, offers and a merger."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -34,7 +34,7 @@ from who_may.scene import TODAY, a_text
 
 
 def write(scene):
-    """Let everything happen that use cases go on with."""
+    """Create the records that the use cases act on."""
     _practices(scene)
     with scene.database.begin() as session:
         _reviews(scene, session)
@@ -53,7 +53,7 @@ def write(scene):
 
 
 def _practices(scene):
-    """Submit what each step needs; each state has a practice of its own."""
+    """Submit a separate practice for each state that a step needs."""
     ids = scene.ids
     ids.number_of = {}
     ids.waiting = _submitted(scene, "waiting", visibility=Visibility.SIG_ONLY)
@@ -98,7 +98,7 @@ def _practices(scene):
 
 
 def _states(scene):
-    """Let practices stand where nothing is to be done, but something to be said."""
+    """Create practices in states that need no action but can be commented on."""
     ids = scene.ids
     ids.taken_up = _submitted(scene, "taken up")
     scene.do(reviews.take_up, "reviewer", practice_id=ids.taken_up)
@@ -160,7 +160,7 @@ def _stored(scene, session, who, nonce) -> Practice:
 
 
 def _reviews(scene, session):
-    """Ask everybody about one practice, as nobody could be in real life."""
+    """Make everyone a reviewer of one practice, which real use would not allow."""
     ids = scene.ids
     ids.review_of = {}
     for who in scene.callers.values():
@@ -223,7 +223,7 @@ def _offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
 
 
 def _history(scene):
-    """Let things have happened that can be taken back: a merger of each kind."""
+    """Create history that can be undone: one merger of each kind."""
     ids = scene.ids
     merger = SuccessionPlan(
         predecessors=(ids.ends, ids.ends_too),

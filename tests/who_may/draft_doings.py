@@ -1,4 +1,4 @@
-"""An edited draft that waits for a yes, and one that left two texts."""
+"""Draft fixtures: one import awaiting confirmation and one with a conflict."""
 
 from dataclasses import asdict, replace
 
@@ -17,7 +17,7 @@ BODY = "The next edition follows."
 
 
 def write(scene):
-    """Let somebody write a section, draft, and bring two edited drafts back."""
+    """Write a section, create a draft and upload two edited versions."""
     ids = scene.ids
     with scene.database.begin() as session:
         ensure_paper(session, scene.sig)
@@ -43,7 +43,7 @@ def write(scene):
 
 
 def _comment(scene, import_id):
-    """Let an edited draft say something beside its text, as a Word file does."""
+    """Add a comment to an edited draft, as a Word file can."""
     said = GeneratedEdit(
         line=0,
         before="",
@@ -58,7 +58,7 @@ def _comment(scene, import_id):
 
 
 def _published(scene):
-    """Publish the paper as it is; the conflict would stand in the way of that."""
+    """Publish the paper first, because the conflict would block publishing."""
     snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
     paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
     draft = documents.build_draft(replace(snapshot, paper=paper), as_of=as_of)

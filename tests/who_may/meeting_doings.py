@@ -1,4 +1,4 @@
-"""What has happened in the group's meetings: one runs, one is over, decisions."""
+"""Meeting fixtures: one in progress, one ended, and decisions."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -24,7 +24,7 @@ ROLES_THAT_NOTE = (
 
 
 def write(scene):
-    """Let meetings be held; the clock of the scene stands still."""
+    """Hold the meetings; the scene's clock stays frozen."""
     ids = scene.ids
     ids.circulated_meeting = _meeting(scene, "circulated", days=-20)
     ids.running = _meeting(scene, "running", days=-1)
@@ -39,7 +39,7 @@ def write(scene):
 
 
 def a_draft(scene):
-    """Return notes with one action, as they wait in a preview."""
+    """Return notes with one action, as held in a preview."""
     item = NotesItem(kind=NotesItemKind.ACTION, text=scene.say("Drafted action"))
     return NotesDraft(
         token=f"draft{scene.sig.id}",
@@ -119,7 +119,7 @@ def _circulate(scene):
 
 
 def _settle(scene):
-    """Let minutes be circulated to which nobody objects."""
+    """Circulate minutes that receive no objections."""
     number = scene.ids.approved_meeting
     _set(scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=30))
     scene.do(

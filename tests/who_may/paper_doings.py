@@ -1,4 +1,4 @@
-"""A paper that is written in the group: sections of everybody, comments, a window."""
+"""Paper fixtures: a section for each member, comments and a comment window."""
 
 from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.sections import UnsavedText
@@ -10,7 +10,7 @@ from support.factories import NOW
 
 
 def write(scene) -> None:
-    """Give everybody a section with two texts, and let people comment on one."""
+    """Give each member a section with two versions, and add comments to one."""
     ids = scene.ids
     scene.do(outline.outline, "chair")
     ids.section_of = {}
@@ -52,7 +52,7 @@ def _section(scene, session, name, owner) -> int:
 
 
 def _texts(scene, name, section_id):
-    """Let a text wait that could not be saved."""
+    """Store a pending text that could not be saved."""
     who = scene.callers[name]
     with scene.database.begin() as session:
         unsaved = UnsavedText(body=scene.say("Mine"), base_revision=1)

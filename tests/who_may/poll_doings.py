@@ -1,4 +1,4 @@
-"""Polls in the group that every use case is tried on: one of each state."""
+"""Poll fixtures for the permission tests, one in each state."""
 
 from bot.services import polls
 
@@ -17,7 +17,7 @@ FORM = {
 
 
 def write(scene) -> None:
-    """Ask for three dates: one is decided, one closed, the third one is open."""
+    """Create three polls: one decided, one closed and one open."""
     ids, asked = scene.ids, {}
     for name in ("decided", "closed", "open"):
         asked[name] = _asked(scene, name)

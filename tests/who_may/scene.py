@@ -1,7 +1,7 @@
-"""A group that every use case is tried on: its people as callers, ids, and a word.
+"""The group that every use case is tested on: its callers, ids and marker word.
 
-``word`` is in every text that is written here, so that a test of another group can
-look for it.
+Every text written here contains ``word``, so that tests can detect it leaking to
+another group.
 """
 
 from dataclasses import dataclass, field
@@ -16,7 +16,7 @@ from support.factories import NOW
 from support.groups import TEAM
 
 TODAY = NOW.date()
-# Externals in the two states in which they may do less than others.
+# Guests in the two states that restrict their access further.
 EXPIRED, MUTE = "external_expired", "external_who_may_not_submit"
 
 
@@ -26,7 +26,7 @@ def clock() -> datetime:
 
 @dataclass
 class Scene:
-    """A group, its people as callers, and the ids of what is there."""
+    """A group, its members as callers, and the ids of its records."""
 
     database: object
     word: str = "scene"
@@ -48,12 +48,12 @@ class Scene:
         return use_case(self.database, clock, caller=who, **arguments)
 
     def mine(self, kind: str, who: Caller) -> int | str:
-        """Return the id of what belongs to a caller: "draft", "practice", ..."""
+        """Return the id of a caller's own record: "draft", "practice", ..."""
         return getattr(self.ids, f"{kind}_of")[who.person.user_id]
 
 
 def a_text(scene, title="A practice", **changes) -> PracticeContent:
-    """Return a text that may be submitted, with the scene's word in every field."""
+    """Return a submittable text with the marker word in every field."""
     values = {
         "title": title,
         "summary": "Doctors prescribe, nobody carries paper.",

@@ -1,4 +1,4 @@
-"""Meetings that were scheduled as people do it: a series, and single ones changed."""
+"""Fixtures for a meeting series with individually changed meetings."""
 
 from datetime import timedelta
 
@@ -12,7 +12,7 @@ WHY = {"reason": "Too few can come."}
 
 
 def typed(scene, name, *, days, repeats="once", **changes):
-    """Return a form that schedules something so many days from now."""
+    """Return a scheduling form for that many days from now."""
     values = {
         "title": scene.say(f"Meeting {name}"),
         "day": f"{NOW.date() + timedelta(days=days)}",
@@ -29,7 +29,7 @@ def typed(scene, name, *, days, repeats="once", **changes):
 
 
 def write(scene):
-    """Schedule far from now, so that the next meeting stays the next."""
+    """Schedule far in the future, so that the next meeting does not change."""
     ids = scene.ids
     ids.planned, ids.planned_id, _ = _schedule(scene, "planned", days=300)
     ids.moved, ids.moved_id, _ = _schedule(scene, "moved", days=301)

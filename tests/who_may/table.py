@@ -1,4 +1,4 @@
-"""What every use case asks: a new one gets a line here, or a test fails."""
+"""The permission table: every use case needs an entry, or a test fails."""
 
 from who_may.asking import Table
 from who_may.table_action_reminders import ACTION_REMINDERS

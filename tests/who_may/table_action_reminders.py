@@ -1,4 +1,4 @@
-"""What the weekly summary asks of those who want it, or do not."""
+"""Access rules for subscribing to and unsubscribing from the weekly digest."""
 
 from bot.domain.common.permissions import Permission
 

@@ -1,4 +1,4 @@
-"""What each use case asks that is about working on action items."""
+"""Access rules for working on action items."""
 
 from datetime import timedelta
 
@@ -18,12 +18,12 @@ MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
 
 
 def numbered(name="action_open", **more):
-    """Return what names one of the scene's action items."""
+    """Return arguments that identify one of the scene's action items."""
     return lambda s, _: {"number": getattr(s.ids, name)} | more
 
 
 def nobodys(name="action_open", **more):
-    """Return the cases of what is said of an action item that nobody owns."""
+    """Return the cases for an operation on an unassigned action item."""
     return (asks(MANAGE, arguments=numbered(name, **more)),)
 
 
@@ -33,7 +33,7 @@ def a_message(_scene, _who):
 
 
 def returned(scene, _who):
-    """Return a row of a table about an action item that nobody owns."""
+    """Return a spreadsheet row for an unassigned action item."""
     with scene.database.read() as session:
         action = actions.find(session, scene.sig.id, scene.ids.action_open)
     return {

@@ -1,4 +1,4 @@
-"""What each use case asks that is about recording action items."""
+"""Access rules for recording action items."""
 
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.common.permissions import Permission

@@ -1,4 +1,4 @@
-"""What each use case asks that is about agendas, answers and attendance."""
+"""Access rules for agendas, RSVPs and attendance."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Rsvp

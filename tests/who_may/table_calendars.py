@@ -1,4 +1,4 @@
-"""What each use case asks that brings meetings into calendars."""
+"""Access rules for calendar invitations and feeds."""
 
 from bot.domain.common.permissions import Permission
 

@@ -1,4 +1,4 @@
-"""What each use case asks that is about questions to all clusters."""
+"""Access rules for surveys."""
 
 from bot.domain.common.permissions import Permission
 

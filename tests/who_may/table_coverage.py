@@ -1,4 +1,4 @@
-"""What the use cases ask that tell what the paper covers and who did what."""
+"""Access rules for the paper's coverage and contribution reports."""
 
 from bot.domain.common.permissions import Permission
 

@@ -1,4 +1,4 @@
-"""What the log of messages asks of its caller."""
+"""Access rules for the delivery log."""
 
 from bot.domain.common.permissions import Permission
 

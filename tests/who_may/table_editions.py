@@ -1,4 +1,4 @@
-"""What each use case asks that is about editions of the paper."""
+"""Access rules for editions of the paper."""
 
 from bot.domain.common.permissions import Permission
 from bot.services.whitepaper.publishing import PublishRequest
@@ -9,7 +9,7 @@ READ, PUBLISH = Permission.READ_WHITEPAPER, Permission.PUBLISH_WHITEPAPER
 
 
 def published(s, _):
-    """The paper that is out already: publishing it once more changes nothing."""
+    """The published edition; publishing it again changes nothing."""
     return {"publication": PublishRequest(edition=s.ids.edition, practices=())}
 
 

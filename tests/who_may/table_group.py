@@ -1,4 +1,4 @@
-"""What each use case asks that is about the group: people, registers, settings."""
+"""Access rules for the group's members, registers and settings."""
 
 from datetime import timedelta
 
@@ -19,7 +19,7 @@ MANAGE_CLUSTERS, OWN_CLUSTER = Permission.MANAGE_CLUSTERS, Permission.EDIT_OWN_C
 MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
 RECORD_CONTACT, MANAGE_THEMES = Permission.RECORD_CONTACT, Permission.MANAGE_THEMES
 MANAGE_SCHEMES = Permission.MANAGE_SCHEMES
-# The registers that are read alike, each by one of its records in the scene.
+# Registers with the same read rules, each with one record from the scene.
 SHARED = {
     "scheme": REGISTER,
     "network": networks.REGISTER,
@@ -37,7 +37,7 @@ def basics(**typed):
 
 
 def changes(key, **typed):
-    """Return what saves a form about a cluster."""
+    """Return arguments for saving a cluster form."""
     return lambda s, _: {
         "record_id": getattr(s.ids, key),
         "version": 1,
@@ -72,7 +72,7 @@ def settings(s, _):
 
 
 def agreed(s, _):
-    """Return a plan with what the chair saw and agreed to."""
+    """Return a plan as previewed and confirmed by the chair."""
     seen = s.do(mergers.preview, "chair", plan=s.ids.plan)
     return {"plan": s.ids.plan, "nonce": "new", "digest": seen.digest}
 

@@ -1,4 +1,4 @@
-"""What each use case asks that App Home is made of, or that keeps forms."""
+"""Access rules for the Home tab and for saved forms."""
 
 from bot.domain.common.permissions import Permission
 

@@ -1,4 +1,4 @@
-"""What each use case asks that is about needs and offers."""
+"""Access rules for offers and requests."""
 
 from datetime import timedelta
 

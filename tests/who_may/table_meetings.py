@@ -1,4 +1,4 @@
-"""What each use case asks that schedules, changes or lists meetings."""
+"""Access rules for scheduling, changing and listing meetings."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.planning import SeriesScope

@@ -1,4 +1,4 @@
-"""What each use case asks that is about holding meetings, decisions and minutes."""
+"""Access rules for running meetings, decisions and minutes."""
 
 from datetime import timedelta
 
@@ -21,12 +21,12 @@ VOTE = Permission.VOTE
 
 
 def named(key, **more):
-    """Return what names something by its number in the group."""
+    """Return arguments that identify a record by its number in the group."""
     return lambda s, _: {"number": getattr(s.ids, key)} | more
 
 
 def typed(key, **more):
-    """Return what names a meeting as people write it."""
+    """Return arguments that identify a meeting as a user would type it."""
     return lambda s, _: {"text": f"M-{getattr(s.ids, key)}"} | more
 
 
@@ -88,7 +88,7 @@ DECIDING: Table = {
     ),
     "decisions.votes_form": (asks(RECORD, arguments=named("decision_open")),),
     "decisions.enter_votes": (asks(RECORD, arguments=votes),),
-    # Nobody has voted yet, so closing is possible only for what is closed already.
+    # No one has voted yet, so only an already closed decision can be closed.
     "decisions.close": (asks(RULE, arguments=named("decision_first")),),
     "decisions.withdraw": (asks(RULE, arguments=named("decision_open")),),
     "decisions.supersede": (
@@ -127,7 +127,7 @@ WRITING_MINUTES: Table = {
 
 
 def drafted(**more):
-    """Return what names the caller's draft of notes."""
+    """Return arguments that identify the caller's draft notes."""
     return lambda s, _: {"token": a_draft(s).token} | more
 
 

@@ -1,6 +1,6 @@
-"""Use cases that are not asked by a member of the group, and why they may be called.
+"""Use cases that are not called by a member, and why each is safe.
 
-One that is given a message of the outbox writes that message and tells nobody else.
+Those that take an outbox message only render that message and notify no one else.
 """
 
 OPERATOR = "the operator, on the command line of the machine the bot runs on"

@@ -1,4 +1,4 @@
-"""What the use cases ask that are about pictures, tables, e-mail and one's own data."""
+"""Access rules for images, spreadsheets, email and the caller's own data."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.imports.spreadsheets.columns import TableKind

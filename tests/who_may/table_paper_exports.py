@@ -1,4 +1,4 @@
-"""What the use cases ask that give an edition of the paper as a file."""
+"""Access rules for exporting an edition of the paper."""
 
 from bot.domain.common.permissions import Permission
 

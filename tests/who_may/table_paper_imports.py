@@ -1,4 +1,4 @@
-"""What each use case asks that is about edited drafts of the paper."""
+"""Access rules for importing edited drafts of the paper."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide

@@ -1,4 +1,4 @@
-"""What each use case asks that is about writing the paper: outline, texts, comments."""
+"""Access rules for writing the paper: outline, text and comments."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import SectionState
@@ -13,12 +13,12 @@ COUNT_ONLY = "the number of comments; of a section that is not there it is none"
 
 
 def of(key, **more):
-    """Return what names a section of the group."""
+    """Return arguments that identify a section."""
     return lambda s, _: {"section_id": getattr(s.ids, key)} | more
 
 
 def mine(**more):
-    """Return what names the section that is the caller's."""
+    """Return arguments that identify the caller's own section."""
     return lambda s, who: {"section_id": s.mine("section", who)} | more
 
 

@@ -1,4 +1,4 @@
-"""What each use case asks that is about polls."""
+"""Access rules for polls."""
 
 from bot.domain.common.permissions import Permission
 

@@ -1,4 +1,4 @@
-"""What each use case asks that is about practices: writing, reviewing, printing."""
+"""Access rules for writing, reviewing and printing practices."""
 
 from dataclasses import replace
 
@@ -18,7 +18,7 @@ SUBMIT, READ = Permission.SUBMIT_PRACTICE, Permission.READ_PRACTICES
 ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
 WITHDRAW, REVIEW = Permission.WITHDRAW_PRACTICE, Permission.REVIEW_PRACTICE
 SUPERSEDE, DRAFT = Permission.SUPERSEDE_PRACTICE, Permission.DRAFT_WHITEPAPER
-# A practice that only people of the group may read.
+# A practice that only the group's members may read.
 SHOWS = Sifts((READ,), shows="About accepted", words="what the caller may read")
 OWN = "the caller's own practice"
 MINE = Theirs((Permission.SUBMIT_PRACTICE,), words="the caller's own idea")
@@ -38,7 +38,7 @@ def own_idea(**more):
 
 
 def value(key, **more):
-    """Return arguments with a practice as a use case has read it."""
+    """Return arguments that contain a loaded practice."""
 
     def arguments(s, _):
         with s.database.read() as session:
@@ -71,7 +71,7 @@ def idea(s, _):
 
 
 def draft(s, who, practice_id):
-    """Return arguments that make the caller's draft a new text of a practice."""
+    """Return arguments that save the caller's draft as a practice's new text."""
     nonce = s.mine("draft", who)
     return {"nonce": nonce, "practice_id": practice_id} | DECLARING
 

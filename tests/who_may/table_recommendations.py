@@ -1,4 +1,4 @@
-"""What each use case asks that is about recommendations."""
+"""Access rules for recommendations."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
@@ -33,7 +33,7 @@ RECOMMENDATIONS: Table = {
     ),
     "recommendations.form_options": (asks(PROPOSE),),
     "recommendations.propose": (asks(PROPOSE, arguments=a_form),),
-    # Beyond the permission its author and editors are asked for.
+    # Besides the permission, the caller must be the author or an editor.
     "recommendations.edit": (
         asks(
             Permission.DRAFT_WHITEPAPER,

@@ -1,4 +1,4 @@
-"""Finds every use case, calls it as everybody, and says what is wrong."""
+"""Discovers every use case, calls it in every role and reports violations."""
 
 import importlib
 import inspect
@@ -31,9 +31,9 @@ def modules() -> list[ModuleType]:
 
 
 def functions_in(module: ModuleType) -> Iterator[tuple[str, UseCase]]:
-    """Yield the public functions that a module defines, by a short name.
+    """Yield a module's public functions with their short names.
 
-    A module of a package says what the package is about ("practices.queries.read").
+    For a module in a package the name includes the package ("practices.queries.read").
     """
     start = len(f"{services.__name__}.")
     for name, value in vars(module).items():
@@ -48,7 +48,7 @@ def functions() -> dict[str, UseCase]:
 
 
 def use_cases() -> dict[str, UseCase]:
-    """Return those that a person of the group calls."""
+    """Return the service functions that a member calls."""
     return {
         name: function
         for name, function in functions().items()
@@ -57,9 +57,9 @@ def use_cases() -> dict[str, UseCase]:
 
 
 def other_ways_in() -> set[str]:
-    """Return what reads or writes the database for somebody else than a caller.
+    """Return the functions that access the database without a caller.
 
-    Not what renders a message: which one it is has been decided before.
+    Message renderers are excluded, because their message was chosen earlier.
     """
     found = set()
     for name, function in functions().items():
@@ -70,7 +70,7 @@ def other_ways_in() -> set[str]:
 
 
 def unnamed(known: Collection[str], table: Table) -> list[str]:
-    """Return what the table does not speak of, or without saying what is asked."""
+    """Return the functions that lack a table entry or an access rule."""
     missing = [f"{name} is not in the table" for name in known if name not in table]
     gone = [f"{name} does not exist any more" for name in table if name not in known]
     silent = [
@@ -87,7 +87,7 @@ def _is_silent(case: Case) -> bool:
 
 
 def misplaced(function: UseCase, case: Case) -> str | None:
-    """Say what is wrong with a function that is said to ask nothing."""
+    """Return the problems with a function declared to need no access check."""
     given = set(inspect.signature(function).parameters) & {"db", "session"}
     if isinstance(case.asks, Helper) and given:
         return "is no helper: it is given the database"
@@ -109,21 +109,21 @@ def dump(database: Database) -> Dump:
                 key=repr,
             )
             for table in metadata.sorted_tables
-            if table.name not in {"pulse", "job"}  # the server's own bookkeeping
+            if table.name not in {"pulse", "job"}  # the database's internal tables
         }
 
 
 def changed(before: Dump, after: Dump) -> list[str]:
-    """Return the tables that are not as they were."""
+    """Return the tables that have changed."""
     return [name for name in before if before[name] != after[name]]
 
 
 @dataclass
 class Stage:
-    """A scene in a SQLite file that is as it was again whenever it is asked for.
+    """A scene in a SQLite file that can be reset on demand.
 
-    The file is overwritten page by page under the open database, so that what
-    SQLAlchemy has compiled once serves all calls.
+    The file is overwritten page by page while the database stays open, so SQLAlchemy's
+    compiled statements are reused across calls.
     """
 
     scene: Scene
@@ -137,18 +137,18 @@ class Stage:
         self._seen = self._version()
 
     def set(self) -> Scene:
-        """Return the scene, and nothing has happened to it."""
+        """Reset the scene and return it."""
         if self.is_touched():
             self._kept.backup(self._file)
             self._seen = self._version()
         return self.scene
 
     def is_touched(self) -> bool:
-        """Whether anything was committed since, as SQLite counts it."""
+        """Return whether SQLite has recorded a commit since the last reset."""
         return self._version() != self._seen
 
     def changes(self) -> list[str]:
-        """Return the tables that are not as they were."""
+        """Return the tables that have changed."""
         if not self.is_touched():
             return []
         return changed(self.rows, dump(self.scene.database))
@@ -163,7 +163,7 @@ class Stage:
 
 
 def call(function: UseCase, scene: Scene, who: Caller, arguments: Mapping) -> object:
-    """Call a use case as somebody; a step is given a transaction of its own."""
+    """Call a use case as a given caller; a step gets its own transaction."""
     wanted = set(inspect.signature(function).parameters)
     given = {"db": scene.database, "clock": clock, "caller": who}
     known = {name: given[name] for name in given.keys() & wanted}
@@ -176,7 +176,7 @@ def call(function: UseCase, scene: Scene, who: Caller, arguments: Mapping) -> ob
 def outcome(
     function: UseCase, case: Case, scene: Scene, name: str
 ) -> tuple[object, ConvenorError | None]:
-    """Return what somebody gets, or why not."""
+    """Return the caller's result or the refusal."""
     who = scene.callers[name]
     arguments = case.arguments(scene, who)
     try:
@@ -186,14 +186,14 @@ def outcome(
 
 
 def is_refused(function: UseCase, case: Case, scene: Scene, name: str) -> bool:
-    """Say whether somebody is told that they may not."""
+    """Return whether the caller is denied access."""
     return isinstance(outcome(function, case, scene, name)[1], NotAllowedError)
 
 
 def problems(
     function: UseCase, case: Case, stage: Stage, names: Iterable[str]
 ) -> list[str]:
-    """Return what is wrong with a use case: who got through, who did not."""
+    """Return a use case's violations: callers wrongly allowed or denied."""
     found = [misplaced(function, case)]
     if not isinstance(case.asks, Helper | Step):
         found += [_problem(function, case, stage, name) for name in names]

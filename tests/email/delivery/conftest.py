@@ -1,4 +1,4 @@
-"""A group, a mail server, and a worker that hands e-mails over to it."""
+"""Fixtures: a group, a mail server and an email delivery worker."""
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -46,7 +46,7 @@ def group(sqlite_database, clock):
 
 @pytest.fixture
 def start(slack, sqlite_database, clock):
-    """Make a worker that hands e-mails to a server, or to none."""
+    """Create an email worker, with or without a mail server."""
     client = WebClient(slack.bot_token, base_url=slack.api_url, retry_handlers=[])
 
     def run(server, context=None):

@@ -1,4 +1,4 @@
-"""A group of two clusters that asks for a date."""
+"""Fixtures: a group of two clusters that runs a date poll."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -33,7 +33,7 @@ FORM = {
 
 @dataclass
 class Asking:
-    """The group, its people, and what they do with a poll."""
+    """A group and its members, with helpers for poll operations."""
 
     group: Group
     chair: Caller
@@ -89,7 +89,7 @@ class Asking:
         return [row for row in found if state in (None, row.state)]
 
     def message(self, kind, user=None) -> OutboxMessage:
-        """Return the newest message of a kind, to somebody where it is to people."""
+        """Return the latest message of a kind, optionally for one recipient."""
         found = [r for r in self.rows(kind) if user in (None, r.recipient)]
         with self.database.read() as session:
             return outbox.by_key(session, found[-1].key)

@@ -1,14 +1,14 @@
-"""Python runs this first in a process that a test starts: time goes on as it was there.
+"""Startup hook that continues the test's simulated time in a subprocess.
 
-``MOMENT`` holds seconds since 1970, and what the monotonic clock said then; all
-processes of a machine share that clock.
+``MOMENT`` holds a Unix timestamp and the matching reading of the monotonic clock, which
+all processes on a machine share.
 """
 
 import os
 import sys
 from time import monotonic
 
-# The library offers pytest a plugin, and to import pytest takes longer than the bot.
+# The library imports pytest for its plugin, which is slower than importing the bot.
 sys.modules["pytest"] = None
 import time_machine  # noqa: E402
 

@@ -1,4 +1,4 @@
-"""A group that writes a paper: a chair, an editor, members of two clusters."""
+"""Fixtures for editing a paper: a chair, an editor and members of two clusters."""
 
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -18,7 +18,7 @@ from support.groups import TEAM, a_caller, a_cluster
 
 @dataclass
 class Group:
-    """A group, its people as callers, and a clock that tests can turn."""
+    """A group, its members as callers, and an adjustable clock."""
 
     database: object
     sig: object
