@@ -6,21 +6,21 @@ BIN := .venv/bin
 READY := .venv/.ready
 TOOLS := .venv/.tools
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
-# The locks are complete, so nothing is looked up: a package that was released today
-# cannot change, or break, what is installed.
+# The lock files are complete, so nothing is resolved: a newly released package
+# cannot change or break the installation.
 INSTALL := $(PIP) install --no-compile --no-deps --require-hashes
 
-# Without this, a shell that forbids it makes every process compile everything again.
+# Allow bytecode caching even if the shell disables it, or every process recompiles.
 export PYTHONDONTWRITEBYTECODE :=
 
-# A folder that was moved or copied has programs in .venv that point to the old place.
+# After the checkout is moved or copied, the scripts in .venv point to the old path.
 ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS))
 endif
 
 .PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container strings intents wishes refused picture lock clean
 
-install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
+install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
 $(READY): requirements.lock pyproject.toml
 	@test -n "$(PYTHON)" || { echo "Convenor needs Python 3.11 or newer."; exit 1; }
@@ -33,7 +33,7 @@ $(READY): requirements.lock pyproject.toml
 	$(PIP) check
 	@printf '%s\n' "$(CURDIR)" >$@
 
-# What tests and checks need on top.
+# Additional dependencies for tests and checks.
 $(TOOLS): $(READY) requirements-dev.lock
 	$(INSTALL) -r requirements-dev.lock
 	$(PIP) check
@@ -42,14 +42,14 @@ $(TOOLS): $(READY) requirements-dev.lock
 demo: $(READY)  ## try everything on this machine, without Slack
 	$(BIN)/convenor demo $(ARGS)
 
-# Many tests wait for a message or a process, so more workers than cores pay.
+# Many tests wait for a message or a process, so use more workers than cores.
 WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
 
 # FEATURE=meetings runs one folder of tests/; AT="2028-02-29T12:00+00:00" sets the time.
 test: $(TOOLS)  ## every test
 	$(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
 
-moments: $(TOOLS)  ## every test, at the moments that hurt
+moments: $(TOOLS)  ## every test, at edge-case dates and times
 	$(BIN)/python tests/tools/every_moment.py $(WORKERS) $(ARGS)
 
 coverage: $(TOOLS)  ## every test, with branch coverage; takes half as long again
@@ -68,14 +68,14 @@ format: $(TOOLS)
 bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py $(ARGS)
 
-# The commit from which the rolling update is tried.
+# The commit that the rolling update test upgrades from.
 BEFORE ?= HEAD
 
-crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing twice, nothing lost
+crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or lost
 	rm -rf .venv/before && git archive --prefix=before/ $(BEFORE) | tar -x -C .venv
 	$(BIN)/pytest tests/crash -v -s --kills 50 --before="$(CURDIR)/.venv/before"
 
-fuzz: $(TOOLS)  ## damaged and grown input for our parsers; ARGS="--only notes --cases 500"
+fuzz: $(TOOLS)  ## corrupted and enlarged input for our parsers; ARGS="--only notes --cases 500"
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/fuzz.py $(ARGS)
 
 soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
@@ -84,34 +84,34 @@ soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
 simulate: $(TOOLS)  ## a year of 1,000 groups; ARGS="--groups 10 --weeks 4" for less
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/simulation.py $(ARGS)
 
-schema: $(TOOLS)  ## keep a database of the present schema for the tests
+schema: $(TOOLS)  ## save a database of the current schema for the tests
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/keep_schema.py
 
 container: $(READY)  ## build the image and try it; needs root and buildah
 	$(BIN)/python .ci/container.py $(ARGS)
 
-strings: $(READY)  ## every text that people read, for proofreading
+strings: $(READY)  ## all user-facing text, for proofreading
 	@$(BIN)/python tests/tools/list_strings.py
 
 intents wishes: $(TOOLS)  ## train the intent classifier on bot/intents/*.txt
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/learn_intents.py
 
-refused: $(TOOLS)  ## what people do while Slack refuses, then a month of it
+refused: $(TOOLS)  ## user scenarios while Slack fails, then a simulated month of failures
 	$(BIN)/pytest tests/delivery/test_refused_group.py --refused-scenes 300
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/refused.py $(ARGS)
 
-picture: $(TOOLS)  ## take the picture of the README again
+picture: $(TOOLS)  ## regenerate the images in the README
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/picture.py
 
-# ARGS=--upgrade takes the newest releases; without it only what pyproject.toml changed.
+# ARGS=--upgrade picks the newest releases; otherwise only pyproject.toml changes apply.
 COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \
 	--no-emit-index-url --no-annotate --no-header --quiet
 RUNNING := --group build --extra demo --extra pdf --extra docx --extra charts \
 	--extra pptx --extra postgres
 PINS := sed -n 's/^\([a-z0-9][^ ]*==[^ ]*\).*/\1/p'
 
-# It installs nothing of the locks: they may lack what pyproject.toml asks for by now.
-lock:  ## pin every dependency by hash, naming no registry, and say what changed
+# Does not install from the lock files, which may be behind pyproject.toml.
+lock:  ## pin every dependency by hash, without registry URLs, and report changes
 	@$(PIP) --version >/dev/null 2>&1 || $(PYTHON) -m venv --clear .venv
 	@$(PIP) install uv
 	@for lock in requirements.lock requirements-dev.lock; do \

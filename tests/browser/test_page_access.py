@@ -1,4 +1,4 @@
-"""The demo's page for everybody: keyboard, screen reader, phone, light and dark."""
+"""Accessibility of the demo page: keyboard, screen reader, phone, light and dark."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""Forms on the demo's page, in a real browser, with an app that has all of them."""
+"""Every kind of form on the demo page, in a real browser."""
 
 import threading
 

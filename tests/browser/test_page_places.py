@@ -1,4 +1,4 @@
-"""Who one is and where, on the demo's page in a real browser."""
+"""Switching users and conversations on the demo page, in a real browser."""
 
 import re
 from urllib.parse import urlsplit

@@ -1,4 +1,4 @@
-"""The paper's page in a real browser: axe finds nothing, and nothing sticks out."""
+"""The paper's HTML in a real browser: no axe violations and no overflow."""
 
 import pytest
 

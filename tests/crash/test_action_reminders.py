@@ -1,4 +1,4 @@
-"""Bots that are killed between planning and sending: each is reminded once."""
+"""Each reminder is sent once when bots are killed between scheduling and sending."""
 
 import os
 import signal

@@ -1,4 +1,4 @@
-"""Kills during long work: nothing is lost, doubled or left without an answer."""
+"""Kills during long jobs: nothing is lost, duplicated or left unanswered."""
 
 import os
 import signal

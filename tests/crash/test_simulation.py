@@ -1,4 +1,4 @@
-"""The simulation, small."""
+"""A small run of the simulation."""
 
 from tools.simulation import simulate
 

@@ -1,4 +1,4 @@
-"""People go on while things go wrong: what was accepted is there, and told once."""
+"""Under injected faults, accepted submissions are saved and announced once."""
 
 import sys
 from datetime import timedelta

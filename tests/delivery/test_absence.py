@@ -1,4 +1,4 @@
-"""The chair hears once that the bot was deaf or late."""
+"""The chair is notified once when the bot was disconnected or late."""
 
 from datetime import timedelta
 

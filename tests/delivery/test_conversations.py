@@ -1,4 +1,4 @@
-"""Messages to two people together: opened, posted once, looked up when in doubt."""
+"""Group direct messages: opened, posted once, and looked up if delivery is unclear."""
 
 from datetime import timedelta
 

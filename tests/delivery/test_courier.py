@@ -1,4 +1,4 @@
-"""What a tick does before delivery; one thing that fails hinders no other."""
+"""The steps of a tick before delivery; one failure does not block the others."""
 
 from datetime import UTC, datetime, timedelta
 

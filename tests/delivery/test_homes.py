@@ -1,4 +1,4 @@
-"""Homes are brought up to date in the bot's workspace, wherever an account is from."""
+"""Home tabs are refreshed in the bot's workspace, whatever the account's origin."""
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig

@@ -1,4 +1,4 @@
-"""Channels that are gone, clocks that are wrong, waits, and other ways than Slack."""
+"""Delivery with missing channels, clock errors, delays and non-Slack transports."""
 
 from datetime import timedelta
 

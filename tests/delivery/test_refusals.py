@@ -1,4 +1,4 @@
-"""What becomes of a message that Slack refuses: waited for, tried again, or told."""
+"""Messages that Slack rejects are postponed, retried or reported."""
 
 from datetime import timedelta
 

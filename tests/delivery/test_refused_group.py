@@ -1,4 +1,4 @@
-"""A whole group in a Slack that refuses, with any of its errors, at any call."""
+"""A whole group while Slack returns any of its errors on any call."""
 
 import pytest
 from hypothesis import Phase, given, settings

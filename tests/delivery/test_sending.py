@@ -1,4 +1,4 @@
-"""The outbox's worker against a Slack that misbehaves, on both databases."""
+"""The outbox worker against a faulty Slack, on both databases."""
 
 import threading
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Answers in a thread: after what they answer, once, and looked up where they stand."""
+"""Thread replies are posted once, after their parent, and looked up in the thread."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The visible text of the files that people send, whatever they are called."""
+"""Extracting visible text from uploaded files, regardless of file name."""
 
 from email.message import EmailMessage
 from io import BytesIO

@@ -1,4 +1,4 @@
-"""Files in Slack: fetched with the token from nowhere but Slack, and not for ever."""
+"""Slack file downloads send the token only to Slack, and time out."""
 
 import pytest
 from slack_sdk import WebClient

@@ -1,4 +1,4 @@
-"""The file of a meeting in Slack: below its notice, once for each change."""
+"""A meeting's calendar file is posted below its notice, once per change."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""The settings of calendars and e-mail: what they take, and what they say."""
+"""Calendar and email settings: accepted values and error messages."""
 
 import pytest
 

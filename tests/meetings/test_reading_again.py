@@ -1,4 +1,4 @@
-"""Calendar files in the eyes of a second library, which knows nothing of the first."""
+"""Calendar files parsed by a second, independent library."""
 
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo

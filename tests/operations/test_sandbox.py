@@ -1,4 +1,4 @@
-"""Parsers run in child processes, and a runaway one costs only its caller."""
+"""Parsers run in child processes, so a runaway one affects only its caller."""
 
 import os
 import resource

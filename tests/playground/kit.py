@@ -21,7 +21,7 @@ MORE_SCOPES = {
 
 
 def settle(slack: Playground) -> Playground:
-    """Add a chair, a member, two guests, a user from another workspace, and channels."""
+    """Add a chair, a member, two guests, an outside user and channels."""
     space = slack.workspace
     space.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
     space.add_user(id="UMEMBER", name="member", tz="Europe/Lisbon")

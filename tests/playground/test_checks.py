@@ -1,4 +1,4 @@
-"""Every rule of Block Kit that the stand-in refuses by, one by one."""
+"""Each Block Kit validation rule of the local Slack."""
 
 import pytest
 

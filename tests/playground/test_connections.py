@@ -1,4 +1,4 @@
-"""WebSocket connections: tickets, refreshes, breaks and deafness."""
+"""WebSocket connections: tickets, refreshes, drops and unresponsive peers."""
 
 import logging
 

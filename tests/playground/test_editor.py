@@ -1,4 +1,4 @@
-"""The editor for formatted text: signs that are typed, and the text they stand for."""
+"""The rich text editor: typed markup and the text it produces."""
 
 from typing import ClassVar
 

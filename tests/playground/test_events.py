@@ -1,4 +1,4 @@
-"""Bolt over a real WebSocket: events, and events again."""
+"""Bolt over a real WebSocket: events and their redelivery."""
 
 import logging
 

@@ -1,4 +1,4 @@
-"""Every fault that can be asked for, as the SDK meets it."""
+"""Every injectable fault, as seen by the SDK."""
 
 import http.client
 import time

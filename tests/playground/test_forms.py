@@ -1,4 +1,4 @@
-"""What people can enter into a form, and what its client stops them from."""
+"""Form input and client-side validation."""
 
 from datetime import UTC, date, datetime, time
 

@@ -1,4 +1,4 @@
-"""What holds for any text, any page size and any number of messages."""
+"""Invariants for any text, page size and number of messages."""
 
 import html
 

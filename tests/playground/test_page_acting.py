@@ -1,4 +1,4 @@
-"""What the page does for somebody, and what it says when it cannot."""
+"""Actions performed through the demo page, and their error messages."""
 
 import base64
 import json

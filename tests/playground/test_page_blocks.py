@@ -1,4 +1,4 @@
-"""What the page makes of Block Kit, and what it makes of what comes back."""
+"""How the demo page renders Block Kit and handles submitted values."""
 
 import json
 from collections.abc import Iterable, Iterator

@@ -1,4 +1,4 @@
-"""The page's colours can be read by everybody, by day and by night."""
+"""The demo page's colour contrast in light and dark mode."""
 
 import re
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Who may ask the page's endpoints, and for what."""
+"""Access control for the demo page's endpoints."""
 
 from urllib.parse import urlsplit
 

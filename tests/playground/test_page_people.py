@@ -1,4 +1,4 @@
-"""Whom the page acts for, and what each of them is offered."""
+"""The demo page's users and the options offered to each."""
 
 import pytest
 

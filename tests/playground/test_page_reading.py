@@ -1,4 +1,4 @@
-"""What the page is told: messages, threads, files, news."""
+"""The data served to the demo page: messages, threads, files and updates."""
 
 import http.client
 import json

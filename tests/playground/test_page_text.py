@@ -1,4 +1,4 @@
-"""What the page makes of Slack's markup."""
+"""How the demo page renders Slack markup."""
 
 import json
 import re

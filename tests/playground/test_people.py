@@ -1,4 +1,4 @@
-"""What people press, choose, write and see."""
+"""Simulated users: pressing, selecting, typing and reading."""
 
 import pytest
 

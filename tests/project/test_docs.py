@@ -1,4 +1,4 @@
-"""The documents say what the program does."""
+"""The documentation matches the application's behaviour."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""The lock files: complete, in step with pyproject.toml, and silent about hosts."""
+"""The lock files are complete, match pyproject.toml and name no hosts."""
 
 import re
 import tomllib

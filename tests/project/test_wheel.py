@@ -1,4 +1,4 @@
-"""What an installed package has in it, without a checkout around it."""
+"""The contents of the installed package, outside a checkout."""
 
 import json
 import zipfile

@@ -225,7 +225,7 @@ PARTS = {
 
 
 def breaking(case):
-    """Return a case's corruption of the full group, its record and the expected error."""
+    """Return a case's corruption of the full group, its record and its error."""
     record, field, value, reason = case
     *there, last = [
         *RECORDS[record],

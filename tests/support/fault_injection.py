@@ -130,7 +130,7 @@ class Site:
 
     @contextmanager
     def disk_full(self, *bots):
-        """Simulate a full disk: the OS fails SQLite's writes; PostgreSQL raises an error."""
+        """Simulate a full disk: OS write failures (SQLite) or an error (PostgreSQL)."""
         with ExitStack() as mending:
             if self.database.is_sqlite:
                 for bot in bots:

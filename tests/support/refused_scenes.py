@@ -1,4 +1,4 @@
-"""User scenarios to run while Slack returns errors; each ends at its first blocked step."""
+"""User scenarios to run while Slack fails; each ends at its first blocked step."""
 
 import asyncio
 import json

@@ -135,7 +135,7 @@ def everything(database):
 
 
 def planned(database, kind="action"):
-    """Return the recipient, content and time of messages not yet started."""
+    """Return the recipient and due time of each pending message of a kind."""
     return [
         (recipient, f"{due_at:%F %R}")
         for key, recipient, state, due_at, _ in everything(database)

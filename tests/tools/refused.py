@@ -321,7 +321,7 @@ def refused_days(living, *, days, share, seed):
         living.pass_time(days=1)
     living.slack.faults.clear()
     living.see_channel()
-    # Transient messages expire after a day; batched ones are sent within a week.
+    # Transient failures are over after a day; batched notices go out within a week.
     living.pass_time(days=9, step=timedelta(hours=12))
     return living.outcome()
 

@@ -1,4 +1,4 @@
-"""Who gets to be a caller at all: asked of the database with every request.
+"""Callers are resolved from the database on every request.
 
 A caller is a value: it says what held when the request began. Whoever has lost their
 place, or was given another one, has it with the next request.

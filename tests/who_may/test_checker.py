@@ -1,4 +1,4 @@
-"""What walks the use cases notices one that does not ask, or asks something else."""
+"""The permission checker detects missing and incorrect access checks."""
 
 import inspect
 

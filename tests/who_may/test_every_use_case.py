@@ -1,4 +1,4 @@
-"""Every use case, called by every role: the table of permissions holds."""
+"""Every use case, called by every role, matches the permission table."""
 
 import pytest
 

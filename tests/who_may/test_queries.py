@@ -1,4 +1,4 @@
-"""How many statements each use case sends; `UPDATE_GOLDEN=1` notes them anew."""
+"""Statement counts per use case; `UPDATE_GOLDEN=1` records them again."""
 
 import json
 import os

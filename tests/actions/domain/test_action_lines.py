@@ -1,4 +1,4 @@
-"""Who is to do what, read out of a line as Slack sends it."""
+"""Parsing the owner and task of an action item from a line of Slack text."""
 
 import pytest
 from hypothesis import given

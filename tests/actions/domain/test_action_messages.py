@@ -1,4 +1,4 @@
-"""A message read as an action item: until when, as of the day it was written."""
+"""Parsing a message as an action item, with due dates relative to its date."""
 
 from datetime import UTC, date, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""When people hear of what they are to do: a function of the action and the time."""
+"""Action reminder timing, as a pure function of the action and the time."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta

@@ -1,4 +1,4 @@
-"""What can be said of an action item: every step, and no other."""
+"""Allowed and forbidden state transitions of action items."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""`/action` with a line: what it was understood as is shown before it is saved."""
+"""`/action` with text shows a preview of the parsed action before saving."""
 
 import pytest
 from sqlmodel import select

@@ -1,4 +1,4 @@
-"""Reminders of action items in private, with a clock that is set: days pass at once."""
+"""Action reminders by direct message, with a simulated clock."""
 
 from datetime import UTC, date, datetime, timedelta
 

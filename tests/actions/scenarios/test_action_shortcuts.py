@@ -1,4 +1,4 @@
-"""A message becomes an action item: once, with its address, whoever saves it."""
+"""Saving a message as an action item: only once, and with a link to it."""
 
 from datetime import date
 

@@ -1,4 +1,4 @@
-"""Action items from the decision that asks for them to the meeting that hears of it."""
+"""Action items end to end, from a decision to the report at a later meeting."""
 
 from datetime import UTC, date, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""The form of a message is filled with what the message says, and stores nothing."""
+"""Pre-filling the action form from a message, without storing anything."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""Recording an action: what a line says, what is refused, what comes once."""
+"""Recording an action: parsing, validation and idempotency."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta

@@ -1,4 +1,4 @@
-"""Reminders of what people are to do: planned once, and never about what is over."""
+"""Action reminders are scheduled once, and never for closed actions."""
 
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta

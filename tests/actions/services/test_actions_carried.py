@@ -1,4 +1,4 @@
-"""What a meeting leaves open and hears of as done; who is asked who does it now."""
+"""Carrying actions over between meetings, and asking for a new owner."""
 
 from datetime import timedelta
 

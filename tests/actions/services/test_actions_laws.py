@@ -1,4 +1,4 @@
-"""Laws of action items: whoever says what in whatever order; who answers for whom."""
+"""Invariants of action items under any order of updates, and ownership rules."""
 
 from dataclasses import replace
 

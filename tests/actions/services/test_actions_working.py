@@ -1,4 +1,4 @@
-"""What people say of action items: who may, who hears of it, twice, two at once."""
+"""Updating action items: permissions, notifications, repeats and concurrency."""
 
 import json
 from collections import Counter

@@ -1,4 +1,4 @@
-"""The form of a message: Slack takes it, and says what was read out of the message."""
+"""The action form for a message is valid in Slack and shows what was parsed."""
 
 from datetime import UTC, date, datetime, timedelta
 

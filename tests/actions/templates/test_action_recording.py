@@ -1,4 +1,4 @@
-"""What a preview carries comes back as it was, and Slack takes whatever was typed."""
+"""Action previews round-trip their data and are valid in Slack for any input."""
 
 import json
 from dataclasses import replace

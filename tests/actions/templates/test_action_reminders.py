@@ -1,4 +1,4 @@
-"""What reminders of action items say: short, gentle, and within Slack's limits."""
+"""Action reminder messages are short, polite and within Slack's limits."""
 
 import json
 from dataclasses import replace

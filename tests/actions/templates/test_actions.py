@@ -1,4 +1,4 @@
-"""Cards, lists and files of action items: nothing in them is more than text."""
+"""Action item cards, lists and files escape all user text."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""What looks like contact details, and knowing again what was confirmed."""
+"""Detecting contact details, and recognising those already confirmed."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Due dates in words: what day they mean, in whose zone, and what must be asked."""
+"""Parsing due date phrases: dates, time zones and ambiguous cases."""
 
 from datetime import UTC, date, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""Files as the programs of Europe save them."""
+"""Decoding files in the encodings common in Europe."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Names that are the same to a human have one key; different ones have not."""
+"""Name normalisation: equivalent names share a key and different ones do not."""
 
 import json
 import unicodedata

@@ -1,4 +1,4 @@
-"""Light formatting: nothing typed is lost on the way through Slack and Markdown."""
+"""Rich text round-trips through Slack and Markdown without loss."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Normalising: the laws that hold for any text, and the tricks it takes out."""
+"""Text normalisation: invariants, and removal of deceptive characters."""
 
 import unicodedata
 

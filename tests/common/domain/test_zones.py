@@ -1,4 +1,4 @@
-"""Time zones: renamed ones, what people's clocks say, when clocks changed."""
+"""Time zones: renamed zones, local times and clock changes."""
 
 from datetime import UTC, datetime
 

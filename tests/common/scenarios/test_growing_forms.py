@@ -1,4 +1,4 @@
-"""Forms that start small: what they ask, what they fill, and the way to all of it."""
+"""Expandable forms: their initial fields, defaults and full versions."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Errors become one polite answer, in the right place, and one line in the log."""
+"""Each error produces one polite reply in the right place, and one log line."""
 
 import json
 

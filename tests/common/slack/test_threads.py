@@ -1,4 +1,4 @@
-"""Who presses something in a thread is answered there, and nobody else sees it."""
+"""Interactions in a thread get a private reply in that thread."""
 
 from concurrent.futures import ThreadPoolExecutor
 

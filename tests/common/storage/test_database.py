@@ -1,4 +1,4 @@
-"""Transactions: saved as a whole, or explained in a sentence a member may read."""
+"""Transactions commit atomically or fail with a user-facing message."""
 
 import logging
 import sqlite3

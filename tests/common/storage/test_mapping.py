@@ -1,4 +1,4 @@
-"""Records and rows: what a row says of a record, and what only others can say."""
+"""Mapping between domain records and database rows."""
 
 from datetime import date
 

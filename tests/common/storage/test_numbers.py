@@ -1,4 +1,4 @@
-"""Numbers of a group: gapless and never given twice, whoever asks at once."""
+"""Per-group numbering has no gaps or duplicates under concurrency."""
 
 import os
 import subprocess

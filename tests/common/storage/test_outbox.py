@@ -1,4 +1,4 @@
-"""The outbox: each message is taken by one worker, and none is forgotten."""
+"""The outbox: each message is claimed by one worker, and none is lost."""
 
 import threading
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Escaping, one place where text is shown after the other."""
+"""Escaping in each context where text is displayed."""
 
 import html
 import json

@@ -1,4 +1,4 @@
-"""How a decision comes about: one voice per cluster, and what never happens."""
+"""Decision rules: one vote per cluster, and other invariants."""
 
 from datetime import timedelta
 

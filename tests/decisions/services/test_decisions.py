@@ -1,4 +1,4 @@
-"""Decisions: who votes, what a quorum does, what replaces what."""
+"""Decisions: voting rights, quorum and superseding."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Invitations by e-mail, as calendars and people read them."""
+"""Email invitations, as calendar clients and people read them."""
 
 import pytest
 

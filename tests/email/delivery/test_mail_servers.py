@@ -1,4 +1,4 @@
-"""Handing e-mails over: once, encrypted, whatever the mail server does."""
+"""Emails are sent once and encrypted, however the mail server behaves."""
 
 import socket
 import ssl

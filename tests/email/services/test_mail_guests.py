@@ -1,4 +1,4 @@
-"""Externals without Slack: invited by e-mail, once, by whoever may."""
+"""Guests without Slack are invited by email, once, by authorised members."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Import and export: nothing is lost, nothing half done, nothing done twice."""
+"""Import and export are lossless, atomic and idempotent."""
 
 import json
 from datetime import UTC, datetime

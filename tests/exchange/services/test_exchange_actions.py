@@ -1,4 +1,4 @@
-"""Action items in files: what they belong to travels, what Slack knows outlives it."""
+"""Exchanging action items: links are exported and Slack state survives an import."""
 
 from dataclasses import replace
 from datetime import date

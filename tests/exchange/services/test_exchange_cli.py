@@ -1,4 +1,4 @@
-"""`convenor import`, `export` and `migrate` as an operator sees them."""
+"""The `convenor import`, `export` and `migrate` commands."""
 
 import json
 import shutil

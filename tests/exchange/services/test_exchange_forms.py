@@ -1,4 +1,4 @@
-"""Whatever the forms of a group take travels in its file and is accepted again."""
+"""Any value that a form accepts can be exported and imported again."""
 
 from datetime import date
 from functools import partial

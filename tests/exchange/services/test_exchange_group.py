@@ -1,4 +1,4 @@
-"""What belongs to the group's life travels with its file, each field of it."""
+"""Every field of the group's activity records is exported and imported."""
 
 import csv
 import json

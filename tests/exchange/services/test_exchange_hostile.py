@@ -1,4 +1,4 @@
-"""Hostile and broken files: taken as text, or refused with every reason."""
+"""Hostile and broken files are treated as text or rejected with all errors."""
 
 import csv
 import html

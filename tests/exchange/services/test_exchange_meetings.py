@@ -1,4 +1,4 @@
-"""What was scheduled, held and decided in Slack outlives a file and travels in one."""
+"""Meetings and decisions made in Slack are exported and survive an import."""
 
 import csv
 from dataclasses import fields, replace

@@ -1,4 +1,4 @@
-"""What is misspelt, too large or of another kind is named or made harmless."""
+"""Misspelt, oversized or mistyped values are reported or made harmless."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""An older or a foreign file never undoes what people decided, and says so."""
+"""An older or foreign file never undoes decisions, and the report says so."""
 
 import copy
 import threading

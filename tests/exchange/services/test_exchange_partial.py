@@ -1,4 +1,4 @@
-"""What a file does not mention stays; what it says as null is cleared."""
+"""Partial imports: omitted fields are kept and null fields are cleared."""
 
 from itertools import zip_longest
 

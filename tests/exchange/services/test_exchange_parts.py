@@ -1,4 +1,4 @@
-"""What belongs to records goes through a file, and nothing newer here is lost."""
+"""Nested records round-trip through a file without overwriting newer data."""
 
 import copy
 from datetime import UTC, datetime

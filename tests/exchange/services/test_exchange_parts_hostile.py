@@ -1,4 +1,4 @@
-"""What belongs to records is refused as a whole when there is a mistake in it."""
+"""An error in a nested record rejects the whole import."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Notes, minutes, votes and series go through a file, and what is here stays."""
+"""Notes, minutes, votes and series round-trip without losing existing data."""
 
 import copy
 

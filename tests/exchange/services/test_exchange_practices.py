@@ -1,4 +1,4 @@
-"""Practices that went every way there is move to another database as they are."""
+"""Practices in every workflow state move to another database unchanged."""
 
 from dataclasses import MISSING, fields
 

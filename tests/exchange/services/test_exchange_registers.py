@@ -1,4 +1,4 @@
-"""Profiles, relations and merged themes travel in files, and outlive older ones."""
+"""Profiles, relations and merged themes are exported and survive older imports."""
 
 import json
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""The tables of an export come back, as they are and as a spreadsheet saves them."""
+"""Exported tables can be imported again, as is or saved by a spreadsheet program."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""Each table is in a file or there is a reason why not; what is in it comes back."""
+"""Each table either round-trips through an export or has a reason for exclusion."""
 
 from collections import Counter
 

@@ -1,4 +1,4 @@
-"""A group at work moves to another server and goes on there."""
+"""An active group moves to another server and continues working."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Externals: terms, who decides, who is warned, and when."""
+"""Guests: access periods, approval and expiry warnings."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, time

@@ -1,4 +1,4 @@
-"""Rules about people: votes, newcomers, the last chair, proposed clusters."""
+"""Membership rules: votes, newcomers, the last chair and proposed clusters."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Owners and attendees as people write them."""
+"""Parsing owner and attendee names."""
 
 import pytest
 

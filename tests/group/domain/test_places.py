@@ -1,4 +1,4 @@
-"""Countries, NUTS codes and time zones that do not exist are told apart."""
+"""Validation of countries, NUTS codes and time zones."""
 
 import json
 

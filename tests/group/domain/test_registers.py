@@ -1,4 +1,4 @@
-"""What the registers accept, what they advise, and in which order they list."""
+"""Validation, advice and sort order of the registers."""
 
 from dataclasses import replace
 from datetime import date, timedelta

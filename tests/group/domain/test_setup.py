@@ -1,4 +1,4 @@
-"""What each answer of the set-up form must be like."""
+"""Validation of the setup form's fields."""
 
 from dataclasses import replace
 from datetime import time

@@ -1,4 +1,4 @@
-"""What happens to channels, as Slack tells it, and what those who lead are told."""
+"""Slack channel events, and the notifications to the chair and secretariat."""
 
 from contextlib import suppress
 

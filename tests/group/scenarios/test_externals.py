@@ -1,4 +1,4 @@
-"""Externals: invited, limited, warned of, and gone by themselves."""
+"""Guests: invitation, restrictions, expiry warnings and automatic removal."""
 
 from datetime import UTC, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""Coming into the group and `/sig members`, as people meet them."""
+"""Joining the group and `/sig members`, through Slack."""
 
 import pytest
 

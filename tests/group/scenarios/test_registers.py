@@ -1,4 +1,4 @@
-"""`/sig clusters`, `networks` and `themes` as their users meet them."""
+"""`/sig clusters`, `networks` and `themes`, through Slack."""
 
 from dataclasses import replace
 

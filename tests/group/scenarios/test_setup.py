@@ -1,4 +1,4 @@
-"""`/sig setup` as those meet it who set a group up, on both databases."""
+"""`/sig setup` through Slack, on both databases."""
 
 import pytest
 

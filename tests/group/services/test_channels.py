@@ -1,4 +1,4 @@
-"""What happens to a group's channel: followed or told, once, in any order."""
+"""Changes to a group's channel are applied or reported once, in any order."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""Which cluster somebody means by a name or an acronym."""
+"""Resolving a cluster from a name or an acronym."""
 
 import pytest
 

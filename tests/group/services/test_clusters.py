@@ -1,4 +1,4 @@
-"""The register of clusters: who may, what is checked, and two at once."""
+"""The cluster register: permissions, validation and concurrent edits."""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

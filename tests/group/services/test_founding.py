@@ -1,4 +1,4 @@
-"""Founding a group, moving one, changing its settings: who may, and only once."""
+"""Creating, moving and configuring a group: permissions and idempotency."""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Use cases of people: coming in, roles, leaving, on both databases."""
+"""Membership use cases: joining, roles and leaving, on both databases."""
 
 import threading
 from dataclasses import replace

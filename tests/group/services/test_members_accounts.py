@@ -1,4 +1,4 @@
-"""Accounts that are deactivated, come back or move, on both databases."""
+"""Deactivated, reactivated and migrated accounts, on both databases."""
 
 from dataclasses import replace
 

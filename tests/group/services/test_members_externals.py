@@ -1,4 +1,4 @@
-"""Externals and accounts: invited, warned of, extended, gone, on both databases."""
+"""Inviting, warning, extending and removing guests, on both databases."""
 
 from datetime import UTC, date, datetime, timedelta
 

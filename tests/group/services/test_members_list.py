@@ -1,4 +1,4 @@
-"""Who is in a group, as its people may see it, on both databases."""
+"""The member list and who can see what, on both databases."""
 
 import pytest
 from sqlmodel import select

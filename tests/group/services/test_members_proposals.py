@@ -1,4 +1,4 @@
-"""Clusters that newcomers add: in at once, and their vote confirmed once."""
+"""Clusters added by newcomers join immediately; their vote is confirmed once."""
 
 import pytest
 

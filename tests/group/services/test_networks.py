@@ -1,4 +1,4 @@
-"""The register of networks: who keeps contact, and since when nobody did."""
+"""The network register: contact people and lapsed contacts."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Setting a group up from the settings, once, whoever comes first."""
+"""Creating a group from the settings happens once, even under concurrency."""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

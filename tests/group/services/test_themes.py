@@ -1,4 +1,4 @@
-"""The register of themes: names, order, and what moves when two become one."""
+"""The theme register: names, order and merging."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""What is kept of a place that ended, and given back."""
+"""Storing and restoring ended memberships."""
 
 import pytest
 import sqlalchemy as sa

@@ -1,4 +1,4 @@
-"""Each group has its own names for people in its files."""
+"""Member keys in exchange files are scoped to each group."""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,4 @@
-"""People, their places in groups, and the groups themselves."""
+"""Storage of people, memberships and groups."""
 
 import threading
 from dataclasses import replace

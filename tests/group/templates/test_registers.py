@@ -1,4 +1,4 @@
-"""Cards, lists and forms of the registers hold what is longest and most hostile."""
+"""Register cards, lists and forms handle maximum-length and hostile text."""
 
 import json
 from datetime import date

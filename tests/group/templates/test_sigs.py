@@ -1,4 +1,4 @@
-"""What people see of set-up, whatever was typed: within Slack's limits, and escaped."""
+"""Setup views are escaped and within Slack's limits for any input."""
 
 import json
 from datetime import date

@@ -1,4 +1,4 @@
-"""Tables as people keep them: found on their sheets, and their columns told apart."""
+"""Detecting tables in spreadsheets and identifying their columns."""
 
 import io
 import zipfile

@@ -1,4 +1,4 @@
-"""The tables that people take out of Slack come back, changed."""
+"""Reimporting exported spreadsheets after they have been edited."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""Two laws of importing a table, each tried on tables made from a seed."""
+"""Two invariants of spreadsheet import, checked on seeded random tables."""
 
 # ruff: noqa: S311 - seeded on purpose
 

@@ -1,4 +1,4 @@
-"""The tables of practices and action items come back: only what was typed is news."""
+"""Reimported practice and action tables: only edited cells count as changes."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""The sample group in the present: whole weeks later, and nothing else changed."""
+"""The sample group's dates shift by whole weeks; nothing else changes."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""`convenor demo --once`: what it prints, word for word, and a group that was kept."""
+"""`convenor demo --once`: its exact output, and a persisted group."""
 
 import contextlib
 import io

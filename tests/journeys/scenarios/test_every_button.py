@@ -1,4 +1,4 @@
-"""A stranger of a shared channel, and a guest, press and send everything there is.
+"""An outsider in a shared channel and a guest try every button and form.
 
 Whoever is in the channel can press what the bot posts there; that Slack's client would
 not let them send the rest is no reason to answer it. Nothing changes, and each is told

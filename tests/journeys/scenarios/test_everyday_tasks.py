@@ -1,4 +1,4 @@
-"""What members and chairs do every month, with as few presses as it takes.
+"""Members' and chairs' monthly tasks take a minimum of clicks.
 
 `pytest -s` on this file prints what each task asks:
 presses, and fields that were filled in. A command that is typed is no press.

@@ -1,4 +1,4 @@
-"""One practice and four people, from the first word to the withdrawal."""
+"""A practice's life cycle with four people, from first draft to withdrawal."""
 
 import pytest
 

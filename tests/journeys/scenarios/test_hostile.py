@@ -1,4 +1,4 @@
-"""What hostile or unlucky people type, and databases that refuse."""
+"""Hostile or awkward input, and database failures."""
 
 import contextlib
 import json

@@ -1,4 +1,4 @@
-"""Guests, people of other workspaces, channels of nobody, a Slack that lacks things."""
+"""Guests, outside users, channels without a group, and missing Slack features."""
 
 import os
 

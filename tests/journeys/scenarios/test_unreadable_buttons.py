@@ -1,4 +1,4 @@
-"""Buttons that say what nobody understands: answered politely, and logged."""
+"""Buttons with unparseable values get a polite reply and are logged."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Needs and offers: what may be stated, what fits, who is introduced."""
+"""Offers and requests: validation, matching and introductions."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""Which needs and offers fit: laws of the ranking, and one cluster stays one."""
+"""Matching offers to requests: ranking invariants and cluster identity."""
 
 from dataclasses import replace
 from datetime import timedelta

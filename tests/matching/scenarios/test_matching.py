@@ -1,4 +1,4 @@
-"""`/sig match`: from a pair that fits to a message for two people."""
+"""`/sig match`: from a matching pair to an introduction message."""
 
 import pytest
 import sqlalchemy as sa

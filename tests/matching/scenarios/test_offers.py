@@ -1,4 +1,4 @@
-"""`/sig offer`: the form, the list, two who edit at once, the practice's card."""
+"""`/sig offer`: the form, the list, concurrent edits and the practice card."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Use cases of needs and offers: stating, changing, listing, on both databases."""
+"""Creating, editing and listing offers and requests, on both databases."""
 
 from dataclasses import replace
 from datetime import timedelta

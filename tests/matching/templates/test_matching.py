@@ -1,4 +1,4 @@
-"""Views of needs and offers fit into Slack, whatever was typed."""
+"""Offer and request views stay within Slack's limits for any input."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Quiet hours: who is awake when."""
+"""Quiet hours."""
 
 from datetime import UTC, datetime, time
 

@@ -1,4 +1,4 @@
-"""Quorum: one voice per cluster, whoever answers first."""
+"""Quorum: one vote per cluster, regardless of who replies first."""
 
 from datetime import date
 

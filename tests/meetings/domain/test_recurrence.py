@@ -1,4 +1,4 @@
-"""Rules of series: wall time, order, holidays, days that some months lack."""
+"""Recurrence rules: local time, order, holidays and short months."""
 
 import json
 from dataclasses import replace

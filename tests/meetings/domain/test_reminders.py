@@ -1,4 +1,4 @@
-"""When a meeting is spoken of: a function of the meeting and the time, nothing else."""
+"""Meeting reminder timing, as a pure function of the meeting and the time."""
 
 from datetime import UTC, datetime, time, timedelta
 from zoneinfo import ZoneInfo

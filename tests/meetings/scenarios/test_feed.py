@@ -1,4 +1,4 @@
-"""`/meeting calendar`: an address of one's own, read by a calendar program."""
+"""`/meeting calendar`: a personal feed URL, read by a calendar client."""
 
 import re
 import urllib.error

@@ -1,4 +1,4 @@
-"""Meetings in calendars, as people see it: the file, the button, guests by e-mail."""
+"""Calendar invitations: the file, the button and emails to guests."""
 
 import asyncio
 import socket

@@ -1,4 +1,4 @@
-"""Reminders of meetings in the channel, with a clock that is set: days pass at once."""
+"""Meeting reminders in the channel, with a simulated clock."""
 
 from datetime import UTC, datetime, timedelta
 

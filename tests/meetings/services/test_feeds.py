@@ -1,4 +1,4 @@
-"""The calendar of a person: what it shows, to whom, and until when."""
+"""Personal calendar feeds: content, access and expiry."""
 
 import hashlib
 from datetime import timedelta

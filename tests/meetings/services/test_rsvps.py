@@ -1,4 +1,4 @@
-"""Answers in both databases: one voice per cluster, each group for itself."""
+"""RSVPs on both databases: one vote per cluster, and isolation between groups."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Files for calendars: right by RFC 5545, whatever people typed."""
+"""Calendar files conform to RFC 5545 for any input."""
 
 import re
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""A time is read once, on the reader's clock, unless it is another day elsewhere."""
+"""A time is shown once, in the reader's zone, unless the date differs elsewhere."""
 
 from dataclasses import replace
 from datetime import datetime

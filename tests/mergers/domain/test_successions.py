@@ -1,4 +1,4 @@
-"""The graph of clusters: one voice each, no circles, and undoing is exact."""
+"""The merger graph: one vote per cluster, no cycles and exact undo."""
 
 from datetime import UTC, date, datetime
 

@@ -1,4 +1,4 @@
-"""`/sig merge` as the chair meets it: five Danish clusters become one, and back."""
+"""`/sig merge` through Slack: merging five Danish clusters and undoing it."""
 
 import re
 from dataclasses import replace

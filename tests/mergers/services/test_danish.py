@@ -1,4 +1,4 @@
-"""Five clusters become one, and are five again, on both databases."""
+"""Merging five clusters and undoing the merger, on both databases."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date

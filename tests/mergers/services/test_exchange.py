@@ -1,4 +1,4 @@
-"""What became of clusters travels with the group's file, and no file undoes it."""
+"""Mergers are exported with the group, and an import never undoes them."""
 
 import json
 

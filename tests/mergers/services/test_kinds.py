@@ -1,4 +1,4 @@
-"""Renamings, splits, and clusters that join one that goes on."""
+"""Renames, splits and absorption into an existing cluster."""
 
 from dataclasses import replace
 from datetime import date

@@ -1,4 +1,4 @@
-"""What may not happen to clusters: a clear answer, and nothing changes."""
+"""Invalid mergers are rejected with a clear error and change nothing."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""What depends on a succession, so that it cannot be taken back."""
+"""Dependencies that prevent a merger from being undone."""
 
 from dataclasses import replace
 from datetime import date

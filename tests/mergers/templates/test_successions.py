@@ -1,4 +1,4 @@
-"""The form and the messages of successions: within Slack's limits, nothing lost."""
+"""Merger forms and messages stay within Slack's limits and lose nothing."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime

@@ -1,4 +1,4 @@
-"""Minutes: the way to approval, and texts that go through a form unharmed."""
+"""Minutes: the approval workflow, and lossless editing through a form."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Meeting notes in the forms that people and call tools write. All are invented."""
+"""Parsing meeting notes from people and call tools. All examples are fictional."""
 
 from datetime import date
 

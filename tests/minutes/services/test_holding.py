@@ -1,4 +1,4 @@
-"""Starting, noting, ending: what is refused, what is never lost, what comes once."""
+"""Starting a meeting, taking notes and ending it: validation and idempotency."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""The minutes as a document: nothing that people type can pose as something else."""
+"""The minutes document: user text cannot imitate its structure."""
 
 import re
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Nightly backups happen unasked, and a failure reaches everybody who can act on it."""
+"""Nightly backups run automatically; failures reach everyone who can act on them."""
 
 import fcntl
 from pathlib import Path

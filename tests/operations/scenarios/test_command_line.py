@@ -1,4 +1,4 @@
-"""The command line as an operator meets it."""
+"""The operator's command line."""
 
 import json
 import re

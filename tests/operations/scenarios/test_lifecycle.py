@@ -1,4 +1,4 @@
-"""Starting, stopping, dying and coming back; as real processes where one dies."""
+"""Startup, shutdown, crashes and restarts; crash tests use real processes."""
 
 import contextlib
 import json

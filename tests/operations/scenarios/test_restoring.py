@@ -1,4 +1,4 @@
-"""After a restore the channel gets nothing that it has."""
+"""Restoring a backup does not repost messages to the channel."""
 
 from datetime import timedelta
 

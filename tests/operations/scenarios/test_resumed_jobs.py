@@ -1,4 +1,4 @@
-"""Long work that a stopped process leaves behind is finished by the next one, once."""
+"""Jobs interrupted by a stopped process are finished once by the next process."""
 
 import threading
 from datetime import timedelta

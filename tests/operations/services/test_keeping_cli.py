@@ -1,4 +1,4 @@
-"""The operator's commands: backups, everything of a group, its end, its site."""
+"""Operator commands: backups, and a group's full export, deletion and site."""
 
 import shutil
 from contextlib import closing

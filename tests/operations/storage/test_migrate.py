@@ -1,4 +1,4 @@
-"""Migrations: the schema they make is the declared one, on both databases."""
+"""Migrations produce the declared schema on both databases."""
 
 import re
 import threading

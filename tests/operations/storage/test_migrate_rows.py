@@ -1,4 +1,4 @@
-"""Rows that a group has already live through every migration, on both databases."""
+"""Existing rows survive every migration, on both databases."""
 
 from contextlib import contextmanager
 from datetime import UTC, datetime, time

@@ -1,4 +1,4 @@
-"""A database of each released schema, written by that release, opens whole."""
+"""Databases written by each earlier release open with all their data."""
 
 import json
 import lzma

@@ -1,4 +1,4 @@
-"""Pages of lists on Home, and when a quorum is in danger."""
+"""Pagination on the Home tab, and detecting a quorum at risk."""
 
 from dataclasses import replace
 from datetime import timedelta

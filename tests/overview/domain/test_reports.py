@@ -1,4 +1,4 @@
-"""The figures of a year: what counts, for whom, in which year."""
+"""Annual report figures: what is counted, for whom and in which year."""
 
 from datetime import UTC, date, datetime
 

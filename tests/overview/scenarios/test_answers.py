@@ -1,4 +1,4 @@
-"""Answers find their way, also when Slack is slow, forgetful or repeats itself."""
+"""Replies arrive even when Slack is slow, drops requests or repeats them."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`/sig privacy`: see it, take it, correct it, have it deleted."""
+"""`/sig privacy`: viewing, exporting, correcting and deleting personal data."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""`/sig status` and help per role, as different people meet them."""
+"""`/sig status` and help for each role."""
 
 import pytest
 

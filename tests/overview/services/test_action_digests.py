@@ -1,4 +1,4 @@
-"""The weekly summary: one message with everything that waits, and who wants none."""
+"""The weekly digest: one message with all pending items, and opting out."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta

@@ -1,4 +1,4 @@
-"""The delivery log: what was sent when, what was not and why; for those who lead."""
+"""The delivery log for the chair and secretariat: sent and failed messages."""
 
 from datetime import timedelta
 

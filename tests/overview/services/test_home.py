@@ -1,4 +1,4 @@
-"""What is on App Home, and how much it costs."""
+"""The Home tab's content and the cost of loading it."""
 
 import json
 from datetime import timedelta

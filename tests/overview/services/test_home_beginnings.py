@@ -1,4 +1,4 @@
-"""Home of those who come in, and of those who have nothing to do yet."""
+"""The Home tab for newcomers and members with nothing to do yet."""
 
 import json
 from dataclasses import replace

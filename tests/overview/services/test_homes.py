@@ -1,4 +1,4 @@
-"""Which channels can be the home of a group: none that a group uses already."""
+"""A group cannot use a channel that another group already uses."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""`convenor report` as an operator sees it."""
+"""The `convenor report` command."""
 
 import shutil
 

@@ -1,4 +1,4 @@
-"""A group that has used everything: somebody is deleted, it is moved, it ends."""
+"""Erasing a person, and moving and deleting a group that has used every feature."""
 
 import logging
 import shutil

@@ -1,4 +1,4 @@
-"""Home in every state, as Slack takes it."""
+"""The Home tab is valid in Slack in every state."""
 
 import json
 from dataclasses import replace

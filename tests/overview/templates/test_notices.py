@@ -1,4 +1,4 @@
-"""What a chair reads when a message never arrived."""
+"""Notices to the chair about undelivered messages."""
 
 import re
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""Times that are proposed: working hours of all zones, no holidays, fairness said."""
+"""Suggested poll times: working hours in all zones, no holidays, fairness notes."""
 
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo

@@ -1,4 +1,4 @@
-"""Polls: one voice per cluster, the order of the times, and what a chair may type."""
+"""Polls: one vote per cluster, ranking of times and input validation."""
 
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -1,4 +1,4 @@
-"""Asking for a date and answering, on both databases."""
+"""Creating and answering a date poll, on both databases."""
 
 from dataclasses import replace
 from datetime import time, timedelta

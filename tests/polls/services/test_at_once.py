@@ -1,4 +1,4 @@
-"""Several people at the same moment: nothing is lost and nothing happens twice."""
+"""Concurrent poll operations lose nothing and duplicate nothing."""
 
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier

@@ -1,4 +1,4 @@
-"""The end of a poll: deadline, result, choice; and what the chair corrects."""
+"""Closing a poll: deadline, result, choice and the chair's corrections."""
 
 from dataclasses import replace
 from datetime import timedelta

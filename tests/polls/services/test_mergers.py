@@ -1,4 +1,4 @@
-"""Clusters that become one while a poll runs have one voice, and two again after."""
+"""Clusters that merge during a poll get one vote, and two again after an undo."""
 
 import pytest
 

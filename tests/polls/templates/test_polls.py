@@ -1,4 +1,4 @@
-"""Polls in Slack: what fits, what is escaped, what is said of winners and zones."""
+"""Poll views: Slack's limits, escaping, winners and time zones."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Answers as people in Europe give them: places, money, languages, addresses."""
+"""Parsing European-style answers: places, money, languages and addresses."""
 
 import pytest
 from hypothesis import given

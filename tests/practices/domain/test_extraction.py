@@ -1,4 +1,4 @@
-"""A practice is filled in with what a text clearly states, and with nothing else."""
+"""Extraction fills a practice only with what the text clearly states."""
 
 import re
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Forms as programs and people change them on their way; the answers stay the same."""
+"""Offline forms yield the same answers after programs or people alter the file."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""Practices that look alike: found however they are typed, and never by chance."""
+"""Duplicate detection tolerates spelling differences and avoids false matches."""
 
 import json
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Money, places and dates of a practice, and what a new one begins with."""
+"""A practice's money, places and dates, and the defaults for a new one."""
 
 from dataclasses import replace
 from datetime import date

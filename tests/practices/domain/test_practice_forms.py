@@ -1,4 +1,4 @@
-"""Forms that come back from people without Slack."""
+"""Parsing completed offline forms."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""Filters of lists, and which practice is presented next."""
+"""Practice list filters, and choosing the next practice to present."""
 
 from datetime import timedelta
 

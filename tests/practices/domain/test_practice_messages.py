@@ -1,4 +1,4 @@
-"""A message of a channel as the beginning of a practice."""
+"""Starting a practice from a channel message."""
 
 import pytest
 from hypothesis import given, settings

@@ -1,4 +1,4 @@
-"""The table of states: every step, and no other."""
+"""Allowed and forbidden state transitions of practices."""
 
 from dataclasses import replace
 

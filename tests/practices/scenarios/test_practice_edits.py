@@ -1,4 +1,4 @@
-"""A practice that is there is edited: by its author, by two at once, twice."""
+"""Editing a practice: by its author, concurrently and repeatedly."""
 
 import pytest
 

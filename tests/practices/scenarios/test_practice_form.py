@@ -1,4 +1,4 @@
-"""The practice form as its users meet it: details, formatting, files, drafts."""
+"""The practice form through Slack: details, formatting, files and drafts."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""The short form and its follow-up questions, as people meet it."""
+"""The short form and its follow-up questions, through Slack."""
 
 from dataclasses import replace
 from datetime import timedelta

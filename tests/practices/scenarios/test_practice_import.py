@@ -1,4 +1,4 @@
-"""Forms from people without Slack, as members bring them in."""
+"""Importing offline forms through Slack."""
 
 import json
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,4 @@
-"""`/practice list`, `export` and `suggest` as their users meet them."""
+"""`/practice list`, `export` and `suggest`, through Slack."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""What is asked before a practice goes out: contact details, and whether it is new."""
+"""Prompts before submitting a practice: contact details and possible duplicates."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Shortcuts as people use them: a message becomes a practice, proposing one."""
+"""Shortcuts for turning a message into a practice and for proposing one."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`/practice` as its users meet it, over a real WebSocket, on both databases."""
+"""`/practice` over a real WebSocket, on both databases."""
 
 import secrets
 from concurrent.futures import ThreadPoolExecutor

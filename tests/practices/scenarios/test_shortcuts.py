@@ -1,4 +1,4 @@
-"""The shortcuts of the whole workspace, from anywhere in Slack."""
+"""Global shortcuts, from anywhere in Slack."""
 
 import pytest
 

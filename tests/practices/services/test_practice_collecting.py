@@ -1,4 +1,4 @@
-"""Practices from a message or a form from outside, on both databases."""
+"""Creating practices from a message or an offline form, on both databases."""
 
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,4 +1,4 @@
-"""Before a practice goes out: contact details, look-alikes, and what it begins with."""
+"""Checks before submitting a practice: contact details, duplicates and defaults."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""`convenor practice` as an operator sees it."""
+"""The `convenor practice` command."""
 
 import os
 import shutil

@@ -1,4 +1,4 @@
-"""Whatever happens to practices, in whatever order: what holds all the same."""
+"""Invariants of practices under any sequence of operations."""
 
 from itertools import count
 

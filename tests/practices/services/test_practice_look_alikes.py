@@ -1,4 +1,4 @@
-"""Practices that look alike: what is remembered of texts is never out of date."""
+"""The cache used to detect similar practices is never stale."""
 
 import pytest
 import sqlalchemy as sa

@@ -1,4 +1,4 @@
-"""A group that has no themes yet: practices are shared all the same."""
+"""Practices can be shared in a group that has no themes yet."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Use cases of practices: who may do what to which, on both databases."""
+"""Practice use cases and their permissions, on both databases."""
 
 from dataclasses import replace
 from datetime import timedelta

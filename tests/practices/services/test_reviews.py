@@ -1,4 +1,4 @@
-"""Use cases of reviews: who is asked, what verdicts lead to, who hears of it."""
+"""Review use cases: choosing reviewers, verdicts and notifications."""
 
 from contextlib import closing
 from dataclasses import replace

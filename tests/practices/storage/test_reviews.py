@@ -1,4 +1,4 @@
-"""Reviews and unfinished new texts in the database."""
+"""Storage of reviews and draft revisions."""
 
 from dataclasses import fields, replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Every hostile text on every other way into a practice, and on all ways out.
+"""Hostile text through every other practice input and every output.
 
 The ways beside the form: a form file from outside as text and as table, a text file
 for the description, a message of the channel. What goes out: the paper, cards and

@@ -1,4 +1,4 @@
-"""What the form asks for is declared once; everything that shows it follows."""
+"""Practice fields are declared once, and every view follows that declaration."""
 
 import runpy
 from pathlib import Path

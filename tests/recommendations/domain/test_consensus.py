@@ -1,4 +1,4 @@
-"""Rounds about recommendations: counting voices, and the states around them."""
+"""Consultation rounds on recommendations: vote counting and states."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""A recommendation through Slack: proposed, asked about, objected to, decided."""
+"""A recommendation through Slack: proposal, consultation, objection and decision."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""A round that waits for a cluster: on Home and in the summary, answered from there."""
+"""Pending rounds appear on Home and in the digest, and can be answered there."""
 
 from datetime import UTC, datetime, timedelta
 

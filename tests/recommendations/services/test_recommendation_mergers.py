@@ -1,4 +1,4 @@
-"""Clusters that become one, or several, while they are asked: one voice each.
+"""Clusters that merge or split during a consultation get one vote each.
 
 All of it on both databases: what counts is decided in statements of several tables.
 """

@@ -1,4 +1,4 @@
-"""Recommendations in a real database: proposed, asked about, decided, printed."""
+"""Recommendation use cases: proposing, consulting, deciding and printing."""
 
 from datetime import timedelta
 

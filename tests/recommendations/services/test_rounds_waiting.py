@@ -1,4 +1,4 @@
-"""A round in the weekly summary of whoever votes for a cluster that is silent."""
+"""The weekly digest shows a round to the voter of a cluster that has not replied."""
 
 from datetime import timedelta
 

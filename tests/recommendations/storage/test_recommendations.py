@@ -1,4 +1,4 @@
-"""Recommendations in the tables: as many statements for many as for one."""
+"""Loading recommendations takes a constant number of statements."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Agendas: the order stays an order, the times add up, nothing is carried twice."""
+"""Agendas: ordering, durations, and carrying items over only once."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""A rule goes back to its first day to come, in step with the day that was typed."""
+"""Resetting a recurrence rule to its first upcoming date, aligned with the input."""
 
 from datetime import UTC, date, datetime, time, timedelta
 from itertools import islice

@@ -1,4 +1,4 @@
-"""`/meeting` as the chair meets it: schedule, preview, list, move, cancel, re-open."""
+"""`/meeting` for the chair: schedule, preview, list, reschedule, cancel, reopen."""
 
 import re
 from dataclasses import replace

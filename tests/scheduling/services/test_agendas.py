@@ -1,4 +1,4 @@
-"""Agendas in both databases: carried once, ordered by two at a time, kept apart."""
+"""Agendas on both databases: carry-over, concurrent reordering and isolation."""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

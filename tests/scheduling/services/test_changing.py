@@ -1,4 +1,4 @@
-"""Moving, cancelling and re-opening: once, never behind somebody's back."""
+"""Rescheduling, cancelling and reopening happen once and never silently."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta

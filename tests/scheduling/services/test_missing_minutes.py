@@ -1,4 +1,4 @@
-"""Minutes that are missing: whoever writes them is asked, and reminded twice."""
+"""Missing minutes: the minute-taker is asked, then reminded twice."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

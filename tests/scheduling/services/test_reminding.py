@@ -1,4 +1,4 @@
-"""Reminders of meetings: planned once, and never about a time that is over."""
+"""Meeting reminders are scheduled once, and never for a past time."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -1,4 +1,4 @@
-"""Whatever people do to a meeting, and however often the planner runs in between."""
+"""Reminder planning under any sequence of meeting changes and planner runs."""
 
 import shutil
 from dataclasses import replace

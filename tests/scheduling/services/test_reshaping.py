@@ -1,4 +1,4 @@
-"""A series is changed or ended from one of its meetings on."""
+"""Changing or ending a series from a given meeting onwards."""
 
 from datetime import UTC, date, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""Scheduling: a meeting or a series, once, and the next ones of a series."""
+"""Scheduling a meeting or series idempotently, and extending a series."""
 
 import uuid
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,4 @@
-"""Agendas, answers and attendance in Slack: within its limits, all escaped."""
+"""Agenda, RSVP and attendance views are escaped and within Slack's limits."""
 
 import json
 from dataclasses import replace

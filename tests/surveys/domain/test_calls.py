@@ -1,4 +1,4 @@
-"""What somebody types behind `/sig ask`."""
+"""Parsing the arguments of `/sig ask`."""
 
 from datetime import date
 

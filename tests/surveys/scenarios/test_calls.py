@@ -1,4 +1,4 @@
-"""`/sig ask`: from a question of the chair to what came in, with its picture."""
+"""`/sig ask`: from the chair's question to the results and their chart."""
 
 import pytest
 

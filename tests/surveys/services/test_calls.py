@@ -1,4 +1,4 @@
-"""A question to all clusters: who is asked and when, whose word counts."""
+"""Surveys: who is asked and when, and whose answer counts."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""What people read of a question to all clusters."""
+"""Survey messages and views."""
 
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""Long lists are aligned: what is said to be the same is, and it does not take long."""
+"""Aligning long lists is correct and fast."""
 
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,4 +1,4 @@
-"""What each cluster brought, and what rests on little or on nothing any more."""
+"""Coverage: each cluster's contributions, and content with little or no support."""
 
 from datetime import UTC, date, datetime
 

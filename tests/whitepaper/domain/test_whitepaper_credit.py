@@ -1,4 +1,4 @@
-"""Roles in CRediT terms: counted from what people did, told by organisation."""
+"""CRediT roles are derived from activity and reported by organisation."""
 
 import pytest
 

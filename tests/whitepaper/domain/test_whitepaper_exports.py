@@ -1,4 +1,4 @@
-"""Exports: how people ask for a format and an edition."""
+"""Parsing the format and edition of an export request."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Two edits of one text brought together."""
+"""Merging two edits of the same text."""
 
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,4 +1,4 @@
-"""An edited draft that comes back: what would change, and what is refused."""
+"""Reimporting an edited draft: detected changes and rejections."""
 
 import re
 from dataclasses import replace

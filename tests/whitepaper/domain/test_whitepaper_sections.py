@@ -1,4 +1,4 @@
-"""Sections: found by name, their states, and how a paper takes an outline."""
+"""Sections: lookup by name, states and applying an outline."""
 
 from contextlib import suppress
 

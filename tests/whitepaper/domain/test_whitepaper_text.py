@@ -1,4 +1,4 @@
-"""Editions, protected regions, and what is said about hand-written text."""
+"""Editions, protected regions and messages about hand-written text."""
 
 from datetime import date
 

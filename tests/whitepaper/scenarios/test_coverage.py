@@ -1,4 +1,4 @@
-"""What the paper covers, through Slack: words at once, pictures in private."""
+"""Paper coverage through Slack: an immediate summary, then charts in private."""
 
 from datetime import date
 from itertools import product

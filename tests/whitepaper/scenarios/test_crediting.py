@@ -1,4 +1,4 @@
-"""Roles in the paper through Slack: chosen, and chosen by two at once."""
+"""Choosing contributor roles through Slack, including concurrently."""
 
 from bot.domain.common.permissions import Role
 from bot.services.group import members

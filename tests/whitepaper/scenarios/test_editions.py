@@ -1,4 +1,4 @@
-"""Editions through Slack: what changed, how far it is, published, withdrawn."""
+"""Editions through Slack: changes, status, publishing and withdrawing."""
 
 from support.scenarios_forms import seen, share
 from support.scenarios_papers import CHANNEL, draft, files

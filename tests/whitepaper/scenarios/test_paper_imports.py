@@ -1,4 +1,4 @@
-"""An edited draft comes back through Slack: previewed, imported, texts chosen."""
+"""Importing an edited draft through Slack: preview, import and conflicts."""
 
 from io import BytesIO
 

@@ -1,4 +1,4 @@
-"""`/whitepaper outline`, `edit`, `section` and `comment`, as people meet them."""
+"""`/whitepaper outline`, `edit`, `section` and `comment`, through Slack."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`/whitepaper draft` as the chair and the others meet it."""
+"""`/whitepaper draft` for the chair and other members."""
 
 import re
 from datetime import date

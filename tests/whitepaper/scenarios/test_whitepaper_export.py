@@ -1,4 +1,4 @@
-"""`/whitepaper export` as members meet it."""
+"""`/whitepaper export` through Slack."""
 
 import re
 import zipfile

@@ -1,4 +1,4 @@
-"""The paper is assembled again and again: only what was touched reads differently."""
+"""Regenerating the paper changes only the parts that were edited."""
 
 import re
 from difflib import unified_diff

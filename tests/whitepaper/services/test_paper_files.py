@@ -1,4 +1,4 @@
-"""Drafts that went out as files, without being an edition of the group, come back."""
+"""Importing draft files that are not a stored edition of the group."""
 
 import pytest
 from typer.testing import CliRunner

@@ -1,4 +1,4 @@
-"""Edited drafts in a real database: looked at, taken once, conflicts settled."""
+"""Importing edited drafts: preview, idempotency and conflict resolution."""
 
 import re
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""A file is taken back while somebody edits the same section in Slack: nothing is lost.
+"""Importing a file while the same section is edited in Slack loses nothing.
 
 In both orders and at the same moment, on both databases.
 """

@@ -1,4 +1,4 @@
-"""Papers that a group wrote elsewhere, and drafts as editors really return them."""
+"""Importing papers written elsewhere, and realistically edited drafts."""
 
 import base64
 import random

@@ -1,4 +1,4 @@
-"""Where a practice is, as the paper prints it."""
+"""How the paper prints a practice's location."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Hostile and awkward input: every entry with its checks, and what holds for all.
+"""Hostile and awkward input: per-entry checks and general invariants.
 
 Each entry is put between neighbours into a small paper that has tables, a list and
 two hand-written sections with footnotes and a link definition of their own.

@@ -1,4 +1,4 @@
-"""The paper for a canvas: what Slack refuses there is not in it."""
+"""The canvas version of the paper omits what Slack would reject."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The page: what hand-written text may do, and what a reader gets."""
+"""The paper's HTML: what hand-written text may contain, and how it renders."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The PDF, opened again by other programs."""
+"""The generated PDF, read back by other programs."""
 
 import json
 import re

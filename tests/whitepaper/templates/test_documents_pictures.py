@@ -1,4 +1,4 @@
-"""The paper's pictures: what they show, what stands for them, when there are none."""
+"""The paper's images: content, text alternatives and when they are omitted."""
 
 import re
 import struct

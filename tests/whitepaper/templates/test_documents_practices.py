@@ -1,4 +1,4 @@
-"""The page of a practice in the paper: as what it was accepted, and where it leads."""
+"""A practice's page in the paper: the accepted version and its links."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Whatever people type anywhere: the paper keeps its shape, for every reader."""
+"""The paper keeps its structure in every parser, for any input."""
 
 import re
 import unicodedata

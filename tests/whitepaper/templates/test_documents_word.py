@@ -1,4 +1,4 @@
-"""The Word document, opened again."""
+"""The generated Word document, read back."""
 
 import re
 import zipfile

@@ -1,4 +1,4 @@
-"""A long paper is rendered in pieces, and comes out the same."""
+"""Rendering a long paper in chunks gives the same output."""
 
 from templates.whitepaper.documents.sanitised_html import (
     CASES_AT_ONCE,

@@ -1,4 +1,4 @@
-"""Outline, texts and comments of the paper hold what is longest and most hostile."""
+"""Outline, text and comment views handle maximum-length and hostile text."""
 
 import json
 from dataclasses import replace

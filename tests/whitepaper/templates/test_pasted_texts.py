@@ -1,4 +1,4 @@
-"""What people paste into a section is what readers of every format see."""
+"""Text pasted into a section renders the same in every format."""
 
 import re
 from io import BytesIO

@@ -1,4 +1,4 @@
-"""The position paper, the booklet, slides and the site: the same records again."""
+"""The position paper, booklet, slides and site, built from the same records."""
 
 import re
 from dataclasses import replace

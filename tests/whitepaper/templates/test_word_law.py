@@ -1,4 +1,4 @@
-"""Nothing changes or vanishes unnamed, whatever mix of Word's features a text has.
+"""Word import reports every change or loss, for any mix of Word features.
 
 Every word of a generated text is unique, so each can be looked for in what readers get.
 """

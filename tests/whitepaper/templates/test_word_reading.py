@@ -1,4 +1,4 @@
-"""What Word's features become in the paper, and that every loss is named."""
+"""How Word features are converted for the paper; every loss is reported."""
 
 import re
 import zipfile

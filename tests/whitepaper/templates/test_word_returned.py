@@ -1,4 +1,4 @@
-"""A Word file that comes back edited: nothing of it is lost, nothing else changes."""
+"""Reimporting an edited Word file loses no edits and changes nothing else."""
 
 import random
 import re

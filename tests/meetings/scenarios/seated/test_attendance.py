@@ -1,4 +1,4 @@
-"""`/meeting attendance`: the chair notes who was there, the members read it."""
+"""`/meeting attendance`: the chair records attendance and members view it."""
 
 from datetime import timedelta
 

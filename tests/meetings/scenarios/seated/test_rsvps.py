@@ -1,4 +1,4 @@
-"""Answers to invitations, as the people of a group meet them."""
+"""Replying to meeting invitations through Slack."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Somebody speaks to the bot: in a channel, in a thread, alone."""
+"""Messages to the bot in a channel, a thread or a direct message."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""App Home as its readers have it: opened, pressed, and kept up to date."""
+"""The Home tab through Slack: opening, buttons and refreshing."""
 
 import pytest
 from slack_sdk import WebClient

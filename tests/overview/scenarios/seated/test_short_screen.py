@@ -1,4 +1,4 @@
-"""The one short screen: a command alone shows what waits and the way on."""
+"""A command without arguments shows pending items and next steps on one screen."""
 
 import pytest
 

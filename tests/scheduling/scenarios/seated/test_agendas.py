@@ -1,4 +1,4 @@
-"""`/meeting agenda` as a chair, members, an external and an observer meet it."""
+"""`/meeting agenda` for a chair, members, a guest and an observer."""
 
 from datetime import timedelta
 

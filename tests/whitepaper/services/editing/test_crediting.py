@@ -1,4 +1,4 @@
-"""What people did for the paper, read from the tables, and corrected by them."""
+"""Contributions to the paper: derived from the database, corrected by members."""
 
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,4 +1,4 @@
-"""What is settled about sections goes through a file and comes back the same."""
+"""Section settings round-trip through an exchange file."""
 
 from bot.domain.whitepaper import SectionState
 from bot.services.whitepaper import outline, sections

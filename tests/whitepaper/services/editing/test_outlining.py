@@ -1,4 +1,4 @@
-"""The outline: sections come, go, move and change, and no text is ever lost."""
+"""Adding, removing, moving and editing outline sections never loses text."""
 
 from datetime import date
 

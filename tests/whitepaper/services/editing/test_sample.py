@@ -1,4 +1,4 @@
-"""The sample group through the database: its paper is what its file says to expect."""
+"""The stored sample group produces the paper that its file specifies."""
 
 import re
 from datetime import date

@@ -1,4 +1,4 @@
-"""Writing sections: every text is kept byte for byte, whoever writes at once."""
+"""Section text is preserved byte for byte, even under concurrent edits."""
 
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
