@@ -90,7 +90,7 @@ def headings(page):
     lines = [line for _, line in page.outline]
     boxes = [line for line in lines if re.search(r"\(P-\d+\)$", line)]
     # The summary has this heading only where a practice reports a result to quote.
-    known = {*boxes, "What the contributors report"}
+    known = {*boxes, "Reported results"}
     return boxes, [line for line in lines if line not in known]
 
 

@@ -39,20 +39,20 @@ def test_people_without_slack_are_asked_for_the_same():
 @pytest.mark.parametrize(
     ("notes", "form"),
     [
-        ('Label("Training")', "DETAIL_FIELDS"),
-        ('Label("Training"), Asks(first=True)', "STEP_2_FIELDS"),
-        ('Label("Training", needed="its training")', "STEP_2_FIELDS"),
+        ('FieldLabel("Training")', "DETAIL_FIELDS"),
+        ('FieldLabel("Training"), FormOptions(first=True)', "STEP_2_FIELDS"),
+        ('FieldLabel("Training", needed="its training")', "STEP_2_FIELDS"),
     ],
 )
 def test_a_new_field_is_asked_and_shown_by_its_declaration(tmp_path, notes, form):
-    new = f"    training: Annotated[str | None, Words(500), {notes}] = None\n"
+    new = f"    training: Annotated[str | None, LongText(500), {notes}] = None\n"
     source = Path(content.__file__).read_text("utf-8")
     grown = tmp_path / "values.py"
     grown.write_text(
         source.replace("    formatted: ", f"{new}    formatted: "), "utf-8"
     )
 
-    found = runpy.run_path(str(grown), {"Asks": FormOptions})
+    found = runpy.run_path(str(grown), {"FormOptions": FormOptions})
 
     lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "PARTS")
     assert [name for name in lists if "training" in found[name]] == [form, "PARTS"]

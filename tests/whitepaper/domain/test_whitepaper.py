@@ -421,9 +421,7 @@ def test_what_is_not_printed_is_not_named_in_the_log_either(text):
     document = assembled(meetings=(meeting,))
 
     assert document.decisions == ()
-    assert [each.meeting.title for each in document.meetings] == [
-        "Meeting of the group"
-    ]
+    assert [each.meeting.title for each in document.meetings] == ["Group meeting"]
 
 
 def test_a_consent_for_another_licence_is_none_for_this_paper():

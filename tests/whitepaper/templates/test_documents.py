@@ -401,7 +401,7 @@ def test_the_same_data_give_the_same_bytes_in_another_process(corpus):
         "import sys\n"
         "from support.factories_paper import AS_OF, corpus_snapshot\n"
         "from templates.whitepaper import documents\n"
-        "draft = documents.draft(corpus_snapshot(), as_of=AS_OF)\n"
+        "draft = documents.build_draft(corpus_snapshot(), as_of=AS_OF)\n"
         "sys.stdout.buffer.write(b''.join(draft.files().values()))\n"
     )
     root = ROOT

@@ -22,6 +22,8 @@ from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 
+_NOT_A_MEMBER = "You're not currently a member of this group. Please ask its chair."
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WelcomeData:
@@ -159,12 +161,8 @@ def join(
         person = record_notice_seen(work, person)
         actor = member_rows.actor(session, sig.id, person.id)
         if actor is None:
-            raise NotAllowedError(
-                "You're not currently a member of this group. Please ask its chair."
-            )
-        voter = rules.representatives(member_rows.roster(session, sig.id)).get(
-            actor.cluster_id or 0
-        )
+            raise NotAllowedError(_NOT_A_MEMBER)
+        voter = rules.representatives(work.roster()).get(actor.cluster_id or 0)
         return JoinResult(
             caller=Caller(sig=sig, person=person, actor=actor),
             cluster=group.cluster(actor.cluster_id),
