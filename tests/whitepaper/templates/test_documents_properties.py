@@ -156,7 +156,7 @@ def expected_outline(snapshot, document):
     other = "Further practices"
     inside = {
         "state_of_play": [
-            (3, "Clusters of the group"),
+            (3, "Member clusters"),
             (4, title_of(snapshot.clusters[0].name)),
         ],
         "practices": [
