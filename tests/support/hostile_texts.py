@@ -98,7 +98,10 @@ def _said(printed):
     """Count how often each text was entered in a printed field."""
     times = Counter()
     for text, fields in printed:
-        times[folded(normalise(text))] += len(PRINTED & set(fields))
+        shown = PRINTED & set(fields)
+        if shown & {"summary", "description"}:
+            shown -= {"evidence"}  # a result that repeats them is not printed again
+        times[folded(normalise(text))] += len(shown)
     return times
 
 

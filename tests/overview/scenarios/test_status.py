@@ -32,7 +32,7 @@ def ask(slack, person, text, *, answer, command="/sig"):
 
 
 def every_command(slack, person, *, answer):
-    person.press(ask(slack, person, "help", answer="`/sig status`"), "All commands")
+    person.press(ask(slack, person, "help", answer="`/sig setup`"), "All commands")
     slack.wait_until(lambda: seen(person, CHANNEL, answer))
     return seen(person, CHANNEL, answer)[-1].text
 

@@ -259,7 +259,7 @@ def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
     slack.wait_until(lambda: seen(chair, CHANNEL, "That button was out of date"))
 
     assert seen(chair, CHANNEL, f"P-1 {STEP_1['title']}") == []
-    assert "is withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
+    assert "has been withdrawn" in seen(chair, CHANNEL, "out of date")[0].text
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 

@@ -54,6 +54,9 @@ def test_a_new_field_is_asked_and_shown_by_its_declaration(tmp_path, notes, form
 
     found = runpy.run_path(str(grown), {"FormOptions": FormOptions})
 
-    lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "PARTS")
-    assert [name for name in lists if "training" in found[name]] == [form, "PARTS"]
-    assert ("training" in found["ASKED_LATER"]) is ("needed" in notes)
+    lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "SECTION_FIELDS")
+    assert [name for name in lists if "training" in found[name]] == [
+        form,
+        "SECTION_FIELDS",
+    ]
+    assert ("training" in found["FOLLOW_UP_FIELDS"]) is ("needed" in notes)

@@ -256,7 +256,7 @@ def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
 
 def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
     member = slack.person("UMEMBER")
-    write(slack, member, "when")
+    write(slack, member, "progress")
     question = directly(slack, member, "Is it one of these?")
 
     member.press(question, "Show the white paper's status")
