@@ -145,7 +145,8 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
 
 
 def _open_step_modal(request: Request) -> None:
-    proposal = _button_target(request)[1].proposed
+    request, view = _button_target(request)
+    proposal = view.proposed
     closes_on = today(request.deps.clock, request.caller.sig) + _USUAL_CONSULTATION
     request.open_modal(
         recommendation_modals.step_modal(
