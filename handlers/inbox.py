@@ -20,16 +20,16 @@ def register(on: Router) -> None:
 
 def _accept_all(request: Request) -> None:
     sig_id, revisions = inbox_views.read_revisions(request.value)
-    request, drafts = (
+    request, with_draft = (
         request.for_group(sig_id),
         request.action_id == inbox_views.ACCEPT_AND_DRAFT,
     )
     refused = request.save(practices.accept_all, revisions=revisions)
     post = inbox_views.accepted(
-        len(revisions), refused, draft_of=None if drafts else sig_id
+        len(revisions), refused, draft_of=None if with_draft else sig_id
     )
-    request.reply(post, instead=drafts and request.is_private)
-    if drafts:
+    request.reply(post, instead=with_draft and request.is_private)
+    if with_draft:
         command = {"command": "/whitepaper", "text": "draft"}
         request.redispatch(command, channel=request.caller.sig.channel_id)
 
@@ -45,9 +45,9 @@ def _review(request: Request, name: str) -> None:
         open_review(request, find(request, name).id)
         return
     requested = [(task.practice, task.review) for task in request.read(reviews.queue)]
-    decides = request.caller.may(request.deps.clock, Permission.ACCEPT_PRACTICE)
-    if requested or not decides:
+    may_accept = request.caller.may(request.deps.clock, Permission.ACCEPT_PRACTICE)
+    if requested or not may_accept:
         request.reply(review_views.queue(requested))
     pending = request.read(inbox.read)
-    if decides and (pending or not requested):
+    if may_accept and (pending or not requested):
         request.reply(inbox_views.listing(pending))

@@ -37,23 +37,23 @@ def _open(request: Request) -> None:
         request.reply(paragraph(merger_views.NO_CLUSTERS))
         return
     plan = SuccessionPlan(effective_on=choices.today)
-    about = merger_modals.MergerModalState(
+    state = merger_modals.MergerModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id, plan=plan
     )
-    request.open_modal(merger_modals.step_1(about, choices.clusters))
+    request.open_modal(merger_modals.step_1(state, choices.clusters))
 
 
 def _preview(request: Request) -> View:
-    about = merger_modals.read(request.view)
-    return merger_modals.step_2(about, request.read(mergers.preview, plan=about.plan))
+    state = merger_modals.read(request.view)
+    return merger_modals.step_2(state, request.read(mergers.preview, plan=state.plan))
 
 
 def _commit(request: Request) -> Post | View:
-    about = merger_modals.read(request.view)
-    plan, nonce, digest = about.plan, about.nonce, about.digest
+    state = merger_modals.read(request.view)
+    plan, nonce, digest = state.plan, state.nonce, state.digest
     result = request.save(mergers.commit, plan=plan, nonce=nonce, digest=digest)
     if isinstance(result, SuccessionPreview):
-        return merger_modals.step_2(about, result, is_changed=True)
+        return merger_modals.step_2(state, result, is_changed=True)
     return merger_views.confirmation(result, sig_id=request.caller.sig.id)
 
 

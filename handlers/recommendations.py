@@ -41,7 +41,8 @@ _FORMS = {
     ],
 }
 _STANCES = {
-    cards.STANCE_ACTIONS[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)
+    cards.STANCE_ACTIONS[stance]: stance
+    for stance in (Stance.SUPPORT, Stance.LIVE_WITH)
 }
 
 
@@ -108,34 +109,34 @@ def _amend(request: Request, text: str) -> None:
 
 
 def _open_edit_modal(request: Request, number: int) -> None:
-    options, proposal = request.read(recommendations.form_options, number=number)
-    if proposal is not None:
-        about, sig_id = _modal_state(request, proposal), request.caller.sig.id
+    options, record = request.read(recommendations.form_options, number=number)
+    if record is not None:
+        state, sig_id = _modal_state(request, record), request.caller.sig.id
         request.open_modal(
-            recommendation_modals.edit_modal(about, options, proposal, sig_id=sig_id)
+            recommendation_modals.edit_modal(state, options, record, sig_id=sig_id)
         )
 
 
 def _expanded_edit_modal(request: Request) -> View:
-    options, proposal = request.read(
+    options, record = request.read(
         recommendations.form_options, number=request.modal_state.record_id or None
     )
     view = recommendation_modals.edit_modal(
-        request.modal_state, options, proposal, sig_id=request.caller.sig.id
+        request.modal_state, options, record, sig_id=request.caller.sig.id
     )
     return expandable.carry_over_state(view, request.view)
 
 
 def _submit_recommendation(request: Request) -> Post | AnyView:
-    about, typed = request.modal_state, request.inputs
-    if not about.record_id:
-        created = request.save(recommendations.propose, nonce=about.nonce, typed=typed)
+    state, values = request.modal_state, request.inputs
+    if not state.record_id:
+        created = request.save(recommendations.propose, nonce=state.nonce, typed=values)
         return cards.saved_confirmation(created)
     outcome = request.save(
         recommendations.edit,
-        number=about.record_id,
-        version=about.version,
-        typed=typed,
+        number=state.record_id,
+        version=state.version,
+        typed=values,
         amends=recommendation_modals.read_amends(request.view),
         seen=recommendation_modals.read_seen(request.view),
     )
@@ -146,13 +147,13 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
 
 def _open_step_modal(request: Request) -> None:
     request, view = _button_target(request)
-    proposal = view.proposed
+    record = view.proposed
     closes_on = today(request.deps.clock, request.caller.sig) + _USUAL_CONSULTATION
     request.open_modal(
         recommendation_modals.step_modal(
             _FORMS[request.action_id],
-            _modal_state(request, proposal),
-            proposal,
+            _modal_state(request, record),
+            record,
             typed={"closes_on": closes_on.isoformat()},
         )
     )
@@ -160,10 +161,10 @@ def _open_step_modal(request: Request) -> None:
 
 def _refreshed_modal(request: Request, outcome: RecommendationResult) -> View:
     """Return the submitted modal, refreshed with the current recommendation."""
-    proposal = outcome.standing.proposed
-    about = _modal_state(request, proposal)
+    record = outcome.standing.proposed
+    state = _modal_state(request, record)
     return recommendation_modals.step_modal(
-        request.callback_id, about, proposal, typed=request.inputs, outdated=outcome
+        request.callback_id, state, record, typed=request.inputs, outdated=outcome
     )
 
 
@@ -184,22 +185,22 @@ def _submit_round(request: Request) -> Post | View:
 
 def _record_stance(request: Request) -> None:
     number, sig_id, seen = cards.read_button(request.value)
-    answer = RoundReply(stance=_STANCES[request.action_id], seen=seen)
+    reply = RoundReply(stance=_STANCES[request.action_id], seen=seen)
     outcome = request.for_group(sig_id).read(
-        rounds.record_reply, number=number, answer=answer
+        rounds.record_reply, number=number, answer=reply
     )
     request.reply(cards.reply_confirmation(outcome))
 
 
 def _submit_objection(request: Request) -> Post | View:
-    answer = RoundReply(
+    reply = RoundReply(
         stance=Stance.OBJECT,
         reason=request.text("reason"),
         is_printed=bool(request.inputs.get(recommendation_modals.PRINT)),
         seen=recommendation_modals.read_seen(request.view),
     )
     outcome = request.run(
-        rounds.record_reply, number=request.modal_state.record_id, answer=answer
+        rounds.record_reply, number=request.modal_state.record_id, answer=reply
     )
     return (
         cards.reply_confirmation(outcome)
@@ -235,13 +236,11 @@ def _submit_ruling(request: Request) -> Post | View:
 
 def _reopen(request: Request) -> None:
     group_request, recommendation = _button_target(request)
-    proposal = recommendation.proposed
-    ruling = ChairDecision(
-        status=RecommendationStatus.PROPOSED, version=proposal.version
-    )
-    number = proposal.recommendation.number
-    opened = group_request.save(rounds.decide_as_chair, number=number, ruling=ruling)
-    request.reply(cards.card(opened.standing), instead=request.is_private)
+    record = recommendation.proposed
+    ruling = ChairDecision(status=RecommendationStatus.PROPOSED, version=record.version)
+    number = record.recommendation.number
+    result = group_request.save(rounds.decide_as_chair, number=number, ruling=ruling)
+    request.reply(cards.card(result.standing), instead=request.is_private)
 
 
 def _button_target(request: Request) -> tuple[Request, RecommendationView]:
@@ -253,5 +252,5 @@ def _button_target(request: Request) -> tuple[Request, RecommendationView]:
     )
 
 
-def _modal_state(request: Request, proposal: RecommendationRecord) -> RecordModalState:
-    return request.new_modal_state(proposal.recommendation.number, proposal.version)
+def _modal_state(request: Request, record: RecommendationRecord) -> RecordModalState:
+    return request.new_modal_state(record.recommendation.number, record.version)

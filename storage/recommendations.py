@@ -62,8 +62,13 @@ def with_rows(session: Session, **where: Any) -> list[tuple[Row, Recommendation]
     evidence = _EVIDENCE.by(session, "recommendation_id", recommendation_id=ids)
     themes = _THEMES.by(session, "recommendation_id", recommendation_id=ids)
     return [
-        (e, record_of(Recommendation, e, evidence=evidence[e.id], themes=themes[e.id]))
-        for e in rows
+        (
+            row,
+            record_of(
+                Recommendation, row, evidence=evidence[row.id], themes=themes[row.id]
+            ),
+        )
+        for row in rows
     ]
 
 
@@ -74,11 +79,11 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
         InvalidInputError: A practice, theme or decision does not exist in the group.
     """
     changed, decisions, values = list(changed), decision_ids(session, sig_id), []
-    for each in changed:
-        if (number := each.decision) is not None and number not in decisions:
+    for rec in changed:
+        if (number := rec.decision) is not None and number not in decisions:
             raise InvalidInputError({"decision": f"There's no decision D-{number}."})
         link = {"decision_id": decisions.get(number or 0)}
-        values.append(values_of(each, RecommendationRow) | link)
+        values.append(values_of(rec, RecommendationRow) | link)
     rows = write_numbered(session, RecommendationRow, sig_id, values)
     practices, themes = practice_ids(session, sig_id), ids_by_slug(session, sig_id)
     for recommendation in changed:
@@ -86,9 +91,9 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
         for table in (RecommendationPracticeRow, RecommendationThemeRow):
             delete_rows(session, table, **owner)
         evidence = ids_of("practice", recommendation.evidence, known=practices)
-        about = ids_of("theme", recommendation.themes, known=themes)
+        theme_ids = ids_of("theme", recommendation.themes, known=themes)
         add_links(session, RecommendationPracticeRow, owner, "practice_id", evidence)
-        add_links(session, RecommendationThemeRow, owner, "theme_id", about)
+        add_links(session, RecommendationThemeRow, owner, "theme_id", theme_ids)
 
 
 _ROUNDS = TableQuery(
@@ -114,7 +119,7 @@ def _proposed(
     ids = [row.id for row, _ in pairs]
     rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
     positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
-    last = {each: history[-1] for each, history in rounds.items()}
+    last = {id_: history[-1] for id_, history in rounds.items()}
     return tuple(
         record_of(
             RecommendationRecord,
@@ -122,7 +127,9 @@ def _proposed(
             recommendation=recommendation,
             round=(latest := last.get(row.id)),
             positions=tuple(
-                e for at, e in positions[row.id] if latest and at == latest.number
+                stance
+                for number, stance in positions[row.id]
+                if latest and number == latest.number
             ),
         )
         for row, recommendation in pairs
@@ -174,8 +181,8 @@ def update(session: Session, changed: RecommendationRecord) -> RecommendationRec
         )
         other_id = first_or_raise(ids, f"There's no recommendation R-{number}.")
     values = {"other_id": other_id, "reason": changed.reason}
-    same = {"id": changed.id, "version": changed.version}
-    if not update_rows(session, RecommendationRow, values, **same):
+    unchanged = {"id": changed.id, "version": changed.version}
+    if not update_rows(session, RecommendationRow, values, **unchanged):
         raise StaleVersionError(
             f"Someone else has just edited {changed.ref}. Check the latest version "
             f"with /whitepaper recommend {changed.ref}"
@@ -190,7 +197,7 @@ def update(session: Session, changed: RecommendationRecord) -> RecommendationRec
 
 def save_position(
     session: Session,
-    proposed: RecommendationRecord,
+    record: RecommendationRecord,
     position: ClusterStance,
     *,
     cluster_id: int,
@@ -200,8 +207,8 @@ def save_position(
     table = RecommendationPositionRow
     values = values_of(position, table) | {"person_id": person_id}
     key = {
-        "recommendation_id": proposed.id,
-        "number": proposed.round.number if proposed.round else 0,
+        "recommendation_id": record.id,
+        "number": record.round.number if record.round else 0,
         "cluster_id": cluster_id,
     }
     upsert(session, table, key, values)

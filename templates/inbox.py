@@ -42,18 +42,18 @@ def blocks(inbox: Inbox, *, most: int = _PREVIEW) -> list[Block]:
     if len(inbox) > most and most < _FULL:
         label = f"Show all {len(inbox)}"
         more.append(home_buttons.button(label, home_buttons.INBOX, inbox.sig_id))
-    shown = f"{most} of {len(inbox)}" if len(inbox) > most else len(inbox)
-    return blocks_of(f"*{HEADING}* ({shown})", items, more)
+    counter = f"{most} of {len(inbox)}" if len(inbox) > most else len(inbox)
+    return blocks_of(f"*{HEADING}* ({counter})", items, more)
 
 
 def listing(inbox: Inbox) -> Post:
     """Return the inbox as a message of its own."""
     if not inbox:
         return paragraph(f"Nothing needs your decision. {_new_ideas(inbox)}".strip())
-    listed = blocks(inbox, most=_FULL)
-    lines = (e.text.text for e in listed if isinstance(e, SectionBlock) and e.text)
+    body = blocks(inbox, most=_FULL)
+    lines = (b.text.text for b in body if isinstance(b, SectionBlock) and b.text)
     text = fallback_text(*filter(None, lines))
-    return Post.of("", listed, _new_ideas(inbox), text=text)
+    return Post.of("", body, _new_ideas(inbox), text=text)
 
 
 def waiting_for_draft(inbox: Inbox) -> Post | None:
@@ -69,9 +69,7 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
         f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval* and "
         "not yet in this draft:"
     )
-    lines = [
-        f"• {named(each)}{' (edited)' * each.has_pending_revision}" for each in waiting
-    ]
+    lines = [f"• {named(p)}{' (edited)' * p.has_pending_revision}" for p in waiting]
     accept = _accept_all("Accept and update draft", ACCEPT_AND_DRAFT, inbox)
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 
@@ -108,8 +106,8 @@ def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
 
 def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
     """Return a button that accepts only the revisions that were listed."""
-    listed = inbox.acceptable[:_FULL]
-    numbers = (number for each in listed for number in (each.id, each.revision))
+    practices = inbox.acceptable[:_FULL]
+    numbers = (number for p in practices for number in (p.id, p.revision))
     return button(text, action_id, inbox.sig_id, *numbers, style="primary")
 
 
@@ -121,10 +119,10 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
         country = COUNTRIES.get(cluster.country, cluster.country)
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
         yield [section(text, members.confirm_button(proposal))]
-    for proposed in inbox.recommendations:
-        title = mrkdwn(truncate(proposed.recommendation.title, _TITLE))
-        text = f"*{proposed.ref}* {title}\nProposed recommendation"
-        decide = recommendations.open_button(proposed)
+    for record in inbox.recommendations:
+        title = mrkdwn(truncate(record.recommendation.title, _TITLE))
+        text = f"*{record.ref}* {title}\nProposed recommendation"
+        decide = recommendations.open_button(record)
         yield [section(text, button("Decide", str(decide.action_id), decide.value))]
     for idea in inbox.ideas:
         text = f"{named(idea)}\nIdea, no permission to publish yet"
@@ -139,9 +137,9 @@ def _practice(practice: Practice) -> list[Block]:
         facts.append(f"from {mrkdwn(practice.cluster_name)}")
     if practice.status is PracticeStatus.UNDER_REVIEW:
         facts.append("(under review)")
-    look = buttons.compare(practice) if is_edit else buttons.read(practice)
+    view_button = buttons.compare(practice) if is_edit else buttons.read(practice)
     text = f"{named(practice)}\n{' '.join(facts)}"
-    return blocks_of(text, buttons.accept(practice), look)
+    return blocks_of(text, buttons.accept(practice), view_button)
 
 
 def _new_ideas(inbox: Inbox) -> str:

@@ -38,8 +38,8 @@ def row(cells: Iterable[str]) -> TextBlock:
 def as_cell(blocks: Iterable[TextBlock]) -> str:
     """Join the paragraphs of a cell on one line, with semicolons where needed."""
     texts = [text for block in blocks if (text := block.text.strip())]
-    parted = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
-    return " ".join([*parted, *texts[-1:]])
+    punctuated = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
+    return " ".join([*punctuated, *texts[-1:]])
 
 
 def link_note(label: str, address: str) -> str:
@@ -73,17 +73,19 @@ def with_visual_headings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
 
 def as_text(blocks: Iterable[TextBlock]) -> str:
     """Return the blocks as text, with blank lines except inside lists and tables."""
-    kept = [block for block in blocks if block.text.strip()]
-    parts = [_as_markdown(block) for block in kept[:1]]
-    for before, block in pairwise(kept):
-        is_tight = (before.depth and block.depth) or (before.is_row and block.is_row)
+    non_empty = [block for block in blocks if block.text.strip()]
+    parts = [_as_markdown(block) for block in non_empty[:1]]
+    for previous, block in pairwise(non_empty):
+        is_tight = (previous.depth and block.depth) or (
+            previous.is_row and block.is_row
+        )
         parts += ["\n" if is_tight else "\n\n", _as_markdown(block)]
     return "".join(parts)
 
 
-def unreadable_file(sentence: str) -> InvalidInputError:
+def unreadable_file(message: str) -> InvalidInputError:
     """Return the error for a file that cannot be read."""
-    return InvalidInputError({"file": sentence})
+    return InvalidInputError({"file": message})
 
 
 def _as_markdown(block: TextBlock) -> str:

@@ -32,7 +32,7 @@ class Grid:
 
     def visit(self, operator: bytes, operands: Sequence[Any], cm: Any, _: Any) -> None:
         """Record the lines drawn by one operator of the page's content stream."""
-        numbers = [each for each in operands if isinstance(each, int | float)]
+        numbers = [arg for arg in operands if isinstance(arg, int | float)]
         match operator, numbers:
             case b"m", [x, y]:
                 self._pen = on_page(x, y, cm)
@@ -42,8 +42,8 @@ class Grid:
             case b"re", [x, y, width, height]:
                 self._add(on_page(x, y, cm), on_page(x + width, y + height, cm))
 
-    def _add(self, one: tuple[float, float], other: tuple[float, float]) -> None:
-        (left, right), (low, high) = map(sorted, zip(one, other, strict=True))
+    def _add(self, start: tuple[float, float], end: tuple[float, float]) -> None:
+        (left, right), (low, high) = map(sorted, zip(start, end, strict=True))
         if high - low <= _THIN < right - left:
             self._horizontal.append(_Rule(low, left, right))
         elif right - left <= _THIN < high - low:
@@ -54,7 +54,9 @@ class Grid:
         if len(self._horizontal) + len(self._vertical) > _MOST_RULES:
             return None
         borders: list[float] = []
-        for at in sorted(e.at for e in self._vertical if e.start <= y + 1 <= e.end):
+        for at in sorted(
+            rule.at for rule in self._vertical if rule.start <= y + 1 <= rule.end
+        ):
             if not borders or at - borders[-1] > 2 * _THIN:  # not a double line
                 borders.append(at)
         column = sum(at <= x + 1 for at in borders)
@@ -62,7 +64,9 @@ class Grid:
             return None
         middle = (borders[column - 1] + borders[column]) / 2
         above = (
-            e.at for e in self._horizontal if e.at > y and e.start < middle < e.end
+            rule.at
+            for rule in self._horizontal
+            if rule.at > y and rule.start < middle < rule.end
         )
         top = min(above, default=None)
         return None if top is None else Cell(round(top), column - 1, len(borders) - 1)

@@ -38,11 +38,11 @@ _BODY_TEXT = 9  # the outline level of body text
 _SLIDE_FURNITURE = {"sldNum", "dt", "ftr", "hdr"}
 
 
-def read(data: bytes, advice: str) -> str:
-    """Return the text of a .docx or .pptx file; ``advice`` is for other zip files.
+def read(data: bytes, hint: str) -> str:
+    """Return the text of a .docx or .pptx file; ``hint`` is appended to errors.
 
     Raises:
-        InvalidInputError: it is neither, or is damaged or too large.
+        InvalidInputError: It is neither, or is damaged or too large.
     """
     try:
         with ZipFile(BytesIO(data)) as file:
@@ -57,14 +57,12 @@ def read(data: bytes, advice: str) -> str:
             is_open_document = "content.xml" in file.namelist()
     except _DAMAGED:
         raise unreadable_file(
-            f"This file is damaged, so I can't open it. {advice}"
+            f"This file is damaged, so I can't open it. {hint}"
         ) from None
     if main.startswith("xl/"):
-        raise unreadable_file(
-            f"This is an Excel workbook, not a text document. {advice}"
-        )
+        raise unreadable_file(f"This is an Excel workbook, not a text document. {hint}")
     kind = "OpenDocument (.odt, .odp)" if is_open_document else "zip"
-    raise unreadable_file(f"I can't read {kind} files. {advice}")
+    raise unreadable_file(f"I can't read {kind} files. {hint}")
 
 
 def _part(file: ZipFile, path: str) -> Element:
@@ -80,11 +78,15 @@ def _part(file: ZipFile, path: str) -> Element:
             element.attrib = {
                 "r:id"
                 if key.endswith("relationships}id")
-                else key.rpartition("}")[2]: v
-                for key, v in element.attrib.items()
+                else key.rpartition("}")[2]: value
+                for key, value in element.attrib.items()
             }
         if len(element):
-            element[:] = [e for e in element if e.tag.rpartition("}")[2] not in _UNSEEN]
+            element[:] = [
+                child
+                for child in element
+                if child.tag.rpartition("}")[2] not in _UNSEEN
+            ]
     return root
 
 
@@ -93,12 +95,12 @@ def _relationships(file: ZipFile, path: str) -> dict[str, tuple[str, str]]:
     folder, name = posixpath.split(path)
     listing = posixpath.join(folder, "_rels", f"{name}.rels")
     relationships = {}
-    for each in _part(file, listing) if listing in file.namelist() else ():
-        target = each.get("Target", "")
-        if each.get("TargetMode") != "External":
+    for entry in _part(file, listing) if listing in file.namelist() else ():
+        target = entry.get("Target", "")
+        if entry.get("TargetMode") != "External":
             target = posixpath.normpath(posixpath.join(folder, target)).lstrip("/")
-        relationships[each.get("Id", "")] = (
-            each.get("Type", "").rpartition("/")[2],
+        relationships[entry.get("Id", "")] = (
+            entry.get("Type", "").rpartition("/")[2],
             target,
         )
     return relationships
@@ -115,16 +117,16 @@ def _outermost(parent: Element, *tags: str) -> Iterator[Element]:
 
 def _characters(parent: Element) -> str:
     return "".join(
-        (each.text or "") if each.tag == "t" else _CHARACTERS.get(each.tag, "")
-        for each in _outermost(parent, "t", "txbxContent", "pPr", *_CHARACTERS)
+        (node.text or "") if node.tag == "t" else _CHARACTERS.get(node.tag, "")
+        for node in _outermost(parent, "t", "txbxContent", "pPr", *_CHARACTERS)
     )
 
 
 def _setting(path: str, *sources: Element) -> str | None:
     """Return a property from the first source that sets it."""
     for source in sources:
-        if (found := source.find(path)) is not None:
-            return found.get("val", "1")
+        if (element := source.find(path)) is not None:
+            return element.get("val", "1")
     return None
 
 
@@ -140,7 +142,7 @@ class _Word:
         self._targets = _relationships(file, main)
         path = dict(self._targets.values()).get("styles")
         styles = _part(file, path) if path else Element("styles")
-        self._styles = {each.get("styleId"): each for each in styles.iter("style")}
+        self._styles = {style.get("styleId"): style for style in styles.iter("style")}
         self._defaults = [
             *styles.findall("style[@type='paragraph'][@default='1']")[:1],
             *styles.findall("docDefaults/rPrDefault")[:1],
@@ -150,12 +152,12 @@ class _Word:
         return with_visual_headings([*self._blocks(self._body)])
 
     def _blocks(self, parent: Element) -> Iterator[TextBlock]:
-        for each in _outermost(parent, "p", "tbl"):
-            if each.tag == "tbl":
-                yield from self._table(each)
+        for element in _outermost(parent, "p", "tbl"):
+            if element.tag == "tbl":
+                yield from self._table(element)
                 continue
-            yield self._paragraph(each)
-            for box in _outermost(each, "txbxContent"):
+            yield self._paragraph(element)
+            for box in _outermost(element, "txbxContent"):
                 yield from self._blocks(box)
 
     def _table(self, table: Element) -> Iterator[TextBlock]:
@@ -181,8 +183,8 @@ class _Word:
             return TextBlock("")
         text, sizes, is_bold = [], [], True
         for run, words in self._runs(paragraph):
-            own = self._style(_setting("rPr/rStyle", run))
-            sources = (run, *own, *styles, *self._defaults)
+            run_styles = self._style(_setting("rPr/rStyle", run))
+            sources = (run, *run_styles, *styles, *self._defaults)
             if _is_on("rPr/vanish", *sources):
                 continue
             text.append(words)
@@ -204,24 +206,26 @@ class _Word:
 
     def _runs(self, paragraph: Element) -> Iterator[tuple[Element, str]]:
         """Yield each run with its text. A link's address follows its label."""
-        for each in _outermost(paragraph, "r", "hyperlink"):
-            runs = [each] if each.tag == "r" else [*_outermost(each, "r")]
+        for node in _outermost(paragraph, "r", "hyperlink"):
+            runs = [node] if node.tag == "r" else [*_outermost(node, "r")]
             yield from ((run, _characters(run)) for run in runs)
-            _, address = self._targets.get(each.get("r:id", ""), ("", ""))
-            if runs and (note := link_note(_characters(each), address)):
+            _, address = self._targets.get(node.get("r:id", ""), ("", ""))
+            if runs and (note := link_note(_characters(node), address)):
                 yield runs[-1], note
 
 
 def _slides(file: ZipFile, main: str) -> Iterator[TextBlock]:
     """Yield the visible slides in order, each title first, without speaker notes."""
     targets = _relationships(file, main)
-    paths = (targets[e.attrib["r:id"]][1] for e in _part(file, main).findall("*/sldId"))
+    paths = (
+        targets[node.attrib["r:id"]][1] for node in _part(file, main).findall("*/sldId")
+    )
     level = 1
     for path in dict.fromkeys(paths):
         slide = _part(file, path)
         if slide.get("show") in _OFF:
             continue
-        blocks = [b for e in _outermost(slide, "sp", "tbl") for b in _shape(e)]
+        blocks = [b for node in _outermost(slide, "sp", "tbl") for b in _shape(node)]
         blocks = [block for block in blocks if block.text.strip()]
         if not any(block.level for block in blocks):
             blocks = with_visual_headings(blocks)
@@ -237,7 +241,9 @@ def _shape(shape: Element) -> Iterator[TextBlock]:
     if shape.tag == "tbl":
         for line in shape.findall("tr"):
             cells = line.findall("tc")
-            yield row(" ".join(map(_characters, _outermost(e, "p"))) for e in cells)
+            yield row(
+                " ".join(map(_characters, _outermost(cell, "p"))) for cell in cells
+            )
         return
     placeholder = shape.find("nvSpPr/nvPr/ph")
     kind = "" if placeholder is None else placeholder.get("type", "body")
@@ -247,15 +253,15 @@ def _shape(shape: Element) -> Iterator[TextBlock]:
     if kind in {"title", "ctrTitle"}:
         yield TextBlock(" ".join(map(_characters, paragraphs)), level=1)
         return
-    for each in paragraphs:
-        settings = next(each.iter("pPr"), Element("pPr"))
+    for paragraph in paragraphs:
+        settings = next(paragraph.iter("pPr"), Element("pPr"))
         marks = {child.tag for child in settings}
         is_item = marks & {"buChar", "buAutoNum"} or (
             kind == "body" and "buNone" not in marks and len(paragraphs) > 1
         )
-        sizes = (float(run.get("sz", 1800)) for run in each.iter("rPr"))
+        sizes = (float(run.get("sz", 1800)) for run in paragraph.iter("rPr"))
         yield TextBlock(
-            _characters(each),
+            _characters(paragraph),
             depth=max(int(settings.get("lvl", 0)), 0) + 1 if is_item else 0,
             size=min(sizes, default=1800),
         )

@@ -61,7 +61,7 @@ def read(data: bytes) -> str:
         raise unreadable_file(
             f"This PDF is a scan or image with no text in it. {_PASTE}"
         )
-    if letters < sum(not each.isprintable() or each == "\ufffd" for each in text) * 4:
+    if letters < sum(not char.isprintable() or char == "\ufffd" for char in text) * 4:
         raise unreadable_file(f"I can't extract the text from this PDF. {_PASTE}")
     lines = [line for page in _without_headers_and_footers(pages) for line in page]
     return as_text(with_visual_headings([*_blocks(lines)]))
@@ -139,9 +139,9 @@ def _table_row(lines: Sequence[Sequence[_Line]], grid: Grid) -> _Line | None:
             if piece.text.strip() and (cell := grid.cell(piece.x, piece.y)):
                 column, columns = cell.column, max(columns, cell.columns)
             texts[column] += piece.text
-        for each in texts:
-            texts[each] += " "
-    cells = [" ".join(texts[each].split()) for each in range(columns)]
+        for index in texts:
+            texts[index] += " "
+    cells = [" ".join(texts[index].split()) for index in range(columns)]
     if sum(map(bool, cells)) == 1:
         return None
     return replace(_visible(lines[0])[0], text="\t".join(cells), is_row=True)
@@ -171,14 +171,14 @@ def _without_headers_and_footers(
 
     ordered = [sorted(page, key=lambda line: line.y) for page in pages]
     edges = [{*page[:3], *page[-3:]} for page in ordered]
-    counts = Counter(each for edge in edges for each in {*map(key, edge)})
-    often = max(2, len(pages) * 0.4)
+    counts = Counter(line_key for edge in edges for line_key in {*map(key, edge)})
+    min_repeats = max(2, len(pages) * 0.4)
     for number, (page, edge) in enumerate(zip(pages, edges, strict=True), start=1):
         dropped = {
             line
             for line in edge
             if len(line.text) <= _LONGEST_HEADER
-            and counts[key(line)] >= often
+            and counts[key(line)] >= min_repeats
             and _is_apart(line, ordered[number - 1])
         } | {
             line
@@ -206,7 +206,9 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[TextBlock]:
     leading = max(median(steps), 1) if steps else _USUAL_LEADING
     groups = [[line] for line in lines[:1]]
     for index, line in enumerate(lines[1:], start=1):
-        nearby = sorted(len(each.text) for each in lines[max(0, index - 4) : index + 3])
+        nearby = sorted(
+            len(other.text) for other in lines[max(0, index - 4) : index + 3]
+        )
         if _continues(groups[-1], line, leading, width=max(45, median(nearby[-3:]))):
             groups[-1].append(line)
         else:
@@ -223,7 +225,7 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[TextBlock]:
             indents = []
             text = text.replace("\t", " ")
             yield TextBlock(
-                text, size=first.size, is_bold=all(e.is_bold for e in group)
+                text, size=first.size, is_bold=all(part.is_bold for part in group)
             )
 
 

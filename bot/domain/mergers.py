@@ -63,8 +63,8 @@ class ClusterAssets:
 class SuccessionPreview:
     """The effects of a plan, shown before it is confirmed.
 
-    ``voices_before`` and ``voices_after`` count the votes of the clusters involved.
-    ``sample`` shows how the paper would name one of the ending clusters.
+    ``votes_before`` and ``votes_after`` count only the clusters involved. ``sample``
+    shows how the paper would name one of the ending clusters.
     """
 
     kind: SuccessionKind
@@ -103,44 +103,44 @@ def new_cluster(
             parents[0], id=0, key=key, name=name, name_original=None, acronym=None
         )
     country = plan.country or parents[0].country
-    in_country = all(each.country == country for each in parents)
-    nuts = _shared([(each.nuts, each.nuts_name) for each in parents])
+    in_country = all(parent.country == country for parent in parents)
+    nuts = _shared([(parent.nuts, parent.nuts_name) for parent in parents])
     is_split = plan.kind is SuccessionKind.SPLIT
     return Cluster(
         key=key,
         name=name,
-        kind=_shared([each.kind for each in parents]) or "cluster_organisation",
+        kind=_shared([parent.kind for parent in parents]) or "cluster_organisation",
         country=country,
         nuts=nuts[0] if nuts and in_country else None,
         nuts_name=nuts[1] if nuts and in_country else None,
-        zone=_shared([each.zone for each in parents]) if in_country else None,
+        zone=_shared([parent.zone for parent in parents]) if in_country else None,
         networks=joined_networks(parents),
         # After a split, only the new clusters know which of them keeps each office.
         hubs=() if is_split else joined_hubs(parents),
         s3_priorities=tuple(
-            dict.fromkeys(item for each in parents for item in each.s3_priorities)
+            dict.fromkeys(item for parent in parents for item in parent.s3_priorities)
         ),
     )
 
 
 def joined_networks(parents: Sequence[Cluster]) -> tuple[str, ...]:
     """Return the clusters' networks without duplicates."""
-    return tuple(dict.fromkeys(slug for each in parents for slug in each.networks))
+    return tuple(dict.fromkeys(slug for parent in parents for slug in parent.networks))
 
 
 def joined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
     """Return the clusters' hubs, with their head offices added as hubs."""
     by_city: dict[str, Hub] = {}
-    for each in parents:
-        seat = (Hub(city=each.city, nuts=each.nuts),) if each.city else ()
-        for hub in (*seat, *each.hubs):
+    for parent in parents:
+        head_office = (Hub(city=parent.city, nuts=parent.nuts),) if parent.city else ()
+        for hub in (*head_office, *parent.hubs):
             by_city.setdefault(hub.city.casefold(), hub)
     return tuple(by_city.values())
 
 
 def _shared(values: Sequence[T]) -> T | None:
     first = values[0]
-    return first if all(each == first for each in values) else None
+    return first if all(value == first for value in values) else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,8 +173,8 @@ def check(
     """
     by_id = {cluster.id: cluster for cluster in clusters}
     parties = Parties(
-        predecessors=tuple(by_id[each] for each in plan.predecessors if each in by_id),
-        existing=tuple(by_id[each] for each in plan.successors if each in by_id),
+        predecessors=tuple(by_id[id_] for id_ in plan.predecessors if id_ in by_id),
+        existing=tuple(by_id[id_] for id_ in plan.successors if id_ in by_id),
     )
     problems = {
         "predecessors": _predecessors(plan, parties, lineage),
@@ -220,9 +220,9 @@ def _existing(plan: SuccessionPlan, parties: Parties, lineage: Lineage) -> str:
                 f"{cluster.name} can't take over from itself. Remove it from the "
                 "clusters that will cease to exist, or enter a new name below."
             )
-        if before := ending & lineage.ancestors(cluster.key):
+        if absorbed := ending & lineage.ancestors(cluster.key):
             # The ending cluster has already been absorbed into this one.
-            name = lineage.name(min(before))
+            name = lineage.name(min(absorbed))
             return f"{name} is already part of {cluster.name}."
         for predecessor in parties.predecessors:
             if cluster.key in lineage.ancestors(predecessor.key):
@@ -259,9 +259,9 @@ def _name_taken(
     plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]
 ) -> str:
     taken = [
-        (each.name, each)
-        for each in clusters
-        if each.status is OrganisationStatus.ACTIVE
+        (cluster.name, cluster)
+        for cluster in clusters
+        if cluster.status is OrganisationStatus.ACTIVE
     ]
     for index, name in enumerate(plan.new):
         if not keys(name):
@@ -286,7 +286,7 @@ def _name_taken(
 def _country(plan: SuccessionPlan, parties: Parties) -> str:
     if plan.country is not None and plan.country not in COUNTRIES:
         return "I don't recognise this country. Please choose one from the list."
-    countries = {each.country for each in parties.predecessors}
+    countries = {cluster.country for cluster in parties.predecessors}
     if plan.new and plan.country is None and len(countries) > 1:
         return (
             "These clusters are in different countries. Please select the new "
@@ -309,9 +309,9 @@ def _day(
     if day.year < _FIRST_YEAR:
         return f"Please select a date after {_FIRST_YEAR}."
     for cluster in parties.predecessors:
-        began = lineage.beginning_of(cluster.key)
-        if began and began.effective_on > day:
-            since = f"{began.effective_on:%Y-%m-%d}"
+        origin = lineage.beginning_of(cluster.key)
+        if origin and origin.effective_on > day:
+            since = f"{origin.effective_on:%Y-%m-%d}"
             return (
                 f"{cluster.name} was formed on {since}. Please select that date or a "
                 "later one."

@@ -19,15 +19,15 @@ def pending(work: UnitOfWork) -> Inbox:
     """Return everything that needs a decision from the group's leaders."""
     session, sig_id = work.session, work.sig.id
     practices = load(session, sig_id=sig_id, status=_WAITING)
-    in_review = [each for each in practices if each.status in IN_REVIEW]
-    ideas = [each for each in practices if each.status is PracticeStatus.IDEA]
+    in_review = [p for p in practices if p.status in IN_REVIEW]
+    ideas = [p for p in practices if p.status is PracticeStatus.IDEA]
     cutoff = work.now - STALLED_AFTER
-    stalled = tuple(each for each in ideas if (each.submitted_at or cutoff) <= cutoff)
+    stalled = tuple(p for p in ideas if (p.submitted_at or cutoff) <= cutoff)
     proposed = RecommendationStatus.PROPOSED
     return Inbox(
         sig_id=sig_id,
-        submitted=tuple(each for each in in_review if not each.has_pending_revision),
-        edits=tuple(each for each in in_review if each.has_pending_revision),
+        submitted=tuple(p for p in in_review if not p.has_pending_revision),
+        edits=tuple(p for p in in_review if p.has_pending_revision),
         ideas=stalled,
         new_ideas=len(ideas) - len(stalled),
         recommendations=recommendations.listed(session, sig_id, status=proposed),
@@ -40,12 +40,12 @@ def for_caller(work: UserUnitOfWork) -> Inbox:
     if not work.may(Permission.ACCEPT_PRACTICE):
         return Inbox(sig_id=work.sig.id)
     inbox = pending(work)
-    rules = work.may(Permission.RULE_RECOMMENDATIONS)
+    may_decide = work.may(Permission.RULE_RECOMMENDATIONS)
     return replace(
         inbox,
-        submitted=tuple(each for each in inbox.submitted if may_accept(work, each)),
-        edits=tuple(each for each in inbox.edits if may_accept(work, each)),
-        recommendations=inbox.recommendations if rules else (),
+        submitted=tuple(p for p in inbox.submitted if may_accept(work, p)),
+        edits=tuple(p for p in inbox.edits if may_accept(work, p)),
+        recommendations=inbox.recommendations if may_decide else (),
         clusters=inbox.clusters if work.may(Permission.MANAGE_CLUSTERS) else (),
     )
 

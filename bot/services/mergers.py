@@ -118,12 +118,12 @@ def list_successions(
     offset = offset if 0 <= offset < len(history) else 0
     lineage = merger_rows.lineage(work.session, work.sig.id)
     items = []
-    for each in history[offset : offset + limit]:
-        is_asked = may_undo and each.undone_at is None
-        reason = _obstacle(work, each, lineage) if is_asked else ""
-        can_undo = is_asked and not reason
+    for succession in history[offset : offset + limit]:
+        is_undoable = may_undo and succession.undone_at is None
+        reason = _obstacle(work, succession, lineage) if is_undoable else ""
+        can_undo = is_undoable and not reason
         items.append(
-            SuccessionEntry(succession=each, obstacle=reason, can_undo=can_undo)
+            SuccessionEntry(succession=succession, obstacle=reason, can_undo=can_undo)
         )
     return SuccessionPage(items=tuple(items), offset=offset, total=len(history))
 
@@ -136,12 +136,14 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> Succession | None:
     """
     is_undoing = message.kind is MessageKind.CLUSTERS_RESTORED
     succession = merger_rows.get(work.session, work.sig.id, message.object_id)
-    first = outbox.by_key(work.session, _key(succession, MessageKind.CLUSTERS_CHANGED))
+    announcement = outbox.by_key(
+        work.session, _key(succession, MessageKind.CLUSTERS_CHANGED)
+    )
     # An announcement that is being sent right now counts as sent.
     sent_states = {MessageState.SENT, MessageState.CLAIMED}
-    was_announced = first is not None and first.state in sent_states
-    is_news = was_announced if is_undoing else succession.undone_at is None
-    return succession if is_news else None
+    was_announced = announcement is not None and announcement.state in sent_states
+    is_relevant = was_announced if is_undoing else succession.undone_at is None
+    return succession if is_relevant else None
 
 
 def _check_plan(
@@ -152,27 +154,29 @@ def _check_plan(
     lineage, clusters = merger_rows.lineage(session, sig_id), work.clusters()
     parties = check(plan, clusters, lineage, today=work.today)
     old = parties.predecessors
-    names = {each.slug: each.name for each in network_rows.networks(session, sig_id)}
-    stock = replace(
-        merger_rows.stock(session, sig_id, [each.id for each in old]),
+    names = {
+        network.slug: network.name for network in network_rows.networks(session, sig_id)
+    }
+    assets = replace(
+        merger_rows.stock(session, sig_id, [c.id for c in old]),
         networks=tuple(names[slug] for slug in joined_networks(old)),
         hubs=joined_hubs(old),
     )
-    new_names = (*(each.name for each in parties.existing), *plan.new)
+    new_names = (*(c.name for c in parties.existing), *plan.new)
     # A trial succession shows how the paper will name an ending cluster.
     trial = _build_succession(
-        work, plan, old, {f"\0{at}": e for at, e in enumerate(new_names)}
+        work, plan, old, {f"\0{at}": name for at, name in enumerate(new_names)}
     )
     after = Lineage((*lineage.successions, trial), lineage.names)
     return parties, SuccessionPreview(
         kind=plan.kind,
         effective_on=trial.effective_on,
-        old_names=tuple(each.name for each in old),
+        old_names=tuple(c.name for c in old),
         new_names=new_names,
         voices_before=len(old) + len(parties.existing),
         voices_after=len(new_names),
         sample=after.historic_name(old[0].key),
-        stock=stock,
+        stock=assets,
     )
 
 
@@ -185,12 +189,12 @@ def _build_succession(
     """Build a plan's succession; ``new`` maps successor keys to names."""
     parts = (
         SuccessionPair(
-            predecessor=e.key,
+            predecessor=cluster.key,
             successor=key,
-            predecessor_name=e.name,
+            predecessor_name=cluster.name,
             successor_name=name,
         )
-        for e in old
+        for cluster in old
         for key, name in new.items()
     )
     return Succession(
@@ -212,11 +216,9 @@ def _carry_out(
         taken.add(key := unique_slug(slug(name, _MAX_KEY) or "cluster", taken))
         cluster = new_cluster(plan, name, key=key, parents=old)
         created.append(cluster_rows.add_cluster(session, sig_id, cluster))
-    new, ids = (*parties.existing, *created), [each.id for each in created]
+    new, ids = (*parties.existing, *created), [c.id for c in created]
     moved = merger_rows.move(session, sig_id, plan, old=old, new=new, created=ids)
-    succession = _build_succession(
-        work, plan, old, {each.key: each.name for each in new}
-    )
+    succession = _build_succession(work, plan, old, {c.key: c.name for c in new})
     return merger_rows.add(
         session, sig_id, replace(succession, nonce=nonce), moved=moved
     )

@@ -28,8 +28,8 @@ def classify(name: str, data: bytes) -> Classification:
     Raises:
         InvalidInputError: The file cannot be read.
     """
-    if own := _own_kind(name, data):
-        return Classification(kind=own)
+    if kind := _own_kind(name, data):
+        return Classification(kind=kind)
     is_table = workbooks.is_table(data)
     try:
         text = read_text(name, data)
@@ -78,4 +78,4 @@ def _is_partial_form(name: str, data: bytes) -> bool:
         )
     except InvalidInputError:
         return False
-    return not reading.problems and any(e.content.title for e in reading.practices)
+    return not reading.problems and any(p.content.title for p in reading.practices)

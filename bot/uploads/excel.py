@@ -41,7 +41,7 @@ def sheets(data: bytes) -> Iterator[SheetGrid]:
 def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
     # Visit only existing cells: a sheet may be formatted down to its millionth row.
     cells = formulas._cells  # noqa: SLF001
-    used = [at for at, each in cells.items() if each.value is not None]
+    used = [at for at, cell in cells.items() if cell.value is not None]
     height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
     if height > MAX_LINES or width > MAX_COLUMNS:
         raise too_large(rows=height, columns=width)
@@ -68,18 +68,20 @@ def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
             for at in sorted(hidden)
             if (first := next((row[at] for row in rows if row[at]), ""))
         ],
-        "Cell comments": [e.coordinate for e in cells.values() if e.comment],
+        "Cell comments": [cell.coordinate for cell in cells.values() if cell.comment],
         "Images and charts": [sheet.title] * bool(sheet._images or sheet._charts),  # noqa: SLF001
     }
     return SheetGrid(
-        rows=[[e for at, e in enumerate(row) if at not in hidden] for row in rows],
+        rows=[
+            [text for at, text in enumerate(row) if at not in hidden] for row in rows
+        ],
         name=sheet.title,
-        hidden={at for at, each in sheet.row_dimensions.items() if each.hidden},
+        hidden={at for at, dim in sheet.row_dimensions.items() if dim.hidden},
         notes=[
-            f"{what} were skipped: {', '.join(where[:_MAX_LISTED])}"
-            + (f" and {len(where) - _MAX_LISTED} more." if where[_MAX_LISTED:] else ".")
-            for what, where in skipped.items()
-            if where
+            f"{label} were skipped: {', '.join(refs[:_MAX_LISTED])}"
+            + (f" and {len(refs) - _MAX_LISTED} more." if refs[_MAX_LISTED:] else ".")
+            for label, refs in skipped.items()
+            if refs
         ],
     )
 
@@ -98,8 +100,8 @@ def _text(cell: Any) -> str:
         return ""
     if isinstance(cell.value, list):  # rich text: each run has its own font
         parts = [
-            (str(each), each.font.strike if hasattr(each, "font") else cell.font.strike)
-            for each in cell.value
+            (str(run), run.font.strike if hasattr(run, "font") else cell.font.strike)
+            for run in cell.value
         ]
     else:
         parts = [(_display_value(cell.value, cell.number_format), cell.font.strike)]
@@ -107,7 +109,9 @@ def _text(cell: Any) -> str:
         (_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text), is_struck)
         for text, is_struck in parts
     )
-    return "".join(markup.struck(e) if is_struck else e for e, is_struck in texts)
+    return "".join(
+        markup.struck(text) if is_struck else text for text, is_struck in texts
+    )
 
 
 def _display_value(value: Any, number_format: str) -> str:

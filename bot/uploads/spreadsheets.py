@@ -43,7 +43,7 @@ def read(
         InvalidInputError: The file has no table, or too many rows.
     """
     questions = offline_form.questions(())
-    labels = {label: each.name for each in questions for label in each.all_labels}
+    labels = {label: q.name for q in questions for label in q.all_labels}
     tables, notes = list[DetectedTable](), list[str]()
     for sheet in workbooks.sheets(data, page):
         detected = tables_in(sheet, labels, told)
@@ -55,7 +55,7 @@ def read(
             notes.append(f"I skipped “{name}” because I can't find any headings in it.")
     if not tables:
         raise InvalidInputError({"file": _NO_TABLE})
-    if (rows := sum(len(each.rows) for each in tables)) > MAX_ROWS:
+    if (rows := sum(len(table.rows) for table in tables)) > MAX_ROWS:
         raise too_large(rows=rows)
     return tables, notes
 
@@ -87,7 +87,7 @@ def plan(
         defaults=creation.form_defaults(db, clock, caller) if may_schedule else {},
         has_mail=has_mail,
         slack_names=slack_names()
-        if TableKind.ACTIONS in {e.kind for e in tables}
+        if TableKind.ACTIONS in {table.kind for table in tables}
         else {},
     )
     return ImportPlan(tables=planned, notes=tuple(notes))

@@ -45,7 +45,7 @@ def parse_upload(
 ) -> ParsedUpload:
     """Convert a file to the form that the import expects, and store its images.
 
-    ``beside`` holds the image files that a Markdown text references, by path.
+    ``sidecar_files`` holds the image files that a Markdown text references, by path.
 
     Raises:
         ImportRejectedError: It is another group's draft, or cannot be read.
@@ -97,11 +97,11 @@ def _parse_word_draft(
 def _store_images(
     db: Database,
     sig_id: int,
-    new: Sequence[Picture],
+    pictures: Sequence[Picture],
     notes: Sequence[GeneratedEdit],
     losses: Sequence[Loss],
 ) -> Sequence[GeneratedEdit]:
-    images.save_all(db, sig_id, new)
+    images.save_all(db, sig_id, pictures)
     return [*notes, *map(as_note, losses)]
 
 
@@ -139,7 +139,7 @@ def rebuild_base(
     snapshot, bodies = rebuild_data
     edition = documents.build_draft(snapshot, as_of=facts.as_of, custom=custom).edition
     base, is_exact = edition.markdown, edition.fingerprint.startswith(incoming.snapshot)
-    keys = [each.key for each in split(base) if isinstance(each, Region)]
+    keys = [part.key for part in split(base) if isinstance(part, Region)]
     if not is_exact and (
         keys != [*bodies] or facts.layout != read_front_matter(base)[0].layout
     ):

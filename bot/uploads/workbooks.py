@@ -61,7 +61,7 @@ def is_table(data: bytes) -> bool:
         return False
     first = sheet.rows[:50]
     start = "".join(cell for row in first for cell in row).lstrip()
-    lines = [" ".join(each) for each in sheet.rows[:_FORM_LINES]]
+    lines = [" ".join(row) for row in sheet.rows[:_FORM_LINES]]
     if start.startswith(("{", "---")) or _questions_in(lines) > 1:
         return False
     sample = SheetGrid(rows=[row[:MAX_COLUMNS] for row in first])
@@ -76,18 +76,18 @@ def _is_mostly_tables(data: bytes) -> bool:
         if MAIN not in parts:
             return not any(name.startswith("ppt/") for name in parts)
         all_sheets = sheets(data)
-        inside = sum(
-            len(cell) for each in all_sheets for row in each.rows for cell in row
+        table_size = sum(
+            len(cell) for s in all_sheets for row in s.rows for cell in row
         )
-        around = [e.text() for e in _document(data).elements() if e.tag != "table"]
-        has_records = any(detection.tables_in(each, {}) for each in all_sheets)
+        prose = [el.text() for el in _document(data).elements() if el.tag != "table"]
+        has_records = any(detection.tables_in(s, {}) for s in all_sheets)
     except ConvenorError:
         return False
     except _DAMAGED:
         return True  # an old or protected workbook: the reader will explain what to do
     # A title, a short introduction and a footnote do not count as prose.
-    is_short = sum(map(len, around)) <= _INTRODUCTION and sum(map(bool, around)) <= _FEW
-    return has_records and (is_short or sum(map(len, around)) <= inside / 5)
+    is_short = sum(map(len, prose)) <= _INTRODUCTION and sum(map(bool, prose)) <= _FEW
+    return has_records and (is_short or sum(map(len, prose)) <= table_size / 5)
 
 
 @isolated
@@ -109,8 +109,8 @@ def to_original_format(name: str, data: bytes) -> tuple[str, bytes]:
     if not data.startswith(b"PK") or snapshot_of(data):
         return name, data
     try:
-        if own := next(filter(_is_own_export, sheets(data)), None):
-            return f"{name}.csv", own.as_csv
+        if export := next(filter(_is_own_export, sheets(data)), None):
+            return f"{name}.csv", export.as_csv
         is_text = MAIN.encode() in data and not _is_mostly_tables(data)
         lines = [*_paragraphs(_document(data))] if is_text else []
     except (ConvenorError, *_DAMAGED):
@@ -134,7 +134,9 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
             "I read this file as {}. If “{}” looks wrong, please save it as .xlsx."
         )
         notes = [
-            template.format(CODE_PAGES[e.page], e.word) for e in [decoded.way] if e
+            template.format(CODE_PAGES[guess.page], guess.word)
+            for guess in [decoded.way]
+            if guess
         ]
         return [SheetGrid(rows=detection.sheet_of(decoded.text).rows, notes=notes)]
     try:
@@ -148,30 +150,28 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
         ) from None
 
 
-def require_size(size: int, most: int = MAX_BYTES, what: str = "This file") -> None:
+def require_size(size: int, limit: int = MAX_BYTES, subject: str = "This file") -> None:
     """Check a size in bytes against a limit.
 
     Raises:
         InvalidInputError: The size exceeds the limit; the message gives both.
     """
-    if size > most:
+    if size > limit:
         megabytes = math.ceil(size / (_MEGA / 10)) / 10
-        message = (
-            f"{what} is too large ({megabytes:g} MB). The limit is {most / _MEGA:g} MB."
-        )
+        message = f"{subject} is too large ({megabytes:g} MB). The limit is {limit / _MEGA:g} MB."
         raise InvalidInputError({"file": f"{message} Please send it in parts."})
 
 
 def _require_small(file: ZipFile) -> None:
     """Reject files that expand when read: zip bombs and huge cell ranges."""
-    unpacked = sum(each.file_size for each in file.infolist())
+    unpacked = sum(info.file_size for info in file.infolist())
     require_size(unpacked, _MAX_UNZIPPED_BYTES, "When unzipped, this file")
     area = import_module("openpyxl.worksheet.cell_range").CellRange
     ranges = (
-        each for name in file.namelist() for each in _RANGE.findall(file.read(name))
+        ref for name in file.namelist() for ref in _RANGE.findall(file.read(name))
     )
-    sizes = (area(each.decode()).size for each in ranges)
-    if sum(each["rows"] * each["columns"] for each in sizes) > _MAX_MERGED_CELLS:
+    sizes = (area(ref.decode()).size for ref in ranges)
+    if sum(size["rows"] * size["columns"] for size in sizes) > _MAX_MERGED_CELLS:
         message = (
             "This file has too many merged or linked cells. Please send it in parts."
         )
@@ -182,21 +182,23 @@ def _has_form_layout(sheet: SheetGrid) -> bool:
     """Return whether the form's questions run down an early column or along a row."""
     questions = index_questions(offline_form.questions(()))
     question_columns = [
-        {at for at, e in enumerate(row[:MAX_COLUMNS]) if find(e[:100], questions)}
+        {at for at, text in enumerate(row[:MAX_COLUMNS]) if find(text[:100], questions)}
         for row in sheet.rows[:100]
     ]
-    down = (sum(at in row for row in question_columns) for at in range(_DOWN + 1))
-    return max(down) >= _DOWN or max(map(len, question_columns), default=0) >= _ACROSS
+    counts = (sum(at in row for row in question_columns) for at in range(_DOWN + 1))
+    return max(counts) >= _DOWN or max(map(len, question_columns), default=0) >= _ACROSS
 
 
 def _is_own_export(sheet: SheetGrid) -> bool:
     rows = sheet.rows[:100]
-    cells = {each.strip() for row in rows for each in row}
+    cells = {cell.strip() for row in rows for cell in row}
     is_numbered = reimport.VERSION in cells or any(map(_NUMBERED.fullmatch, cells))
-    own = (practice_tables.COLUMNS, action_tables.COLUMNS)
+    layouts = (practice_tables.COLUMNS, action_tables.COLUMNS)
     return _has_form_layout(sheet) or any(
-        e[0] in cells and (is_numbered or e[1] in cells) and not _has_titles(rows, e[0])
-        for e in own
+        cols[0] in cells
+        and (is_numbered or cols[1] in cells)
+        and not _has_titles(rows, cols[0])
+        for cols in layouts
     )
 
 
@@ -204,14 +206,14 @@ def _has_titles(rows: Sequence[Sequence[str]], heading: str) -> bool:
     """Return whether a column holds titles where Convenor's export has references."""
     at = next((row.index(heading) for row in rows if heading in row), 0)
     return not any(
-        _NUMBERED.fullmatch(e) for row in rows for e in row[at : at + 1]
-    ) and any(e not in {"", heading} for row in rows for e in row[at : at + 1])
+        _NUMBERED.fullmatch(cell) for row in rows for cell in row[at : at + 1]
+    ) and any(cell not in {"", heading} for row in rows for cell in row[at : at + 1])
 
 
 def _questions_in(lines: Sequence[str]) -> int:
     questions = index_questions(offline_form.questions(()))
-    matches = (find(each[:100], questions) for each in lines[:_FORM_LINES])
-    return len({each.name for each in matches if each})
+    matches = (find(line[:100], questions) for line in lines[:_FORM_LINES])
+    return len({q.name for q in matches if q})
 
 
 def _is_form(lines: Sequence[str]) -> bool:
@@ -240,8 +242,8 @@ def _document(data: bytes) -> HtmlElement:
 def _paragraphs(root: HtmlElement) -> Iterator[str]:
     """Yield a form as Markdown, making questions headings whatever their style."""
     questions = index_questions(offline_form.questions(()))
-    for each in root.find("p", "li", "h1", "h2", "h3", "h4"):
-        text, prefix = each.text(), {"li": "- ", "h1": "# "}.get(each.tag, "")
+    for node in root.find("p", "li", "h1", "h2", "h3", "h4"):
+        text, prefix = node.text(), {"li": "- ", "h1": "# "}.get(node.tag, "")
         yield (
             f"## {text.lstrip('# ')}" if find(text[:100], questions) else prefix + text
         )
@@ -249,9 +251,9 @@ def _paragraphs(root: HtmlElement) -> Iterator[str]:
 
 def _word_tables(data: bytes) -> list[SheetGrid]:
     root = _document(data)
-    texts = (e.text().strip() for e in root.elements() if e.tag != "table")
-    around = shortened(" / ".join(filter(None, texts)), _INTRODUCTION)
-    notes = [f"Text outside the tables was skipped: “{around}”"] * bool(around)
+    texts = (el.text().strip() for el in root.elements() if el.tag != "table")
+    prose = shortened(" / ".join(filter(None, texts)), _INTRODUCTION)
+    notes = [f"Text outside the tables was skipped: “{prose}”"] * bool(prose)
     with ZipFile(BytesIO(data)) as file:
         parts = " ".join(file.namelist())
         notes += ["Images were skipped."] * ("word/media/" in parts)
@@ -268,11 +270,11 @@ def _table(table: HtmlElement) -> SheetGrid:
             while (at, len(row)) in below:
                 row.append(below[at, len(row)])
             text = _marked_up(cell).strip()
-            high, wide = (
-                int(cell.attributes.get(e, 1)) for e in ("rowspan", "colspan")
+            height, width = (
+                int(cell.attributes.get(span, 1)) for span in ("rowspan", "colspan")
             )
-            below |= {(at + more, len(row)): text for more in range(1, high)}
-            row += [text, *[""] * (min(wide, MAX_COLUMNS) - 1)]
+            below |= {(at + offset, len(row)): text for offset in range(1, height)}
+            row += [text, *[""] * (min(width, MAX_COLUMNS) - 1)]
         rows.append(row)
     return SheetGrid(rows=rows)
 

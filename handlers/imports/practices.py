@@ -33,5 +33,5 @@ def _received(request: Request, _: SharedFile, text: str) -> None:
     elif draft.number:
         request.reply(short_form.already_shared(draft))
     else:
-        other = reclassify_button(draft.sig_id, uploads.source_of(request))
-        request.reply(short_form.recognised(draft, other))
+        reclassify = reclassify_button(draft.sig_id, uploads.source_of(request))
+        request.reply(short_form.recognised(draft, reclassify))

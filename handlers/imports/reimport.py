@@ -41,18 +41,18 @@ def _preview(request: Request, file: SharedFile, file_id: str) -> Post:
     """Return a preview of a spreadsheet's changes, with its errors and warnings."""
     reimport = _read(request, file)
     issues = [
-        each
+        issue
         for change in reimport.changes
         if not reimport.problems
-        for each in _validate(request, change)
+        for issue in _validate(request, change)
     ]
     reimport = replace(
         reimport,
         problems=[
             *reimport.problems,
-            *(e for e in issues if isinstance(e, FileProblem)),
+            *(i for i in issues if isinstance(i, FileProblem)),
         ],
-        notes=[*reimport.notes, *(each for each in issues if isinstance(each, str))],
+        notes=[*reimport.notes, *(issue for issue in issues if isinstance(issue, str))],
     )
     return reimport_views.preview(
         file.name, reimport, file_id=file_id, sig_id=request.caller.sig.id
@@ -92,13 +92,13 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
         read = partial(action_tables.read, today=export.today, owners=owners)
         return run(read, file.data, export.found, names)
     themes = request.read(practices.choices).themes
-    numbered = request.read(practices.listed)
+    stored = request.read(practices.listed)
     if practice_files.is_json_export(file.data):
         records = exchange.practices_in(
             *request.deps.given, caller=request.caller, data=file.data
         )
-        return practice_files.compare(records, numbered, themes)
-    return run(practice_files.read, file.data, numbered, themes)
+        return practice_files.compare(records, stored, themes)
+    return run(practice_files.read, file.data, stored, themes)
 
 
 def _validate(request: Request, change: RecordChange) -> Iterator[FileProblem | str]:
@@ -137,8 +137,8 @@ def _save(request: Request, change: RecordChange) -> str:
         )
     before = change.record
 
-    def text(unsent: PracticeContent) -> PracticeContent:
-        if unsent != before.content:
+    def text(current: PracticeContent) -> PracticeContent:
+        if current != before.content:
             message = (
                 "you have unsaved changes to it. Open them with /practice edit "
                 f"{before.ref}."

@@ -38,7 +38,7 @@ def register(on: Router) -> None:
     on.action(spreadsheet_views.FULL, handler=_send_preview)
     on.action(spreadsheet_views.COLUMNS, handler=_open_columns)
     on.action(
-        *(f"{spreadsheet_views.READ_AS}{each}" for each in TableKind), handler=_read_as
+        *(f"{spreadsheet_views.READ_AS}{kind}" for kind in TableKind), handler=_read_as
     )
     on.form(spreadsheet_views.COLUMNS, on_submit=_submit_columns)
 

@@ -53,15 +53,15 @@ def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
     if message is not None:
         request.args.body[MESSAGE] = message
     groups = callers.groups_for(request.deps.db, request.origin)
-    who = members.find(request.deps.db, request.origin) if len(groups) == 1 else None
-    if who is not None and who.has_seen_notice:
+    caller = members.find(request.deps.db, request.origin) if len(groups) == 1 else None
+    if caller is not None and caller.has_seen_notice:
         # After a restart, resume as if the sender had chosen this group.
-        chosen = button_request(
+        resume = button_request(
             upload_views.GROUPS[0],
-            upload_views.value_of(who.sig.id, source_of(request)),
+            upload_views.value_of(caller.sig.id, source_of(request)),
         )
         request.run_job(
-            lambda _: _fetch_and_route(request.for_group(who.sig.id)), resume=chosen
+            lambda _: _fetch_and_route(request.for_group(caller.sig.id)), resume=resume
         )
     elif len(groups) > 1:
         request.reply(upload_views.group_prompt(groups, source_of(request)))
@@ -106,8 +106,8 @@ def _file_shared(request: Request) -> None:
         return
     body = {"user_id": event["user_id"], "file_id": file_id}
     if is_direct:
-        sent = request.with_payload(body)
-        sent.run_guarded(partial(receive, sent))
+        direct = request.with_payload(body)
+        direct.run_guarded(partial(receive, direct))
     else:
         shared = request.with_payload(body | {"channel_id": channel_id})
         shared.run_in_background(partial(_import_draft, shared), _log_ignored)
@@ -121,8 +121,8 @@ def _import_draft(request: Request) -> None:
         _dispatch(request, classification.kind, file, classification.text)
 
 
-def _log_ignored(sentence: str) -> None:
-    logger.info("Ignored a file in a channel: %s", sentence)
+def _log_ignored(reason: str) -> None:
+    logger.info("Ignored a file in a channel: %s", reason)
 
 
 def _joinable(request: Request) -> list[Sig]:
@@ -137,8 +137,8 @@ def _joinable(request: Request) -> list[Sig]:
 
 
 def _fetch_and_route(request: Request) -> None:
-    who = request.caller  # checked first, so that nothing is fetched for a stranger
-    request.dispatch_file(who, _fetch(request))
+    caller = request.caller  # checked first, so that nothing is fetched for a stranger
+    request.dispatch_file(caller, _fetch(request))
 
 
 def _classify(request: Request, file: SharedFile) -> None:

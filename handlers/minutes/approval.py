@@ -61,25 +61,23 @@ def register(on: Router) -> None:
 def _minutes_command(request: Request, text: str) -> None:
     """Show the named meeting's minutes, or parse the notes pasted after the command."""
     first, rest = (*text.split(maxsplit=1), "", "")[:2]
-    is_named = is_reference(first, RecordKind.MEETING)
+    has_ref = is_reference(first, RecordKind.MEETING)
     # A few words, such as "of M-4", are a request for minutes rather than notes.
     if "\n" not in text and ":" not in text and len(text.split()) < _MIN_NOTES_WORDS:
-        named = (
-            each for each in text.split() if is_reference(each, RecordKind.MEETING)
-        )
-        _show(request, next(named, text))
+        refs = (word for word in text.split() if is_reference(word, RecordKind.MEETING))
+        _show(request, next(refs, text))
         return
     # Use the raw text: decoding a mention loses its user id.
-    raw = str(request.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]
+    raw = str(request.args.body.get("text") or "").split(maxsplit=1 + has_ref)[-1]
     pasted = (
         plain_text(raw, slack_names(request))
         if "<@" in raw
         else rest
-        if is_named
+        if has_ref
         else text
     )
     notes.receive(
-        request, pasted, held=parse(first, RecordKind.MEETING) if is_named else None
+        request, pasted, held=parse(first, RecordKind.MEETING) if has_ref else None
     )
 
 
@@ -180,8 +178,8 @@ def _submit_text(request: Request) -> Post | View:
     result = _write(request, body, reason)
     if isinstance(result, Post):
         return result
-    later = cards.read_base(request.view)._replace(revision=result.revision)
-    return cards.text_form(later, spaced(body), reason=reason, newer=result)
+    new_base = cards.read_base(request.view)._replace(revision=result.revision)
+    return cards.text_form(new_base, spaced(body), reason=reason, newer=result)
 
 
 def _submit_file(request: Request) -> AfterAck:
@@ -206,14 +204,14 @@ def _circulate(request: Request) -> None:
         notes.receive(request, "", held=request.numbers[0])
         return
     (number, revision), (base, body) = _button_value(request), _to_edit(request)
-    sent = request.save(
+    record = request.save(
         minutes.circulate,
         number=number,
         revision=revision,
         body=body,
         takes_in=base.takes_in,
     )
-    request.reply(cards.circulated(sent))
+    request.reply(cards.circulated(record))
 
 
 def _approve(request: Request) -> None:
@@ -239,8 +237,8 @@ def _correct(request: Request) -> None:
 
 
 def _submit_correction(request: Request) -> Post:
-    about, text = request.modal_state, request.text("text")
-    number, nonce = about.record_id, about.nonce
+    state, text = request.modal_state, request.text("text")
+    number, nonce = state.record_id, state.nonce
     reply = request.save(
         minutes.suggest_correction, number=number, nonce=nonce, text=text
     )

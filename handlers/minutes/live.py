@@ -54,14 +54,14 @@ def _open_note(request: Request) -> None:
 
 
 def _submit_note(request: Request) -> Post:
-    noted = request.save(
+    saved = request.save(
         live.note,
         text=request.text("text"),
         agenda_item_id=decisions.read_agenda_item(request.inputs),
         number=request.modal_state.record_id,
         source=f"form:{request.modal_state.nonce}",
     )
-    return cards.note_saved(noted)
+    return cards.note_saved(saved)
 
 
 def _open_edit(request: Request) -> None:
@@ -74,16 +74,16 @@ def _open_edit(request: Request) -> None:
 
 
 def _submit_edit(request: Request) -> Post | View:
-    about = request.modal_state
+    state = request.modal_state
     edited = request.save(
         live.change_note,
-        note_id=about.record_id,
-        version=about.version,
+        note_id=state.record_id,
+        version=state.version,
         text=request.text("text"),
         agenda_item_id=decisions.read_agenda_item(request.inputs),
     )
     if edited.typed is None:
         return cards.CHANGED
-    editable = request.read(live.note_to_change, note_id=about.record_id)
+    editable = request.read(live.note_to_change, note_id=state.record_id)
     stored = edited.stored
-    return cards.note_form(about.of(stored), editable.meeting, stored, edited.typed)
+    return cards.note_form(state.of(stored), editable.meeting, stored, edited.typed)

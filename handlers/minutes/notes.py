@@ -65,16 +65,16 @@ def receive(
     request: Request, text: str, *, file_name: str = "", held: int | date | None = None
 ) -> None:
     """Parse notes and show a preview. ``held`` is the meeting's number or date."""
-    kept = request.run(drafts.keep, draft=_read(request, text, file_name, held))
-    if not kept.may_save:
-        request.reply(notes.not_allowed(kept))
+    result = request.run(drafts.keep, draft=_read(request, text, file_name, held))
+    if not result.may_save:
+        request.reply(notes.not_allowed(result))
     elif is_from_home(
         request.args.body
     ):  # on Home, the preview would be a modal and easily lost
-        reply_directly(request.args, preview.preview(kept))
+        reply_directly(request.args, preview.preview(result))
         request.reply(notes.IN_MESSAGES)
     else:
-        request.reply(preview.preview(kept))
+        request.reply(preview.preview(result))
 
 
 def _read(
@@ -111,11 +111,9 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
         logger.warning("Could not read a meeting's thread: %s", type(error).__name__)
         request.reply(notes.THREAD_UNREAD)
         return 0
-    if names is None and any(MENTION.search(each.text) for each in replies):
+    if names is None and any(MENTION.search(r.text) for r in replies):
         names = slack_names(request)
-    decoded = [
-        replace(each, text=plain_text(each.text, names or {})) for each in replies
-    ]
+    decoded = [replace(r, text=plain_text(r.text, names or {})) for r in replies]
     return (
         request.save(threads.save_replies, number=number, replies=decoded)
         if replies
@@ -131,13 +129,19 @@ def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:
         if error.response.get("error") != "thread_not_found":  # it was deleted
             raise
         return
-    for each in messages:
-        if each["ts"] != thread.ts and each.get("user") and not each.get("bot_id"):
-            source = f"{thread.channel}:{each['ts']}"
-            names = (file.get("name") or "a file" for file in each.get("files") or ())
+    for message in messages:
+        if (
+            message["ts"] != thread.ts
+            and message.get("user")
+            and not message.get("bot_id")
+        ):
+            source = f"{thread.channel}:{message['ts']}"
+            names = (
+                file.get("name") or "a file" for file in message.get("files") or ()
+            )
             shared = (f"(Shared in the thread: {name})" for name in names)
-            text = "\n".join((each.get("text") or "", *shared))
-            yield ThreadReply(source=source, user_id=each["user"], text=text)
+            text = "\n".join((message.get("text") or "", *shared))
+            yield ThreadReply(source=source, user_id=message["user"], text=text)
 
 
 def _receive_file(request: Request, file: SharedFile, text: str) -> None:
@@ -153,20 +157,22 @@ def _add(request: Request) -> None:
 
 def _submit_notes(request: Request) -> AfterAck:
     """Close the modal first, because reading a file may exceed Slack's time limit."""
-    typed, file = request.inputs.get("text"), uploads.read_file(request.view, "file")
+    pasted, file = request.inputs.get("text"), uploads.read_file(request.view, "file")
     number = NotesState.read(request.view).number or None
-    if not (file or number or (typed and to_plain_text(from_slack(typed)).strip())):
+    if not (file or number or (pasted and to_plain_text(from_slack(pasted)).strip())):
         raise InvalidInputError(
             {"text": "Paste the notes here, or attach a file below."}
         )
 
-    def read_file(added: uploads.AttachedFile) -> str:
-        fetched = slack_files.fetch(request.args.client, added.id, require=require_size)
+    def read_file(attached: uploads.AttachedFile) -> str:
+        fetched = slack_files.fetch(
+            request.args.client, attached.id, require=require_size
+        )
         return documents.read_text(fetched.name, fetched.data)
 
     def work() -> None:
-        names = slack_names(request) if typed else {}
-        parts = [to_plain_text(from_slack(typed, names.get))] if typed else []
+        names = slack_names(request) if pasted else {}
+        parts = [to_plain_text(from_slack(pasted, names.get))] if pasted else []
         if file:
             request.run_guarded(lambda: parts.append(read_file(file)))
         if parts or not file:
@@ -183,50 +189,48 @@ def _submit_notes(request: Request) -> AfterAck:
 def _locate(request: Request) -> tuple[Request, DraftItemRef]:
     """Return the request scoped to the draft's group, and the item referred to."""
     action = request.args.body["actions"][0]
-    place = DraftItemRef.read(action.get("value") or action["block_id"])
-    return request.for_group(place.sig_id), place
+    ref = DraftItemRef.read(action.get("value") or action["block_id"])
+    return request.for_group(ref.sig_id), ref
 
 
 def _save_checkboxes(request: Request) -> None:
     _current(*_locate(request))
 
 
-def _current(request: Request, place: DraftItemRef) -> NotesPreview:
+def _current(request: Request, ref: DraftItemRef) -> NotesPreview:
     """Save the state of the message's checkboxes and return the preview."""
     ticks = preview.read_checkboxes(request.args.body)
-    return request.run(drafts.tick, token=place.token, ticks=ticks)
+    return request.run(drafts.tick, token=ref.token, ticks=ticks)
 
 
 def _turn_page(request: Request) -> None:
-    request, place = _locate(request)
-    request.reply(
-        preview.preview(_current(request, place), at=place.item), instead=True
-    )
+    request, ref = _locate(request)
+    request.reply(preview.preview(_current(request, ref), at=ref.item), instead=True)
 
 
 def _choose_owner(request: Request) -> None:
-    request, place = _locate(request)
-    _current(request, place)
+    request, ref = _locate(request)
+    _current(request, ref)
     updated = request.run(
-        drafts.choose_owner, token=place.token, index=place.item, key=request.value
+        drafts.choose_owner, token=ref.token, index=ref.item, key=request.value
     )
-    request.reply(preview.preview(updated, at=place.item), instead=True)
+    request.reply(preview.preview(updated, at=ref.item), instead=True)
 
 
-def _state(request: Request, place: DraftItemRef) -> NotesState:
+def _state(request: Request, ref: DraftItemRef) -> NotesState:
     url = str(request.args.body.get("response_url") or "")
     return NotesState(
-        sig_id=place.sig_id, token=place.token, index=place.item, response_url=url
+        sig_id=ref.sig_id, token=ref.token, index=ref.item, response_url=url
     )
 
 
 def _correct(request: Request) -> None:
-    request, place = _locate(request)
-    current = _current(request, place)
+    request, ref = _locate(request)
+    current = _current(request, ref)
     if request.action_id == preview.CORRECT:
-        place = place._replace(item=int(request.value))
+        ref = ref._replace(item=int(request.value))
     owners = request.read(drafts.owner_choices, names=slack_names(request))
-    request.open_modal(notes.item_form(_state(request, place), current, owners))
+    request.open_modal(notes.item_form(_state(request, ref), current, owners))
 
 
 def _submit_item(request: Request) -> AfterAck:
@@ -238,57 +242,55 @@ def _submit_item(request: Request) -> AfterAck:
 
 
 def _change_meeting(request: Request) -> None:
-    request, place = _locate(request)
-    request.open_modal(
-        notes.meeting_form(_state(request, place), _current(request, place))
-    )
+    request, ref = _locate(request)
+    request.open_modal(notes.meeting_form(_state(request, ref), _current(request, ref)))
 
 
 def _submit_meeting(request: Request) -> AfterAck:
     state = NotesState.read(request.view)
-    found, held = request.run(
+    updated, held = request.run(
         drafts.change_meeting, token=state.token, typed=request.inputs
     )
 
-    def read_again() -> None:
-        old = found.draft
+    def reparse() -> None:
+        old = updated.draft
         new = _read(request, old.text, old.file_name, held)
         if old.attendance.present:
             new = replace(new, attendance=old.attendance)
-        shown = request.run(drafts.keep, draft=new)
+        reparsed = request.run(drafts.keep, draft=new)
         request.run(drafts.discard, token=old.token)
-        _redraw(request, state, shown)
+        _redraw(request, state, reparsed)
 
-    return read_again if held else partial(_redraw, request, state, found)
+    return reparse if held else partial(_redraw, request, state, updated)
 
 
 def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) -> None:
     """Replace the preview that the modal was opened from, or send a new one."""
-    again = request.with_payload(
+    original = request.with_payload(
         request.args.body | {"response_url": state.response_url}
     )
-    again.args.respond = Respond(response_url=state.response_url)
-    again.reply(preview.preview(notes_preview, at=state.index), instead=True)
+    original.args.respond = Respond(response_url=state.response_url)
+    original.reply(preview.preview(notes_preview, at=state.index), instead=True)
 
 
 def _save(request: Request) -> None:
-    request, place = _locate(request)
+    request, ref = _locate(request)
     ticks = preview.read_checkboxes(request.args.body)
-    done = request.save(
-        note_commands.save, token=place.token, ticks=ticks, compose=document.compose
+    result = request.save(
+        note_commands.save, token=ref.token, ticks=ticks, compose=document.compose
     )
-    request.reply(notes.saved(done), instead=True)
+    request.reply(notes.saved(result), instead=True)
 
 
 def _discard(request: Request) -> None:
-    request, place = _locate(request)
-    request.save(drafts.discard, token=place.token)
+    request, ref = _locate(request)
+    request.save(drafts.discard, token=ref.token)
     request.reply(notes.DISCARDED, instead=True)
 
 
 def _forward(request: Request) -> None:
-    request, place = _locate(request)
+    request, ref = _locate(request)
     request.reply(
-        notes.forward_confirmed(request.save(drafts.forward, token=place.token)),
+        notes.forward_confirmed(request.save(drafts.forward, token=ref.token)),
         instead=True,
     )

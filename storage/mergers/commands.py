@@ -43,15 +43,17 @@ def add(
     session: Session, sig_id: int, succession: Succession, *, moved: Json | None = None
 ) -> Succession:
     """Store a succession and mark its predecessors as merged."""
-    more = {"sig_id": sig_id, "moved": moved}
-    new_id = insert_record(session, SuccessionRow, succession, **more)
+    extra = {"sig_id": sig_id, "moved": moved}
+    new_id = insert_record(session, SuccessionRow, succession, **extra)
     ids = {row.key: row.id for row in CLUSTERS.rows(session, sig_id=sig_id)}
     for part in succession.parts:
-        both = {
+        pair_ids = {
             "predecessor_id": ids[part.predecessor],
             "successor_id": ids[part.successor],
         }
-        insert_record(session, SuccessionPartRow, part, succession_id=new_id, **both)
+        insert_record(
+            session, SuccessionPartRow, part, succession_id=new_id, **pair_ids
+        )
     _set_status(session, sig_id, succession, OrganisationStatus.MERGED)
     return get(session, sig_id, new_id)
 
@@ -70,18 +72,16 @@ def move(
     successor, left = heir(plan.kind, new, plan.heir), plan.left
     is_split = plan.kind is SuccessionKind.SPLIT
     moved: Json = {"created": sorted(created), "rows": {}, "co_owned": []}
-    for holding, link in links().items():
+    for kind, link in links().items():
         to = successor.id if successor and not (is_split and link.is_personal) else None
         if link.moves is not None and (to or not link.stays):
-            moved["rows"][holding.key] = _move_rows(
-                session, link, ids, to=to, left=left
-            )
+            moved["rows"][kind.key] = _move_rows(session, link, ids, to=to, left=left)
     session.flush()
     if successor:
         inherited = moved_ids(moved, DependentKind.ACTIONS)
         moved["co_owned"] = _move_co_owners(session, ids, successor.id, inherited)
-    existing = (each for each in new if each.id not in created)
-    moved["profiles"] = [_join_profile(session, sig_id, e, old) for e in existing]
+    existing = (c for c in new if c.id not in created)
+    moved["profiles"] = [_join_profile(session, sig_id, c, old) for c in existing]
     return moved
 
 
@@ -93,8 +93,8 @@ def restore(
     Rows that have been reassigned since are left unchanged.
     """
     moved = column(session, SuccessionRow.moved, id=succession.id)[0] or {}
-    for holding, link in links().items():
-        _restore_rows(session, sig_id, link, moved.get("rows", {}).get(holding.key, []))
+    for kind, link in links().items():
+        _restore_rows(session, sig_id, link, moved.get("rows", {}).get(kind.key, []))
     _restore_co_owners(session, moved.get("co_owned", []))
     for profile in moved.get("profiles", []):
         _restore_profile(session, profile)
@@ -142,10 +142,10 @@ def _restore_rows(
     table, name = link.column.class_, link.column.key
     change = revise_rows if hasattr(table, "version") else update_rows
     # A person may also have memberships in other groups.
-    ours = {"sig_id": sig_id} if hasattr(table, "sig_id") else {}
+    in_group = {"sig_id": sig_id} if hasattr(table, "sig_id") else {}
     for row_id, before, after in rows:
         unmoved = {link.identity: row_id, name: after}
-        change(session, table, {name: before}, **unmoved, **ours)
+        change(session, table, {name: before}, **unmoved, **in_group)
 
 
 def _move_co_owners(
@@ -155,7 +155,7 @@ def _move_co_owners(
 
     It does not also co-own actions that it has inherited as owner.
     """
-    is_its_own = sa.and_(
+    is_also_owner = sa.and_(
         col(ActionCoOwnerRow.cluster_id) == to,
         col(ActionItemRow.owner_cluster_id) == to,
         col(ActionItemRow.id).in_(inherited),
@@ -164,7 +164,7 @@ def _move_co_owners(
         select(ActionCoOwnerRow, ActionItemRow)
         .join(ActionItemRow, col(ActionItemRow.id) == ActionCoOwnerRow.action_id)
         .where(
-            sa.or_(col(ActionCoOwnerRow.cluster_id).in_(ids), is_its_own),
+            sa.or_(col(ActionCoOwnerRow.cluster_id).in_(ids), is_also_owner),
             col(ActionItemRow.status).in_(OPEN),
         )
         .order_by(col(ActionItemRow.id), col(ActionCoOwnerRow.position))
@@ -194,21 +194,25 @@ def _move_co_owners(
 
 
 def _is_co_owner(session: Session, action_id: int, cluster_id: int) -> bool:
-    helping = column(session, ActionCoOwnerRow.cluster_id, action_id=action_id)
-    return cluster_id in helping
+    co_owners = column(session, ActionCoOwnerRow.cluster_id, action_id=action_id)
+    return cluster_id in co_owners
 
 
 def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -> None:
     for record in records:
-        of = {"action_id": record["action"]}
+        where = {"action_id": record["action"]}
         if not column(session, ActionItemRow.id, id=record["action"]):
             continue
         if record["added"]:
-            delete_rows(session, ActionCoOwnerRow, cluster_id=record["to"], **of)
+            delete_rows(session, ActionCoOwnerRow, cluster_id=record["to"], **where)
         for old, position in record["removed"]:
             if not _is_co_owner(session, record["action"], old):
                 insert_row(
-                    session, ActionCoOwnerRow, cluster_id=old, position=position, **of
+                    session,
+                    ActionCoOwnerRow,
+                    cluster_id=old,
+                    position=position,
+                    **where,
                 )
 
 
@@ -216,16 +220,16 @@ def _join_profile(
     session: Session, sig_id: int, cluster: Cluster, old: Sequence[Cluster]
 ) -> Json:
     """Add the old clusters' networks and hubs to an existing successor."""
-    slugs = [each for each in joined_networks(old) if each not in cluster.networks]
+    slugs = [slug for slug in joined_networks(old) if slug not in cluster.networks]
     ids = network_ids(session, sig_id, slugs)
     first = len(cluster.networks)
     session.add_all(
-        ClusterNetworkRow(cluster_id=cluster.id, network_id=each, position=position)
-        for position, each in enumerate(ids, start=first)
+        ClusterNetworkRow(cluster_id=cluster.id, network_id=id_, position=position)
+        for position, id_ in enumerate(ids, start=first)
     )
     row = session.get_one(ClusterRow, cluster.id, populate_existing=True)
-    known = {hub["city"].casefold() for hub in row.hubs}
-    hubs = [hub for hub in joined_hubs(old) if hub.city.casefold() not in known]
+    cities = {hub["city"].casefold() for hub in row.hubs}
+    hubs = [hub for hub in joined_hubs(old) if hub.city.casefold() not in cities]
     row.hubs = [*row.hubs, *(asdict(hub) for hub in hubs)]
     row.version += 1
     session.flush()
@@ -233,8 +237,8 @@ def _join_profile(
 
 
 def _restore_profile(session: Session, record: Mapping[str, Any]) -> None:
-    own, networks = record["cluster"], record["networks"]
-    for hubs in column(session, ClusterRow.hubs, id=own):
-        kept = [hub for hub in hubs if hub["city"] not in record["hubs"]]
-        revise_rows(session, ClusterRow, {"hubs": kept}, id=own)
-    delete_rows(session, ClusterNetworkRow, cluster_id=own, network_id=networks)
+    cluster_id, networks = record["cluster"], record["networks"]
+    for hubs in column(session, ClusterRow.hubs, id=cluster_id):
+        remaining = [hub for hub in hubs if hub["city"] not in record["hubs"]]
+        revise_rows(session, ClusterRow, {"hubs": remaining}, id=cluster_id)
+    delete_rows(session, ClusterNetworkRow, cluster_id=cluster_id, network_id=networks)

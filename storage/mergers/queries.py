@@ -78,12 +78,12 @@ def is_made_here(session: Session, succession_id: int) -> bool:
 def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> ClusterAssets:
     """Return what these clusters own, except for networks and hubs."""
     people = partial(MEMBERS.rows, session, sig_id=sig_id, state=PersonState.ACTIVE)
-    theirs = partial(column, session, cluster_id=cluster_ids)
+    owned = partial(column, session, cluster_id=cluster_ids)
     return ClusterAssets(
-        practices=len(theirs(PracticeRow.id, number=Not(None))),
+        practices=len(owned(PracticeRow.id, number=Not(None))),
         people=len(people(cluster_id=cluster_ids)),
         externals=len(people(sponsor_cluster_id=cluster_ids, role=Role.EXTERNAL)),
-        offers=len(theirs(OfferRow.id, state=OfferState.OPEN)),
+        offers=len(owned(OfferRow.id, state=OfferState.OPEN)),
         actions=_ACTIONS.all(session, owner_cluster_id=cluster_ids, status=OPEN),
         sections=_SECTIONS.all(session, owner_cluster_id=cluster_ids),
     )
@@ -111,9 +111,9 @@ class ClusterReference:
 
 @cache
 def links() -> Mapping[DependentKind, ClusterReference]:
-    """Return the link for each kind of item that a cluster can own."""
-    coming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_COMING))
-    always, places = sa.true(), MembershipRow
+    """Return the reference for each kind of item that a cluster can own."""
+    upcoming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_COMING))
+    always, member = sa.true(), MembershipRow
     return {
         # Only drafts move, since they will be submitted for the new cluster.
         DependentKind.PRACTICES: ClusterReference(
@@ -138,17 +138,17 @@ def links() -> Mapping[DependentKind, ClusterReference]:
         ),
         DependentKind.AGENDA: ClusterReference(
             AgendaItemRow.presenter_cluster_id,
-            moves=col(AgendaItemRow.meeting_id).in_(coming),
+            moves=col(AgendaItemRow.meeting_id).in_(upcoming),
             stays=True,
         ),
         DependentKind.SECTIONS: ClusterReference(
             SectionRow.owner_cluster_id, moves=always
         ),
         DependentKind.PEOPLE: ClusterReference(
-            places.cluster_id, "person_id", moves=always, is_personal=True
+            member.cluster_id, "person_id", moves=always, is_personal=True
         ),
         DependentKind.EXTERNALS: ClusterReference(
-            places.sponsor_cluster_id, "person_id", moves=always, stays=True
+            member.sponsor_cluster_id, "person_id", moves=always, stays=True
         ),
         DependentKind.OFFERS: ClusterReference(
             OfferRow.cluster_id,
@@ -172,42 +172,42 @@ def dependents(
     moved, later = row.moved or {}, lineage.later_than(succession)
     created = list(moved.get("created", ()))
     ids = column(session, SuccessionPartRow.successor_id, succession_id=row.id)
-    names = tuple(name for each in later for name in each.new_names)
+    names = tuple(name for s in later for name in s.new_names)
     result = [
         Dependent(holding=DependentKind.SUCCESSIONS, count=len(later), names=names)
     ]
-    for holding, link in links().items():
+    for category, link in links().items():
         table = link.column.class_
         identity = getattr(table, link.identity)
         query = sa.select(link.number if link.kind else identity).select_from(table)
-        if holding is DependentKind.ATTENDANCE:
+        if category is DependentKind.ATTENDANCE:
             query = query.join(MeetingRow, col(MeetingRow.id) == table.meeting_id)
         is_newer = sa.and_(link.column.in_(ids), table.created_at > row.created_at)
         query = query.where(
             sa.or_(link.column.in_(created), is_newer),
-            identity.not_in(moved_ids(moved, holding)),
+            identity.not_in(moved_ids(moved, category)),
         )
-        result.append(_counted(session, holding, query.order_by(identity), link.kind))
-    for holding, (response, number, kind) in _RESPONSES.items():
+        result.append(_counted(session, category, query.order_by(identity), link.kind))
+    for category, (response, number, kind) in _RESPONSES.items():
         query = sa.select(number).join_from(number.class_, response)
         query = query.where(response.cluster_id.in_(created)).order_by(number)
-        result.append(_counted(session, holding, query, kind))
-    return tuple(each for each in result if each.count)
+        result.append(_counted(session, category, query, kind))
+    return tuple(d for d in result if d.count)
 
 
-def moved_ids(moved: Mapping[str, Any], holding: DependentKind) -> list[int]:
+def moved_ids(moved: Mapping[str, Any], category: DependentKind) -> list[int]:
     """Return the ids of the rows of one kind that a succession moved."""
-    if holding is DependentKind.CO_OWNED:
-        return [each["action"] for each in moved.get("co_owned", ())]
-    return [row[0] for row in moved.get("rows", {}).get(holding.key, ())]
+    if category is DependentKind.CO_OWNED:
+        return [entry["action"] for entry in moved.get("co_owned", ())]
+    return [row[0] for row in moved.get("rows", {}).get(category.key, ())]
 
 
 def _counted(
     session: Session,
-    holding: DependentKind,
+    category: DependentKind,
     query: sa.Select[Any],
     kind: RecordKind | None,
 ) -> Dependent:
     numbers = session.connection().execute(query).scalars().all()
-    names = tuple(label(kind, each) for each in numbers if kind and each)
-    return Dependent(holding=holding, count=len(numbers), names=names)
+    names = tuple(label(kind, n) for n in numbers if kind and n)
+    return Dependent(holding=category, count=len(numbers), names=names)

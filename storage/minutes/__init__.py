@@ -71,10 +71,12 @@ def add(session: Session, note: Note, *, source: str) -> Note:
     """Insert a note. Idempotent on ``source``."""
     if existing := by_source(session, source):
         return existing
-    taken = column(session, MeetingNoteRow.position, meeting_id=note.meeting_id)
-    place = max(taken, default=0) + 1
-    new = insert_record(session, MeetingNoteRow, note, source=source, position=place)
-    return _NOTES.one(session, _NO_NOTE, id=new)
+    positions = column(session, MeetingNoteRow.position, meeting_id=note.meeting_id)
+    position = max(positions, default=0) + 1
+    new_id = insert_record(
+        session, MeetingNoteRow, note, source=source, position=position
+    )
+    return _NOTES.one(session, _NO_NOTE, id=new_id)
 
 
 def by_source(session: Session, source: str) -> Note | None:
@@ -112,8 +114,8 @@ def add_version(
     session: Session, meeting_id: int, version: MinutesVersion
 ) -> MinutesVersion:
     """Insert a version with the next revision number."""
-    taken = column(session, MinutesRow.revision, meeting_id=meeting_id)
-    new = replace(version, revision=max(taken, default=0) + 1)
+    revisions = column(session, MinutesRow.revision, meeting_id=meeting_id)
+    new = replace(version, revision=max(revisions, default=0) + 1)
     insert_record(session, MinutesRow, new, meeting_id=meeting_id)
     return new
 
@@ -129,16 +131,20 @@ def answers(session: Session, meeting_id: int) -> tuple[MinutesFeedback, ...]:
     return _ANSWERS.all(session, meeting_id=meeting_id)
 
 
-def add_answer(session: Session, answer: MinutesFeedback, *, source: str) -> int | None:
+def add_answer(
+    session: Session, feedback: MinutesFeedback, *, source: str
+) -> int | None:
     """Insert feedback and return its id, or None if it is a duplicate."""
-    values = values_of(answer, MinutesAnswerRow)
+    values = values_of(feedback, MinutesAnswerRow)
     return insert_once(session, MinutesAnswerRow, source=source, **values)
 
 
 def settle(session: Session, answer_id: int) -> bool:
     """Mark a correction as resolved. Return False if it already was."""
-    done = {"is_settled": True}
-    return update_rows(session, MinutesAnswerRow, done, id=answer_id, is_settled=False)
+    values = {"is_settled": True}
+    return update_rows(
+        session, MinutesAnswerRow, values, id=answer_id, is_settled=False
+    )
 
 
 def approve(

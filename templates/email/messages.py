@@ -83,21 +83,21 @@ def request_email(
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
     lines, zone = [normalise_line(content.sig.name)], content.sig.zone_for(None)
-    for each in content.matters:
-        until = outlook.when(each.until.astimezone(zone), zone.key)
-        asks = normalise_line(f"{_SUBJECTS[each.purpose]} {each.title}")
+    for request in content.matters:
+        until = outlook.when(request.until.astimezone(zone), zone.key)
+        prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
         lines += [
             "",
-            asks,
+            prompt,
             f"Please respond by {until}:",
-            links.to(content.to.link(each)),
+            links.to(content.to.link(request)),
         ]
-    for heading, listed in outlook.parts(content.outlook or Outlook()).items():
-        lines += ["", heading, *(f"- {each}" for each in listed)] if listed else []
+    for heading, items in outlook.parts(content.outlook or Outlook()).items():
+        lines += ["", heading, *(f"- {item}" for item in items)] if items else []
     if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
-    about = "" if content.outlook else content.matters[0].title
-    subject = normalise_line(f"{_SUBJECTS[content.purpose]} {about}")
+    topic = "" if content.outlook else content.matters[0].title
+    subject = normalise_line(f"{_SUBJECTS[content.purpose]} {topic}")
     return _build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
 
 
@@ -133,19 +133,19 @@ def _build_email(
     return message
 
 
-def _as_text(words: str) -> str:
+def _as_text(text: str) -> str:
     """Prevent text from being decoded as an RFC 2047 encoded word."""
-    return words.replace("=?", "= ?")
+    return text.replace("=?", "= ?")
 
 
 def _subject(invitation: Invitation) -> str:
     meeting = invitation.meeting
-    what = "Invitation"
+    prefix = "Invitation"
     if invitation.method is CalendarMethod.CANCEL:
-        what = "Cancelled"
+        prefix = "Cancelled"
     elif meeting.sequence:
-        what = "Updated"
-    return normalise_line(f"{what}: {meeting.title}, {_moment(meeting)}")
+        prefix = "Updated"
+    return normalise_line(f"{prefix}: {meeting.title}, {_moment(meeting)}")
 
 
 def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
@@ -161,13 +161,13 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
         if address := safe_url(meeting.join_url):
             lines.append(f"Join: {address}")
         if links:
-            asked = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
-            lines += ["", _SUBJECTS[asked.purpose], links.to(links.box.link(asked))]
-    why = (
+            request = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
+            lines += ["", _SUBJECTS[request.purpose], links.to(links.box.link(request))]
+    footer = (
         f"You're receiving this because {group} invited you as a guest. To stop these "
         "emails, ask the person who invited you to end your invitation."
     )
-    lines += [] if links else ["", why]
+    lines += [] if links else ["", footer]
     return "\n".join(lines) + "\n"
 
 

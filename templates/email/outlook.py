@@ -51,22 +51,22 @@ def when(wall: datetime, zone: str) -> str:
 
 def page(outlook: Outlook) -> str:
     """Return the canvas as Markdown."""
-    sections = []
+    chunks = []
     for heading, lines in parts(outlook).items():
-        listed = "\n".join(f"- {markdown_inline(each)}" for each in lines)
-        sections += [f"## {heading}", listed or "Nothing at the moment."]
-    return canvas_text("\n\n".join([*sections, _TAKING_PART]))
+        bullets = "\n".join(f"- {markdown_inline(line)}" for line in lines)
+        chunks += [f"## {heading}", bullets or "Nothing at the moment."]
+    return canvas_text("\n\n".join([*chunks, _TAKING_PART]))
 
 
 def canvas_created(refusal: str = "") -> Post:
     """Say where to find the canvas, or why it could not be created."""
     if refusal:
-        other = (
+        fallback = (
             "Please try again later, and check that canvases are enabled in this "
             "workspace."
         )
         return paragraph(
-            f"Slack couldn't create the page. {_CANVAS_ERRORS.get(refusal, other)}"
+            f"Slack couldn't create the page. {_CANVAS_ERRORS.get(refusal, fallback)}"
         )
     return paragraph(
         "You'll find the group's page in a tab at the top of its channel. I'll keep "

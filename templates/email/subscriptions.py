@@ -29,11 +29,11 @@ _CONFIRM_REMOVE = Confirm(
 )
 
 
-def subscriptions(found: Subscriptions) -> Post:
+def subscriptions(data: Subscriptions) -> Post:
     """List the email subscribers, with buttons to manage them."""
-    group, rows = found.sig_id, []
-    for each in filter(None, (found.own, *(found.others or ())[:_MAX_ROWS])):
-        is_own, person = each is found.own, each.member.person
+    group, rows = data.sig_id, []
+    for mailbox in filter(None, (data.own, *(data.others or ())[:_MAX_ROWS])):
+        is_own, person = mailbox is data.own, mailbox.member.person
         stop = button(
             "Stop emails",
             STOP,
@@ -42,11 +42,11 @@ def subscriptions(found: Subscriptions) -> Post:
             sure=None if is_own else _CONFIRM_REMOVE,
         )
         rows.append(
-            section(_line(each, "You" if is_own else person.display_name), stop)
+            section(_line(mailbox, "You" if is_own else person.display_name), stop)
         )
-    own = button("Change address" if found.own else "Subscribe", OWN, group)
+    own = button("Change address" if data.own else "Subscribe", OWN, group)
     other = button("Add someone without Slack", OTHER, group)
-    return Post.of(_INTRO, rows, own, None if found.others is None else other)
+    return Post.of(_INTRO, rows, own, None if data.others is None else other)
 
 
 def own_form(state: RecordModalState) -> View:
@@ -58,7 +58,7 @@ def own_form(state: RecordModalState) -> View:
 
 def other_form(state: RecordModalState, clusters: Sequence[Cluster]) -> View:
     """Return the modal for adding a cluster representative who uses email."""
-    names = {each.key: each.name for each in clusters}
+    names = {c.key: c.name for c in clusters}
     blocks = (
         forms.text("name", "Name or role", None, limit=NAME_LIMIT, required=True),
         forms.menu("cluster", "Cluster", names, None, required=True),
@@ -71,6 +71,6 @@ def _address() -> Block:
     return forms.text("email", "Email address", None, limit=EMAIL_LIMIT, required=True)
 
 
-def _line(box: Mailbox, name: str) -> str:
-    pending = "" if box.agreed_at else " (not confirmed yet)"
-    return f"*{mrkdwn(name)}*: {mrkdwn(box.address)}{pending}"
+def _line(mailbox: Mailbox, name: str) -> str:
+    pending = "" if mailbox.agreed_at else " (not confirmed yet)"
+    return f"*{mrkdwn(name)}*: {mrkdwn(mailbox.address)}{pending}"

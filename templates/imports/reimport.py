@@ -39,11 +39,11 @@ def _lines(reimport: TableReimport) -> Iterator[str]:
             "Nothing has been saved. Please fix the following and upload the "
             "spreadsheet again:"
         )
-        yield from (f"• {each}" for each in reimport.problems[:_MOST])
+        yield from (f"• {problem}" for problem in reimport.problems[:_MOST])
     elif not reimport.changes:
         yield NO_CHANGES
     else:
-        lines = [f"• {_describe_change(each)}" for each in reimport.changes]
+        lines = [f"• {_describe_change(change)}" for change in reimport.changes]
         yield from truncate_list(lines, _MOST, "… and {} more.")
     yield from reimport.notes[:_MOST]
 
@@ -52,7 +52,7 @@ def _describe_change(change: RecordChange) -> str:
     if change.record is None:
         return f"New: {change.title}"
     changes = (
-        f"{column}: {' → '.join(_short(each) for each in cells)}"
+        f"{column}: {' → '.join(_short(cell) for cell in cells)}"
         for column, cells in change.cells.items()
     )
     return f"{change.title} ({'; '.join(changes)})"

@@ -41,9 +41,9 @@ def preview(
     is_complete = len(parts) <= _PARTS
     for head, lines in parts[:_PARTS]:
         limit = _SECTION // min(len(lines), _LINES + 1) - len("\n• ")
-        escaped = [mrkdwn(each) for each in truncate_list(lines, _LINES)]
+        escaped = [mrkdwn(line) for line in truncate_list(lines, _LINES)]
         is_complete &= len(lines) <= _LINES and max(map(utf16_length, escaped)) <= limit
-        bullets = (f"• {truncate(each, limit)}" for each in escaped)
+        bullets = (f"• {truncate(line, limit)}" for line in escaped)
         texts.append("\n".join([f"*{truncate(mrkdwn(head), _HEADING)}*", *bullets]))
     if is_renewed:
         texts.insert(
@@ -59,12 +59,12 @@ def preview(
         buttons.append(button("Change columns", COLUMNS, value))
         buttons += [
             button(
-                f"Import as {each.word}",
-                f"{READ_AS}{each}",
-                forms.pack_metadata({**source, "k": each, "m": []}),
+                f"Import as {kind.word}",
+                f"{READ_AS}{kind}",
+                forms.pack_metadata({**source, "k": kind, "m": []}),
             )
-            for each in TableKind
-            if each is not plan.tables[0].kind
+            for kind in TableKind
+            if kind is not plan.tables[0].kind
         ]
     else:
         hint += " To change a table's columns, send it on its own."
@@ -106,16 +106,16 @@ def columns_form(
     table: PlannedTable, source: Mapping[str, Any], channel: str | None
 ) -> View:
     """Return the column mapping modal, prefilled with the detected fields."""
-    offered = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
-    offered |= {KEPT: "add to description"} if table.kind is TableKind.PRACTICES else {}
+    options = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
+    options |= {KEPT: "add to description"} if table.kind is TableKind.PRACTICES else {}
     blocks = [
         forms.menu(
             str(at),
-            plain(each.heading, _HEADING) or f"Column {at + 1}",
-            offered | {_SKIP: "skip"},
-            KEPT if each.is_kept else each.field or _SKIP,
+            plain(column.heading, _HEADING) or f"Column {at + 1}",
+            options | {_SKIP: "skip"},
+            KEPT if column.is_kept else column.field or _SKIP,
         )
-        for at, each in enumerate(table.columns)
+        for at, column in enumerate(table.columns)
     ]
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
     return forms.modal(COLUMNS, meta, blocks, title="Match columns", submit="Preview")
@@ -127,10 +127,10 @@ def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
     Raises:
         InvalidInputError: Two columns are mapped to the same field.
     """
-    typed, meta = forms.read_values(view), forms.unpack_metadata(view)
-    fields = [(typed[str(at)] or _SKIP).strip(_SKIP) for at in range(len(typed))]
-    for at, each in enumerate(fields):
-        if each not in {"", KEPT} and each in fields[:at]:
+    values, meta = forms.read_values(view), forms.unpack_metadata(view)
+    fields = [(values[str(at)] or _SKIP).strip(_SKIP) for at in range(len(values))]
+    for at, field in enumerate(fields):
+        if field not in {"", KEPT} and field in fields[:at]:
             raise InvalidInputError(
                 {str(at): "Another column already uses this field."}
             )
@@ -142,21 +142,21 @@ def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
         yield "About the file", plan.notes
     for table in plan.tables:
         mapped = [
-            f"{e.heading} → {e.field.replace('_', ' ')}{' (my guess)' * e.is_guess}"
-            for e in table.columns
-            if e.field
+            f"{c.heading} → {c.field.replace('_', ' ')}{' (my guess)' * c.is_guess}"
+            for c in table.columns
+            if c.field
         ]
         mapped += [
-            f"{e.heading} → added to description" for e in table.columns if e.is_kept
+            f"{c.heading} → added to description" for c in table.columns if c.is_kept
         ]
         guess = (
             "The headings don't say what these are, so I've assumed they're "
             f"{table.kind.word}. Please check before you save."
         )
-        unknown = [f"“{e.heading}”" for e in table.columns if e.heading and not e.key]
+        unknown = [f"“{c.heading}”" for c in table.columns if c.heading and not c.key]
         skipped = [f"Columns: {', '.join(unknown)}"] if unknown else []
         skipped += _row_errors(table.rows)
-        skipped += [f"Not imported: {each}" for each in table.left]
+        skipped += [f"Not imported: {reason}" for reason in table.left]
         parts = {
             f"{table.sheet or 'This table'}, read as {table.kind.word}": [
                 *[guess] * table.is_guess,
@@ -164,11 +164,13 @@ def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
             ],
             "Will be saved": [row.summary for row in table.rows if not row.refusal],
             "Please check": [
-                f"Row {e.number}: {'; '.join(e.doubts)}" for e in table.rows if e.doubts
+                f"Row {row.number}: {'; '.join(row.doubts)}"
+                for row in table.rows
+                if row.doubts
             ],
             "Skipped": skipped,
         }
-        yield from (each for each in parts.items() if each[1])
+        yield from (part for part in parts.items() if part[1])
 
 
 def _row_errors(rows: Iterable[PlannedRow]) -> list[str]:

@@ -83,42 +83,44 @@ def change_summary(succession: Succession) -> str:
     return f"{text} on {long_date(succession.effective_on)}"
 
 
-def names(found: Sequence[str]) -> str:
+def names(items: Sequence[str]) -> str:
     """Join escaped names into a list, truncating a long one with a count."""
-    return series(truncate_list([*map(mrkdwn, found)], _SHOWN, "{} others"))
+    return series(truncate_list([*map(mrkdwn, items)], _SHOWN, "{} others"))
 
 
 def consequences(preview: SuccessionPreview) -> Iterator[str]:
     """Yield one sentence for each effect of a planned change."""
     is_split = preview.kind is SuccessionKind.SPLIT
-    new, stock = names(preview.new_names), preview.stock
+    new, assets = names(preview.new_names), preview.stock
     yield _practices(preview)
     yield _votes(preview)
-    if stock.people:
+    if assets.people:
         yield (
             (
-                f"{count(stock.people, 'person', 'people')} will need to select their "
+                f"{count(assets.people, 'person', 'people')} will need to select their "
                 "cluster again."
             )
             if is_split
-            else f"{count(stock.people, 'person', 'people')} will represent {new}."
+            else f"{count(assets.people, 'person', 'people')} will represent {new}."
         )
     successor = "the cluster you select below" if is_split else new
-    if stock.actions:
-        many = count(len(stock.actions), "open action item", "open action items")
-        yield f"{many} will be reassigned to {successor}, unless unticked below."
-    if stock.sections:
-        many = count(len(stock.sections), "section")
+    if assets.actions:
+        items = count(len(assets.actions), "open action item", "open action items")
+        yield f"{items} will be reassigned to {successor}, unless unticked below."
+    if assets.sections:
+        items = count(len(assets.sections), "section")
         yield (
-            f"{many} of the white paper will be reassigned to {successor}: "
-            f"{names(stock.sections)}."
+            f"{items} of the white paper will be reassigned to {successor}: "
+            f"{names(assets.sections)}."
         )
-    if stock.externals:
-        many = count(stock.externals, "guest", "guests")
-        yield f"{many} will be hosted by {successor}."
-    if stock.offers:
-        many = count(stock.offers, "open offer or request", "open offers and requests")
-        yield f"{many} will be transferred to {successor}."
+    if assets.externals:
+        items = count(assets.externals, "guest", "guests")
+        yield f"{items} will be hosted by {successor}."
+    if assets.offers:
+        items = count(
+            assets.offers, "open offer or request", "open offers and requests"
+        )
+        yield f"{items} will be transferred to {successor}."
     yield from _profile(preview, is_split=is_split, new=new)
     yield "Past meetings, decisions and completed action items won't change."
     yield "You can undo this as long as nothing newer depends on it."
@@ -145,15 +147,15 @@ def _votes(preview: SuccessionPreview) -> str:
 
 
 def _profile(preview: SuccessionPreview, *, is_split: bool, new: str) -> Iterator[str]:
-    stock = preview.stock
+    assets = preview.stock
     if preview.kind is SuccessionKind.RENAME:
         yield "Its profile, networks and hubs will be carried over."
         return
-    if stock.networks:
-        yield f"{new} will be a member of: {names(stock.networks)}."
-    if not stock.hubs:
+    if assets.networks:
+        yield f"{new} will be a member of: {names(assets.networks)}."
+    if not assets.hubs:
         return
-    cities = names([hub.city for hub in stock.hubs])
+    cities = names([hub.city for hub in assets.hubs])
     if is_split:
         yield f"You'll need to add these hubs to the new profiles: {cities}."
     else:
@@ -210,7 +212,7 @@ def listing(page: SuccessionPage, *, sig_id: int) -> Post:
     for item, line in zip(page.items, lines, strict=True):
         undo = _undo_button(item.succession, sig_id) if item.can_undo else None
         rows.append(section(line, undo))
-    turning = pagination.paging_buttons(
+    paging = pagination.paging_buttons(
         (BEFORE, AFTER),
         page.offset,
         page.total,
@@ -218,7 +220,7 @@ def listing(page: SuccessionPage, *, sig_id: int) -> Post:
         size=PAGE,
         names=("Newer", "Older"),
     )
-    return Post.of(head, rows, turning, text=fallback_text(head, *lines))
+    return Post.of(head, rows, paging, text=fallback_text(head, *lines))
 
 
 def _line(item: SuccessionEntry) -> str:

@@ -65,10 +65,10 @@ class MergerModalState(ModalState):
     plan: SuccessionPlan = field(default_factory=SuccessionPlan)
 
 
-def step_1(form: MergerModalState, clusters: Sequence[Cluster]) -> View:
+def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
     """Return step 1: the type of change, the clusters and the date."""
-    plan, groups = form.plan, _by_country(clusters)
-    known = {str(each.id) for each in clusters}
+    plan, groups = state.plan, _by_country(clusters)
+    active_ids = {str(c.id) for c in clusters}
     blocks = (
         forms.note(_FIRST_NOTE),
         forms.radios(
@@ -83,7 +83,7 @@ def step_1(form: MergerModalState, clusters: Sequence[Cluster]) -> View:
             "predecessors",
             "Which clusters will cease to exist?",
             groups,
-            [each for each in map(str, plan.predecessors) if each in known],
+            [id_ for id_ in map(str, plan.predecessors) if id_ in active_ids],
             placeholder="Select clusters",
             most=MAX_PREDECESSORS,
             hint="Their earlier contributions will keep these names.",
@@ -93,7 +93,7 @@ def step_1(form: MergerModalState, clusters: Sequence[Cluster]) -> View:
             "successors",
             "Which existing clusters will take over?",
             groups,
-            [each for each in map(str, plan.successors) if each in known],
+            [id_ for id_ in map(str, plan.successors) if id_ in active_ids],
             placeholder="Select clusters",
             most=MAX_PREDECESSORS,
             hint="Leave blank if a new cluster is being created.",
@@ -122,25 +122,25 @@ def step_1(form: MergerModalState, clusters: Sequence[Cluster]) -> View:
             required=True,
         ),
     )
-    view = _modal(STEP_1, form, blocks, title="Change clusters", submit="Preview")
+    view = _modal(STEP_1, state, blocks, title="Change clusters", submit="Preview")
     return ExpandableModal(view, SuccessionPlan)
 
 
 def _by_country(clusters: Iterable[Cluster]) -> OptionGroups:
     groups: dict[str, dict[str, str]] = {}
-    for each in sorted(clusters, key=lambda each: each.name.casefold()):
-        country = COUNTRIES.get(each.country, each.country)
-        groups.setdefault(country, {})[str(each.id)] = each.name
+    for cluster in sorted(clusters, key=lambda c: c.name.casefold()):
+        country = COUNTRIES.get(cluster.country, cluster.country)
+        groups.setdefault(country, {})[str(cluster.id)] = cluster.name
     return dict(sorted(groups.items()))
 
 
 def step_2(
-    form: MergerModalState, preview: SuccessionPreview, *, is_changed: bool = False
+    state: MergerModalState, preview: SuccessionPreview, *, is_changed: bool = False
 ) -> View:
     """Return step 2: the effects of the change and the remaining choices."""
-    form = replace(form, digest=preview.digest)
+    state = replace(state, digest=preview.digest)
     lines = [f"• {line}" for line in consequences(preview)]
-    together = "\n".join(lines)
+    text = "\n".join(lines)
     hint = (
         f"Shown in `/sig merge list`, but not in the channel. Up to {MAX_NOTE} "
         "characters."
@@ -148,16 +148,16 @@ def step_2(
     blocks = (
         _CHANGED if is_changed else "",
         f"*Step 2 of 2.* {headline(preview)}",
-        together if utf16_length(together) <= SECTION_LIMIT else lines,
-        _heir(form.plan, preview),
-        _actions(form.plan, preview.stock.actions),
+        text if utf16_length(text) <= SECTION_LIMIT else lines,
+        _heir(state.plan, preview),
+        _actions(state.plan, preview.stock.actions),
         forms.text(
-            "note", "Note", form.plan.note, limit=MAX_NOTE, lines=True, hint=hint
+            "note", "Note", state.plan.note, limit=MAX_NOTE, lines=True, hint=hint
         ),
         row(button("Back", BACK), block_id="succession_actions"),
     )
     name, _ = KINDS[preview.kind]
-    return _modal(STEP_2, form, blocks, title=name, submit=_SUBMIT[preview.kind])
+    return _modal(STEP_2, state, blocks, title=name, submit=_SUBMIT[preview.kind])
 
 
 def _heir(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
@@ -173,11 +173,11 @@ def _heir(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
 
 def _actions(plan: SuccessionPlan, actions: Sequence[OpenAction]) -> Iterable[Block]:
     """Return checkboxes for the open actions to transfer, all ticked by default."""
-    shown = actions[:_MAX_ACTIONS]
-    for index, first in enumerate(range(0, len(shown), _BOXES)):
-        yield _boxes(index, shown[first : first + _BOXES], plan)
-    if len(actions) > len(shown):
-        rest = len(actions) - len(shown)
+    visible = actions[:_MAX_ACTIONS]
+    for index, first in enumerate(range(0, len(visible), _BOXES)):
+        yield _boxes(index, visible[first : first + _BOXES], plan)
+    if len(actions) > len(visible):
+        rest = len(actions) - len(visible)
         yield forms.note(
             f"{count(rest, 'more open action item')} will also be transferred."
         )
@@ -189,9 +189,9 @@ def _boxes(
     return forms.checkboxes(
         f"{_ACTIONS}{index}",
         "More open action items" if index else "Open action items to transfer",
-        {str(each.number): f"{each.ref} {each.title}" for each in actions},
-        {str(each.number) for each in actions if each.number not in plan.left},
-        meaning={str(each.number): each.owner for each in actions},
+        {str(a.number): f"{a.ref} {a.title}" for a in actions},
+        {str(a.number) for a in actions if a.number not in plan.left},
+        meaning={str(a.number): a.owner for a in actions},
         hint=None if index else "Unticked items will be left without an owner.",
     )
 
@@ -206,13 +206,13 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 
 def read(view: Mapping[str, Any]) -> MergerModalState:
     """Read the modal's state, merged with this step's input."""
-    meta, typed = forms.unpack_metadata(view), forms.read_values(view)
+    meta, inputs = forms.unpack_metadata(view), forms.read_values(view)
     values = {name: meta.get(letter) for name, letter in _PLANNED.items()}
     if view.get("callback_id") == STEP_1:
-        values |= typed | {"new": (typed["new"] or "").splitlines()}
+        values |= inputs | {"new": (inputs["new"] or "").splitlines()}
     else:
-        values |= {"note": typed.get("note"), "heir": typed.get("heir")}
-        values["left"] = _unticked(view, typed)
+        values |= {"note": inputs.get("note"), "heir": inputs.get("heir")}
+        values["left"] = _unticked(view, inputs)
     day, heir = values["effective_on"], values["heir"]
     plan = SuccessionPlan(
         kind=SuccessionKind(values["kind"] or SuccessionKind.MERGER),
@@ -228,25 +228,25 @@ def read(view: Mapping[str, Any]) -> MergerModalState:
     return replace(MergerModalState.read(view), plan=normalised(plan))
 
 
-def _unticked(view: Mapping[str, Any], typed: Mapping[str, Any]) -> set[int]:
+def _unticked(view: Mapping[str, Any], inputs: Mapping[str, Any]) -> set[int]:
     return {
         int(option["value"])
         for block in view["blocks"]
         if block.get("block_id", "").startswith(_ACTIONS)
         for option in block["element"]["options"]
-        if option["value"] not in typed.get(block["block_id"], ())
+        if option["value"] not in inputs.get(block["block_id"], ())
     }
 
 
 def _modal(
     callback_id: str,
-    form: MergerModalState,
+    state: MergerModalState,
     blocks: Content,
     *,
     title: str,
     submit: str,
 ) -> View:
-    plan, day = form.plan, form.plan.effective_on
-    meta = form.meta() | forms.to_short_keys(plan, _PLANNED)
+    plan, day = state.plan, state.plan.effective_on
+    meta = state.meta() | forms.to_short_keys(plan, _PLANNED)
     meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

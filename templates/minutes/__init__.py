@@ -106,18 +106,18 @@ def card(
     """Show the minutes to one person, with the buttons available to them."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
     more = "_Select Download to read the rest._"
-    shown: list[Content] = [
+    content: list[Content] = [
         truncate_list(pieces(_untitled(text), _PIECE), _SHOWN, more)
     ]
-    for each in record.corrections[:5] if may_write else ():
-        shown.append(
-            f":pencil: *Suggested correction:* {truncate(mrkdwn(each.text), _SHORT)}"
+    for feedback in record.corrections[:5] if may_write else ():
+        content.append(
+            f":pencil: *Suggested correction:* {truncate(mrkdwn(feedback.text), _SHORT)}"
         )
-        shown += row(button("Mark as resolved", SETTLE, each.id))
+        content += row(button("Mark as resolved", SETTLE, feedback.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
-    return Post.of(head, shown, row(*buttons[:5]), buttons[5:])
+    return Post.of(head, content, row(*buttons[:5]), buttons[5:])
 
 
 def _untitled(text: str) -> str:
@@ -170,15 +170,15 @@ def _value(record: MinutesSource) -> str:
     return f"{record.meeting.number}:{record.revision}"
 
 
-def public(shown: tuple[MinutesSource, int]) -> Post:
+def public(loaded: tuple[MinutesSource, int]) -> Post:
     """Render circulated minutes for the channel, or their approval."""
-    record, revision = shown
+    record, revision = loaded
     title = f"*Minutes of {name_of(record.meeting)}*"
     read = button("Read minutes", MINUTES, record.meeting.number)
     if record.approval is not None:
         return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
-    body = "".join(each.body for each in record.versions if each.revision == revision)
+    body = "".join(v.body for v in record.versions if v.revision == revision)
     parts = pieces(_untitled(body), _PIECE)
     last = "_Select Read minutes to see the rest._" if len(parts) > _SHOWN else ""
     if revision != record.revision:
@@ -186,11 +186,11 @@ def public(shown: tuple[MinutesSource, int]) -> Post:
     return Post.of(lead, parts[:_SHOWN], last, _feedback_buttons(record), read)
 
 
-def correction(answer: MinutesFeedback) -> Post:
+def correction(feedback: MinutesFeedback) -> Post:
     """Notify the minute-takers of a suggested correction."""
-    text = f"Someone has suggested a correction to the minutes of M-{answer.meeting}:"
-    suggestion = mrkdwn(answer.text)
-    read = button("Open minutes", MINUTES, answer.meeting, answer.sig_id)
+    text = f"Someone has suggested a correction to the minutes of M-{feedback.meeting}:"
+    suggestion = mrkdwn(feedback.text)
+    read = button("Open minutes", MINUTES, feedback.meeting, feedback.sig_id)
     return Post.of(
         text, suggestion, read, text=f"{text} {truncate(suggestion, _SHORT)}"
     )
@@ -198,15 +198,17 @@ def correction(answer: MinutesFeedback) -> Post:
 
 def versions(record: MinutesSource) -> Post:
     """List the versions, newest first, with restore buttons."""
-    meeting, shown = record.meeting, list[Content]()
-    for each in record.versions[::-1][:_VERSIONS]:
-        when = f", {long_date(each.made_at.date())}" if each.made_at else ""
-        why = f": {mrkdwn(each.reason)}" if each.reason else ""
-        size = f"{len(each.body)} characters"
-        shown += [f"*Version {each.revision}*{when}{why} ({size}, {each.sha256[:12]})"]
-        if record.approval is None and each.revision != record.revision:
-            shown += [button("Restore", RESTORE, meeting.number, each.revision)]
-    return Post.of(f"*Versions of the minutes of {meeting.ref}*", shown)
+    meeting, content = record.meeting, list[Content]()
+    for version in record.versions[::-1][:_VERSIONS]:
+        when = f", {long_date(version.made_at.date())}" if version.made_at else ""
+        reason = f": {mrkdwn(version.reason)}" if version.reason else ""
+        size = f"{len(version.body)} characters"
+        content += [
+            f"*Version {version.revision}*{when}{reason} ({size}, {version.sha256[:12]})"
+        ]
+        if record.approval is None and version.revision != record.revision:
+            content += [button("Restore", RESTORE, meeting.number, version.revision)]
+    return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 
 def saved(record: MinutesSource) -> Post:
@@ -326,8 +328,12 @@ def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
 
 def _form(name: str, base: EditBase, blocks: Content, reason: str = "") -> View:
     meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
-    why = forms.text("reason", "What did you change?", reason, limit=MAX_REASON)
-    return forms.modal(name, meta, blocks, why, title=f"Minutes of M-{base.number}")
+    reason_input = forms.text(
+        "reason", "What did you change?", reason, limit=MAX_REASON
+    )
+    return forms.modal(
+        name, meta, blocks, reason_input, title=f"Minutes of M-{base.number}"
+    )
 
 
 def read_base(view: Mapping[str, Any]) -> EditBase:
@@ -337,11 +343,11 @@ def read_base(view: Mapping[str, Any]) -> EditBase:
     return EditBase(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
 
 
-def read_text(typed: Mapping[str, Any]) -> str:
+def read_text(values: Mapping[str, Any]) -> str:
     """Join the modal's sections into one text."""
-    names = [name for name in typed if name.startswith(_PART)]
+    names = [name for name in values if name.startswith(_PART)]
     names.sort(key=lambda name: int(name.removeprefix(_PART)))
-    return rules.join([str(typed[name] or "") for name in names])
+    return rules.join([str(values[name] or "") for name in names])
 
 
 def correction_form(state: RecordModalState, meeting: Meeting) -> View:

@@ -66,7 +66,7 @@ def generate(record: MinutesSource) -> str:
         _PRESENT,
         *_present(record),
         "## Agenda",
-        _bullets(_item(each) for each in meeting.agenda),
+        _bullets(_item(item) for item in meeting.agenda),
         "## Notes",
         *_notes(record.notes, meeting),
         "## Decisions",
@@ -90,18 +90,20 @@ def compose(record: MinutesSource, notes: str) -> str:
     """
     present = "\n\n".join([_PRESENT, *_present(record)])
     if not notes and record.newest:
-        head, found, rest = text_of(record).partition(f"\n{_PRESENT}\n")
+        head, separator, rest = text_of(record).partition(f"\n{_PRESENT}\n")
         _, heading, tail = rest.partition("\n## ")
-        return f"{head}\n{present}\n{heading}{tail}" if found else head
+        return f"{head}\n{present}\n{heading}{tail}" if separator else head
     meeting = record.meeting
     sections = {
-        "Agenda": [_item(each) for each in meeting.agenda],
-        "Decisions": [_decision(each) for each in record.decisions],
-        "Actions": [_action(each) for each in record.actions],
-        "Completed since the last meeting": [_done(each) for each in record.read_out],
+        "Agenda": [_item(item) for item in meeting.agenda],
+        "Decisions": [_decision(d) for d in record.decisions],
+        "Actions": [_action(a) for a in record.actions],
+        "Completed since the last meeting": [_done(a) for a in record.read_out],
     }
     parts = [*_head(record), present]
-    parts += [f"## {name}\n\n{_bullets(e)}" for name, e in sections.items() if e]
+    parts += [
+        f"## {name}\n\n{_bullets(rows)}" for name, rows in sections.items() if rows
+    ]
     if notes:
         parts += ["## Notes", notes_to_markdown(notes)]
     if record.notes:
@@ -157,14 +159,14 @@ def _item(item: AgendaItem) -> str:
 
 def _notes(notes: Sequence[Note], meeting: Meeting) -> Iterator[str]:
     """Yield the notes, grouped under their agenda items."""
-    items = {each.id for each in meeting.agenda}
-    loose = [each for each in notes if each.agenda_item_id not in items]
-    yield from (_block(each.text) for each in loose)
+    items = {item.id for item in meeting.agenda}
+    general = [note for note in notes if note.agenda_item_id not in items]
+    yield from (_block(note.text) for note in general)
     for item in meeting.agenda:
-        about = [each for each in notes if each.agenda_item_id == item.id]
-        if about:
+        item_notes = [note for note in notes if note.agenda_item_id == item.id]
+        if item_notes:
             yield f"### {markdown_inline(item.title)}"
-            yield from (_block(each.text) for each in about)
+            yield from (_block(note.text) for note in item_notes)
     if not notes:
         yield _NOTHING
 
@@ -185,30 +187,30 @@ def _decision(recorded: RecordedDecision) -> str:
     return text
 
 
-def _done(done: MinutedAction) -> str:
-    action = done.action
-    facts: list[str] = [markdown_inline(done.owner)] if done.owner else []
+def _done(entry: MinutedAction) -> str:
+    action = entry.action
+    facts: list[str] = [markdown_inline(entry.owner)] if entry.owner else []
     if action.done_on:
         facts.append(f"completed on {long_date(action.done_on)}")
     if action.evidence:
         facts.append(markdown_inline(action.evidence))
     suffix = f" ({'; '.join(facts)})" if facts else ""
-    return f"**{done.ref}** {markdown_inline(action.title)}{suffix}"
+    return f"**{entry.ref}** {markdown_inline(action.title)}{suffix}"
 
 
-def _action(done: MinutedAction) -> str:
-    action = done.action
-    owner = markdown_inline(done.owner) if done.owner else "*owner to be confirmed*"
+def _action(entry: MinutedAction) -> str:
+    action = entry.action
+    owner = markdown_inline(entry.owner) if entry.owner else "*owner to be confirmed*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"**{done.ref}** {markdown_inline(action.title)} ({owner}{due})"
+    return f"**{entry.ref}** {markdown_inline(action.title)} ({owner}{due})"
 
 
-def _later_additions(record: MinutesSource, taken: MinutesCoverage) -> list[str]:
+def _later_additions(record: MinutesSource, covered: MinutesCoverage) -> list[str]:
     """Return the section for records added after the text was written."""
-    notes = [each for each in record.notes if each.id > taken.note]
-    decisions = [each for each in record.decisions if each.decision.id > taken.decision]
-    actions = [each for each in record.actions if each.action.id > taken.action]
-    parts: list[str] = [_block(each.text) for each in notes]
+    notes = [n for n in record.notes if n.id > covered.note]
+    decisions = [d for d in record.decisions if d.decision.id > covered.decision]
+    actions = [a for a in record.actions if a.action.id > covered.action]
+    parts: list[str] = [_block(n.text) for n in notes]
     if decisions or actions:
         lines = [*map(_decision, decisions), *map(_action, actions)]
         parts.append(_bullets(lines))
@@ -266,8 +268,8 @@ def _line(line: str) -> str:
     text = line.strip()
     if heading := _HEADING.fullmatch(text):
         return f"*{_plain(heading['title'])}*"
-    if aside := _ASIDE.fullmatch(text):
-        return f"_{_plain(aside['text'])}_"
+    if italic := _ASIDE.fullmatch(text):
+        return f"_{_plain(italic['text'])}_"
     if bullet := _BULLET.fullmatch(text):
         return f"{line[: len(line) - len(line.lstrip())]}• {_inline(bullet['text'])}"
     return _inline(text.removesuffix(HARD_BREAK.strip()))

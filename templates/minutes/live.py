@@ -97,11 +97,11 @@ def _after(meeting: Meeting) -> list[ButtonElement]:
     return [button("Minutes", MINUTES, value), button("Add note", NOTE, value)]
 
 
-def noted_in_thread(noted: SavedNote) -> Post:
+def noted_in_thread(saved: SavedNote) -> Post:
     """Render a note for the thread, without naming its author."""
-    note, agenda = noted.note, noted.meeting.agenda
-    about = next((each.title for each in agenda if each.id == note.agenda_item_id), "")
-    lead = f":memo: _{mrkdwn(truncate(about, _TITLE))}_\n" if about else ":memo: "
+    note, agenda = saved.note, saved.meeting.agenda
+    topic = next((item.title for item in agenda if item.id == note.agenda_item_id), "")
+    lead = f":memo: _{mrkdwn(truncate(topic, _TITLE))}_\n" if topic else ":memo: "
     body = mrkdwn(note.text)
     change = button("Edit", NOTE_CHANGE, note.id)
     text = lead + truncate(body, SECTION_LIMIT - 300)
@@ -112,7 +112,7 @@ def closing_summary(record: MinutesSource) -> Post:
     """Summarise what was recorded when a meeting ends, as the basis of the minutes."""
     meeting = record.meeting
     text = f"*{name_of(meeting)}* has ended. Here's what has been recorded so far."
-    notes = [f"• {mrkdwn(truncate(each.text, _SHORT))}" for each in record.notes]
+    notes = [f"• {mrkdwn(truncate(note.text, _SHORT))}" for note in record.notes]
     parts = {
         "Agenda": [*_agenda(meeting)],
         "Decisions": [*map(decision_line, record.decisions)],
@@ -124,7 +124,7 @@ def closing_summary(record: MinutesSource) -> Post:
     lines = [text, "", *_present(record.present), *quorum, ""]
     for heading, entries in parts.items():
         lines += [f"*{heading}*", *entries, ""] if entries else []
-    if not any(parts[each] for each in ("Decisions", "Actions", "Notes")):
+    if not any(parts[name] for name in ("Decisions", "Actions", "Notes")):
         lines.append("_Nothing so far. The minutes will follow._")
     return Post(text=text, blocks=blocks_of(pack_lines(lines)[:40], _after(meeting)))
 
@@ -146,11 +146,11 @@ def ended(meeting: Meeting) -> Post:
     return paragraph(text, *_after(meeting))
 
 
-def note_saved(noted: SavedNote) -> Post:
+def note_saved(saved: SavedNote) -> Post:
     """Confirm a note to its author."""
-    note, meeting = noted.note, noted.meeting
+    note, meeting = saved.note, saved.meeting
     text = f"Added to the notes of {meeting.ref}."
-    if noted.is_late:
+    if saved.is_late:
         text = (
             f"{meeting.ref} has already ended, so your note will appear in the "
             "minutes as a later addition. Notes can be added until the minutes are "
@@ -164,10 +164,10 @@ def note_form(
     state: RecordModalState,
     meeting: Meeting,
     stored: Note | None = None,
-    typed: Note | None = None,
+    unsaved: Note | None = None,
 ) -> View:
-    """Return the note modal. ``typed`` is unsaved input after a conflict."""
-    note = typed or stored or Note(text="")
+    """Return the note modal. ``unsaved`` is the user's input after a conflict."""
+    note = unsaved or stored or Note(text="")
     hint = "The minutes won't name anyone unless you do so here."
     text = forms.text(
         "text",
@@ -179,11 +179,11 @@ def note_form(
         hint=hint,
     )
     warning = None
-    if stored and typed:
+    if stored and unsaved:
         warning = forms.note(_CONFLICT.format(mrkdwn(truncate(stored.text, _SHOWN))))
-    point = agenda_item_menu(meeting, note.agenda_item_id)
+    item_menu = agenda_item_menu(meeting, note.agenda_item_id)
     name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
-    return forms.modal(name, state, warning, text, point, title=title)
+    return forms.modal(name, state, warning, text, item_menu, title=title)
 
 
 def name_of(meeting: Meeting) -> str:
@@ -202,28 +202,28 @@ def quorum_line(present: MinutedAttendance) -> str:
     )
 
 
-def _action(done: MinutedAction) -> str:
+def _action(entry: MinutedAction) -> str:
     """Return an action as one line, with its owner."""
-    action = done.action
-    owner = mrkdwn(done.owner) if done.owner else ":warning: needs an owner"
+    action = entry.action
+    owner = mrkdwn(entry.owner) if entry.owner else ":warning: needs an owner"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"*{done.ref}* {mrkdwn(truncate(action.title, _LINE))} ({owner}{due})"
+    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _LINE))} ({owner}{due})"
 
 
-def _done(done: MinutedAction) -> str:
+def _done(entry: MinutedAction) -> str:
     """Return a completed action as one line."""
-    action = done.action
-    facts = [mrkdwn(done.owner)] if done.owner else []
+    action = entry.action
+    facts = [mrkdwn(entry.owner)] if entry.owner else []
     if action.done_on:
         facts.append(f"completed on {long_date(action.done_on)}")
     suffix = f" ({', '.join(facts)})" if facts else ""
-    return f"*{done.ref}* {mrkdwn(truncate(action.title, _LINE))}{suffix}"
+    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _LINE))}{suffix}"
 
 
 def _present(present: MinutedAttendance) -> Iterator[str]:
     """Yield the attendance: clusters by name, invited guests as a count."""
-    named = present.clusters, present.apologies, present.guests
-    for title, names in zip(("Present", "Apologies", "Guests"), named, strict=True):
+    groups = present.clusters, present.apologies, present.guests
+    for title, names in zip(("Present", "Apologies", "Guests"), groups, strict=True):
         if names:
             yield f"{title}: {mrkdwn(', '.join(names))}"
     if present.externals:

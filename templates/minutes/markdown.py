@@ -19,7 +19,7 @@ _DEEPEST = 6
 
 def notes_to_markdown(text: str) -> str:
     """Return notes as Markdown, with their headings below those of the minutes."""
-    lines = [e.rstrip() for e in text.split("\n") if not _RULE.fullmatch(e.strip())]
+    lines = [s.rstrip() for s in text.split("\n") if not _RULE.fullmatch(s.strip())]
     blocks: list[str] = []
     for kind, group in groupby(lines, key=_kind):
         run = list(group)
@@ -56,17 +56,17 @@ def _items(lines: Sequence[str]) -> Iterator[str]:
     indents: list[int] = []
     for match in filter(None, map(_ITEM.fullmatch, lines)):
         indent = len(match[1].expandtabs(4))
-        indents = [*(each for each in indents if each < indent), indent][:_DEEPEST]
+        indents = [*(outer for outer in indents if outer < indent), indent][:_DEEPEST]
         text = f"{match[2]}. {match[3]}" if match[2] else match[3]
         yield f"{'    ' * (len(indents) - 1)}- {_inline(text)}"
 
 
 def _table(lines: Sequence[str]) -> Iterator[str]:
     rows = [
-        each.strip().strip("|").split("|")
-        if each.lstrip().startswith("|")
-        else each.split("\t")
-        for each in lines
+        line.strip().strip("|").split("|")
+        if line.lstrip().startswith("|")
+        else line.split("\t")
+        for line in lines
     ]
     width = max(map(len, rows))
     head, *body = ([_inline(cell) for cell in row] for row in rows)

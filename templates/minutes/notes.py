@@ -90,8 +90,8 @@ def item_form(
         NotesItemKind.ACTION.value: "Action",
         NotesItemKind.DECISION.value: "Decision",
     }
-    who = f"The notes say “{item.written[:200]}”." if item.written else None
-    when = (
+    owner_hint = f"The notes say “{item.written[:200]}”." if item.written else None
+    due_hint = (
         "Leave empty to use the date of the next meeting."
         if preview.next_meeting
         else None
@@ -104,9 +104,9 @@ def item_form(
             "text", "Text", item.text, limit=MAX_DECISION, lines=True, required=True
         ),
         forms.multi_select(
-            "owners", "Owner (for an action)", owners, item.owners, hint=who
+            "owners", "Owner (for an action)", owners, item.owners, hint=owner_hint
         ),
-        forms.date_picker("due", "Due date (for an action)", item.due, hint=when),
+        forms.date_picker("due", "Due date (for an action)", item.due, hint=due_hint),
         title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
@@ -116,14 +116,12 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     """Ask which meeting the notes belong to, and who attended."""
     draft = preview.draft
     meetings = {
-        str(
-            each.number
-        ): f"{each.ref}, {long_date(each.starts_local.date())}: {each.title}"
-        for each in preview.meetings[:_MOST_MEETINGS]
+        str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
+        for m in preview.meetings[:_MOST_MEETINGS]
     } | {_OTHER_DAY: "A meeting that isn't listed"}
     chosen = str(draft.meeting or _OTHER_DAY)
-    listed = (*preview.clusters, *draft.attendance.present, *draft.attendance.apologies)
-    clusters = {key: preview.names.get(key, key) for key in listed}
+    keys = (*preview.clusters, *draft.attendance.present, *draft.attendance.apologies)
+    clusters = {key: preview.names.get(key, key) for key in keys}
     return forms.modal(
         MEETING_FORM,
         state,
@@ -142,37 +140,37 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     )
 
 
-def saved(done: ImportedNotes) -> Post:
+def saved(result: ImportedNotes) -> Post:
     """Say what was saved, and offer the next step."""
-    meeting = done.record.meeting
-    read = button("Open minutes", MINUTES, meeting.number, done.sig_id)
-    if done.is_attendance_only:
+    meeting = result.record.meeting
+    read = button("Open minutes", MINUTES, meeting.number, result.sig_id)
+    if result.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
         text = f"Attendance at {named(meeting)} has been saved: {present} present."
-        is_written = done.record.newest is not None
+        is_written = result.record.newest is not None
         return paragraph(
-            text, read if is_written else requests.add_button(done.sig_id, meeting)
+            text, read if is_written else requests.add_button(result.sig_id, meeting)
         )
     counts = [
-        done.decisions and count(done.decisions, "new decision"),
-        done.actions and count(done.actions, "new action"),
-        done.updated and f"{done.updated} updated",
-        done.done and f"{done.done} marked as done",
+        result.decisions and count(result.decisions, "new decision"),
+        result.actions and count(result.actions, "new action"),
+        result.updated and f"{result.updated} updated",
+        result.done and f"{result.done} marked as done",
     ]
-    changes = series([each for each in counts if each])
+    changes = series([text for text in counts if text])
     text = f":white_check_mark: The minutes of {named(meeting)} have been posted"
-    if not done.is_posted:
+    if not result.is_posted:
         text = f"The minutes of {named(meeting)} are already up to date"
     text += f": {changes}." if changes else "."
-    unowned = [each.action for each in done.record.actions if each.action.needs_owner]
-    if done.actions > len(unowned):
+    unowned = [a.action for a in result.record.actions if a.action.needs_owner]
+    if result.actions > len(unowned):
         text += " I'll let the owners know."
     rows = (
         section(
-            f"*{each.ref}* {truncate(mrkdwn(each.title), _TITLE)} has no owner yet.",
-            button("Assign", ASSIGN, done.sig_id, each.number),
+            f"*{action.ref}* {truncate(mrkdwn(action.title), _TITLE)} has no owner yet.",
+            button("Assign", ASSIGN, result.sig_id, action.number),
         )
-        for each in unowned[:_MOST_UNOWNED]
+        for action in unowned[:_MOST_UNOWNED]
     )
     return Post.of(text, rows, read)
 
@@ -183,21 +181,21 @@ def not_allowed(preview: NotesPreview) -> Post:
         "These look like meeting notes. Only the chair, the secretariat and editors "
         "can post minutes. Shall I forward your notes to them?"
     )
-    place = preview.sig_id, preview.draft.token, 0
-    return paragraph(text, button("Forward notes", FORWARD, *place, style="primary"))
+    ref = preview.sig_id, preview.draft.token, 0
+    return paragraph(text, button("Forward notes", FORWARD, *ref, style="primary"))
 
 
 def forward_confirmed(user_ids: Iterable[str]) -> Post:
     """Confirm who the notes were forwarded to."""
-    names = series([f"<@{each}>" for each in user_ids])
+    names = series([f"<@{user_id}>" for user_id in user_ids])
     return paragraph(f"Thank you. I've forwarded your notes to {names}.")
 
 
-def forwarded(found: tuple[str, NotesPreview]) -> Post:
+def forwarded(loaded: tuple[str, NotesPreview]) -> Post:
     """Tell the minute-taker that a member has sent notes."""
-    sender, preview = found
-    who = f"<@{sender}>" if sender else "A member"
-    about = f" from {named(preview.meeting)}" if preview.meeting else " from a meeting"
-    place = preview.sig_id, preview.draft.token, 0
-    review = button("Review notes", REVIEW, *place, style="primary")
-    return paragraph(f":memo: {who} has sent you notes{about}.", review)
+    sender, preview = loaded
+    name = f"<@{sender}>" if sender else "A member"
+    origin = f" from {named(preview.meeting)}" if preview.meeting else " from a meeting"
+    ref = preview.sig_id, preview.draft.token, 0
+    review = button("Review notes", REVIEW, *ref, style="primary")
+    return paragraph(f":memo: {name} has sent you notes{origin}.", review)

@@ -68,75 +68,71 @@ class DraftItemRef(NamedTuple):
         return cls(int(sig_id), token, int(item))
 
 
-def preview(notes_preview: NotesPreview, *, at: int = 0) -> Post:
+def preview(view: NotesPreview, *, at: int = 0) -> Post:
     """Show what saving would do; ``at`` is the index of an item on the page to show."""
-    draft = notes_preview.draft
+    draft = view.draft
     start = max(0, min(at, len(draft.items) - 1)) // PAGE_SIZE * PAGE_SIZE
-    what = "attendance" if draft.is_attendance_only else "minutes"
-    head = f"*Check the {what}.* Nothing has been saved yet."
-    change = button("Change", MEETING, *_place(notes_preview, start))
+    subject = "attendance" if draft.is_attendance_only else "minutes"
+    head = f"*Check the {subject}.* Nothing has been saved yet."
+    change = button("Change", MEETING, *_place(view, start))
     return Post.of(
         head,
-        section("\n".join(_meeting(notes_preview)), change),
-        "\n".join(f":warning: {each}" for each in _warnings(notes_preview)),
-        _items(notes_preview, start),
-        note(" ".join(_remarks(notes_preview, start))),
-        _corrections(notes_preview, start),
-        _buttons(notes_preview, start),
+        section("\n".join(_meeting(view)), change),
+        "\n".join(f":warning: {warning}" for warning in _warnings(view)),
+        _items(view, start),
+        note(" ".join(_remarks(view, start))),
+        _corrections(view, start),
+        _buttons(view, start),
     )
 
 
 def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
     """Return the checkbox states in the clicked message, by item index."""
     values = (body.get("state") or {}).get("values") or {}
-    states = {block: each[TICK] for block, each in values.items() if TICK in each}
-    states |= {e["block_id"]: e for e in body["actions"] if e["action_id"] == TICK}
+    states = {block: inputs[TICK] for block, inputs in values.items() if TICK in inputs}
+    states |= {a["block_id"]: a for a in body["actions"] if a["action_id"] == TICK}
     return {
         DraftItemRef.read(block).item: bool(state.get("selected_options"))
         for block, state in states.items()
     }
 
 
-def _place(notes_preview: NotesPreview, index: int) -> DraftItemRef:
-    return DraftItemRef(notes_preview.sig_id, notes_preview.draft.token, index)
+def _place(view: NotesPreview, index: int) -> DraftItemRef:
+    return DraftItemRef(view.sig_id, view.draft.token, index)
 
 
-def _block_id(notes_preview: NotesPreview, index: int, what: str) -> str:
+def _block_id(view: NotesPreview, index: int, role: str) -> str:
     """Return a block id that changes with each edit, as Slack caches state by id."""
-    return ":".join(
-        map(str, (*_place(notes_preview, index), notes_preview.draft.revision, what))
-    )
+    return ":".join(map(str, (*_place(view, index), view.draft.revision, role)))
 
 
-def _meeting(notes_preview: NotesPreview) -> Iterator[str]:
-    draft = notes_preview.draft
-    name = named(notes_preview.meeting) if notes_preview.meeting else "*A new meeting*"
+def _meeting(view: NotesPreview) -> Iterator[str]:
+    draft = view.draft
+    name = named(view.meeting) if view.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
     attendance = draft.attendance
-    present = _names(notes_preview, (*attendance.present, *attendance.external_present))
+    present = _names(view, (*attendance.present, *attendance.external_present))
     yield f"*Present:* {present or 'not stated'}"
     if attendance.apologies:
-        yield f"*Apologies:* {_names(notes_preview, attendance.apologies)}"
+        yield f"*Apologies:* {_names(view, attendance.apologies)}"
     if draft.strangers:
         unknown = truncate(mrkdwn(", ".join(draft.strangers)), _NAMES)
         yield f"*Not recognised:* {unknown}"
 
 
-def _warnings(notes_preview: NotesPreview) -> Iterator[str]:
-    draft, meeting = notes_preview.draft, notes_preview.meeting
+def _warnings(view: NotesPreview) -> Iterator[str]:
+    draft, meeting = view.draft, view.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
-        is_past = any(
-            each.number == draft.stated_meeting for each in notes_preview.meetings
-        )
-        why = "" if is_past else ", which hasn't taken place"
-        yield f"These notes seem to be for M-{draft.stated_meeting}{why}."
+        is_past = any(m.number == draft.stated_meeting for m in view.meetings)
+        suffix = "" if is_past else ", which hasn't taken place"
+        yield f"These notes seem to be for M-{draft.stated_meeting}{suffix}."
     if meeting is None:
-        other = "another meeting or date" if notes_preview.meetings else "another date"
+        other = "another meeting or date" if view.meetings else "another date"
         yield (
             f"There's no meeting on {long_date(draft.held_on)}, so saving will add "
             f"one. Select *Change* to choose {other}."
         )
-    elif notes_preview.is_locked:
+    elif view.is_locked:
         yield (
             f"The minutes of {meeting.ref} have been approved and can't be edited. If "
             "these notes are for another meeting, select *Change*."
@@ -157,8 +153,8 @@ def _warnings(notes_preview: NotesPreview) -> Iterator[str]:
         yield "I've listed only the first 200 decisions and actions."
 
 
-def _remarks(notes_preview: NotesPreview, start: int) -> Iterator[str]:
-    draft = notes_preview.draft
+def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
+    draft = view.draft
     if draft.is_attendance_only:
         yield _SOURCES[draft.kind]
         return
@@ -167,30 +163,30 @@ def _remarks(notes_preview: NotesPreview, start: int) -> Iterator[str]:
         yield f"Showing items {start + 1} to {last} of {len(draft.items)}."
     if not draft.items:
         yield "I found no decisions or actions. You can add them below."
-    elif not all(each.selected for each in draft.items):
+    elif not all(item.selected for item in draft.items):
         yield (
             "Only ticked items will be saved. I've left the ones I'm unsure about "
             "unticked."
         )
-    if notes_preview.replies:
-        yield f"Includes {count(notes_preview.replies, 'note')} from Slack."
+    if view.replies:
+        yield f"Includes {count(view.replies, 'note')} from Slack."
     yield "The minutes will include the full text."
 
 
-def _items(notes_preview: NotesPreview, start: int) -> Iterator[Content]:
+def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     kind = None
-    for index, item in _page(notes_preview, start):
+    for index, item in _page(view, start):
         heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
-        kind, box = item.kind, option("on", _tick_label(item))
+        kind, checkbox = item.kind, option("on", _tick_label(item))
         tick = CheckboxesElement(
             action_id=TICK,
-            options=[box],
-            initial_options=[box] if item.selected else None,
+            options=[checkbox],
+            initial_options=[checkbox] if item.selected else None,
         )
         text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _TEXT)}"
         if item.kind is NotesItemKind.ACTION:
-            text += f"\n{_owner(notes_preview, item)} · {_due(notes_preview, item)}"
-        yield section(text, tick, block_id=_block_id(notes_preview, index, "item"))
+            text += f"\n{_owner(view, item)} · {_due(view, item)}"
+        yield section(text, tick, block_id=_block_id(view, index, "item"))
         if item.candidates:
             menu = _menu(
                 OWNER,
@@ -198,18 +194,18 @@ def _items(notes_preview: NotesPreview, start: int) -> Iterator[Content]:
                 dict([*item.candidates.items()][:_CANDIDATES]),
             )
             yield ActionsBlock(
-                block_id=_block_id(notes_preview, index, "owner"), elements=[menu]
+                block_id=_block_id(view, index, "owner"), elements=[menu]
             )
 
 
-def _page(notes_preview: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
-    return list(enumerate(notes_preview.draft.items))[start : start + PAGE_SIZE]
+def _page(view: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
+    return list(enumerate(view.draft.items))[start : start + PAGE_SIZE]
 
 
 def _tick_label(item: NotesItem) -> str:
     letter = "D" if item.kind is NotesItemKind.DECISION else "A"
     refs = " to ".join(
-        f"{letter}-{each}" for each in (*item.numbers[:1], *item.numbers[1:][-1:])
+        f"{letter}-{n}" for n in (*item.numbers[:1], *item.numbers[1:][-1:])
     )
     if item.kind is NotesItemKind.DONE:
         return f"Mark {refs} as done"
@@ -218,54 +214,50 @@ def _tick_label(item: NotesItem) -> str:
     return f"Already saved as {refs}: update it" if refs else f"Save this {item.kind}"
 
 
-def _owner(notes_preview: NotesPreview, item: NotesItem) -> str:
-    parts = (
-        [truncate(_names(notes_preview, item.owners), _OWNERS)] if item.owners else []
-    )
+def _owner(view: NotesPreview, item: NotesItem) -> str:
+    parts = [truncate(_names(view, item.owners), _OWNERS)] if item.owners else []
     if ALL_CLUSTERS in item.owners:
-        parts = [f"All {count(len(notes_preview.clusters), 'cluster')}"]
+        parts = [f"All {count(len(view.clusters), 'cluster')}"]
     if item.written:
         written = truncate(mrkdwn(item.written), _LABEL)
-        why = "matches several names" if item.candidates else "isn't in the group"
-        parts.append(f":grey_question: “{written}” {why}")
+        problem = "matches several names" if item.candidates else "isn't in the group"
+        parts.append(f":grey_question: “{written}” {problem}")
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
 
 
-def _due(notes_preview: NotesPreview, item: NotesItem) -> str:
+def _due(view: NotesPreview, item: NotesItem) -> str:
     if item.due:
-        past = " :warning: in the past" if item.due < notes_preview.today else ""
+        past = " :warning: in the past" if item.due < view.today else ""
         return f"due {long_date(item.due)}{past}"
     if item.numbers:
         return "same due date"
-    if notes_preview.next_meeting:
-        return f"due {long_date(notes_preview.next_meeting)} (next meeting)"
+    if view.next_meeting:
+        return f"due {long_date(view.next_meeting)} (next meeting)"
     return "no due date"
 
 
-def _names(notes_preview: NotesPreview, keys: Iterable[str]) -> str:
+def _names(view: NotesPreview, keys: Iterable[str]) -> str:
     names = (
-        f"<@{notes_preview.accounts[key]}>"
-        if key in notes_preview.accounts
-        else mrkdwn(notes_preview.names.get(key, ""))
+        f"<@{view.accounts[key]}>"
+        if key in view.accounts
+        else mrkdwn(view.names.get(key, ""))
         for key in keys
     )
     return truncate(", ".join(filter(None, names)), _NAMES)
 
 
-def _corrections(notes_preview: NotesPreview, start: int) -> Content:
-    if notes_preview.draft.is_attendance_only:
+def _corrections(view: NotesPreview, start: int) -> Content:
+    if view.draft.is_attendance_only:
         return None
     choices = {
         str(index): f"{index + 1}. {item.text}"
-        for index, item in _page(notes_preview, start)
+        for index, item in _page(view, start)
         if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
     }
-    add = button(
-        "Add an item", NEW_ITEM, *_place(notes_preview, len(notes_preview.draft.items))
-    )
+    add = button("Add an item", NEW_ITEM, *_place(view, len(view.draft.items)))
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
     return ActionsBlock(
-        block_id=_block_id(notes_preview, start, "correct"), elements=[*menus, add]
+        block_id=_block_id(view, start, "correct"), elements=[*menus, add]
     )
 
 
@@ -276,15 +268,15 @@ def _menu(
     return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
 
 
-def _buttons(notes_preview: NotesPreview, start: int) -> Iterator[ButtonElement]:
-    draft = notes_preview.draft
-    if not notes_preview.is_locked:
+def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
+    draft = view.draft
+    if not view.is_locked:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
-        yield button(label, SAVE, *_place(notes_preview, start), style="primary")
+        yield button(label, SAVE, *_place(view, start), style="primary")
     if start:
-        yield button("Previous", PAGES[0], *_place(notes_preview, start - PAGE_SIZE))
+        yield button("Previous", PAGES[0], *_place(view, start - PAGE_SIZE))
     if start + PAGE_SIZE < len(draft.items):
-        yield button("Next", PAGES[1], *_place(notes_preview, start + PAGE_SIZE))
-    yield button("Discard", DISCARD, *_place(notes_preview, start), sure=_DISCARD)
+        yield button("Next", PAGES[1], *_place(view, start + PAGE_SIZE))
+    yield button("Discard", DISCARD, *_place(view, start), sure=_DISCARD)

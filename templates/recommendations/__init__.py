@@ -75,8 +75,8 @@ def recommendation_list(
     page = pagination.ListPage(views, offset)
     head = f"*{count(page.total, 'recommendation')}*{page.shown}"
     rows = [
-        pagination.row(_line(each), SHOW, each.proposed.recommendation.number)
-        for each in page.entries
+        pagination.row(_line(view), SHOW, view.proposed.recommendation.number)
+        for view in page.entries
     ]
     text = fallback_text(head, *map(_line, page.entries), limit=TEXT)
     return Post.of(head, rows, page.buttons(FEATURE), text=text)
@@ -84,11 +84,11 @@ def recommendation_list(
 
 def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
-    proposed, head = view.proposed, heading(view.proposed)
+    record, head = view.proposed, heading(view.proposed)
     return Post.of(
         "\n".join([head, *_facts(view)]),
-        "\n".join(_reply_lines(view)) if proposed.round else "",
-        _reply_buttons(proposed) if view.may_answer else None,
+        "\n".join(_reply_lines(view)) if record.round else "",
+        _reply_buttons(record) if view.may_answer else None,
         _action_buttons(view),
         text=head,
     )
@@ -96,10 +96,10 @@ def card(view: RecommendationView) -> Post:
 
 def round_opened(view: RecommendationView) -> Post:
     """Ask the clusters in the channel, without revealing individual replies."""
-    proposed = view.proposed
-    head = f"*Does your cluster support this recommendation?* {heading(proposed)}"
-    lines = [head, *summary_lines(proposed), _deadline_line(view), _RULES]
-    return Post.of("\n".join(lines), _reply_buttons(proposed), text=head)
+    record = view.proposed
+    head = f"*Does your cluster support this recommendation?* {heading(record)}"
+    lines = [head, *summary_lines(record), _deadline_line(view), _RULES]
+    return Post.of("\n".join(lines), _reply_buttons(record), text=head)
 
 
 def reminder(view: RecommendationView) -> Post:
@@ -112,11 +112,11 @@ def reminder(view: RecommendationView) -> Post:
 
 def round_adopted(view: RecommendationView) -> Post:
     """Announce that a recommendation was adopted without objections."""
-    proposed, tally = view.proposed, view.tally
-    decision = proposed.recommendation.decision
+    record, tally = view.proposed, view.tally
+    decision = record.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
-        f"{heading(proposed)}\nThere were no objections, so it has been "
+        f"{heading(record)}\nThere were no objections, so it has been "
         f"*adopted*{by}: {count(len(tally.support), 'cluster')} in favour, "
         f"{len(tally.live_with)} can live with it, {len(tally.silent)} didn't reply."
     )
@@ -124,37 +124,37 @@ def round_adopted(view: RecommendationView) -> Post:
 
 def round_disputed(view: RecommendationView) -> Post:
     """Announce that there were objections, which leaves the next step to the chair."""
-    proposed, tally = view.proposed, view.tally
+    record, tally = view.proposed, view.tally
     return paragraph(
-        f"{heading(proposed)}\nThe consultation has closed and "
+        f"{heading(record)}\nThe consultation has closed and "
         f"{count(len(tally.against), 'cluster')} objected. The chair will look for "
         "wording that everyone can accept.",
-        button("View recommendation", OPEN, _value(proposed)),
+        button("View recommendation", OPEN, _value(record)),
     )
 
 
 def decision_announcement(view: RecommendationView) -> Post:
     """Announce the chair's decision and its reason."""
-    proposed = view.proposed
-    text = f"{heading(proposed)}\nIt has been *{proposed.status}*"
-    if proposed.other:
-        into = "into" if proposed.status is RecommendationStatus.MERGED else "by"
-        text += f" {into} R-{proposed.other}"
-    if proposed.reason:
-        text += f": {mrkdwn(proposed.reason)}"
+    record = view.proposed
+    text = f"{heading(record)}\nIt has been *{record.status}*"
+    if record.other:
+        into = "into" if record.status is RecommendationStatus.MERGED else "by"
+        text += f" {into} R-{record.other}"
+    if record.reason:
+        text += f": {mrkdwn(record.reason)}"
     return paragraph(f"{text}.")
 
 
 def reply_confirmation(result: RecommendationResult) -> Post:
     """Confirm a cluster's reply, or ask again if the recommendation has changed."""
-    current, mine = result.standing, result.standing.mine
+    current, own = result.standing, result.standing.mine
     if not result.is_done:
         text = (
             f":warning: {describe_changes(result, since='you were asked')} {_NOT_SAVED}"
         )
         return Post.of(text, card(current).blocks)
-    stance = _STANCE_PHRASES[mine.stance] if mine else "hasn't replied"
-    name = mrkdwn(current.names.get(mine.cluster, "Your cluster")) if mine else ""
+    stance = _STANCE_PHRASES[own.stance] if own else "hasn't replied"
+    name = mrkdwn(current.names.get(own.cluster, "Your cluster")) if own else ""
     text = (
         f"Thanks. {name} {stance} ({current.proposed.ref}). {_deadline_line(current)}"
     )
@@ -165,30 +165,30 @@ def saved_confirmation(view: RecommendationView) -> Post:
     """Confirm a new or edited recommendation, and explain the next step."""
     head = f"Saved as *{view.proposed.ref}*."
     if not view.proposed.is_open:
-        after = "The next draft will use it."
+        next_step = "The next draft will use it."
     elif view.may_rule:
-        after = "It will be in the paper once it's adopted."
+        next_step = "It will be in the paper once it's adopted."
     else:
-        after = "The chair will review it and may consult the clusters."
-    return Post.of(f"{head} {after}", card(view).blocks, text=head)
+        next_step = "The chair will review it and may consult the clusters."
+    return Post.of(f"{head} {next_step}", card(view).blocks, text=head)
 
 
 def proposal_notice(view: RecommendationView) -> Post:
     """Notify a chair of a new recommendation, or the group of a reworded one."""
-    item = view.proposed
-    if item.status is RecommendationStatus.ADOPTED:
-        head = f"An editor has reworded {heading(item)}"
+    record = view.proposed
+    if record.status is RecommendationStatus.ADOPTED:
+        head = f"An editor has reworded {heading(record)}"
     else:
-        head = f"*New recommendation:* {heading(item)}"
-    label = "Decide" if item.is_open else "View"
+        head = f"*New recommendation:* {heading(record)}"
+    label = "Decide" if record.is_open else "View"
     return Post.of(
-        head, "\n".join(summary_lines(item)), button(label, OPEN, _value(item))
+        head, "\n".join(summary_lines(record)), button(label, OPEN, _value(record))
     )
 
 
-def open_button(proposed: RecommendationRecord) -> ButtonElement:
+def open_button(record: RecommendationRecord) -> ButtonElement:
     """Return a button that opens a recommendation, for use outside the channel."""
-    return button("Reply", OPEN, _value(proposed))
+    return button("Reply", OPEN, _value(record))
 
 
 def read_button(value: str) -> tuple[int, int, str]:
@@ -202,33 +202,33 @@ def read_button(value: str) -> tuple[int, int, str]:
 
 
 def _line(view: RecommendationView) -> str:
-    proposed = view.proposed
-    text = heading(proposed)
-    if proposed.round is not None and proposed.round.is_open:
+    record = view.proposed
+    text = heading(record)
+    if record.round is not None and record.round.is_open:
         text += f" · {count(len(view.tally.said), 'answer')}"
-        text += f" · closes {reader_time(proposed.round.closes_at)}"
+        text += f" · closes {reader_time(record.round.closes_at)}"
     if view.may_answer and view.mine is None:
         text += " · *your cluster hasn't replied*"
     return text
 
 
 def _facts(view: RecommendationView) -> Iterator[str]:
-    proposed, value = view.proposed, view.proposed.recommendation
-    yield from summary_lines(proposed)
+    record, value = view.proposed, view.proposed.recommendation
+    yield from summary_lines(record)
     if value.horizon:
         horizon = recommendation_labels.HORIZONS.get(value.horizon, value.horizon)
         yield f"*Time frame:* {mrkdwn(horizon)}"
     if value.evidence:
-        yield "*Evidence:* " + ", ".join(f"P-{each}" for each in value.evidence)
+        yield "*Evidence:* " + ", ".join(f"P-{n}" for n in value.evidence)
     else:
         yield ":warning: No supporting practices yet."
     if value.decision:
         where = f" at meeting M-{view.meeting}" if view.meeting else ""
         yield f"*Decision:* D-{value.decision}{where}"
-    if proposed.other:
-        yield f"*Replaced by:* R-{proposed.other}"
-    if proposed.reason:
-        yield f"*Chair's reason:* {mrkdwn(truncate(proposed.reason, TEXT))}"
+    if record.other:
+        yield f"*Replaced by:* R-{record.other}"
+    if record.reason:
+        yield f"*Chair's reason:* {mrkdwn(truncate(record.reason, TEXT))}"
     if value.dissent:
         yield (
             "*Dissenting opinion (included in the paper):* "
@@ -243,10 +243,10 @@ def _reply_lines(view: RecommendationView) -> Iterator[str]:
     yield _deadline_line(view)
     for stance in Stance:
         clusters = [
-            mrkdwn(view.names.get(each.cluster, each.cluster))
-            + (f" ({mrkdwn(truncate(each.reason, LINE * 2))})" if each.reason else "")
-            for each in tally.said
-            if each.stance is stance
+            mrkdwn(view.names.get(reply.cluster, reply.cluster))
+            + (f" ({mrkdwn(truncate(reply.reason, LINE * 2))})" if reply.reason else "")
+            for reply in tally.said
+            if reply.stance is stance
         ]
         if clusters:
             yield f"*{stance.word}:* {', '.join(clusters)}"
@@ -263,36 +263,39 @@ def _deadline_line(view: RecommendationView) -> str:
     return f"Consultation round {consultation.number} has closed."
 
 
-def _reply_buttons(proposed: RecommendationRecord) -> list[Block]:
-    value = _value(proposed, w=fingerprint(proposed))
-    labels = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
+def _reply_buttons(record: RecommendationRecord) -> list[Block]:
+    value = _value(record, w=fingerprint(record))
+    labels = {stance: stance.word for stance in Stance} | {Stance.OBJECT: "Object…"}
     return row(
-        *(button(word, STANCE_ACTIONS[each], value) for each, word in labels.items())
+        *(
+            button(word, STANCE_ACTIONS[stance], value)
+            for stance, word in labels.items()
+        )
     )
 
 
 def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:
-    proposed, value = view.proposed, _value(view.proposed)
+    record, value = view.proposed, _value(view.proposed)
     if view.may_edit:
         yield button("Edit", EDIT, value)
     if not view.may_rule:
         return
-    if proposed.has_open_round:
+    if record.has_open_round:
         yield button("Close consultation", END, value, sure=_CONFIRM_CLOSE)
-    elif proposed.is_open:
+    elif record.is_open:
         yield button("Consult clusters…", ASK, value, style="primary")
         yield button("Adopt…", ADOPT, value)
         yield button("Reject…", REJECT, value)
         yield button("Merge…", MERGE, value)
-    elif proposed.status is RecommendationStatus.ADOPTED:
+    elif record.status is RecommendationStatus.ADOPTED:
         yield button("Replace…", SUPERSEDE, value)
-    elif proposed.status is RecommendationStatus.REJECTED:
+    elif record.status is RecommendationStatus.REJECTED:
         yield button("Reopen", REOPEN, value)
 
 
-def _value(proposed: RecommendationRecord, **more: str) -> str:
+def _value(record: RecommendationRecord, **extra: str) -> str:
     return pack_metadata(
-        {"r": proposed.recommendation.number, "g": proposed.sig_id, **more}
+        {"r": record.recommendation.number, "g": record.sig_id, **extra}
     )
 
 
@@ -300,14 +303,14 @@ _LINE_TITLE = 110
 _MAX_RECOMMENDATIONS = 8
 
 
-def on_practice(advice: Sequence[Recommendation]) -> str:
+def on_practice(recommendations: Sequence[Recommendation]) -> str:
     """List the recommendations based on a practice, one per line."""
     lines = [
-        f"• {each.ref} {truncate(mrkdwn(each.title), _LINE_TITLE)} ({each.status})"
-        for each in advice
+        f"• {rec.ref} {truncate(mrkdwn(rec.title), _LINE_TITLE)} ({rec.status})"
+        for rec in recommendations
     ]
-    how = f"open one with `/whitepaper recommend {advice[0].ref}`"
-    head = f"*Related recommendations* ({how})"
+    hint = f"open one with `/whitepaper recommend {recommendations[0].ref}`"
+    head = f"*Related recommendations* ({hint})"
     return "\n".join(
         (head, *truncate_list(lines, _MAX_RECOMMENDATIONS, "… and {} more"))
     )

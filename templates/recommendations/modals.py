@@ -74,20 +74,20 @@ _OUTDATED = (
 )
 
 
-def ref_and_title(proposed: RecommendationRecord) -> str:
+def ref_and_title(record: RecommendationRecord) -> str:
     """Return a recommendation's number and title."""
-    title = mrkdwn(truncate(proposed.recommendation.title, LINE))
-    return f"*{proposed.ref}* {title}"
+    title = mrkdwn(truncate(record.recommendation.title, LINE))
+    return f"*{record.ref}* {title}"
 
 
-def heading(proposed: RecommendationRecord) -> str:
+def heading(record: RecommendationRecord) -> str:
     """Return a recommendation's number, title and status."""
-    return f"{ref_and_title(proposed)} · {_STATUS[proposed.status]}"
+    return f"{ref_and_title(record)} · {_STATUS[record.status]}"
 
 
-def summary_lines(proposed: RecommendationRecord) -> Iterator[str]:
+def summary_lines(record: RecommendationRecord) -> Iterator[str]:
     """Yield a recommendation's statement, rationale and addressees."""
-    value = proposed.recommendation
+    value = record.recommendation
     yield mrkdwn(truncate(value.statement, TEXT))
     if value.rationale:
         yield f"*Rationale:* {mrkdwn(truncate(value.rationale, TEXT))}"
@@ -100,25 +100,25 @@ def describe_changes(
 ) -> str:
     """Describe what has changed since the user last saw the recommendation."""
     ref = result.standing.proposed.ref
-    fields_changed = common_words.series([each.word for each in result.changed])
-    what = f": {fields_changed}" if fields_changed else ""
-    return f"{ref} has changed since {since}{what}."
+    fields_changed = common_words.series([facet.word for facet in result.changed])
+    suffix = f": {fields_changed}" if fields_changed else ""
+    return f"{ref} has changed since {since}{suffix}."
 
 
 def edit_modal(
     state: RecordModalState,
-    offered: RecommendationOptions,
-    proposed: RecommendationRecord | None,
+    options: RecommendationOptions,
+    record: RecommendationRecord | None,
     *,
     sig_id: int,
     start: Recommendation = BLANK,
 ) -> View:
     """Return the recommendation modal; a new one is prefilled from ``start``."""
-    initial = proposed.recommendation if proposed else start
-    practices = {ref: f"{ref} {title}" for ref, title in offered.practices.items()}
-    evidence = (f"P-{each}" for each in initial.evidence)
+    initial = record.recommendation if record else start
+    practices = {ref: f"{ref} {title}" for ref, title in options.practices.items()}
+    evidence = (f"P-{n}" for n in initial.evidence)
     addressees = {slug: labels.ADDRESSEES[slug] for slug in ADDRESSEES}
-    themes = {each.slug: each.label for each in offered.themes}
+    themes = {theme.slug: theme.label for theme in options.themes}
     is_adopted = initial.status is RecommendationStatus.ADOPTED
     blocks = (
         forms.note(_ADOPTED) if is_adopted else None,
@@ -132,7 +132,7 @@ def edit_modal(
         forms.multi_select("themes", "Themes", themes, initial.themes),
         fields.input_for(FIELDS["horizon"], initial.horizon, words=labels.HORIZONS),
     )
-    meta = _meta(state, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
+    meta = _meta(state, sig_id, record) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(EDIT_MODAL, meta, blocks, title="Recommendation")
     return ExpandableModal(view, Recommendation)
 
@@ -141,15 +141,15 @@ def conflict_modal(
     view: Mapping[str, Any], result: RecommendationResult
 ) -> dict[str, Any]:
     """Return the submitted modal with a warning that someone else has edited it."""
-    proposed = result.standing.proposed
+    record = result.standing.proposed
     text = (
         f"{describe_changes(result)} Your entries are still here. Check the current "
-        f"version with /whitepaper recommend {proposed.ref}, or save again to "
+        f"version with /whitepaper recommend {record.ref}, or save again to "
         "overwrite it."
     )
     meta = forms.unpack_metadata(view) | {
-        "v": proposed.version,
-        "m": fingerprint(proposed),
+        "v": record.version,
+        "m": fingerprint(record),
     }
     return with_error(view, text) | {"private_metadata": forms.pack_metadata(meta)}
 
@@ -157,7 +157,7 @@ def conflict_modal(
 def step_modal(
     name: str,
     state: RecordModalState,
-    proposed: RecommendationRecord,
+    record: RecommendationRecord,
     *,
     typed: FormValues = NO_LABELS,
     outdated: RecommendationResult | None = None,
@@ -167,12 +167,12 @@ def step_modal(
     It shows the recommendation, preceded by any changes since the modal was opened.
     """
     form = FormReader(typed)
-    blocks: list[Content] = ["\n".join((heading(proposed), *summary_lines(proposed)))]
+    blocks: list[Content] = ["\n".join((heading(record), *summary_lines(record)))]
     if outdated is not None:
         blocks.insert(0, _OUTDATED.format(describe_changes(outdated)))
     if name == ROUND:
         title, submit, day = "Consult clusters", "Send", form.raw("closes_on")
-        blocks.append(_ROUND_EXPLANATION.format(proposed.ref))
+        blocks.append(_ROUND_EXPLANATION.format(record.ref))
         blocks.append(
             forms.date_picker("closes_on", "Closing date", day, required=True)
         )
@@ -183,15 +183,15 @@ def step_modal(
             forms.checkboxes(PRINT, "In the paper", _PRINTED, typed.get(PRINT) or ())
         )
     else:
-        title, why = _TITLES[STATUS_BY_MODAL[name]]
+        title, reason_label = _TITLES[STATUS_BY_MODAL[name]]
         submit = title
-        blocks.append(_reason(why, form))
+        blocks.append(_reason(reason_label, form))
         if STATUS_BY_MODAL[name] in NEEDS_OTHER:
             label, other = "Replaced by", form.raw("other")
             blocks.append(
                 forms.text("other", label, other, limit=20, hint="R-4", required=True)
             )
-    meta = _meta(state, proposed.sig_id, proposed)
+    meta = _meta(state, record.sig_id, record)
     return forms.modal(name, meta, blocks, title=title, submit=submit)
 
 
@@ -213,11 +213,7 @@ def read_seen(view: Mapping[str, Any]) -> str:
 
 
 def _meta(
-    state: RecordModalState, sig_id: int, proposed: RecommendationRecord | None
+    state: RecordModalState, sig_id: int, record: RecommendationRecord | None
 ) -> dict[str, Any]:
     """Return the modal's metadata: its group and the fingerprint of what it shows."""
-    return (
-        state.meta()
-        | {"g": sig_id}
-        | ({"m": fingerprint(proposed)} if proposed else {})
-    )
+    return state.meta() | {"g": sig_id} | ({"m": fingerprint(record)} if record else {})

@@ -12,7 +12,7 @@ _FORMAT_ERROR = "must look like smtps://user:password@mail.example.eu"
 class MailServer:
     """An SMTP submission server (RFC 6409).
 
-    ``is_implicit`` selects implicit TLS (RFC 8314, section 3.3). Otherwise STARTTLS is
+    ``implicit_tls`` selects implicit TLS (RFC 8314, section 3.3). Otherwise STARTTLS is
     required, except on localhost.
     """
 
@@ -28,7 +28,7 @@ class MailServer:
         return self.host in _LOCAL_HOSTS
 
 
-def read_server(address: str) -> MailServer:
+def read_server(url: str) -> MailServer:
     """Parse a URL such as ``smtps://user:password@mail.example.eu``.
 
     Raises:
@@ -36,7 +36,7 @@ def read_server(address: str) -> MailServer:
             name.
     """
     # The password may contain any character, so the host is what follows the last @.
-    scheme, _, rest = address.partition("://")
+    scheme, _, rest = url.partition("://")
     credentials, _, host = rest.rpartition("@")
     user, _, password = credentials.partition(":")
     try:
@@ -44,8 +44,8 @@ def read_server(address: str) -> MailServer:
         port = parts.port
     except ValueError:
         raise ValueError(_FORMAT_ERROR) from None
-    is_more = parts.query or parts.fragment or parts.path not in {"", "/"}
-    if parts.scheme not in _PORTS or not parts.hostname or is_more:
+    has_extras = parts.query or parts.fragment or parts.path not in {"", "/"}
+    if parts.scheme not in _PORTS or not parts.hostname or has_extras:
         raise ValueError(_FORMAT_ERROR)
     return MailServer(
         host=parts.hostname,

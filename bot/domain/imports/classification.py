@@ -1,4 +1,4 @@
-"""Tells what kind of material a piece of prose is."""
+"""Classifies prose as meeting notes, a white paper or a practice."""
 
 import re
 
@@ -41,5 +41,5 @@ def kind_of_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
         return None
     if LINK.fullmatch(text.strip()) or _PROJECT.search(text[:_SAMPLE]):
         return ContentKind.PRACTICE
-    stated = extract_practice(text)
-    return ContentKind.PRACTICE if stated.evidence or stated.problem else None
+    extracted = extract_practice(text)
+    return ContentKind.PRACTICE if extracted.evidence or extracted.problem else None

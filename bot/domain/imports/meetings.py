@@ -76,15 +76,15 @@ def _days(row: RowReader) -> tuple[date, date]:
 
 def _zone(row: RowReader, source: str) -> tzinfo | None:
     """Return the zone from its column, a heading, or a line like "Times in UTC"."""
-    if row["zone"] and (own := timezones.zone_in(row["zone"])) is None:
+    if row["zone"] and (zone := timezones.zone_in(row["zone"])) is None:
         raise InvalidInputError(
             {"zone": f"I don't recognise the time zone {row['zone']}."}
         )
     if row["zone"]:
-        return own
-    lines = (each for each in row.table.around if _ABOUT_TIMES.search(folded(each)))
+        return zone
+    lines = (line for line in row.table.around if _ABOUT_TIMES.search(folded(line)))
     texts = (row.table.heading(source), *lines)
-    return next(filter(None, (timezones.zone_in(each[:200]) for each in texts)), None)
+    return next(filter(None, (timezones.zone_in(text[:200]) for text in texts)), None)
 
 
 def _minutes(
@@ -92,9 +92,9 @@ def _minutes(
 ) -> int | None:
     length = _duration(row)
     until = datetime.combine(last, end or start.time())
-    whole = int((until - start).total_seconds()) // 60
-    if end and last > start.date() and whole < _DAY:  # it ends after midnight
-        return length or whole
+    total = int((until - start).total_seconds()) // 60
+    if end and last > start.date() and total < _DAY:  # it ends after midnight
+        return length or total
     if last > start.date():
         row.doubts.append(
             f"it runs until {last:%-d %B}, but only the first day will be saved"
@@ -125,12 +125,12 @@ def _venue(row: RowReader) -> dict[str, str]:
     if folded(place) in {"tbc", "tbd", "tba"}:
         row.doubt("place", "isn't a confirmed location")
         place = ""
-    label, behind = label_and_link(place)
-    if behind and not (_ONLINE.search(folded(label)) or _CALL.match(behind)):
+    label, target = label_and_link(place)
+    if target and not (_ONLINE.search(folded(label)) or _CALL.match(target)):
         place = label if _is_physical(label) else place  # a map, not a call
         row.doubts += [f"the link on “{label}” will be ignored"] * (place == label)
-    if (inside := _URL.search(place)) and not link:
-        place, link = place.replace(inside[0], "").strip(" ,;:"), inside[1]
+    if (url_match := _URL.search(place)) and not link:
+        place, link = place.replace(url_match[0], "").strip(" ,;:"), url_match[1]
     elif not link and (link := row.address("place")):
         place = ""
     if row["link"] and not row.address("link"):
@@ -138,8 +138,8 @@ def _venue(row: RowReader) -> dict[str, str]:
         place = row["link"] if is_hint else place
         row.doubt("link", "isn't a valid link")
     # Calendars export the join link inside the description.
-    calls = (_CALL.search(each) for _, each in row.row.others)
-    link = link or next((each[0] for each in calls if each), "")
+    matches = (_CALL.search(cell) for _, cell in row.row.others)
+    link = link or next((match[0] for match in matches if match), "")
     if not (place or link or row["link"]):
         return {}
     mode = (

@@ -171,20 +171,22 @@ class MinutesSource:
     def takes_in(self) -> MinutesCoverage:
         """The records that a version written now would cover."""
         return MinutesCoverage(
-            note=max((each.id for each in self.notes), default=0),
-            decision=max((each.decision.id for each in self.decisions), default=0),
-            action=max(((e.last or e.action).id for e in self.actions), default=0),
+            note=max((note.id for note in self.notes), default=0),
+            decision=max((item.decision.id for item in self.decisions), default=0),
+            action=max(
+                ((item.last or item.action).id for item in self.actions), default=0
+            ),
         )
 
     @property
     def corrections(self) -> tuple[MinutesFeedback, ...]:
         """The unresolved corrections."""
-        return tuple(each for each in self.answers if each.text and not each.is_settled)
+        return tuple(a for a in self.answers if a.text and not a.is_settled)
 
     @property
     def agreed(self) -> int:
         """The number of people who have confirmed the latest version."""
-        return sum(not e.text and e.revision == self.revision for e in self.answers)
+        return sum(not a.text and a.revision == self.revision for a in self.answers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -207,15 +209,15 @@ def minuted_actions(
     keys.
     """
     groups: dict[object, list[ActionItem]] = defaultdict(list)
-    for each in actions:
-        if each.status is not ActionStatus.CANCELLED:
-            is_shared = each.owner in clusters and not each.co_owners
-            groups[(each.title, each.meeting) if is_shared else each.number].append(
-                each
-            )
+    for action in actions:
+        if action.status is not ActionStatus.CANCELLED:
+            is_shared = action.owner in clusters and not action.co_owners
+            groups[
+                (action.title, action.meeting) if is_shared else action.number
+            ].append(action)
     lines = []
     for first, *rest in groups.values():
-        keys = [first.owner, *first.co_owners, *(each.owner for each in rest)]
+        keys = [first.owner, *first.co_owners, *(copy.owner for copy in rest)]
         owner = " and ".join(dict.fromkeys(names.get(key, "") for key in keys if key))
         if rest and set(keys) == set(clusters):
             owner = f"all {len(clusters)} clusters"

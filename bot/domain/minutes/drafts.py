@@ -79,15 +79,15 @@ class NotesDraft:
         return self.kind is not TextKind.NOTES
 
     def ticked(self, ticks: Mapping[int, bool]) -> "NotesDraft":
-        """Return it with these items ticked or unticked, by their index."""
+        """Return a copy with items ticked or unticked by index."""
         items = (
-            replace(each, selected=ticks.get(index, each.selected))
-            for index, each in enumerate(self.items)
+            replace(item, selected=ticks.get(index, item.selected))
+            for index, item in enumerate(self.items)
         )
         return replace(self, items=tuple(items))
 
     def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
-        """Return it with one item replaced; past the end, the item is added."""
+        """Return a copy with one item replaced; an index past the end appends it."""
         items = (*self.items[:index], item, *self.items[index + 1 :])
         return replace(self, items=items, revision=self.revision + 1)
 
@@ -122,7 +122,7 @@ class NotesPreview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportedNotes:
-    """What saving a draft changed; ``is_posted``: the channel gets new minutes."""
+    """What saving a draft changed; ``is_posted`` means the minutes were circulated."""
 
     sig_id: int
     record: MinutesSource
@@ -141,21 +141,21 @@ def meeting_for(
 
     ``past`` are the meetings that can have notes, the latest first.
     """
-    if named := next((e for e in past if e.number == parsed.meeting), None):
-        return named
+    if by_number := next((m for m in past if m.number == parsed.meeting), None):
+        return by_number
     day = parsed.held_on
     if day is None or day > today:
         return next(iter(past), None)
-    near = [each for each in past if abs(each.starts_local.date() - day) <= _NEAR]
-    return min(near, key=lambda e: abs(e.starts_local.date() - day), default=None)
+    near = [m for m in past if abs(m.starts_local.date() - day) <= _NEAR]
+    return min(near, key=lambda m: abs(m.starts_local.date() - day), default=None)
 
 
 def link_decisions(
     items: Sequence[NotesItem], stored: Iterable[Decision]
 ) -> list[NotesItem]:
     """Link proposed decisions to the stored ones that they duplicate."""
-    texts = {each.number: each.text for each in stored}
-    numbers = match_existing([each.text for each in items], texts)
+    texts = {decision.number: decision.text for decision in stored}
+    numbers = match_existing([item.text for item in items], texts)
     return [
         replace(item, numbers=(number,) if number else ())
         for item, number in zip(items, numbers, strict=True)
@@ -169,11 +169,11 @@ def link_actions(
     meeting: int | None,
     cluster_of: Mapping[str, str],
 ) -> list[NotesItem]:
-    """Return actions with the numbers of the stored ones that they repeat.
+    """Link proposed actions to the stored ones that they duplicate.
 
-    Actions of the same owner are matched first. Another owner's action is only the
-    same one if it is from this meeting (a correction) or is being reviewed.
-    ``cluster_of`` gives the cluster of each person, and of each cluster, by key.
+    Actions with the same owner are matched first. Another owner's action matches only
+    if it is from this meeting (a correction) or is being reviewed. ``cluster_of`` maps
+    each person's and cluster's key to its cluster's key.
     """
     linked = list(items)
     by_owner = defaultdict(list)
@@ -181,24 +181,24 @@ def link_actions(
         by_owner[item.owners, item.is_done or item.is_review].append(index)
     for is_strict in (True, False):
         for (owners, is_review), indexes in by_owner.items():
-            taken = {number for each in linked for number in each.numbers}
-            free = [
-                each
-                for each in stored
-                if each.number not in taken
-                and (each.is_open or each.meeting == meeting or is_review)
+            taken = {number for link in linked for number in link.numbers}
+            candidates = [
+                action
+                for action in stored
+                if action.number not in taken
+                and (action.is_open or action.meeting == meeting or is_review)
                 and (
-                    _is_owned(each, owners, cluster_of)
+                    _is_owned(action, owners, cluster_of)
                     if is_strict
-                    else each.meeting == meeting
+                    else action.meeting == meeting
                     or is_review
-                    or not (owners and each.owner)
+                    or not (owners and action.owner)
                 )
             ]
-            waiting = [index for index in indexes if not linked[index].numbers]
-            groups = _grouped(free, cluster_of, meeting) if waiting else {}
-            matches = match_existing([items[index].text for index in waiting], groups)
-            for index, numbers in zip(waiting, matches, strict=True):
+            unlinked = [index for index in indexes if not linked[index].numbers]
+            groups = _grouped(candidates, cluster_of, meeting) if unlinked else {}
+            matches = match_existing([items[index].text for index in unlinked], groups)
+            for index, numbers in zip(unlinked, matches, strict=True):
                 linked[index] = replace(items[index], numbers=numbers or ())
     return linked
 
@@ -208,11 +208,11 @@ def reviewed(
 ) -> Iterator[NotesItem]:
     """Yield linked actions as the preview offers them.
 
-    One that the notes report as done is offered as such if it is still open here.
+    An action that the notes report as done becomes a DONE item if it is still open.
     """
-    open_ones = {each.number for each in stored if each.is_open}
+    open_numbers = {action.number for action in stored if action.is_open}
     for item in items:
-        still_open = tuple(each for each in item.numbers if each in open_ones)
+        still_open = tuple(n for n in item.numbers if n in open_numbers)
         if item.is_done and still_open:
             yield replace(
                 item, kind=NotesItemKind.DONE, selected=True, numbers=still_open
@@ -224,14 +224,14 @@ def reviewed(
 
 
 def dropped(
-    items: Iterable[NotesItem], own: Iterable[ActionItem]
+    items: Iterable[NotesItem], stored: Iterable[ActionItem]
 ) -> Iterator[NotesItem]:
     """Yield an unticked offer to cancel each open action that the notes leave out."""
-    named = {number for each in items for number in each.numbers}
+    mentioned = {number for item in items for number in item.numbers}
     by_title = defaultdict(list)
-    for each in own:
-        if each.is_open and each.number not in named:
-            by_title[each.title].append(each.number)
+    for action in stored:
+        if action.is_open and action.number not in mentioned:
+            by_title[action.title].append(action.number)
     for title, numbers in by_title.items():
         yield NotesItem(
             kind=NotesItemKind.CANCEL, text=title, selected=False, numbers=(*numbers,)
@@ -246,8 +246,13 @@ def _is_owned(
     cluster = cluster_of.get(owner)
     if ALL_CLUSTERS in owners:
         return cluster == owner
-    is_theirs = any(cluster_of.get(each) == owner for each in owners)
-    return owner in owners or cluster in owners or is_theirs or not (owner or owners)
+    is_their_cluster = any(cluster_of.get(key) == owner for key in owners)
+    return (
+        owner in owners
+        or cluster in owners
+        or is_their_cluster
+        or not (owner or owners)
+    )
 
 
 def _grouped(
@@ -258,11 +263,13 @@ def _grouped(
     Among equal titles the first wins a match: this meeting's, then open ones.
     """
     groups = defaultdict(list)
-    for each in sorted(actions, key=lambda e: (e.meeting != meeting, not e.is_open)):
-        is_cluster = each.owner and cluster_of.get(each.owner) == each.owner
-        groups[each.title, each.meeting, 0 if is_cluster else each.number].append(each)
+    for action in sorted(actions, key=lambda a: (a.meeting != meeting, not a.is_open)):
+        is_cluster = action.owner and cluster_of.get(action.owner) == action.owner
+        groups[action.title, action.meeting, 0 if is_cluster else action.number].append(
+            action
+        )
     return {
-        tuple(sorted(each.number for each in group)): group[0].detail or title
+        tuple(sorted(copy.number for copy in group)): group[0].detail or title
         if title.endswith("…")
         else title
         for (title, *_), group in groups.items()

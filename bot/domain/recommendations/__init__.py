@@ -104,5 +104,5 @@ class RecommendationOptions(NamedTuple):
     practices: Mapping[str, str]
 
 
-FIELDS = {each.attribute: each for each in declared_fields(Recommendation)}
+FIELDS = {spec.attribute: spec for spec in declared_fields(Recommendation)}
 BLANK = Recommendation(number=0, title="", statement="", rationale="")

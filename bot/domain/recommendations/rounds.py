@@ -129,20 +129,20 @@ class RoundTally:
     @property
     def endorsed_by(self) -> tuple[str, ...]:
         """The keys of the clusters that explicitly supported it."""
-        return tuple(each.cluster for each in self.support)
+        return tuple(reply.cluster for reply in self.support)
 
     @property
     def dissent(self) -> str:
         """The objections to be printed, one paragraph each."""
-        return "\n\n".join(each.reason for each in self.against if each.is_printed)
+        return "\n\n".join(reply.reason for reply in self.against if reply.is_printed)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecommendationView:
     """A recommendation and its tally, as seen by one reader.
 
-    ``mine`` is the position of the reader's cluster. ``meeting`` is the number of the
-    meeting that adopted it. Individual positions are shown only to the group.
+    ``own_stance`` is the position of the reader's cluster. ``meeting`` is the number of
+    the meeting that adopted it. Individual positions are shown only to the group.
     """
 
     proposed: RecommendationRecord
@@ -196,9 +196,9 @@ class Facet(LabelledEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecommendationResult:
-    """The result of a command; ``standing`` is the recommendation's current state.
+    """The result of a command; ``view`` is the recommendation's current state.
 
-    If ``is_done`` is false, the recommendation had changed and nothing was saved.
+    If ``is_saved`` is false, the recommendation had changed in the meantime.
     ``changed`` then lists the differences, where known.
     """
 
@@ -208,32 +208,32 @@ class RecommendationResult:
 
 
 def tally_round(
-    proposed: RecommendationRecord, voices: Iterable[str], lineage: Lineage
+    record: RecommendationRecord, voters: Iterable[str], lineage: Lineage
 ) -> RoundTally:
-    """Tally the last round; ``voices`` are the keys of today's voting clusters.
+    """Tally the last round; ``voters`` are the keys of today's voting clusters.
 
     The order of the positions does not matter.
     """
-    ordered = sorted(proposed.positions, key=lambda each: (each.said_at, each.cluster))
-    latest, lineage_then = {each.cluster: each for each in ordered}, lineage
-    if proposed.round and (ended := proposed.round.ended_at):
-        successions = (each for each in lineage.successions if each.made_at <= ended)
+    ordered = sorted(record.positions, key=lambda p: (p.said_at, p.cluster))
+    latest, lineage_then = {p.cluster: p for p in ordered}, lineage
+    if record.round and (ended := record.round.ended_at):
+        successions = (s for s in lineage.successions if s.made_at <= ended)
         lineage_then = Lineage(tuple(successions), lineage.names)
     by_voter: defaultdict[str, list[ClusterStance]] = defaultdict(list)
     for cluster, position in latest.items():
         for voter in _current_voters(cluster, lineage_then):
             by_voter[voter].append(position)
     positions = [
-        replace(_effective_position(by_voter[e], lineage_then), cluster=e)
-        for e in sorted(by_voter)
+        replace(_effective_position(by_voter[voter], lineage_then), cluster=voter)
+        for voter in sorted(by_voter)
     ]
     support, live_with, against = (
-        tuple(each for each in positions if each.stance is stance) for stance in Stance
+        tuple(p for p in positions if p.stance is stance) for stance in Stance
     )
     replied = {
         voter for cluster in latest for voter in _current_voters(cluster, lineage)
     }
-    silent = tuple(sorted(set(voices) - replied))
+    silent = tuple(sorted(set(voters) - replied))
     return RoundTally(
         support=support, live_with=live_with, against=against, silent=silent
     )
@@ -244,7 +244,7 @@ def _current_voters(key: str, lineage: Lineage) -> frozenset[str]:
     voter = lineage.voice(key)
     if voter is not None:
         return frozenset({voter})
-    after = (_current_voters(each, lineage) for each in lineage.followers(key))
+    after = (_current_voters(follower, lineage) for follower in lineage.followers(key))
     return frozenset().union(*after)
 
 
@@ -253,11 +253,11 @@ def _effective_position(
 ) -> ClusterStance:
     """Return the position that counts among those of a cluster and its predecessors."""
     current = [
-        each
-        for each in positions
-        if not any(_is_replaced(each, other, lineage) for other in positions)
+        p
+        for p in positions
+        if not any(_is_replaced(p, other, lineage) for other in positions)
     ]
-    return max(current, key=lambda each: ([*Stance].index(each.stance), each.said_at))
+    return max(current, key=lambda p: ([*Stance].index(p.stance), p.said_at))
 
 
 def _is_replaced(
@@ -275,30 +275,34 @@ CONTENT_FACETS = frozenset(Facet) - {Facet.STATUS, Facet.ROUND}
 _LENGTH = 6
 
 
-def fingerprint(proposed: RecommendationRecord) -> str:
+def fingerprint(record: RecommendationRecord) -> str:
     """Return a fingerprint of a recommendation, with one hash per facet."""
-    return "".join(_facet_hashes(proposed).values())
+    return "".join(_facet_hashes(record).values())
 
 
-def changed_since(proposed: RecommendationRecord, seen: str) -> tuple[Facet, ...]:
+def changed_since(record: RecommendationRecord, seen: str) -> tuple[Facet, ...]:
     """Return the facets that have changed since the fingerprint ``seen``.
 
     A malformed fingerprint yields no facets.
     """
-    current = _facet_hashes(proposed)
+    current = _facet_hashes(record)
     before = [seen[at : at + _LENGTH] for at in range(0, len(seen), _LENGTH)]
     if len(before) != len(current):
         return ()
     return tuple(
-        each for each, old in zip(current, before, strict=True) if current[each] != old
+        facet
+        for facet, old in zip(current, before, strict=True)
+        if current[facet] != old
     )
 
 
-def _facet_hashes(proposed: RecommendationRecord) -> dict[Facet, str]:
-    value, consultation = proposed.recommendation, proposed.round
-    parts: dict[Facet, object] = {each: getattr(value, each) for each in CONTENT_FACETS}
+def _facet_hashes(record: RecommendationRecord) -> dict[Facet, str]:
+    value, consultation = record.recommendation, record.round
+    parts: dict[Facet, object] = {
+        facet: getattr(value, facet) for facet in CONTENT_FACETS
+    }
     parts[Facet.STATUS] = value.status.value
     parts[Facet.ROUND] = (
         (consultation.number, consultation.is_open) if consultation else None
     )
-    return {e: digest(repr(parts[e]))[:_LENGTH] for e in Facet}
+    return {facet: digest(repr(parts[facet]))[:_LENGTH] for facet in Facet}

@@ -69,10 +69,10 @@ NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 def from_sentence(sentence: str) -> Recommendation:
     """Prefill a recommendation from a sentence, inferring its addressees."""
     subject = _SHOULD.split(sentence[:_SUBJECT], maxsplit=1)
-    named = (
+    slugs = (
         slug for slug, words in _ADDRESSEE_PATTERNS.items() if words.search(subject[0])
     )
-    addressees = tuple(named) if subject[1:] else ()
+    addressees = tuple(slugs) if subject[1:] else ()
     return replace(BLANK, statement=normalise(sentence), addressees=addressees)
 
 
@@ -88,22 +88,22 @@ def is_reworded(before: Recommendation, after: Recommendation) -> bool:
     return bool(wording(before) != wording(after))
 
 
-def require_editable(proposed: RecommendationRecord) -> None:
+def require_editable(record: RecommendationRecord) -> None:
     """Check that a recommendation can still be edited.
 
     Raises:
         InvalidTransitionError: It has been decided, or a round is open.
     """
-    _require_undecided(proposed)
-    if proposed.has_open_round:
+    _require_undecided(record)
+    if record.has_open_round:
         raise InvalidTransitionError(
-            f"The clusters are being consulted on {proposed.ref}, so it can't be "
+            f"The clusters are being consulted on {record.ref}, so it can't be "
             "edited until the consultation closes."
         )
 
 
 def open_round(
-    proposed: RecommendationRecord, *, now: datetime, closes_at: datetime
+    record: RecommendationRecord, *, now: datetime, closes_at: datetime
 ) -> RecommendationRecord:
     """Open a consultation round.
 
@@ -111,54 +111,52 @@ def open_round(
         InvalidInputError: The deadline is too soon or too far away.
         InvalidTransitionError: It has been decided, or a round is already open.
     """
-    _require_undecided(proposed)
-    if proposed.has_open_round:
-        raise InvalidTransitionError(
-            f"A consultation on {proposed.ref} is already open."
-        )
+    _require_undecided(record)
+    if record.has_open_round:
+        raise InvalidTransitionError(f"A consultation on {record.ref} is already open.")
     if not now < closes_at <= now + LONGEST + SHORTEST:
         raise InvalidInputError({"closes_on": _INVALID_DEADLINE})
-    number = proposed.round.number + 1 if proposed.round else 1
+    number = record.round.number + 1 if record.round else 1
     return replace(
-        _with_status(proposed, RecommendationStatus.DISCUSSED),
+        _with_status(record, RecommendationStatus.DISCUSSED),
         round=Round(number=number, opened_at=now, closes_at=closes_at),
         positions=(),
     )
 
 
-def require_answerable(proposed: RecommendationRecord, now: datetime) -> None:
+def require_answerable(record: RecommendationRecord, now: datetime) -> None:
     """Check that clusters can reply to a recommendation.
 
     Raises:
         InvalidTransitionError: No round is open.
     """
-    if not proposed.accepts_replies(now):
+    if not record.accepts_replies(now):
         raise InvalidTransitionError(
-            f"There's no open consultation on {proposed.ref}. Check its status with "
-            f"/whitepaper recommend {proposed.ref}"
+            f"There's no open consultation on {record.ref}. Check its status with "
+            f"/whitepaper recommend {record.ref}"
         )
 
 
 def end_round(
-    proposed: RecommendationRecord, counted: RoundTally, *, now: datetime
+    record: RecommendationRecord, tally: RoundTally, *, now: datetime
 ) -> RecommendationRecord:
     """Close a round: adopt if no one objects, otherwise leave it to the chair.
 
     Raises:
         InvalidTransitionError: No round is open.
     """
-    if proposed.round is None or not proposed.round.is_open:
-        raise InvalidTransitionError(f"There's no open consultation on {proposed.ref}.")
-    ended = replace(proposed, round=replace(proposed.round, ended_at=now))
+    if record.round is None or not record.round.is_open:
+        raise InvalidTransitionError(f"There's no open consultation on {record.ref}.")
+    ended = replace(record, round=replace(record.round, ended_at=now))
     return (
         _with_status(ended, RecommendationStatus.ADOPTED)
-        if counted.is_consensus
+        if tally.is_consensus
         else ended
     )
 
 
 def apply_decision(
-    proposed: RecommendationRecord,
+    record: RecommendationRecord,
     status: RecommendationStatus,
     *,
     reason: str = "",
@@ -174,43 +172,42 @@ def apply_decision(
     Raises:
         InvalidTransitionError: The current status does not allow this decision.
     """
-    _require_step(proposed, status)
-    if other == proposed.recommendation.number:
-        raise InvalidTransitionError(f"{proposed.ref} can't replace itself.")
-    ended = proposed.round
+    _require_step(record, status)
+    if other == record.recommendation.number:
+        raise InvalidTransitionError(f"{record.ref} can't replace itself.")
+    ended = record.round
     if ended is not None and ended.is_open:
         ended = replace(ended, ended_at=now)
-    before = proposed.recommendation
+    before = record.recommendation
     decided = replace(before, status=status, dissent=dissent or before.dissent)
     return replace(
-        proposed, recommendation=decided, round=ended, other=other, reason=reason
+        record, recommendation=decided, round=ended, other=other, reason=reason
     )
 
 
-def _require_step(proposed: RecommendationRecord, status: RecommendationStatus) -> None:
-    if proposed.status is status and status is not RecommendationStatus.DISCUSSED:
-        raise InvalidTransitionError(f"{proposed.ref} has already been {status}.")
-    if proposed.status not in _ALLOWED_FROM[status]:
+def _require_step(record: RecommendationRecord, status: RecommendationStatus) -> None:
+    if record.status is status and status is not RecommendationStatus.DISCUSSED:
+        raise InvalidTransitionError(f"{record.ref} has already been {status}.")
+    if record.status not in _ALLOWED_FROM[status]:
         message = (
-            f"{proposed.ref} has been {proposed.status}, so it can't be marked as "
-            f"{status}."
+            f"{record.ref} has been {record.status}, so it can't be marked as {status}."
         )
         raise InvalidTransitionError(message)
 
 
-def _require_undecided(proposed: RecommendationRecord) -> None:
-    if not proposed.is_open:
-        message = f"{proposed.ref} has already been {proposed.status}."
+def _require_undecided(record: RecommendationRecord) -> None:
+    if not record.is_open:
+        message = f"{record.ref} has already been {record.status}."
         raise InvalidTransitionError(message)
 
 
 def _with_status(
-    proposed: RecommendationRecord, status: RecommendationStatus
+    record: RecommendationRecord, status: RecommendationStatus
 ) -> RecommendationRecord:
-    changed = replace(proposed.recommendation, status=status)
-    return replace(proposed, recommendation=changed)
+    changed = replace(record.recommendation, status=status)
+    return replace(record, recommendation=changed)
 
 
-def is_overdue(proposed: RecommendationRecord, now: datetime) -> bool:
-    """Whether a round is over and was not counted yet."""
-    return proposed.has_open_round and not proposed.accepts_replies(now)
+def is_overdue(record: RecommendationRecord, now: datetime) -> bool:
+    """Whether a round is past its deadline but has not been tallied."""
+    return record.has_open_round and not record.accepts_replies(now)

@@ -44,29 +44,33 @@ _ON_REQUEST = {
 
 def send_requested(work: UnitOfWork, person_id: int, purpose: LinkPurpose) -> None:
     """Send a requested email, at most once a day."""
-    if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
-        matter = EmailRequest(purpose, work.now + _DAY)
-        stamp = f"{work.today}:{_secret_hash(box)}"
-        outbox.enqueue(work.session, _message(work, box, matter, stamp))
+    if mailbox := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+        request = EmailRequest(purpose, work.now + _DAY)
+        stamp = f"{work.today}:{_secret_hash(mailbox)}"
+        outbox.enqueue(work.session, _message(work, mailbox, request, stamp))
 
 
 def welcome(work: UnitOfWork, person_id: int) -> None:
     """Send a new subscriber the meeting invitations already announced."""
-    if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
-        calendars.catch_up(work, EmailRecipient(member=box.member, email=box.address))
+    if mailbox := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+        calendars.catch_up(
+            work, EmailRecipient(member=mailbox.member, email=mailbox.address)
+        )
 
 
 def plan_all(db: Database, clock: Clock) -> None:
     """Enqueue any emails that are due, opening a write transaction only if needed."""
     with db.read() as session:
-        groups = [sigs.get(session, each) for each in mailboxes.groups(session)]
+        groups = [sigs.get(session, sig_id) for sig_id in mailboxes.groups(session)]
         new = [
             message
             for sig in groups
-            for box in mailboxes.of_group(session, sig.id).values()
+            for mailbox in mailboxes.of_group(session, sig.id).values()
             for message in _due_messages(
-                UserUnitOfWork.for_caller(Caller.of(sig, box.member), session, clock()),
-                box,
+                UserUnitOfWork.for_caller(
+                    Caller.of(sig, mailbox.member), session, clock()
+                ),
+                mailbox,
             )
             if outbox.by_key(session, message.key) is None
         ]
@@ -78,54 +82,57 @@ def plan_all(db: Database, clock: Clock) -> None:
 def mailbox_of(db: Database, message: OutboxMessage) -> Mailbox | None:
     """Return the mailbox that a message is addressed to."""
     with db.read() as session:
-        boxes = mailboxes.of_group(session, message.sig_id)
-    return boxes.get(calendars.person_of(message.recipient))
+        by_person = mailboxes.of_group(session, message.sig_id)
+    return by_person.get(calendars.person_of(message.recipient))
 
 
 def for_message(
     db: Database, message: OutboxMessage, *, now: datetime
 ) -> EmailContent | None:
     """Return an email's content, or None if it is obsolete."""
-    box, purpose = mailbox_of(db, message), LinkPurpose(message.key.split(":")[1])
-    if box is None or (
-        purpose in _ON_REQUEST and not message.key.endswith(_secret_hash(box))
+    mailbox, purpose = mailbox_of(db, message), LinkPurpose(message.key.split(":")[1])
+    if mailbox is None or (
+        purpose in _ON_REQUEST and not message.key.endswith(_secret_hash(mailbox))
     ):
         return None
     with db.read() as session:
         sig = sigs.get(session, message.sig_id)
-        work = UserUnitOfWork.for_caller(Caller.of(sig, box.member), session, now)
-        letter = EmailContent(
-            sig=sig, to=box, purpose=purpose, matters=[*_pending_requests(work, box)]
+        work = UserUnitOfWork.for_caller(Caller.of(sig, mailbox.member), session, now)
+        content = EmailContent(
+            sig=sig,
+            to=mailbox,
+            purpose=purpose,
+            matters=[*_pending_requests(work, mailbox)],
         )
         if purpose in {LinkPurpose.WEEK, LinkPurpose.SETTINGS}:
-            return _digest(work, letter)
+            return _digest(work, content)
     if purpose in _ON_REQUEST:
-        asked = EmailRequest(purpose, now + _ON_REQUEST[purpose])
-        is_done = purpose is LinkPurpose.AGREE and box.agreed_at
-        return None if is_done else replace(letter, matters=[asked])
+        request = EmailRequest(purpose, now + _ON_REQUEST[purpose])
+        is_done = purpose is LinkPurpose.AGREE and mailbox.agreed_at
+        return None if is_done else replace(content, matters=[request])
     target = purpose, message.object_id
-    matters = [each for each in letter.matters if (each.purpose, each.about) == target]
-    return replace(letter, matters=matters) if matters else None
+    requests = [r for r in content.matters if (r.purpose, r.about) == target]
+    return replace(content, matters=requests) if requests else None
 
 
-def _due_messages(work: UserUnitOfWork, box: Mailbox) -> Iterator[OutboxMessage]:
-    if not box.agreed_at or has_expired(box.member.place, work.today):
+def _due_messages(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[OutboxMessage]:
+    if not mailbox.agreed_at or has_expired(mailbox.member.place, work.today):
         return
-    person = box.member.person
+    person = mailbox.member.person
     is_reminded = person.is_reminded and not person.is_paused(work.today)
-    for matter in _pending_requests(work, box):
-        is_soon = is_reminded and matter.until - work.now < _SOON
-        yield _message(work, box, matter, "last" if is_soon else "first")
-    local = work.now.astimezone(work.sig.zone_for(box.member.person.zone))
+    for request in _pending_requests(work, mailbox):
+        is_soon = is_reminded and request.until - work.now < _SOON
+        yield _message(work, mailbox, request, "last" if is_soon else "first")
+    local = work.now.astimezone(work.sig.zone_for(mailbox.member.person.zone))
     if is_reminded and local.weekday() == _MONDAY and local.hour >= _MORNING:
         week = EmailRequest(LinkPurpose.WEEK, work.now + _SOON)
-        yield _message(work, box, week, str(local.date()))
+        yield _message(work, mailbox, week, str(local.date()))
 
 
-def _pending_requests(work: UserUnitOfWork, box: Mailbox) -> Iterator[EmailRequest]:
+def _pending_requests(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[EmailRequest]:
     """Yield the polls, surveys and ideas awaiting a subscriber's response."""
     session, actor = work.session, work.caller.actor
-    if not box.agreed_at:
+    if not mailbox.agreed_at:
         return
     if actor.cluster_id and work.may(Permission.ANSWER_POLL):
         for poll in polls.polls(session, work.sig.id):
@@ -134,12 +141,12 @@ def _pending_requests(work: UserUnitOfWork, box: Mailbox) -> Iterator[EmailReque
                 yield EmailRequest(
                     LinkPurpose.POLL, poll.deadline_at, poll.id, poll.title
                 )
-    for each in surveys.open_survey_views(work, actor):
-        if each.may_answer and each.own is None:
-            asks = "Practices about " if each.call.is_for_practices else ""
-            title = asks + each.call.text
+    for view in surveys.open_survey_views(work, actor):
+        if view.may_answer and view.own is None:
+            prefix = "Practices about " if view.call.is_for_practices else ""
+            title = prefix + view.call.text
             yield EmailRequest(
-                LinkPurpose.CALL, each.call.closes_at, each.call.id, title
+                LinkPurpose.CALL, view.call.closes_at, view.call.id, title
             )
     for idea in follow_ups.of_author(session, work.sig.id, actor.person_id):
         is_due = is_time(idea.submitted_at or work.now, work.now)
@@ -148,40 +155,40 @@ def _pending_requests(work: UserUnitOfWork, box: Mailbox) -> Iterator[EmailReque
             yield EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
 
 
-def _digest(work: UserUnitOfWork, letter: EmailContent) -> EmailContent | None:
+def _digest(work: UserUnitOfWork, content: EmailContent) -> EmailContent | None:
     """Add meetings and own actions to a digest; return None if nothing is pending."""
     upcoming, actor = outlook.load_outlook(work), work.caller.actor
     if not work.may(Permission.READ_MEETINGS):
         upcoming = Outlook()
-    meetings = [each for each in upcoming.meetings if actor.may_attend(each.number)]
+    meetings = [m for m in upcoming.meetings if actor.may_attend(m.number)]
     actions = [
-        each
-        for each in upcoming.actions
-        if actor.person_id in each.people or actor.cluster_id in each.clusters
+        view
+        for view in upcoming.actions
+        if actor.person_id in view.people or actor.cluster_id in view.clusters
     ]
     unanswered = [
-        EmailRequest(LinkPurpose.MEETING, each.starts_at, each.id, each.title)
-        for each in meetings
-        if each.starts_at - work.now < GRACE
+        EmailRequest(LinkPurpose.MEETING, m.starts_at, m.id, m.title)
+        for m in meetings
+        if m.starts_at - work.now < GRACE
         and actor.person_id
-        not in {rsvp.person_id for rsvp in rsvps.of_meeting(work.session, each.id)}
+        not in {rsvp.person_id for rsvp in rsvps.of_meeting(work.session, m.id)}
     ]
-    matters = [*unanswered, *letter.matters]
-    if letter.purpose is LinkPurpose.WEEK and not (matters or actions):
+    requests = [*unanswered, *content.matters]
+    if content.purpose is LinkPurpose.WEEK and not (requests or actions):
         return None
     personal = Outlook(meetings=meetings, actions=actions)
-    return replace(letter, matters=matters, outlook=personal)
+    return replace(content, matters=requests, outlook=personal)
 
 
-def _secret_hash(box: Mailbox) -> str:
+def _secret_hash(mailbox: Mailbox) -> str:
     """Return a hash that changes with the address or links but reveals neither."""
-    return digest(box.secret)[:8]
+    return digest(mailbox.secret)[:8]
 
 
 def _message(
-    work: UnitOfWork, box: Mailbox, matter: EmailRequest, stamp: str
+    work: UnitOfWork, mailbox: Mailbox, request: EmailRequest, stamp: str
 ) -> OutboxMessage:
-    person_id = box.member.person.id
-    key = f"letter:{matter.purpose}:{matter.about}:{work.sig.id}:{person_id}:{stamp}"
-    to, until = calendars.mailbox(person_id), matter.until
-    return work.message(MessageKind.LETTER, matter.about, to=to, key=key, until=until)
+    person_id = mailbox.member.person.id
+    key = f"letter:{request.purpose}:{request.about}:{work.sig.id}:{person_id}:{stamp}"
+    to, until = calendars.mailbox(person_id), request.until
+    return work.message(MessageKind.LETTER, request.about, to=to, key=key, until=until)

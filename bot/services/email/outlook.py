@@ -24,13 +24,13 @@ def load_outlook(work: UnitOfWork) -> Outlook:
     session, sig_id = work.session, work.sig.id
     scheduled = meetings.all_meetings(session, sig_id)
     upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
-    to_do = common.views_where(work, lambda each: each.is_open)
-    newest = reversed(editions.all_editions(session, sig_id))
+    open_actions = common.views_where(work, lambda action: action.is_open)
+    newest_first = reversed(editions.all_editions(session, sig_id))
     return Outlook(
-        meetings=sorted(upcoming, key=lambda each: each.starts_at)[:_MEETINGS],
-        actions=sorted(to_do, key=lambda each: each.action.place),
+        meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MEETINGS],
+        actions=sorted(open_actions, key=lambda view: view.action.place),
         edition=next(
-            (e for e in newest if e.state is not EditionState.WITHDRAWN), None
+            (e for e in newest_first if e.state is not EditionState.WITHDRAWN), None
         ),
     )
 

@@ -17,7 +17,7 @@ from bot.services.group.callers import Caller
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from storage.common.database import Database
-from storage.group import mailboxes as mailboxe_rows
+from storage.group import mailboxes as mailbox_rows
 from storage.group import members, sigs
 from storage.meetings import calendars
 
@@ -30,15 +30,15 @@ _LINK_EXPIRED = (
 @query(None, after_access=True)
 def subscriptions(work: UserUnitOfWork) -> Subscriptions:
     """Return the caller's mailbox and, for leaders, those of members without Slack."""
-    boxes = mailboxe_rows.of_group(work.session, work.sig.id)
+    mailboxes = mailbox_rows.of_group(work.session, work.sig.id)
     others = [
-        each
-        for each in boxes.values()
-        if each.member.place.cluster_id and not each.member.person.user_id
+        mailbox
+        for mailbox in mailboxes.values()
+        if mailbox.member.place.cluster_id and not mailbox.member.person.user_id
     ]
     return Subscriptions(
         sig_id=work.sig.id,
-        own=boxes.get(work.caller.person.id),
+        own=mailboxes.get(work.caller.person.id),
         others=others if work.may(Permission.MANAGE_MEMBERS) else None,
     )
 
@@ -54,18 +54,18 @@ def invite(work: UserUnitOfWork, *, typed: FormValues) -> None:
     """Invite someone without Slack to represent a cluster; one person per address."""
     session, sig_id, form = work.session, work.sig.id, FormReader(typed)
     sigs.lock(session, sig_id)
-    offered = {each.key: each.id for each in work.active_clusters()}
+    cluster_ids = {each.key: each.id for each in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""
-    if form.raw("cluster") not in offered:
+    if form.raw("cluster") not in cluster_ids:
         form.add_error("cluster", "Please select one of the group's clusters.")
     form.raise_errors()
     address, cluster_id = (
         parse_email_address(form.raw("email")),
-        offered[form.raw("cluster")],
+        cluster_ids[form.raw("cluster")],
     )
     by_address = {
-        e.address.lower(): e.member
-        for e in mailboxe_rows.of_group(session, sig_id).values()
+        mailbox.address.lower(): mailbox.member
+        for mailbox in mailbox_rows.of_group(session, sig_id).values()
     }
     if existing := by_address.get(address.lower()):
         if existing.place.cluster_id != cluster_id:
@@ -86,14 +86,14 @@ def invite(work: UserUnitOfWork, *, typed: FormValues) -> None:
 @command(None)
 def agree(work: UserUnitOfWork) -> None:
     """Confirm the caller's subscription."""
-    mailboxe_rows.agree(work.session, work.sig.id, work.caller.person.id, work.now)
+    mailbox_rows.agree(work.session, work.sig.id, work.caller.person.id, work.now)
     notifications.welcome(work, work.caller.person.id)
 
 
 @command(None, after_access=True)
 def renew(work: UserUnitOfWork) -> None:
     """Revoke all the caller's links and send new ones for anything still open."""
-    mailboxe_rows.renew(work.session, work.sig.id, work.caller.person.id)
+    mailbox_rows.renew(work.session, work.sig.id, work.caller.person.id)
     notifications.send_requested(work, work.caller.person.id, LinkPurpose.SETTINGS)
 
 
@@ -102,10 +102,10 @@ def stop(work: UserUnitOfWork, *, person_id: int) -> None:
     """Delete an address; someone without Slack also leaves the group."""
     if person_id != work.caller.person.id:
         work.require(Permission.MANAGE_MEMBERS)
-    if box := mailboxe_rows.of_group(work.session, work.sig.id).get(person_id):
-        mailboxe_rows.remove(work.session, work.sig.id, person_id)
+    if mailbox := mailbox_rows.of_group(work.session, work.sig.id).get(person_id):
+        mailbox_rows.remove(work.session, work.sig.id, person_id)
         calendars.set_email(work.session, work.sig.id, person_id, "")
-        if not box.member.person.user_id:
+        if not mailbox.member.person.user_id:
             end_membership(work, person_id)
 
 
@@ -117,21 +117,25 @@ def verify_link(db: Database, clock: Clock, token: str) -> tuple[SignedLink, Cal
     """
     link = parse_token(token)
     with db.read() as session:
-        box = (
-            mailboxe_rows.of_group(session, link.sig_id).get(link.person_id)
+        mailbox = (
+            mailbox_rows.of_group(session, link.sig_id).get(link.person_id)
             if link
             else None
         )
-        if link is None or box is None or not box.accepts_token(token, link, clock()):
+        if (
+            link is None
+            or mailbox is None
+            or not mailbox.accepts_token(token, link, clock())
+        ):
             raise NotFoundError(_LINK_EXPIRED)
-        return link, Caller.of(sigs.get(session, link.sig_id), box.member)
+        return link, Caller.of(sigs.get(session, link.sig_id), mailbox.member)
 
 
 def _request_confirmation(work: UnitOfWork, person_id: int, address: str) -> None:
     key = (work.session, work.sig.id, person_id)
-    existing = mailboxe_rows.of_group(work.session, work.sig.id).get(person_id)
+    existing = mailbox_rows.of_group(work.session, work.sig.id).get(person_id)
     if existing is None or existing.address.lower() != address.lower():
-        mailboxe_rows.remove(*key)
-        mailboxe_rows.ensure(*key)
+        mailbox_rows.remove(*key)
+        mailbox_rows.ensure(*key)
         calendars.set_email(*key, address)
     notifications.send_requested(work, person_id, LinkPurpose.AGREE)

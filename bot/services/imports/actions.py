@@ -72,8 +72,10 @@ def apply_change(
 def _update(
     work: UserUnitOfWork, *, item: ActionItem, values: Mapping[str, Any]
 ) -> None:
-    then = partial(changed, values=values, today=work.today, by=work.caller.person.id)
+    transform = partial(
+        changed, values=values, today=work.today, by=work.caller.person.id
+    )
     verb = verb_of(values)
     action_commands.apply_change(
-        work, item.number, then, verb, version=item.version, is_told=True
+        work, item.number, transform, verb, version=item.version, is_told=True
     )

@@ -37,7 +37,7 @@ from storage import meetings
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members
-from storage.imports import rows as row_rows
+from storage.imports import rows as imported_rows
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -61,7 +61,7 @@ def apply_plan(
             require_permission(clock, caller, PERMISSIONS[table.kind])
     with db.read() as session:  # a meeting may have been scheduled since the preview
         existing = meetings.all_meetings(session, caller.sig.id)
-    starts = {each.starts_at for each in existing if each.status in UPCOMING}
+    starts = {m.starts_at for m in existing if m.status in UPCOMING}
 
     def rows(table: PlannedTable) -> Iterator[PlannedRow]:
         for row in table.rows:
@@ -92,12 +92,14 @@ def for_operator(db: Database, sig: Sig, sponsor: str | None) -> Caller:
         practice_imports.sponsor(db, sig, sponsor).person.id if sponsor else None
     )
     with db.read() as session:
-        people = [each for each in members.roster(session, sig.id) if each.is_active]
-    for each in sorted(people, key=lambda each: not each.person.user_id):
-        if each.person.id == representative_id or (
-            not representative_id and each.place.role in LEADERS
+        people = [
+            member for member in members.roster(session, sig.id) if member.is_active
+        ]
+    for member in sorted(people, key=lambda member: not member.person.user_id):
+        if member.person.id == representative_id or (
+            not representative_id and member.place.role in LEADERS
         ):
-            return Caller.of(sig, each)
+            return Caller.of(sig, member)
     raise NotFoundError(
         "The group doesn't have a chair yet. Run /sig setup in Slack first."
     )
@@ -124,8 +126,11 @@ class _RowSaver:
             return
         key = self.row.key
         with self.db.begin() as session:
-            if not row_rows.add(session, key, self.clock()):
-                if since and (row_rows.imported_at(session, key) or since) >= since:
+            if not imported_rows.add(session, key, self.clock()):
+                if (
+                    since
+                    and (imported_rows.imported_at(session, key) or since) >= since
+                ):
                     return
                 raise InvalidInputError({"row": ALREADY_EXISTS})
         if kind is TableKind.DATES:
@@ -156,13 +161,13 @@ class _RowSaver:
         if contact:
             with self.db.read() as session:
                 active = cluster_rows.active(session, self.caller.sig.id)
-            key = names.same_as(name, ((each.name, each.key) for each in active))
+            key = names.same_as(name, ((c.name, c.key) for c in active))
             self._run(subscriptions.invite, typed=contact | {"cluster": key})
 
     def _meeting(self) -> None:
-        typed = self.row.values | {"repeats": Repeats.ONCE}
+        values = self.row.values | {"repeats": Repeats.ONCE}
         scheduled = self._run(
-            creation.schedule, nonce=self.row.key, typed=typed
+            creation.schedule, nonce=self.row.key, typed=values
         ).meetings
         if not scheduled:
             raise InvalidInputError({"row": ALREADY_EXISTS})

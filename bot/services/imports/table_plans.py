@@ -37,7 +37,7 @@ from bot.domain.practices.validation import check_lengths, require_valid
 from bot.services.group.owners import SlackNames, named_members
 from bot.services.group.unit_of_work import UserUnitOfWork, query
 from storage import actions, meetings, practices
-from storage.imports import rows as row_rows
+from storage.imports import rows as imported_rows
 
 PERMISSIONS = {
     TableKind.PRACTICES: Permission.SUBMIT_PRACTICE,
@@ -85,7 +85,9 @@ def action_change(row: PlannedRow) -> RecordChange:
     """Convert a planned action item into the change that creates it."""
     types: dict[str, Any] = {"title": str, "detail": str, "due_on": date.fromisoformat}
     types |= {"owner": str, "status": ActionStatus}
-    values = {e: read(row.values[e]) for e, read in types.items() if e in row.values}
+    values = {
+        key: read(row.values[key]) for key, read in types.items() if key in row.values
+    }
     return RecordChange(title=values["title"], values=values, cells={})
 
 
@@ -146,7 +148,7 @@ class _ImportPlanner:
         # Clusters are matched by name instead, so a later import can still invite the
         # contact.
         is_known = key in self.seen or (
-            kind is not TableKind.MEMBERS and row_rows.imported_at(session, key)
+            kind is not TableKind.MEMBERS and imported_rows.imported_at(session, key)
         )
         # The keys of imported rows expire, but the records remain.
         if is_known or (
@@ -197,7 +199,7 @@ class _ImportPlanner:
         values |= {"owner": owner, "status": None if is_open else status.value}
         planned = replace(
             planned,
-            summary=f"{title}: {', '.join(each for each in facts if each)}",
+            summary=f"{title}: {', '.join(fact for fact in facts if fact)}",
             values={name: value for name, value in values.items() if value},
         )
         source = f"table:{self.work.caller.person.id}:{action_change(planned).digest}"
@@ -209,12 +211,12 @@ class _ImportPlanner:
 
     def _owner(self, row: RowReader) -> tuple[str | None, str]:
         """Return the owner's key and name; extra or unknown names are kept as text."""
-        written, directory = row["owner"], self._directory
-        if means_everyone(written):
+        text, directory = row["owner"], self._directory
+        if means_everyone(text):
             return ALL_CLUSTERS, "all clusters"
-        if written not in self._owners:
-            self._owners[written] = self._match(written)
-        keys = self._owners[written]
+        if text not in self._owners:
+            self._owners[text] = self._match(text)
+        keys = self._owners[text]
         if len(keys) != 1 or keys[0] is None:
             is_first = keys and keys[0]
             reason = (
@@ -225,11 +227,11 @@ class _ImportPlanner:
             return None, "no owner yet"
         person_id = directory.find(keys[0])[0]
         person = next(
-            (e.person for e in self._roster if e.person.id == person_id), None
+            (m.person for m in self._roster if m.person.id == person_id), None
         )
         return keys[0], (person and person.display_name) or directory.names[keys[0]]
 
-    def _match(self, written: str) -> list[str | None]:
+    def _match(self, text: str) -> list[str | None]:
         directory = self._directory
 
         def key_of(owner: Owner | None) -> str | None:
@@ -241,13 +243,13 @@ class _ImportPlanner:
         exact = [
             key
             for key, name in directory.names.items()
-            if names.are_same(name, written)
-            or written == key
-            or (written.startswith("@") and key.endswith(f".{written[1:]}"))
+            if names.are_same(name, text)
+            or text == key
+            or (text.startswith("@") and key.endswith(f".{text[1:]}"))
         ]
         if len(exact) == 1:
             return [*exact]
-        return [key_of(each.owner) for each in self._index.resolve_each(written)]
+        return [key_of(match.owner) for match in self._index.resolve_each(text)]
 
     def _member(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
         name, facts = row.label("cluster"), []
@@ -257,35 +259,35 @@ class _ImportPlanner:
         is_new = cluster is None and self.new_clusters.isdisjoint(names.keys(name))
         contact = self._contact(row)
         if is_new:
-            values["cluster"] = typed = self._new_cluster(row, name)
-            place = ", ".join(filter(None, (typed["city"], typed["country"])))
-            facts += [f"a new cluster ({place})", typed["website"]]
+            values["cluster"] = basics = self._new_cluster(row, name)
+            place = ", ".join(filter(None, (basics["city"], basics["country"])))
+            facts += [f"a new cluster ({place})", basics["website"]]
         elif not contact:
             raise InvalidInputError({"cluster": ALREADY_EXISTS})
         elif row["country"] or row["city"] or row["website"]:
             row.doubts.append("the cluster already exists, so its details won't change")
         if contact:
             values["contact"] = contact
-            who = f"{contact['name']} ({contact['email']})"
-            facts.append(f"{who} will be invited to take part by email")
+            invitee = f"{contact['name']} ({contact['email']})"
+            facts.append(f"{invitee} will be invited to take part by email")
         summary = f"{values['name']}: {'; '.join(filter(None, facts))}"
         return replace(planned, summary=summary, values=values)
 
     def _new_cluster(self, row: RowReader, name: str) -> dict[str, str]:
         country = row.country("country", "city") or ""
-        typed = {"name": name, "country": country, "city": row["city"]}
-        typed["website"] = row.address("website")
-        form = FormReader(typed)
+        values = {"name": name, "country": country, "city": row["city"]}
+        values["website"] = row.address("website")
+        form = FormReader(values)
         cluster_rules.read_basics(form, cluster_rules.BLANK)
-        if former := names.same_as(name, ((e.name, e) for e in self._all_clusters)):
+        if former := names.same_as(name, ((c.name, c) for c in self._all_clusters)):
             form.add_error("name", f"{former.name} is a former member of the group.")
         form.raise_errors()
-        if row["website"] and not typed["website"]:
+        if row["website"] and not values["website"]:
             row.doubt("website", "isn't a web address and will be skipped")
         if row["country"] and not row.country("country"):
             row.doubt("country", "isn't a country, so I used the city instead")
         self.new_clusters.update(names.keys(name))
-        return typed
+        return values
 
     def _contact(self, row: RowReader) -> dict[str, str] | None:
         addresses = EMAIL_ADDRESS.findall(row["email"])
@@ -305,8 +307,8 @@ class _ImportPlanner:
 
     def _meeting(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
         zone = self.work.sig.zone
-        typed = {**self.defaults, **meeting_rows.read(row, zone=zone), "zone": zone}
-        form = FormReader(typed)
+        values = {**self.defaults, **meeting_rows.read(row, zone=zone), "zone": zone}
+        form = FormReader(values)
         meeting = read_meeting(form, now=self.work.now).meeting
         form.raise_errors()
         if meeting.starts_at in self._starts:
@@ -324,7 +326,7 @@ class _ImportPlanner:
 
     def _cluster(self, name: str) -> Cluster | None:
         matches = {
-            e.id: e for key in names.keys(name) for e in self._named.get(key, ())
+            c.id: c for key in names.keys(name) for c in self._named.get(key, ())
         }
         return matches.popitem()[1] if len(matches) == 1 else None
 
@@ -343,7 +345,7 @@ class _ImportPlanner:
     @cached_property
     def _starts(self) -> set[datetime]:
         existing = meetings.all_meetings(self.work.session, self.work.sig.id)
-        return {each.starts_at for each in existing if each.status in UPCOMING}
+        return {m.starts_at for m in existing if m.status in UPCOMING}
 
 
 def _facts(content: PracticeContent) -> list[str]:
@@ -354,4 +356,4 @@ def _facts(content: PracticeContent) -> list[str]:
         content.start and f"from {content.start}",
         content.end and f"to {content.end}",
     )
-    return [each for each in (content.country, *dates, amount) if each]
+    return [fact for fact in (content.country, *dates, amount) if fact]

@@ -72,12 +72,14 @@ def edit(
     """
     tidied, meeting = rules.tidy_body(body), _locked(work, number)
     rules.require_open(meeting)
-    newest = _newest(work, meeting)
-    if newest is not None and newest.body == tidied:
-        return EditResult(stored=newest)  # unchanged, or a repeated submission
-    if newest is not None and newest.revision != revision:
-        typed = MinutesVersion(revision=revision, body=tidied, sha256=digest(tidied))
-        return EditResult(stored=newest, typed=typed)
+    latest = _newest(work, meeting)
+    if latest is not None and latest.body == tidied:
+        return EditResult(stored=latest)  # unchanged, or a repeated submission
+    if latest is not None and latest.revision != revision:
+        submitted = MinutesVersion(
+            revision=revision, body=tidied, sha256=digest(tidied)
+        )
+        return EditResult(stored=latest, typed=submitted)
     reason = normalise_line(reason)[: rules.MAX_REASON]
     stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     _changed(work, meeting, "wrote minutes")
@@ -93,14 +95,15 @@ def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersi
     meeting = _locked(work, number)
     rules.require_open(meeting)
     versions = {
-        each.revision: each for each in minutes_rows.versions(work.session, meeting.id)
+        version.revision: version
+        for version in minutes_rows.versions(work.session, meeting.id)
     }
     old = versions.get(revision)
     if old is None:
         raise NotFoundError(f"These minutes have no version {revision}.")
-    newest = versions[max(versions)]
-    if newest.body == old.body:
-        return newest
+    latest = versions[max(versions)]
+    if latest.body == old.body:
+        return latest
     reason = f"Restored from version {revision}"
     stored = _write(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
     _changed(work, meeting, "restored minutes")
@@ -121,19 +124,19 @@ def circulate(
     ``body`` is the text as shown, based on version ``revision``.
     """
     tidied, meeting = rules.tidy_body(body), _locked(work, number)
-    status, newest = rules.circulated(meeting), _newest(work, meeting)
-    if newest is not None and newest.revision != revision:
-        if newest.body == tidied:  # a double click
+    status, latest = rules.circulated(meeting), _newest(work, meeting)
+    if latest is not None and latest.revision != revision:
+        if latest.body == tidied:  # a double click
             return record_of(work, meeting)
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {meeting.ref}. Check them "
             f"with /meeting minutes {meeting.ref} before circulating them."
         )
-    if newest is None or newest.body != tidied:
+    if latest is None or latest.body != tidied:
         reason = "As circulated"
-        newest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
+        latest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     minutes_rows.set_status(work.session, meeting.id, status)
-    key = _circulated_key(meeting.id, newest.revision)
+    key = _circulated_key(meeting.id, latest.revision)
     work.post_news(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
     _changed(work, meeting, "circulated")
     return _after_status_change(work, number)
@@ -148,11 +151,11 @@ def publish(
     is_posted: bool,
 ) -> bool:
     """Save a text as the latest version and return whether it is being posted."""
-    meeting, newest, tidied = record.meeting, record.newest, rules.tidy_body(body)
-    if newest is None or newest.body != tidied:
+    meeting, latest, tidied = record.meeting, record.newest, rules.tidy_body(body)
+    if latest is None or latest.body != tidied:
         reason = normalise_line(reason)[: rules.MAX_REASON]
-        newest = _write(work, meeting, tidied, takes_in=record.takes_in, reason=reason)
-    key = _circulated_key(meeting.id, newest.revision)
+        latest = _write(work, meeting, tidied, takes_in=record.takes_in, reason=reason)
+    key = _circulated_key(meeting.id, latest.revision)
     is_new = is_posted and outbox.by_key(work.session, key) is None
     if is_new:
         minutes_rows.set_status(work.session, meeting.id, rules.circulated(meeting))
@@ -187,10 +190,10 @@ def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSourc
         return record
     _require_finished(record, revision)
     running = [
-        each.id
-        for each in meeting_rows.all_meetings(work.session, work.sig.id)
-        if each.at(work.now).status is MeetingStatus.IN_PROGRESS
-        and each.id != meeting.id
+        other.id
+        for other in meeting_rows.all_meetings(work.session, work.sig.id)
+        if other.at(work.now).status is MeetingStatus.IN_PROGRESS
+        and other.id != meeting.id
     ]
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(
@@ -229,12 +232,12 @@ def suggest_correction(
 @command(Permission.WRITE_MINUTES)
 def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback:
     """Mark a correction as resolved. Idempotent."""
-    answer = minutes_rows.answer(work.session, work.sig.id, answer_id)
-    meeting = current(work, answer.meeting)
+    feedback = minutes_rows.answer(work.session, work.sig.id, answer_id)
+    meeting = current(work, feedback.meeting)
     is_new = minutes_rows.settle(work.session, answer_id)
     if is_new:
         _changed(work, meeting, "settled")
-    return SavedFeedback(answer=answer, is_new=is_new)
+    return SavedFeedback(answer=feedback, is_new=is_new)
 
 
 @meeting_loader
@@ -248,7 +251,7 @@ def for_message(
 
 # Finds the post of circulated minutes that a refresh message updates.
 circulated_message = earlier_message_loader(
-    lambda e: "".join(e.key.partition(":circulated")[:2])
+    lambda message: "".join(message.key.partition(":circulated")[:2])
 )
 
 
@@ -257,8 +260,8 @@ def correction_for_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> MinutesFeedback | None:
     """Load a correction for its notification, unless it has been resolved."""
-    answer = minutes_rows.answer(work.session, work.sig.id, message.object_id)
-    return None if answer.is_settled else answer
+    feedback = minutes_rows.answer(work.session, work.sig.id, message.object_id)
+    return None if feedback.is_settled else feedback
 
 
 def _locked(work: UserUnitOfWork, number: int) -> Meeting:
@@ -305,13 +308,13 @@ def _circulated(work: UserUnitOfWork, number: int) -> tuple[Meeting, int]:
     """Return a meeting with circulated minutes, and their latest revision."""
     meeting = current(work, number)
     rules.require_open(meeting)
-    newest = _newest(work, meeting)
-    if newest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
+    latest = _newest(work, meeting)
+    if latest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
         raise InvalidTransitionError(
             f"The minutes of {meeting.ref} are still being written. They'll be posted "
             "in the channel when they're ready."
         )
-    return meeting, newest.revision
+    return meeting, latest.revision
 
 
 def _save_feedback(
@@ -319,12 +322,12 @@ def _save_feedback(
 ) -> SavedFeedback:
     """Save the caller's confirmation or correction of the latest version."""
     (meeting, revision), person_id = _circulated(work, number), work.caller.person.id
-    answer = MinutesFeedback(
+    feedback = MinutesFeedback(
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
     )
-    rest = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
-    source = f"minutes:{meeting.id}:{rest}"
-    new_id = minutes_rows.add_answer(work.session, answer, source=source)
+    suffix = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
+    source = f"minutes:{meeting.id}:{suffix}"
+    new_id = minutes_rows.add_answer(work.session, feedback, source=source)
     if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # notify the chair and secretariat individually
@@ -332,12 +335,12 @@ def _save_feedback(
             kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
             work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)
-    return SavedFeedback(answer=replace(answer, id=new_id or 0), is_new=bool(new_id))
+    return SavedFeedback(answer=replace(feedback, id=new_id or 0), is_new=bool(new_id))
 
 
 def _require_finished(record: MinutesSource, revision: int) -> None:
-    ref, newest = record.meeting.ref, record.newest
-    if newest is None or newest.revision != revision:
+    ref, latest = record.meeting.ref, record.newest
+    if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {ref}. Check them with "
             f"/meeting minutes {ref} before approving them."
@@ -348,7 +351,7 @@ def _require_finished(record: MinutesSource, revision: int) -> None:
             f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
             "mark each correction as resolved first."
         )
-    if record.takes_in.goes_beyond(newest.takes_in):
+    if record.takes_in.goes_beyond(latest.takes_in):
         raise InvalidTransitionError(
             f"Something has been added to {ref} since these minutes were written. "
             "Please circulate them again so that everyone can see it."
@@ -364,9 +367,9 @@ def _changed(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
     work.audit(verb, "meeting", meeting.id)
     versions = minutes_rows.versions(work.session, meeting.id)
     answers = minutes_rows.answers(work.session, meeting.id)
-    settled = sum(each.is_settled for each in answers)
+    resolved = sum(answer.is_settled for answer in answers)
     is_approved = minutes_rows.approval(work.session, meeting.id) is not None
-    state = f"{len(versions)}.{len(answers)}.{settled}.{is_approved:d}"
+    state = f"{len(versions)}.{len(answers)}.{resolved}.{is_approved:d}"
     for version in versions:
         key = _circulated_key(meeting.id, version.revision)
         if outbox.by_key(work.session, key) is not None:

@@ -70,12 +70,12 @@ def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
     if meeting.is_assumed_held and work.now < meeting.ends_at + _HALF_A_DAY:
         meeting = carryover.reopened(work, meeting)  # it is starting late
     _require_startable(work, meeting)
-    begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
-    begun = meetings.change(work.session, work.sig.id, begun)
-    work.audit("started", "meeting", begun.id)
-    work.post_news(MessageKind.MEETING_STARTED, begun.id, key=thread_key(begun.id))
-    meeting_reminders.replan(work, {begun.number})
-    return begun
+    started = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
+    started = meetings.change(work.session, work.sig.id, started)
+    work.audit("started", "meeting", started.id)
+    work.post_news(MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id))
+    meeting_reminders.replan(work, {started.number})
+    return started
 
 
 @command(Permission.RUN_MEETING)
@@ -88,29 +88,31 @@ def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
             f"{meeting.ref} has already ended. To see its minutes, use /meeting "
             f"minutes {meeting.ref}."
         )
-    over = close(work, meeting, ended_at=work.now)
-    key, thread = f"meeting:{over.id}:ended", thread_of(work, over.id)
-    work.post_news(MessageKind.MEETING_ENDED, over.id, key=key, thread_key=thread)
-    carryover.carry_over(work, over)
-    return over
+    ended = close(work, meeting, ended_at=work.now)
+    key, thread = f"meeting:{ended.id}:ended", thread_of(work, ended.id)
+    work.post_news(MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread)
+    carryover.carry_over(work, ended)
+    return ended
 
 
 def close(work: UnitOfWork, meeting: Meeting, *, ended_at: datetime) -> Meeting:
     """Mark a meeting as held and record which actions it left open."""
-    over = replace(meeting, status=MeetingStatus.HELD, ended_at=ended_at)
-    head = outbox.by_key(work.session, thread_key(meeting.id))
-    if head and head.ts and not meeting.thread_ts:
-        over = replace(over, thread_channel_id=head.channel_id, thread_ts=head.ts)
-    over = meetings.change(work.session, work.sig.id, over)
-    work.audit("ended", "meeting", over.id)
-    if head:
+    ended = replace(meeting, status=MeetingStatus.HELD, ended_at=ended_at)
+    thread_start = outbox.by_key(work.session, thread_key(meeting.id))
+    if thread_start and thread_start.ts and not meeting.thread_ts:
+        ended = replace(
+            ended, thread_channel_id=thread_start.channel_id, thread_ts=thread_start.ts
+        )
+    ended = meetings.change(work.session, work.sig.id, ended)
+    work.audit("ended", "meeting", ended.id)
+    if thread_start:
         work.post_news(
-            MessageKind.MEETING_CLOSED, over.id, key=f"meeting:{over.id}:closed"
+            MessageKind.MEETING_CLOSED, ended.id, key=f"meeting:{ended.id}:closed"
         )
     carryover.close(work, meeting)
     carryover.carry_over_deferred(work)
     meeting_reminders.replan(work)
-    return over
+    return ended
 
 
 def close_past(db: Database, clock: Clock, sig: Sig) -> None:
@@ -128,12 +130,14 @@ def close_past(db: Database, clock: Clock, sig: Sig) -> None:
 def _past(work: UnitOfWork) -> list[Meeting]:
     """Return the meetings to close, allowing a started one to overrun."""
     numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
-    candidates = (meetings.find(work.session, work.sig.id, each) for each in numbers)
+    candidates = (
+        meetings.find(work.session, work.sig.id, number) for number in numbers
+    )
     return [
-        each
-        for each in filter(None, candidates)
-        if each.took_place(work.now)
-        or max(each.ends_at, each.began_at or each.ends_at) + _HALF_A_DAY <= work.now
+        m
+        for m in filter(None, candidates)
+        if m.took_place(work.now)
+        or max(m.ends_at, m.began_at or m.ends_at) + _HALF_A_DAY <= work.now
     ]
 
 
@@ -214,17 +218,17 @@ def change_note(
     agenda_item_id: int | None = None,
 ) -> EditResult[Note]:
     """Save an edited note, unless someone else has edited it meanwhile."""
-    form = _editable_note(work, note_id)
-    domain_meetings.require_agenda_item(form.meeting, agenda_item_id)
+    saved = _editable_note(work, note_id)
+    domain_meetings.require_agenda_item(saved.meeting, agenda_item_id)
     text = rules.tidy_note(text)
-    after = replace(form.note, text=text, agenda_item_id=agenda_item_id)
-    if after == form.note:
-        return EditResult(stored=form.note)
-    if form.note.version != version:
-        return EditResult(stored=form.note, typed=after)
-    stored = minutes_rows.save(work.session, after)
+    edited = replace(saved.note, text=text, agenda_item_id=agenda_item_id)
+    if edited == saved.note:
+        return EditResult(stored=saved.note)
+    if saved.note.version != version:
+        return EditResult(stored=saved.note, typed=edited)
+    stored = minutes_rows.save(work.session, edited)
     work.audit("changed note", "note", stored.id)
-    key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, form.meeting.id)
+    key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, saved.meeting.id)
     work.post_news(
         MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread_key=thread
     )
@@ -259,17 +263,17 @@ def current(work: UserUnitOfWork, number: int) -> Meeting:
 def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
     """Load everything recorded about a meeting."""
     session, sig = work.session, work.sig
-    who = work.directory()
-    all_actions = action_rows.all_actions(session, sig.id, who=who)
+    directory = work.directory()
+    all_actions = action_rows.all_actions(session, sig.id, who=directory)
 
-    def named(actions: Iterable[ActionItem]) -> tuple[MinutedAction, ...]:
-        found = list(actions)
-        if not found:
+    def to_minuted(actions: Iterable[ActionItem]) -> tuple[MinutedAction, ...]:
+        items = list(actions)
+        if not items:
             return ()
-        keys = {key for each in found for key in (each.owner, *each.co_owners)}
-        clusters = [each.key for each in work.active_clusters()]
+        keys = {key for item in items for key in (item.owner, *item.co_owners)}
+        clusters = [cluster.key for cluster in work.active_clusters()]
         names = owners.printed_names(work, keys)
-        return rules.minuted_actions(found, names=names, clusters=clusters)
+        return rules.minuted_actions(items, names=names, clusters=clusters)
 
     return MinutesSource(
         group=sig.name,
@@ -277,8 +281,8 @@ def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
         present=_present(work, meeting),
         notes=minutes_rows.of_meeting(session, meeting.id),
         decisions=decision_rows.of_meeting(session, meeting.id),
-        actions=named(each for each in all_actions if each.meeting == meeting.number),
-        read_out=named(carryover.reported_actions(work, all_actions, meeting)),
+        actions=to_minuted(a for a in all_actions if a.meeting == meeting.number),
+        read_out=to_minuted(carryover.reported_actions(work, all_actions, meeting)),
         versions=minutes_rows.versions(session, meeting.id),
         answers=minutes_rows.answers(session, meeting.id),
         approval=minutes_rows.approval(session, meeting.id),
@@ -348,11 +352,11 @@ def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
 
 
 def _present(work: UnitOfWork, meeting: Meeting) -> MinutedAttendance:
-    line, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
+    history, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
     attendance = meeting.attendance
     count = quorum_count(work, attendance.present)
     clusters, apologies = (
-        tuple(sorted({line.name_on(key, day) for key in keys}))
+        tuple(sorted({history.name_on(key, day) for key in keys}))
         for keys in (attendance.present, attendance.apologies)
     )
     return MinutedAttendance(

@@ -35,58 +35,56 @@ from storage.group import themes as theme_rows
 from storage.meetings import decisions as decision_rows
 
 
-def view_of(work: UnitOfWork, proposed: RecommendationRecord) -> RecommendationView:
+def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationView:
     """Return a recommendation's view for the caller, or a neutral one for messages."""
-    seats, number = seats_of(work), proposed.recommendation.decision
-    decided = decision_rows.find(work.session, work.sig.id, number) if number else None
+    seats, number = seats_of(work), record.recommendation.decision
+    decision = decision_rows.find(work.session, work.sig.id, number) if number else None
     view = RecommendationView(
-        proposed=proposed,
-        tally=tally_round(proposed, seats.voting, seats.lineage),
+        proposed=record,
+        tally=tally_round(record, seats.voting, seats.lineage),
         names=seats.names,
-        meeting=decided.meeting if decided else None,
+        meeting=decision.meeting if decision else None,
     )
     if not isinstance(work, UserUnitOfWork):
         return view
     own_key = seats.key_of(work.caller.actor.cluster_id)
     voter = seats.lineage.voice(own_key) if own_key else None
-    is_edited = proposed.is_open and not proposed.has_open_round
+    is_editable = record.is_open and not record.has_open_round
     can_vote = voter is not None and work.may(Permission.VOTE)
     return replace(
         view,
-        author=view.names.get(seats.key_of(proposed.author_cluster_id), ""),
-        mine=next((each for each in view.tally.said if each.cluster == voter), None),
-        may_edit=may_amend(work, proposed)
-        or (is_edited and is_author_or_editor(work, proposed)),
+        author=view.names.get(seats.key_of(record.author_cluster_id), ""),
+        mine=next((r for r in view.tally.said if r.cluster == voter), None),
+        may_edit=may_amend(work, record)
+        or (is_editable and is_author_or_editor(work, record)),
         may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
-        may_answer=proposed.accepts_replies(work.now) and can_vote,
+        may_answer=record.accepts_replies(work.now) and can_vote,
     )
 
 
-def is_author_or_editor(work: UserUnitOfWork, proposed: RecommendationRecord) -> bool:
+def is_author_or_editor(work: UserUnitOfWork, record: RecommendationRecord) -> bool:
     """Whether the caller is its author or an editor, and so may edit it."""
-    return proposed.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
+    return record.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
 
 
-def may_amend(work: UserUnitOfWork, proposed: RecommendationRecord) -> bool:
+def may_amend(work: UserUnitOfWork, record: RecommendationRecord) -> bool:
     """Whether it is adopted and the caller is an editor, who may still correct it."""
-    is_adopted = proposed.status is RecommendationStatus.ADOPTED
+    is_adopted = record.status is RecommendationStatus.ADOPTED
     return is_adopted and work.may(Permission.DRAFT_WHITEPAPER)
 
 
-def success(
-    work: UserUnitOfWork, proposed: RecommendationRecord
-) -> RecommendationResult:
+def success(work: UserUnitOfWork, record: RecommendationRecord) -> RecommendationResult:
     """Return a successful result with the recommendation's current state."""
-    return RecommendationResult(standing=view_of(work, proposed))
+    return RecommendationResult(standing=view_of(work, record))
 
 
 def stale_result(
-    work: UserUnitOfWork, proposed: RecommendationRecord, *, seen: str
+    work: UserUnitOfWork, record: RecommendationRecord, *, seen: str
 ) -> RecommendationResult:
     """Return the result for a command that was based on an outdated version."""
-    changed = changed_since(proposed, seen)
+    changed = changed_since(record, seen)
     return RecommendationResult(
-        standing=view_of(work, proposed), is_done=False, changed=changed
+        standing=view_of(work, record), is_done=False, changed=changed
     )
 
 
@@ -103,10 +101,10 @@ _NOT_YOURS = "Only the author and the editors can edit this recommendation."
 def list_recommendations(work: UserUnitOfWork) -> tuple[RecommendationView, ...]:
     """Return the group's recommendations, open ones first."""
     views = [
-        view_of(work, each)
-        for each in recommendation_rows.listed(work.session, work.sig.id)
+        view_of(work, record)
+        for record in recommendation_rows.listed(work.session, work.sig.id)
     ]
-    return tuple(sorted(views, key=lambda each: not each.proposed.is_open))
+    return tuple(sorted(views, key=lambda view: not view.proposed.is_open))
 
 
 @query(Permission.READ_WHITEPAPER)
@@ -129,9 +127,9 @@ def citing_practice(
         return ()
     recommendations = recommendation_rows.all_recommendations(work.session, work.sig.id)
     return tuple(
-        each
-        for each in recommendations
-        if practice in each.evidence and each.status not in _CLOSED
+        rec
+        for rec in recommendations
+        if practice in rec.evidence and rec.status not in _CLOSED
     )
 
 
@@ -140,16 +138,16 @@ def form_options(
     work: UserUnitOfWork, *, number: int | None = None
 ) -> tuple[RecommendationOptions, RecommendationRecord | None]:
     """Return the modal's options and, given a number, the recommendation to edit."""
-    proposal = None if number is None else _editable(work, number, amends=True)
-    cited = proposal.recommendation.evidence if proposal else ()
+    record = None if number is None else _editable(work, number, amends=True)
+    cited = record.recommendation.evidence if record else ()
     practices = {
-        each.ref: each.content.title
-        for each in practice_rows.numbered(work.session, work.sig.id)
-        if each.status in DECIDED | IN_REVIEW or each.number in cited
+        p.ref: p.content.title
+        for p in practice_rows.numbered(work.session, work.sig.id)
+        if p.status in DECIDED | IN_REVIEW or p.number in cited
     }
     return RecommendationOptions(
         theme_rows.themes(work.session, work.sig.id), practices
-    ), proposal
+    ), record
 
 
 @command(Permission.PROPOSE_RECOMMENDATION)
@@ -157,9 +155,9 @@ def propose(
     work: UserUnitOfWork, *, nonce: str, typed: FormValues
 ) -> RecommendationView:
     """Save a new recommendation and notify the chairs; idempotent by nonce."""
-    proposal = recommendation_rows.by_source(work.session, work.sig.id, nonce)
-    if proposal is None:
-        proposal = recommendation_rows.add(
+    record = recommendation_rows.by_source(work.session, work.sig.id, nonce)
+    if record is None:
+        record = recommendation_rows.add(
             work.session,
             work.sig.id,
             _parse_form(work, typed, BLANK),
@@ -167,14 +165,14 @@ def propose(
             author_id=work.caller.person.id,
             cluster_id=work.caller.actor.cluster_id,
         )
-        work.audit("proposed", "recommendation", proposal.id)
+        work.audit("proposed", "recommendation", record.id)
         for chair in work.people_with(LEADERS):
             if chair.id != work.actor_id and chair.user_id:
-                key = f"recommendation:{proposal.id}:proposed:{chair.id}"
+                key = f"recommendation:{record.id}:proposed:{chair.id}"
                 work.notify_user(
-                    chair, MessageKind.RECOMMENDATION_PROPOSED, proposal.id, key=key
+                    chair, MessageKind.RECOMMENDATION_PROPOSED, record.id, key=key
                 )
-    return view_of(work, proposal)
+    return view_of(work, record)
 
 
 @command(Permission.PROPOSE_RECOMMENDATION)
@@ -194,17 +192,17 @@ def edit(
     ``seen`` is then used to report the differences.
     """
     recommendation_rows.lock(work.session, work.sig.id, number)
-    proposal = _editable(work, number, amends=amends)
-    edited = _parse_form(work, typed, proposal.recommendation)
-    if edited == proposal.recommendation:
-        return success(work, proposal)
-    if proposal.version != version:
-        return stale_result(work, proposal, seen=seen)
+    record = _editable(work, number, amends=amends)
+    edited = _parse_form(work, typed, record.recommendation)
+    if edited == record.recommendation:
+        return success(work, record)
+    if record.version != version:
+        return stale_result(work, record, seen=seen)
     saved = recommendation_rows.update(
-        work.session, replace(proposal, recommendation=edited)
+        work.session, replace(record, recommendation=edited)
     )
     work.audit("edited", "recommendation", saved.id)
-    if may_amend(work, proposal) and rules.is_reworded(proposal.recommendation, edited):
+    if may_amend(work, record) and rules.is_reworded(record.recommendation, edited):
         key = f"recommendation:{saved.id}:v{saved.version}:amended"
         work.post_news(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
     return success(work, saved)
@@ -213,22 +211,22 @@ def edit(
 def _editable(
     work: UserUnitOfWork, number: int, *, amends: bool
 ) -> RecommendationRecord:
-    proposal = recommendation_rows.find(work.session, work.sig.id, number)
-    if not is_author_or_editor(work, proposal):
+    record = recommendation_rows.find(work.session, work.sig.id, number)
+    if not is_author_or_editor(work, record):
         raise NotAllowedError(
-            f"{_NOT_YOURS} You can view it with /whitepaper recommend {proposal.ref}"
+            f"{_NOT_YOURS} You can view it with /whitepaper recommend {record.ref}"
         )
-    if not (amends and may_amend(work, proposal)):
-        rules.require_editable(proposal)
-    return proposal
+    if not (amends and may_amend(work, record)):
+        rules.require_editable(record)
+    return record
 
 
 def _parse_form(
-    work: UserUnitOfWork, typed: FormValues, current: Recommendation
+    work: UserUnitOfWork, values: FormValues, current: Recommendation
 ) -> Recommendation:
     """Validate the modal's values and apply them to a recommendation."""
-    form = FormReader(typed)
-    themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
+    form = FormReader(values)
+    themes = {theme.slug for theme in theme_rows.themes(work.session, work.sig.id)}
     missing = "Describe in one sentence what should be done and by whom."
     limit = FIELDS["statement"].kind.limit
     statement = form.text("statement", limit, missing=missing) or ""
@@ -252,12 +250,12 @@ def _parse_form(
 def _evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
     """Parse the selected practices; modals of earlier releases send typed numbers."""
     selected = form.values.get("evidence") or ()
-    typed = selected if isinstance(selected, str) else " ".join(selected)
+    text = selected if isinstance(selected, str) else " ".join(selected)
     references = [
-        e for e in re.split(r"[\s,;&+]+", typed) if e.lower() not in {"", "and"}
+        word for word in re.split(r"[\s,;&+]+", text) if word.lower() not in {"", "and"}
     ]
-    numbered = practice_rows.numbered(work.session, work.sig.id)
-    existing = {each.number for each in numbered}
+    practices = practice_rows.numbered(work.session, work.sig.id)
+    existing = {p.number for p in practices}
     numbers: list[int] = []
     for name in references[:_PRACTICES]:
         is_name = name.isdecimal() or is_reference(name, RecordKind.PRACTICE)

@@ -61,10 +61,10 @@ def open_round(
     if day is None:
         form.add_error("closes_on", "Please select a closing date.")
         raise InvalidInputError(form.problems)
-    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
-    opened = rules.open_round(proposal, now=work.now, closes_at=work.sig.end_of(day))
-    if proposal.version != version:
-        return stale_result(work, proposal, seen=seen)
+    record = recommendation_rows.lock(work.session, work.sig.id, number)
+    opened = rules.open_round(record, now=work.now, closes_at=work.sig.end_of(day))
+    if record.version != version:
+        return stale_result(work, record, seen=seen)
     saved = recommendation_rows.update(work.session, opened)
     _announce(work, saved)
     work.audit("asked", "recommendation", saved.id)
@@ -82,11 +82,11 @@ def record_reply(
     is_objection = answer.stance is Stance.OBJECT
     empty = _REASON_REQUIRED if is_objection else ""
     reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
-    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
-    rules.require_answerable(proposal, work.now)
+    record = recommendation_rows.lock(work.session, work.sig.id, number)
+    rules.require_answerable(record, work.now)
     cluster = voting_cluster_of(work)
-    if not CONTENT_FACETS.isdisjoint(changed_since(proposal, answer.seen)):
-        return stale_result(work, proposal, seen=answer.seen)
+    if not CONTENT_FACETS.isdisjoint(changed_since(record, answer.seen)):
+        return stale_result(work, record, seen=answer.seen)
     position = ClusterStance(
         cluster=cluster.key,
         stance=answer.stance,
@@ -96,45 +96,43 @@ def record_reply(
     )
     person_id = work.caller.person.id
     recommendation_rows.save_position(
-        work.session, proposal, position, cluster_id=cluster.id, person_id=person_id
+        work.session, record, position, cluster_id=cluster.id, person_id=person_id
     )
-    work.audit("answered", "recommendation", proposal.id)
+    work.audit("answered", "recommendation", record.id)
     return success(work, recommendation_rows.find(work.session, work.sig.id, number))
 
 
 @command(Permission.RULE_RECOMMENDATIONS)
 def close_round(work: UserUnitOfWork, *, number: int) -> RecommendationView:
     """Close and tally a round early; idempotent."""
-    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
-    if proposal.has_open_round:
-        proposal = _close(work, proposal)
-    return view_of(work, proposal)
+    record = recommendation_rows.lock(work.session, work.sig.id, number)
+    if record.has_open_round:
+        record = _close(work, record)
+    return view_of(work, record)
 
 
 def close_overdue_rounds(db: Database, clock: Clock) -> int:
     """Close and tally all rounds that are past their deadline; return how many."""
-    counted, now = 0, clock()
+    closed, now = 0, clock()
     with db.read() as session:
         due = recommendation_rows.overdue(session, now)
     for sig_id, number in due:
         with db.begin() as session:
             sig = sig_rows.get(session, sig_id)
-            proposal = recommendation_rows.lock(session, sig_id, number)
-            if rules.is_overdue(proposal, now):
-                _close(UnitOfWork(session=session, sig=sig, now=now), proposal)
-                counted += 1
-    return counted
+            record = recommendation_rows.lock(session, sig_id, number)
+            if rules.is_overdue(record, now):
+                _close(UnitOfWork(session=session, sig=sig, now=now), record)
+                closed += 1
+    return closed
 
 
 @message_loader
 def for_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView | None:
     """Load a message's recommendation; None if it asks about a closed round."""
-    proposal = recommendation_rows.first(
-        work.session, work.sig.id, id=message.object_id
-    )
-    if proposal is None or (message.kind in _QUESTIONS and not proposal.has_open_round):
+    record = recommendation_rows.first(work.session, work.sig.id, id=message.object_id)
+    if record is None or (message.kind in _QUESTIONS and not record.has_open_round):
         return None
-    return view_of(work, proposal)
+    return view_of(work, record)
 
 
 def awaiting_reply(
@@ -150,16 +148,16 @@ def awaiting_reply(
     seats = seats_of(work)
     voter = seats.voting_key_of(cluster_id)
     waiting = {
-        (each.round.closes_at, each.id): each
-        for each in rounds
-        if each.round and each.accepts_replies(work.now)
-        if voter in tally_round(each, seats.voting, seats.lineage).silent
+        (record.round.closes_at, record.id): record
+        for record in rounds
+        if record.round and record.accepts_replies(work.now)
+        if voter in tally_round(record, seats.voting, seats.lineage).silent
     }
     return tuple(waiting[order] for order in sorted(waiting))
 
 
-def _close(work: UnitOfWork, proposal: RecommendationRecord) -> RecommendationRecord:
-    ended = rules.end_round(proposal, view_of(work, proposal).tally, now=work.now)
+def _close(work: UnitOfWork, record: RecommendationRecord) -> RecommendationRecord:
+    ended = rules.end_round(record, view_of(work, record).tally, now=work.now)
     is_adopted = ended.status is RecommendationStatus.ADOPTED
     kind = MessageKind.ROUND_ENDED if is_adopted else MessageKind.ROUND_DISPUTED
     return decide(work, ended, kind, "counted")
@@ -179,45 +177,45 @@ def decide(
 
 
 def _record_decision(
-    work: UnitOfWork, proposed: RecommendationRecord
+    work: UnitOfWork, record: RecommendationRecord
 ) -> RecommendationRecord:
     """Record a decision for an adopted recommendation, so that it can be traced.
 
     It is a chair's ruling, or a written procedure if it came from a round.
     """
-    if proposed.recommendation.decision is not None:
-        return proposed
-    kind = DecisionKind.RULING if proposed.reason else DecisionKind.WRITTEN
+    if record.recommendation.decision is not None:
+        return record
+    kind = DecisionKind.RULING if record.reason else DecisionKind.WRITTEN
     decision = Decision(
         number=0,
-        text=f"{proposed.ref} is adopted: {proposed.recommendation.title}",
+        text=f"{record.ref} is adopted: {record.recommendation.title}",
         kind=kind.value,
         status=DecisionStatus.ADOPTED,
         decided_on=work.today,
         author_id=work.actor_id,
     )
-    session, sig_id, source = work.session, work.sig.id, f"recommendation:{proposed.id}"
+    session, sig_id, source = work.session, work.sig.id, f"recommendation:{record.id}"
     recorded = decision_rows.first(session, sig_id, source=source) or decision_rows.add(
         session, sig_id, decision, meeting_id=None, source=source
     )
-    linked = replace(proposed.recommendation, decision=recorded.decision.number)
-    return recommendation_rows.update(session, replace(proposed, recommendation=linked))
+    linked = replace(record.recommendation, decision=recorded.decision.number)
+    return recommendation_rows.update(session, replace(record, recommendation=linked))
 
 
-def _announce(work: UnitOfWork, proposed: RecommendationRecord) -> None:
+def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:
     """Enqueue a round's announcement and its reminder."""
-    consultation, sig = proposed.round, work.sig
+    consultation, sig = record.round, work.sig
     if consultation is None:
         return
     key, end = (
-        f"recommendation:{proposed.id}:round:{consultation.number}",
+        f"recommendation:{record.id}:round:{consultation.number}",
         consultation.closes_at,
     )
-    work.notify_channel(MessageKind.ROUND_OPENED, proposed.id, key=key, until=end)
+    work.notify_channel(MessageKind.ROUND_OPENED, record.id, key=key, until=end)
     due = sig.when_awake(end - REMINDER, sig.zone)
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER
-        work.notify_channel(kind, proposed.id, key=f"{key}:soon", due=due, until=end)
+        work.notify_channel(kind, record.id, key=f"{key}:soon", due=due, until=end)
 
 
 @command(Permission.RULE_RECOMMENDATIONS)
@@ -238,21 +236,21 @@ def decide_as_chair(
         raise InvalidInputError(
             {"other": "Enter the recommendation's number, for example R-4."}
         )
-    proposal = recommendation_rows.lock(work.session, work.sig.id, number)
-    wanted = ruling.status, reason, ruling.other
-    if (proposal.status, proposal.reason, proposal.other) == wanted:
-        return success(work, proposal)  # duplicate submission
+    record = recommendation_rows.lock(work.session, work.sig.id, number)
+    requested = ruling.status, reason, ruling.other
+    if (record.status, record.reason, record.other) == requested:
+        return success(work, record)  # duplicate submission
     if ruling.other is not None:
         recommendation_rows.find(work.session, work.sig.id, ruling.other)
     decided = rules.apply_decision(
-        proposal,
+        record,
         ruling.status,
         reason=reason,
-        dissent=view_of(work, proposal).tally.dissent or None,
+        dissent=view_of(work, record).tally.dissent or None,
         other=ruling.other,
         now=work.now,
     )
-    if proposal.version != ruling.version:
-        return stale_result(work, proposal, seen=ruling.seen)
+    if record.version != ruling.version:
+        return stale_result(work, record, seen=ruling.seen)
     kind = MessageKind.RECOMMENDATION_RULED
     return success(work, decide(work, decided, kind, ruling.status.value))

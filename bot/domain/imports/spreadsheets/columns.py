@@ -61,9 +61,9 @@ _FIELDS = {
 FIELDS = {
     kind: {
         name: (heads or name).split(",")
-        for name, _, heads in (each.partition("=") for each in listed.split())
+        for name, _, heads in (entry.partition("=") for entry in spec.split())
     }
-    for kind, listed in _FIELDS.items()
+    for kind, spec in _FIELDS.items()
 }
 KEPT = "+"
 EMAIL_ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
@@ -91,7 +91,7 @@ _CELL_TYPES: Mapping[str, Callable[[str], object]] = {
 _EXPECTED_TYPES = {
     **dict.fromkeys(("start", "end", "due", "day"), "date"),
     **dict.fromkeys(("links", "link", "website"), "link"),
-    **{each: each for each in ("email", "time", "country")},
+    **{name: name for name in ("email", "time", "country")},
     "funding_total": "money",
     "duration": "length",
 }
@@ -110,7 +110,9 @@ _SAMPLE, _LEAST = 20, 0.01
 
 def cell_type(cell: str) -> str:
     """Return a cell's type, or "" for plain text."""
-    return next((name for name, fits in _CELL_TYPES.items() if fits(cell[:300])), "")
+    return next(
+        (name for name, matches in _CELL_TYPES.items() if matches(cell[:300])), ""
+    )
 
 
 def _cell_type_under(head: str, cell: str) -> str:
@@ -121,13 +123,13 @@ def _cell_type_under(head: str, cell: str) -> str:
 
 def is_guess(kind: TableKind, columns: Sequence[MatchedColumn]) -> bool:
     """Return whether no heading confirms the table's kind."""
-    used = [each for each in columns if each.field and not each.is_guess]
-    fields = {each.field for each in used}
+    used = [column for column in columns if column.field and not column.is_guess]
+    fields = {column.field for column in used}
     indicators = {
         word
-        for each in used
-        for word, weight in meanings(each.heading).items()
-        if weight > _TYPE_MATCH_SCORE or each.field == next(iter(FIELDS[kind]))
+        for column in used
+        for word, weight in meanings(column.heading).items()
+        if weight > _TYPE_MATCH_SCORE or column.field == next(iter(FIELDS[kind]))
     }
     if kind is TableKind.DATES and fields & {"time", "end_day"}:
         return False
@@ -155,110 +157,121 @@ def match_columns(
     filled = [
         [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
     ]
-    looks = [
+    types = [
         [_cell_type_under(head, cell) for cell in cells]
         for head, cells in zip(heads, filled, strict=True)
     ]
     # Text wins only with a majority: date columns often contain "ongoing".
     column_types = [
-        max(sorted({"", *e}, reverse=True), key=e.count) if e else "" for e in looks
+        max(sorted({"", *seen}, reverse=True), key=seen.count) if seen else ""
+        for seen in types
     ]
     assignments = {
-        each: _assign_columns(
-            each, heads, column_types, labels if each is TableKind.PRACTICES else {}
+        column: _assign_columns(
+            column, heads, column_types, labels if column is TableKind.PRACTICES else {}
         )
-        for each in ([told.kind] if told else TableKind)
+        for column in ([told.kind] if told else TableKind)
     }
     scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(TableKind.DATES):
         scores[TableKind.DATES] += _TIMED * sum(map(_are_meeting_times, heads, filled))
-    best = max(scores, key=lambda each: scores[each])
+    best = max(scores, key=lambda column: scores[column])
     columns, first = assignments[best][1], next(iter(FIELDS[best]))
-    if first not in {each.field for each in columns}:
+    if first not in {column.field for column in columns}:
         texts = [
             at for at, cells in enumerate(filled) if cells and not column_types[at]
         ]
         free = [at for at in texts if not columns[at].field]
         free = free or [at for at in texts if columns[at].field == "detail"]
         if free:
-            at = max(free, key=lambda e: min(len(max(filled[e], key=len)), _SHORT // 2))
+            at = max(free, key=lambda i: min(len(max(filled[i], key=len)), _SHORT // 2))
             columns[at] = MatchedColumn(heads[at], first, is_guess=True)
-    for at, each in enumerate(columns if best is TableKind.PRACTICES else ()):
+    for at, column in enumerate(columns if best is TableKind.PRACTICES else ()):
         is_text = (
             not column_types[at] and len(max(filled[at], key=len, default="")) > _FEW
         )
-        if is_text and not each.field and "person" not in meanings(each.heading):
-            columns[at] = each._replace(is_kept=True)
+        if is_text and not column.field and "person" not in meanings(column.heading):
+            columns[at] = column._replace(is_kept=True)
     return best, columns
 
 
 def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
     """Return whether a column has round times, as meetings do and timestamps do not."""
-    hours = (times.read_times(each).hours for each in cells if ":" in each[:_SHORT])
-    round_ = sum(bool(e and e[0].hour and not e[0].minute % 5) for e in hours)
-    return 2 * round_ > len(cells) and not {"due", "noted"} & meanings(head).keys()
+    hours = (times.read_times(cell).hours for cell in cells if ":" in cell[:_SHORT])
+    round_count = sum(
+        bool(times and times[0].hour and not times[0].minute % 5) for times in hours
+    )
+    return 2 * round_count > len(cells) and not {"due", "noted"} & meanings(head).keys()
 
 
-def _end_or_zone(head: str, looks: str) -> str:
+def _end_or_zone(head: str, column_type: str) -> str:
     """Return the field of an end or zone column, so it is not read as the start."""
-    if _ZONE.search(folded(head)) and looks not in {"time", "date"}:
+    if _ZONE.search(folded(head)) and column_type not in {"time", "date"}:
         return "zone"
     if "end" not in meanings(head) or "start" in meanings(head):
         return ""
-    is_hour = looks in {"time", "count"}
-    return "end_time" if is_hour else "end_day" if looks in {"date", "serial"} else ""
+    is_hour = column_type in {"time", "count"}
+    return (
+        "end_time"
+        if is_hour
+        else "end_day"
+        if column_type in {"date", "serial"}
+        else ""
+    )
 
 
 def _assign_columns(
     kind: TableKind,
     heads: Sequence[str],
-    looks: Sequence[str],
+    types: Sequence[str],
     labels: Mapping[str, str],
 ) -> tuple[float, list[MatchedColumn]]:
     """Assign each field its best column; return the total score and the columns."""
     scores = {}
     for at, head in enumerate(heads):
-        if looks[at] == "date" and "noted" in meanings(head):
+        if types[at] == "date" and "noted" in meanings(head):
             continue  # the date on which the row was entered
-        if kind is TableKind.DATES and (field := _end_or_zone(head, looks[at])):
+        if kind is TableKind.DATES and (field := _end_or_zone(head, types[at])):
             scores[at, field] = _LEAST
             continue
         for field, synonyms in FIELDS[kind].items():
-            weights = sorted(meanings(head).get(each, 0) for each in synonyms)
+            weights = sorted(meanings(head).get(word, 0) for word in synonyms)
             scores[at, field] = _score(
-                field, weights[-1] + sum(weights[:-1]) / 2, looks[at]
+                field, weights[-1] + sum(weights[:-1]) / 2, types[at]
             )
-        if own := names.same_as(head, labels.items()):
-            scores[at, own] = scores.get((at, own), 0) or _OWN_LABEL
-    columns, taken = [MatchedColumn(each) for each in heads], dict[str, float]()
-    for (at, field), score in sorted(scores.items(), key=lambda each: -each[1]):
+        if question := names.same_as(head, labels.items()):
+            scores[at, question] = scores.get((at, question), 0) or _OWN_LABEL
+    columns, taken = [MatchedColumn(head) for head in heads], dict[str, float]()
+    for (at, field), score in sorted(scores.items(), key=lambda item: -item[1]):
         if score and field not in taken and not columns[at].field:
             columns[at] = MatchedColumn(
                 heads[at], field, is_guess=score == _CONTENT_ONLY_SCORE
             )
             taken[field] = score
     is_possible = kind is not TableKind.DATES or "day" in taken
-    named = taken.get(next(iter(FIELDS[kind])), 0)
-    return (sum(taken.values()) + named) * is_possible, columns
+    title_score = taken.get(next(iter(FIELDS[kind])), 0)
+    return (sum(taken.values()) + title_score) * is_possible, columns
 
 
-def _score(field: str, by_heading: float, looks: str) -> float:
-    wanted = _EXPECTED_TYPES.get(field, "")
-    if looks == "state":
+def _score(field: str, by_heading: float, actual: str) -> float:
+    expected = _EXPECTED_TYPES.get(field, "")
+    if actual == "state":
         if field == "title":  # e.g. an "All day event" column of True and False
             return 0
         return by_heading or _CONTENT_ONLY_SCORE * (field in {"status", "stage"})
-    if wanted and looks == wanted:
+    if expected and actual == expected:
         # A date could mean anything, such as the last update.
         by_cells = 0 if field in {"start", "end"} else _CONTENT_ONLY_SCORE
         return by_heading + _TYPE_MATCH_SCORE if by_heading else by_cells
-    if not looks:
-        return by_heading if not wanted or by_heading > _TYPE_MATCH_SCORE else 0
-    is_number = looks in {"count", "time"} and wanted in {"length", "time", "money"}
+    if not actual:
+        return by_heading if not expected or by_heading > _TYPE_MATCH_SCORE else 0
+    is_number = actual in {"count", "time"} and expected in {"length", "time", "money"}
     # 44270 is either an unformatted date or an amount.
-    is_number |= looks == "serial" and wanted == "money"
-    is_number |= looks in {"serial", "money"} and wanted == "date" and by_heading > 1
+    is_number |= actual == "serial" and expected == "money"
+    is_number |= actual in {"serial", "money"} and expected == "date" and by_heading > 1
     may_be_text = (
-        looks in {"country", "date"} and not wanted and by_heading > _TYPE_MATCH_SCORE
+        actual in {"country", "date"}
+        and not expected
+        and by_heading > _TYPE_MATCH_SCORE
     )
     return by_heading if is_number or may_be_text else 0

@@ -72,9 +72,9 @@ class SheetRow(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class DetectedTable:
-    """A detected table; ``left`` describes the rows that are not records.
+    """A detected table; ``skipped`` describes the rows that are not records.
 
-    ``around`` is the text of those rows. ``is_guess`` means that no heading confirms
+    ``context`` is the text of those rows. ``is_guess`` means that no heading confirms
     the kind.
     """
 
@@ -95,12 +95,12 @@ class DetectedTable:
         """The cells that reveal whether dates are day-first or month-first."""
         fields = ("day", "end_day", "due", "start", "end")
         return dates.order_evidence(
-            cell for each in fields for cell in self.column(each)
+            cell for name in fields for cell in self.column(name)
         )
 
     def heading(self, field: str) -> str:
         """Return the heading of a field's column."""
-        return next((e.heading for e in self.columns if e.field == field), field)
+        return next((col.heading for col in self.columns if col.field == field), field)
 
 
 def too_large(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
@@ -125,8 +125,8 @@ def sheet_of(text: str) -> SheetGrid:
 def _headings_in(rows: Sequence[Cells]) -> tuple[int, int]:
     first = [row for row in rows[:30] if len(row) > 1]
     widths = [*map(len, first)]
-    alike = (width * widths.count(width) for width in widths if widths.count(width) > 1)
-    return max(alike, default=0), max(map(_count_headings, first), default=0)
+    areas = (width * widths.count(width) for width in widths if widths.count(width) > 1)
+    return max(areas, default=0), max(map(_count_headings, first), default=0)
 
 
 def tables_in(
@@ -137,17 +137,17 @@ def tables_in(
     Raises:
         InvalidInputError: The sheet is too large.
     """
-    ends = (at + 1 for row in sheet.rows for at, each in enumerate(row) if each)
+    ends = (at + 1 for row in sheet.rows for at, cell in enumerate(row) if cell)
     width = max(ends, default=0)
     height = max((at + 1 for at, row in enumerate(sheet.rows) if any(row)), default=0)
     if width > MAX_COLUMNS or height > MAX_LINES:
         raise too_large(rows=height, columns=width)
     rows = [
-        [_readable(each) for each in (*row, *[""] * width)[:width]]
+        [_readable(cell) for cell in (*row, *[""] * width)[:width]]
         for row in sheet.rows[:height]
     ]
     gaps = [at for at in range(width) if not any(row[at] for row in rows)]
-    beside = [
+    parts = [
         [
             *_stacked_tables(
                 replace(sheet, rows=[row[a + 1 : b] for row in rows]), labels, mapping
@@ -156,8 +156,8 @@ def tables_in(
         for a, b in pairwise([-1, *gaps, width])
         if b > a + 1
     ]
-    if len(beside) == 1 or all(any(map(_stands_alone, each)) for each in beside):
-        return [table for each in beside for table in each]
+    if len(parts) == 1 or all(any(map(_stands_alone, part)) for part in parts):
+        return [table for part in parts for table in part]
     return [*_stacked_tables(replace(sheet, rows=rows), labels, mapping)]
 
 
@@ -171,7 +171,7 @@ def _readable(cell: str) -> str:
 
 def _stands_alone(table: DetectedTable) -> bool:
     first = next(iter(FIELDS[table.kind]))
-    return any(each.field == first and not each.is_guess for each in table.columns)
+    return any(col.field == first and not col.is_guess for col in table.columns)
 
 
 def _stacked_tables(
@@ -194,9 +194,9 @@ def _stacked_tables(
         if number not in used and _has_words(row) and row not in repeated
     ]
     skipped = [_skip_reason(sheet, number, row) for number, row in rest]
-    around = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
+    context = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
     return [
-        replace(table, left=() if at else skipped, around=around)
+        replace(table, left=() if at else skipped, around=context)
         for at, table in enumerate(table for table in detected if table.rows)
     ]
 
@@ -217,13 +217,13 @@ def _table(
 ) -> DetectedTable:
     rows, records = sheet.rows, []
     full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
-    headings = [label_and_link(each)[0] for each in rows[head]]
+    headings = [label_and_link(cell)[0] for cell in rows[head]]
     kind, matched_columns = match_columns(headings, full, labels=labels, told=mapping)
     columns = [
-        each._replace(heading=f"Column {at + 1}")
-        if not each.heading and any(row[at] for row in rows[head + 1 : end])
-        else each
-        for at, each in enumerate(matched_columns)
+        column._replace(heading=f"Column {at + 1}")
+        if not column.heading and any(row[at] for row in rows[head + 1 : end])
+        else column
+        for at, column in enumerate(matched_columns)
     ]
     first = next(iter(FIELDS[kind]))
     for number, row in enumerate(rows[head + 1 : end], start=head + 2):
@@ -231,8 +231,10 @@ def _table(
             continue
         record = _record(number, row, columns)
         # A title-only row between records is itself a record.
-        is_amid = full and any(_count_filled(e) > 1 for e in rows[number : number + 1])
-        is_bare = first in record.cells and (not full or (is_amid and number < end))
+        is_between = full and any(
+            _count_filled(below) > 1 for below in rows[number : number + 1]
+        )
+        is_bare = first in record.cells and (not full or (is_between and number < end))
         is_record = (record.cells or record.struck) and (
             _count_filled(row) > 1 or is_bare
         )
@@ -252,7 +254,7 @@ def _record(number: int, row: Cells, columns: Sequence[MatchedColumn]) -> SheetR
     cells, others, struck = dict[str, str](), [], []
     for column, cell in zip(columns, row, strict=True):
         text, struck_parts = without_struck(cell)
-        struck += [(column.key, each) for each in struck_parts if column.key]
+        struck += [(column.key, part) for part in struck_parts if column.key]
         if text and column.key:  # two columns may share a heading
             cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()
         elif text:
@@ -293,16 +295,16 @@ def _header_rows(rows: Sequence[Cells]) -> Iterator[int]:
 
 def _count_headings(row: Cells) -> int:
     """Count the cells that look like headings; 0 if the row has a date or amount."""
-    cells = [each.strip() for each in row[:MAX_COLUMNS] if each]
+    cells = [cell.strip() for cell in row[:MAX_COLUMNS] if cell]
     if any(map(_is_value, cells)):
         return 0
-    return sum(bool(meanings(each)) for each in cells)
+    return sum(bool(meanings(cell)) for cell in cells)
 
 
 def _is_value(cell: str) -> bool:
     """Return whether a cell cannot be a heading; a year or a quarter can be."""
-    is_one = len(cell.split()) == 1 and not re.fullmatch(r"20\d\d|[A-Z]+\d", cell)
-    return is_one and cell_type(cell) in {
+    is_one_word = len(cell.split()) == 1 and not re.fullmatch(r"20\d\d|[A-Z]+\d", cell)
+    return is_one_word and cell_type(cell) in {
         "date",
         "serial",
         "money",
@@ -313,10 +315,10 @@ def _is_value(cell: str) -> bool:
 
 
 def _count_filled(row: Cells) -> int:
-    return sum(bool(each.strip("-:")) for each in row)
+    return sum(bool(cell.strip("-:")) for cell in row)
 
 
 def _is_no_record(row: Cells) -> bool:
     """Return whether a row is a total or only numbers the columns."""
-    cells = [each for each in row if each]
+    cells = [cell for cell in row if cell]
     return bool(_SUM.fullmatch(folded(cells[0]))) or all(map(str.isdecimal, cells))

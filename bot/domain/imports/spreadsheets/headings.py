@@ -177,18 +177,18 @@ def meanings(heading: str) -> Mapping[str, float]:
             scores[meaning] = max(score, scores.get(meaning, 0))
     if scores:
         return scores
-    near = process.extractOne(
+    closest = process.extractOne(
         words, _FUZZY_HEADINGS, scorer=fuzz.ratio, score_cutoff=85
     )
-    return meanings(near[0]) if near else {}
+    return meanings(closest[0]) if closest else {}
 
 
 @cache
 def _patterns() -> list[tuple[str, int, re.Pattern[str]]]:
     return [
         (meaning, weight, re.compile("|".join(map(_pattern, _longest_first(part)))))
-        for meaning, listed in re.findall(r"(?ms)^(\w+):(.*?)(?=^\w|\Z)", _VOCABULARY)
-        for weight, part in zip((2, 1), listed.split("|"), strict=False)
+        for meaning, stems in re.findall(r"(?ms)^(\w+):(.*?)(?=^\w|\Z)", _VOCABULARY)
+        for weight, part in zip((2, 1), stems.split("|"), strict=False)
     ]
 
 

@@ -15,8 +15,8 @@ def struck(text: str) -> str:
 def linked(text: str, url: str) -> str:
     """Append a link's URL to its text."""
     address = url.removeprefix("mailto:")
-    is_shown = address.partition("://")[2].rstrip("/") == text or address in text
-    return text if is_shown or not address else f"{text} ({address})".strip()
+    is_visible = address.partition("://")[2].rstrip("/") == text or address in text
+    return text if is_visible or not address else f"{text} ({address})".strip()
 
 
 def without_struck(cell: str) -> tuple[str, list[str]]:

@@ -11,7 +11,7 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.actions import ActionStatus
 from bot.domain.common import country_names, dates
-from bot.domain.common.dates import cells as dated
+from bot.domain.common.dates import cells as date_cells
 from bot.domain.common.dates.times import read_times
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import TokenKind
@@ -54,7 +54,7 @@ _PLACE, _LONGEST = 100, 200
 
 @dataclass(slots=True)
 class RowReader:
-    """Reads one row; ``kept`` collects unusable cells for the record's free text."""
+    """Reads one row; ``extra_text`` collects the cells that could not be parsed."""
 
     table: DetectedTable
     row: SheetRow
@@ -70,17 +70,17 @@ class RowReader:
     def __getitem__(self, name: str) -> str:
         return normalise_line(self.row.cells.get(name, ""))
 
-    def doubt(self, name: str, why: str) -> None:
+    def doubt(self, name: str, problem: str) -> None:
         """Add a warning about a cell."""
         self.doubts.append(
-            f"{self.table.heading(name)} “{shortened(self[name], 30)}” {why}"
+            f"{self.table.heading(name)} “{shortened(self[name], 30)}” {problem}"
         )
 
-    def keep(self, name: str, why: str = "isn't recognised") -> None:
+    def keep(self, name: str, problem: str = "isn't recognised") -> None:
         """Preserve a non-empty cell in the record's free text, with a warning."""
         line = f"{self.table.heading(name)}: {self.row.cells.get(name)}"
         if self[name] and line not in self.kept:
-            self.doubt(name, f"{why}, so it will be kept as text")
+            self.doubt(name, f"{problem}, so it will be kept as text")
             self.kept.append(line)
 
     def label(self, name: str, *, is_kept: bool = False) -> str:
@@ -107,9 +107,17 @@ class RowReader:
         """Reject a row marked as cancelled by a status, a tick or its title."""
         pattern = STATES[ActionStatus.CANCELLED]
         pattern += f"|{POSTPONED}" * (self.table.kind is TableKind.DATES)
-        own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
+        matched = [
+            (self.table.heading(name), self[name])
+            for name in self.row.cells
+            if name != "title"
+        ]
         marks = _TITLE_STATUS.findall(self["title"])
-        for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
+        for heading, cell in (
+            *matched,
+            *self.row.others,
+            *(("", mark) for mark in marks),
+        ):
             is_ticked = _is_ticked(cell) and re.fullmatch(pattern, folded(heading))
             is_status = "status" in meanings(heading)
             match = re.match(
@@ -131,7 +139,7 @@ class RowReader:
         """Return a cell's date or date range; a month means its last day."""
         cell = label_and_link(self[name])[0][:_LONGEST]
         days = []
-        for part in dated.split_range(cell) or [cell]:
+        for part in date_cells.split_range(cell) or [cell]:
             text = self._date(name, part)
             is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
             now = dates.DateContext(day=self.today)
@@ -142,10 +150,12 @@ class RowReader:
         if days[0] > days[-1]:  # 30 December - 2 January 2027
             days[0] -= relativedelta(years=1)
         kinds = (TokenKind.WEEKDAY, TokenKind.SHORT_WEEKDAY)
-        weekday = next((e.value for e in tokenise(cell) if e.kind in kinds), None)
+        weekday = next(
+            (token.value for token in tokenise(cell) if token.kind in kinds), None
+        )
         if weekday not in {None, days[0].weekday()}:
             self.doubt(name, f"is a {days[0]:%A}")
-        if self.table.kind is TableKind.DATES and dated.has_extra_words(
+        if self.table.kind is TableKind.DATES and date_cells.has_extra_words(
             read_times(cell).rest
         ):
             self.doubt(name, f"was read as {days[0]:%-d %B %Y}")
@@ -157,12 +167,12 @@ class RowReader:
         if not days or days[-1] < self.today:
             self.keep("due", "is in the past" if days else "isn't a date")
             return None
-        if days[1:] or dated.has_extra_words(cell[:_LONGEST]) or _has_hour(cell):
+        if days[1:] or date_cells.has_extra_words(cell[:_LONGEST]) or _has_hour(cell):
             self.keep("due", "contains more than a date")
         return days[-1]
 
     def _date(self, name: str, cell: str) -> str:
-        text, is_guess = dated.normalise_cell(cell, self.table.date_order)
+        text, is_guess = date_cells.normalise_cell(cell, self.table.date_order)
         if is_guess:
             self.doubt(name, f"was read as {text}")
         if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # Excel's month format
@@ -180,7 +190,7 @@ class RowReader:
     def country(self, *names: str) -> str | None:
         """Return the country from the first of these cells that names exactly one."""
         matches = (country_names.find_codes(self[name]) for name in names if self[name])
-        return next((each[0] for each in matches if len(each) == 1), None)
+        return next((codes[0] for codes in matches if len(codes) == 1), None)
 
     def status(self) -> ActionStatus:
         """Return whether an action item is open or in progress.
@@ -189,9 +199,10 @@ class RowReader:
             InvalidInputError: It is done or cancelled.
         """
         self.require_not_cancelled()
-        is_done = any(self._is_finished(*each) for each in self.row.others)
+        is_done = any(self._is_finished(*other) for other in self.row.others)
         is_done |= any(
-            self._is_finished(self.table.heading(e), self[e]) for e in ("status", "due")
+            self._is_finished(self.table.heading(name), self[name])
+            for name in ("status", "due")
         )
         words = folded(self["status"])
         states = (k for k, pattern in STATES.items() if re.fullmatch(pattern, words))
@@ -208,7 +219,7 @@ class RowReader:
         if not FINISHED.search(words) or PLANNED.search(words):
             return False
         if cell_type(cell) in {"date", "serial"}:
-            text, _ = dated.normalise_cell(cell[:_LONGEST], self.table.date_order)
+            text, _ = date_cells.normalise_cell(cell[:_LONGEST], self.table.date_order)
             parsed = dates.read(text, dates.DateContext(day=self.today))
             return not isinstance(parsed, dates.ExactDate) or parsed.day == self.today
         is_done = re.fullmatch(STATES[ActionStatus.DONE], folded(cell[:_LONGEST]))
@@ -216,7 +227,7 @@ class RowReader:
 
     def practice(self, questions: Sequence[FormQuestion]) -> PracticeContent:
         """Return the row as a practice, appending unmatched text to its description."""
-        answers = {e.name: self.row.cells[e.name] for e in questions if self[e.name]}
+        answers = {q.name: self.row.cells[q.name] for q in questions if self[q.name]}
         if "title" in answers:
             answers["title"] = self.label("title", is_kept=True)
         for name, text in answers.items():
@@ -229,8 +240,8 @@ class RowReader:
             parsed, problems = parse_answers(filled, questions)
             if not problems:
                 break
-            for each in problems:
-                name = each.place.cell
+            for problem in problems:
+                name = problem.place.cell
                 if _NUMBER.fullmatch(answers.pop(name)) and name == "funding_total":
                     self.keep(name, "has no currency")
                 else:
@@ -257,13 +268,15 @@ class RowReader:
         if name in {"start", "end"}:
             if name == "end" and re.fullmatch(STAGES["running"], words):
                 return ""
-            if dated.split_range(text[:_LONGEST]) or dated.has_extra_words(
+            if date_cells.split_range(text[:_LONGEST]) or date_cells.has_extra_words(
                 text[:_LONGEST]
             ):
                 self.keep(name, "contains more than a date")
             return self._date(name, self[name])
         if name == "stage":
-            return next((k for k, e in STAGES.items() if re.fullmatch(e, words)), text)
+            return next(
+                (k for k, regex in STAGES.items() if re.fullmatch(regex, words)), text
+            )
         if name == "funding_total":
             return self._amount(name)
         if name != "description" and len(text) > LIMITS.get(name, len(text)):

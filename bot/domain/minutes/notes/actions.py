@@ -63,8 +63,8 @@ class ActionReader:
         if action.owners:
             action = replace(action, text=task(action.text))
         else:
-            named, text = self.people.leading(action.text)
-            action = replace(action, text=text, owners=named)
+            leading, text = self.people.leading(action.text)
+            action = replace(action, text=text, owners=leading)
         action = self._with_tail(self._with_tail(action))
         if action.due is None:
             action = self._with_due(action)
@@ -74,11 +74,11 @@ class ActionReader:
     def read_each(
         self, text: str, owners: tuple[str, ...] = ()
     ) -> list[ProposedAction]:
-        """Read an item that may be several: "Anna to ask; Piet to answer"."""
+        """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
         starts = [0]
         for end in _CLAUSE_END.finditer(text[:MAX_ITEM_LENGTH]):
-            named, rest = self.people.leading(text[end.end() :])
-            if named and starts_with_verb(rest) and self.people.leading(text)[0]:
+            leading, rest = self.people.leading(text[end.end() :])
+            if leading and starts_with_verb(rest) and self.people.leading(text)[0]:
                 starts.append(end.end())
         if not starts[1:]:
             return [self.read(text, owners)]
@@ -86,13 +86,13 @@ class ActionReader:
             self.read(text[start:end]) for start, end in pairwise([*starts, len(text)])
         ]
 
-    def due(self, written: str) -> date | None:
-        """Return the day that a cell or a labelled field means."""
-        written = written[:MAX_NAME].strip(EDGES + "[]")
-        if written == "Jan":  # more often a colleague than a deadline
+    def due(self, text: str) -> date | None:
+        """Parse the due date in a cell or a labelled field."""
+        text = text[:MAX_NAME].strip(EDGES + "[]")
+        if text == "Jan":  # more often a colleague than a deadline
             return None
         now = dates.DateContext(day=self.held_on)
-        return _day(dates.read(written, now) or dates.read(f"by {written}", now))
+        return _day(dates.read(text, now) or dates.read(f"by {text}", now))
 
     def _with_fields(self, action: ProposedAction) -> ProposedAction:
         """Take fields such as "Owner: Anna" and "Due: 3 March" out of the text."""
@@ -100,18 +100,18 @@ class ActionReader:
         for label in reversed(list(pattern(_FIELD).finditer(fold(text)))):
             value = text[label.end() :].strip(EDGES + ".)]")
             if label[1]:
-                read = self._with_details(action, value, is_certain=True)
+                parsed = self._with_details(action, value, is_certain=True)
             elif label[2]:
-                read = replace(action, due=due) if (due := self.due(value)) else None
+                parsed = replace(action, due=due) if (due := self.due(value)) else None
             else:
-                read = replace(action, is_done=is_done(value))
-            if read is None and not label.start():
+                parsed = replace(action, is_done=is_done(value))
+            if parsed is None and not label.start():
                 break
             # Words that could not be read as a date or an owner stay in the text.
-            kept = "" if read else action.text[label.start() : len(text)]
+            unparsed = "" if parsed else action.text[label.start() : len(text)]
             rest = action.text[len(text) :]
             text = text[: label.start()]
-            action = replace(read or action, text=text + kept + rest)
+            action = replace(parsed or action, text=text + unparsed + rest)
         return action
 
     def _with_tail(self, action: ProposedAction) -> ProposedAction:
@@ -136,7 +136,7 @@ class ActionReader:
     def _with_details(
         self, action: ProposedAction, details: str, *, is_certain: bool = False
     ) -> ProposedAction | None:
-        """Add the owners and the date in "Anna, 3 March"; None if it says more."""
+        """Apply the owners and date in "Anna, 3 March"; None if there is other text."""
         if not self.people.is_person(details) and (due := self.due(details)):
             return replace(action, due=due)
         if action.owners and not is_certain:
@@ -150,17 +150,17 @@ class ActionReader:
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:
         extracted = dates.find(action.text, dates.DateContext(day=self.held_on))
-        is_apart = action.text[len(extracted.title) :].startswith(
+        is_separated = action.text[len(extracted.title) :].startswith(
             (",", " (", " -", ";")
         )
         is_due = (
             extracted.is_sure
-            or is_apart
+            or is_separated
             or isinstance(extracted.reading, dates.ExactDate)
         )
         due = _day(extracted.reading) if is_due else None
         # "Book the room for the workshop on 3 March" needs its date to make sense.
-        is_cut = due and extracted.title and (extracted.is_sure or is_apart)
+        is_cut = due and extracted.title and (extracted.is_sure or is_separated)
         return replace(action, text=extracted.title if is_cut else action.text, due=due)
 
 

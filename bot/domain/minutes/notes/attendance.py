@@ -29,16 +29,16 @@ _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 Attendees = tuple[Attendee, ...]
 
 
-def read_attendance(placed: Sequence[SectionLine]) -> tuple[Attendees, Attendees]:
+def read_attendance(lines: Sequence[SectionLine]) -> tuple[Attendees, Attendees]:
     """Return who was present, and who was absent."""
     lists: dict[NotesSection, list[Attendee]] = {section: [] for section in ATTENDANCE}
     header: list[str] = []
-    for place, (section, line) in enumerate(placed):
+    for index, (section, line) in enumerate(lines):
         if line is None or len(lists.get(section, ())) > MAX_ATTENDEES:
             continue
         label, _, names = line.text.partition(":")
         folded = [fold(cell) for cell in line.cells]
-        if place < _HEAD_LINES and pattern(words.CHAIR).fullmatch(fold(label).strip()):
+        if index < _HEAD_LINES and pattern(words.CHAIR).fullmatch(fold(label).strip()):
             lists[NotesSection.PRESENT] += _listed(names)
         elif section not in ATTENDANCE or line.level or line.text.endswith(":"):
             continue
@@ -51,25 +51,27 @@ def read_attendance(placed: Sequence[SectionLine]) -> tuple[Attendees, Attendees
             entries = _row(line.cells, header) if line.cells else _entries(line)
             lists[NotesSection.ABSENT if is_absent else section] += entries
     present: list[Attendee] = []
-    for each in lists[NotesSection.PRESENT]:
-        is_excused = pattern(words.ABSENT).fullmatch(fold(each.organisation))
-        (lists[NotesSection.ABSENT] if is_excused else present).append(each)
+    for person in lists[NotesSection.PRESENT]:
+        is_excused = pattern(words.ABSENT).fullmatch(fold(person.organisation))
+        (lists[NotesSection.ABSENT] if is_excused else present).append(person)
     return unique(present), unique(lists[NotesSection.ABSENT])
 
 
 def unique(attendees: Iterable[Attendee]) -> Attendees:
     """Remove duplicates, but keep namesakes from different organisations."""
-    kept: dict[str, list[Attendee]] = {}
-    for each in attendees:
-        same = kept.setdefault(fold(each.name), [])
-        is_namesake = " " not in each.name and each.organisation and each not in same
+    by_name: dict[str, list[Attendee]] = {}
+    for person in attendees:
+        same = by_name.setdefault(fold(person.name), [])
+        is_namesake = (
+            " " not in person.name and person.organisation and person not in same
+        )
         if not same or (is_namesake and same[0].organisation):
-            same.append(each)
+            same.append(person)
         elif not same[0].organisation:
-            same[0] = each
-        if len(kept) == MAX_ATTENDEES or len(same) == MAX_ATTENDEES:
+            same[0] = person
+        if len(by_name) == MAX_ATTENDEES or len(same) == MAX_ATTENDEES:
             break
-    return tuple(each for same in kept.values() for each in same)
+    return tuple(person for same in by_name.values() for person in same)
 
 
 def attendee(entry: str) -> Attendee | None:
@@ -102,8 +104,8 @@ def _entries(line: NotesLine) -> Iterator[Attendee]:
             yield from (Attendee(n.name, n.organisation or group[1]) for n in names)
             return
     first, *others = _ENTRY.findall(text) or [""]
-    is_one = not line.label and " " in first and "(" not in first and ";" not in text
-    if is_one and (len(others) == 1 or (line.is_bullet and others[2:] == [])):
+    is_single = not line.label and " " in first and "(" not in first and ";" not in text
+    if is_single and (len(others) == 1 or (line.is_bullet and others[2:] == [])):
         yield from filter(None, [attendee(text)])
     else:
         yield from _listed(text)
@@ -116,7 +118,7 @@ def _listed(text: str) -> list[Attendee]:
     if len(entries) == 1:
         entries = _ENTRY.findall(text)
     entries[-1:] = _AND.split(entries[-1]) if entries else []
-    return [each for entry in entries if (each := attendee(entry))]
+    return [person for entry in entries if (person := attendee(entry))]
 
 
 def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
@@ -129,5 +131,5 @@ def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
     for title, cell in zip(header, cells, strict=False):
         if pattern(words.ORGANISATION).match(title):
             organisation = cell
-    for each in _listed(names):
-        yield Attendee(each.name, each.organisation or organisation)
+    for person in _listed(names):
+        yield Attendee(person.name, person.organisation or organisation)

@@ -20,22 +20,22 @@ Keywords = frozenset[str]
 
 
 def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | None]:
-    """Return the key of the existing item that each text repeats, or None.
+    """Return the key of the existing item that each text duplicates, or None.
 
-    No existing item is given to two texts; the closest pairs are served first.
+    Each existing item matches at most one text; the closest pairs are matched first.
     """
-    known = [(key, keywords(text)) for key, text in existing.items()]
+    candidates = [(key, keywords(text)) for key, text in existing.items()]
     pairs = [
-        (score, place, key)
-        for place, words in enumerate(map(keywords, texts))
-        for key, other in known
+        (score, index, key)
+        for index, words in enumerate(map(keywords, texts))
+        for key, other in candidates
         if (score := similarity(words, other)) >= SAME
     ]
     matches: dict[int, K] = {}
-    for _, place, key in sorted(pairs, key=lambda pair: -pair[0]):
-        if place not in matches and key not in matches.values():
-            matches[place] = key
-    return [matches.get(place) for place in range(len(texts))]
+    for _, index, key in sorted(pairs, key=lambda pair: -pair[0]):
+        if index not in matches and key not in matches.values():
+            matches[index] = key
+    return [matches.get(index) for index in range(len(texts))]
 
 
 def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
@@ -43,38 +43,40 @@ def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
 
     Within one list, only identical keywords count as a duplicate.
     """
-    kept: list[tuple[int, Keywords, Item]] = []
+    unique: list[tuple[int, Keywords, Item]] = []
     for number, item in items:
         words = keywords(item.text)
-        for place, (other_number, known, other) in enumerate(kept):
+        for index, (other_number, other_words, other) in enumerate(unique):
             is_same_owner = _owners(item) & _owners(other)
-            needed = _SAME_OWNER if is_same_owner else SAME
-            is_same = words == known or (
-                number != other_number and similarity(words, known) >= needed
+            threshold = _SAME_OWNER if is_same_owner else SAME
+            is_same = words == other_words or (
+                number != other_number and similarity(words, other_words) >= threshold
             )
             if is_same and (merged := _merged(other, item)):
-                kept[place] = number, known, merged
+                unique[index] = number, other_words, merged
                 break
         else:
-            kept.append((number, words, item))
-    return tuple(item for _, _, item in kept)
+            unique.append((number, words, item))
+    return tuple(item for _, _, item in unique)
 
 
-def _merged(first: Item, again: Item) -> Item | None:
+def _merged(first: Item, second: Item) -> Item | None:
     """Combine two mentions; None if they are the same task for different people."""
-    main, other = (again, first) if again.selected > first.selected else (first, again)
+    main, other = (
+        (second, first) if second.selected > first.selected else (first, second)
+    )
     if isinstance(main, ProposedDecision):
         return main
     if main.owners and other.owners and not _owners(main) & _owners(other):
         return None
     if main.number and other.number and main.number != other.number:
         return None
-    if first.is_done and again.selected:
+    if first.is_done and second.selected:
         return None  # done last month, and to be done again
     return replace(
         main,
         owners=main.owners or other.owners,
-        due=again.due or first.due,
+        due=second.due or first.due,
         number=main.number or other.number,
         is_done=main.is_done or other.is_done,
         selected=main.selected and not other.is_done,
@@ -96,20 +98,22 @@ def keywords(text: str) -> Keywords:
     )
 
 
-def similarity(one: Keywords, other: Keywords) -> float:
+def similarity(first: Keywords, second: Keywords) -> float:
     """Return from 0 to 1 how likely two texts are to mean the same item.
 
     Added words cost little, since a review says "send the slides: done last week".
     Replaced words cost much: "send the slides" is not "send the minutes".
     """
-    short, long = sorted((one, other), key=len)
+    short, long = sorted((first, second), key=len)
     shared = len(short & long)
     if not shared or shared * 2 < len(short):
         return 0
     shared += sum(_is_typo(word, long - short) for word in short - long)
     if shared == len(short) > 1:
         return 0.65 + 0.35 * shared / len(long)
-    numbers = [{word for word in each if not word.isalpha()} for each in (short, long)]
+    numbers = [
+        {word for word in words if not word.isalpha()} for words in (short, long)
+    ]
     if numbers[0] - numbers[1] and numbers[1] - numbers[0]:
         return 0  # chapter 2 and chapter 3
     return 2 * shared / (len(short) + len(long) + 1) if short != long else 1

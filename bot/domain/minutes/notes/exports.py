@@ -52,14 +52,14 @@ def speakers(text: str, *, has_items: bool) -> Attendees | None:
 def participants(text: str) -> Attendees | None:
     """Return the names in an attendance report, or None if the text is not one."""
     lines = text.split("\n")
-    for place, line in enumerate(lines[:_HEADER_LINES]):
+    for index, line in enumerate(lines[:_HEADER_LINES]):
         delimiter = max("\t,;|", key=line.count)
         header = [fold(cell) for cell in _cells(line, delimiter)]
         names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
         # An agenda may also have names and durations, but not two report columns.
         if names and sum(bool(pattern(words.REPORTED).match(c)) for c in header) > 1:
             return _parse_display_names(
-                _column(lines[place + 1 :], delimiter, names[0])
+                _column(lines[index + 1 :], delimiter, names[0])
             )
     return None
 

@@ -85,7 +85,7 @@ class ItemCollector:
 
     def _add_line(self, line: NotesLine) -> None:
         item = self._item
-        is_beneath = item and line.indent > item.indent and line.checked is None
+        is_nested = item and line.indent > item.indent and line.checked is None
         if done := done_by_number(line.text):
             for action in done:
                 self._keep(action, line)
@@ -93,8 +93,8 @@ class ItemCollector:
             return
         if self._add_marked(line) or (item and self._add_detail(line)):
             return
-        is_own = self._section in _LISTS and self._is_commitment(line.text)
-        if is_beneath and not is_own:
+        is_separate = self._section in _LISTS and self._is_commitment(line.text)
+        if is_nested and not is_separate:
             self._guess(line)
         elif self._section in _LISTS:
             self._add_listed(line)
@@ -115,10 +115,10 @@ class ItemCollector:
         if not self._actions or line.level or line.text[MAX_ITEM_LENGTH:]:
             return False
         number, action = self._actions[-1]
-        is_beneath = self._item is not None and line.indent > self._item.indent
+        is_nested = self._item is not None and line.indent > self._item.indent
         is_review = self._section is NotesSection.REVIEW
         if is_done(line.text) or (
-            is_beneath and is_review and is_reported_done(line.text)
+            is_nested and is_review and is_reported_done(line.text)
         ):
             action = replace(action, is_done=True, selected=False)
         elif ":" in line.text and not (detail := self._reader.read(line.text)).text:
@@ -141,8 +141,8 @@ class ItemCollector:
         if (owners := self._subheading_owners(line)) is not None:
             self._subheading, self._item = (line, owners), None
             return
-        section, several = self._section, self._reader.read_each(line.text)
-        action = several[0]
+        section, actions = self._section, self._reader.read_each(line.text)
+        action = actions[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
         if self._subheading and not action.owners and (line.is_bullet or is_task):
             action = replace(action, owners=self._subheading[1])
@@ -168,16 +168,16 @@ class ItemCollector:
             is_new = is_item and section is not NotesSection.REVIEW
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
-            for each in several if several[1:] else [action]:
-                self._keep(replace(each, selected=is_new), line)
+            for entry in actions if actions[1:] else [action]:
+                self._keep(replace(entry, selected=is_new), line)
 
     def _subheading_owners(self, line: NotesLine) -> tuple[str, ...] | None:
         """Return the owners, if any, that a subheading names; None for an item."""
         people = self._reader.people
-        may_head = line.is_title or line.has_children or not line.is_bullet
+        may_be_heading = line.is_title or line.has_children or not line.is_bullet
         if people.is_person(line.text):
             return people.names(line.text)
-        if may_head and (owners := people.names(line.text)):
+        if may_be_heading and (owners := people.names(line.text)):
             return () if people.has_attendees or is_done(line.text) else owners
         is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
         if self._section is NotesSection.DECISIONS:
@@ -237,7 +237,7 @@ class ItemCollector:
 
     def _keep(self, item: ProposedAction | ProposedDecision, line: NotesLine) -> None:
         self._item = None
-        has_words = any(sign.isalpha() for sign in item.text)
+        has_words = any(char.isalpha() for char in item.text)
         is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))
         if isinstance(item, ProposedDecision):
             if not is_empty:

@@ -45,9 +45,9 @@ _SHORT = 4
 class NotesLine:
     """A heading, list item, table row or paragraph, without its markup.
 
-    ``level`` is 1 to 6 for a marked heading. ``checked`` is None without a check box.
-    ``is_apart`` means that a blank line comes before it, ``follows_rule`` a horizontal
-    rule. ``label`` is what stood before the text, as in "Present: ...".
+    ``level`` is 1 to 6 for a marked heading. ``checked`` is None without a checkbox.
+    ``follows_blank`` and ``follows_rule`` mean that a blank line or a horizontal rule
+    precedes it. ``label`` is the prefix in lines such as "Present: ...".
     """
 
     text: str
@@ -99,7 +99,7 @@ def read_lines(text: str) -> list[NotesLine]:
     return [
         replace(
             lines[0],
-            text=" ".join(each.text for each in lines),
+            text=" ".join(part.text for part in lines),
             has_children=following[0].indent > lines[0].indent,
         )
         for lines, following in zip(groups, groups[1:] + groups[-1:], strict=True)
@@ -108,21 +108,23 @@ def read_lines(text: str) -> list[NotesLine]:
 
 def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
     """Yield each non-empty line with its length, and each heading underline."""
-    is_apart, follows_rule = True, False
+    follows_blank, follows_rule = True, False
     for raw in _with_table_edges(text.split("\n")):
         content = raw[quote.end() :] if (quote := _QUOTE.match(raw)) else raw
         bare = content.strip()
         if not bare or _RULE.fullmatch(bare):
-            if not is_apart and bare.startswith(("===", "---")):
+            if not follows_blank and bare.startswith(("===", "---")):
                 yield NotesLine(text="", level=1 if bare[0] == "=" else 2), 0
             else:
                 follows_rule |= bool(bare)
-            is_apart = True
+            follows_blank = True
         elif not _TABLE_RULE.fullmatch(bare) and not bare.startswith(("```", "<!--")):
-            line = _line(content, is_apart=is_apart, follows_rule=follows_rule)
+            line = _line(
+                content, follows_blank=follows_blank, follows_rule=follows_rule
+            )
             if line.text:
                 yield line, len(content)
-                is_apart = follows_rule = False
+                follows_blank = follows_rule = False
 
 
 def _with_table_edges(lines: list[str]) -> Iterator[str]:
@@ -136,7 +138,7 @@ def _with_table_edges(lines: list[str]) -> Iterator[str]:
         yield f"|{line.strip().removeprefix('|')}" if in_table else line
 
 
-def _line(raw: str, *, is_apart: bool, follows_rule: bool) -> NotesLine:
+def _line(raw: str, *, follows_blank: bool, follows_rule: bool) -> NotesLine:
     text = raw.strip()
     indent = len(raw[: len(raw) - len(raw.lstrip())].expandtabs(4))
     indent += text.startswith(_SUB_BULLETS)
@@ -144,26 +146,26 @@ def _line(raw: str, *, is_apart: bool, follows_rule: bool) -> NotesLine:
         text = text[heading.end() :].rstrip("#= ")
     if bullet := _BULLET.match(text):
         text = text[bullet.end() :]
-    if box := _CHECKBOX.match(text):
-        text = text[box.end() :]
+    if checkbox := _CHECKBOX.match(text):
+        text = text[checkbox.end() :]
     if emoji := _EMOJI.match(text):
         text = text[emoji.end() :]
     cells: list[str] = []
     if text.startswith("|") or (text.count(" | ") > 1 and not bullet):
         cells = re.split(r"(?<!\\)\|", text.removeprefix("|").removesuffix("|"))
-    elif "\t" in text and not (box or heading):
+    elif "\t" in text and not (checkbox or heading):
         cells = text.split("\t")
     return NotesLine(
         text=_plain(text),
         indent=indent,
         level=len(heading[1] or heading[2]) if heading else 0,
-        is_bullet=bool(bullet or box) and not heading,
+        is_bullet=bool(bullet or checkbox) and not heading,
         is_numbered=bool(bullet and bullet["number"]),
         is_bold=bool(_BOLD.fullmatch(text)),
         is_struck=bool(_STRUCK.match(text)),
-        is_apart=is_apart,
+        is_apart=follows_blank,
         follows_rule=follows_rule,
-        checked=bool(box["done"]) if box and not heading else None,
+        checked=bool(checkbox["done"]) if checkbox and not heading else None,
         cells=tuple(map(_plain, cells)),
     )
 
@@ -179,8 +181,8 @@ def _continues(
     """Whether a line continues the previous one, whose length was ``width``."""
     first, last = group[0], group[-1]
     is_new = line.is_apart or line.is_bullet or line.level or line.cells
-    is_over = first.level or first.cells or last.is_bold or last.text.endswith(":")
-    if is_new or is_over or _LABEL.match(line.text):
+    is_closed = first.level or first.cells or last.is_bold or last.text.endswith(":")
+    if is_new or is_closed or _LABEL.match(line.text):
         return False
     if first.is_bullet and line.indent > first.indent:
         return True

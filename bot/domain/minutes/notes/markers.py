@@ -63,19 +63,19 @@ def marked_items(
                 text=as_sentence(body.removeprefix("that ") or sentence)
             )
         else:
-            several = reader.read_each(body, marker.owners)
+            actions = reader.read_each(body, marker.owners)
             yield from (
-                several if several[1:] else [_action(body, sentence, marker, reader)]
+                actions if actions[1:] else [_action(body, sentence, marker, reader)]
             )
 
 
 def _action(
     body: str, before: str, marker: _Marker, reader: ActionReader
 ) -> ProposedAction:
-    named = () if marker.owners else reader.people.names(body)
-    if named or not body:  # "... will ask the board. Action: Anna"
+    owners = () if marker.owners else reader.people.names(body)
+    if owners or not body:  # "... will ask the board. Action: Anna"
         action = reader.read(before)
-        return replace(action, owners=named or marker.owners or action.owners)
+        return replace(action, owners=owners or marker.owners or action.owners)
     action = reader.read(body, marker.owners)
     if number := re.fullmatch(r" a-(\d+)", marker.match["number"] or ""):
         action = replace(action, number=int(number[1][:6]))
@@ -103,18 +103,18 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     if is_word:
         return None
     if colon:
-        is_doubtful = bool(match["short"] or (match["weak"] and match["number"]))
-        is_marked = (stands_out and not is_doubtful) or _is_task(
-            rest[colon.end() :].strip(), reader, is_doubtful=is_doubtful
+        is_ambiguous = bool(match["short"] or (match["weak"] and match["number"]))
+        is_marked = (stands_out and not is_ambiguous) or _is_task(
+            rest[colon.end() :].strip(), reader, is_ambiguous=is_ambiguous
         )
         return _Marker(match, end + colon.end()) if is_marked else None
-    named = None if match["decision"] else _NAMED.match(rest)
-    written = (named[1] or named[2]) if named else ""
-    is_handle = starts_clause and written.isalpha() and written not in words.NOT_NAMES
-    if named and (owners := reader.people.names(written, is_certain=is_handle)):
-        is_clear = named[1] or (stands_out and not match["short"])
-        if is_clear or reader.people.is_person(written):
-            return _Marker(match, end + named.end(), owners)
+    owner_match = None if match["decision"] else _NAMED.match(rest)
+    name = (owner_match[1] or owner_match[2]) if owner_match else ""
+    is_handle = starts_clause and name.isalpha() and name not in words.NOT_NAMES
+    if owner_match and (owners := reader.people.names(name, is_certain=is_handle)):
+        is_clear = owner_match[1] or (stands_out and not match["short"])
+        if is_clear or reader.people.is_person(name):
+            return _Marker(match, end + owner_match.end(), owners)
     if starts_clause or word.isupper():
         end += len(" on") if rest.startswith(" on ") else 1
         body = text[end : end + MAX_ITEM_LENGTH].strip()
@@ -142,9 +142,9 @@ def _marks_alone(
     )
 
 
-def _is_task(text: str, reader: ActionReader, *, is_doubtful: bool) -> bool:
+def _is_task(text: str, reader: ActionReader, *, is_ambiguous: bool) -> bool:
     """Whether the text after "AI:" or "Task 3:" is a task rather than a topic."""
-    if (is_doubtful and starts_with_verb(text)) or reader.people.is_person(text):
+    if (is_ambiguous and starts_with_verb(text)) or reader.people.is_person(text):
         return True
     owners, rest = reader.people.leading(text)
     return bool(owners) and (

@@ -84,19 +84,21 @@ def looks_like_notes(text: str) -> float:
     )
     score = sum(weight for weight, holds in evidence if holds)
     # Any long text has a list of next steps somewhere.
-    is_stray = len(text) > _SHORT_TEXT and not any(holds for _, holds in evidence[:4])
-    return min(1.0, round(score / 2 if is_stray else score, 2))
+    is_incidental = len(text) > _SHORT_TEXT and not any(
+        holds for _, holds in evidence[:4]
+    )
+    return min(1.0, round(score / 2 if is_incidental else score, 2))
 
 
 def _start_of_quote(lines: Sequence[NotesLine]) -> int:
     """Return the line where a quoted e-mail starts, or 0."""
     texts = [fold(line.text[:_HEAD_WIDTH]) for line in lines]
-    for place, (text, following) in enumerate(pairwise(texts)):
+    for index, (text, following) in enumerate(pairwise(texts)):
         is_header = pattern(rf"{words.MAIL_SENDER} ?:").match(text) and pattern(
             rf"{words.MAIL_DATE} ?:"
         ).match(following)
-        if place and (is_header or pattern(words.QUOTED_MAIL).fullmatch(text)):
-            return place
+        if index and (is_header or pattern(words.QUOTED_MAIL).fullmatch(text)):
+            return index
     return 0
 
 
@@ -104,16 +106,16 @@ def _parse(
     lines: list[NotesLine], held_on: date, group: OwnerIndex | None
 ) -> ParsedNotes:
     present, absent = read_attendance(list(with_sections(lines)))
-    stated = _meeting_date(lines, held_on)
+    stated_on = _meeting_date(lines, held_on)
     people = NameRecogniser(
         "\n".join(line.text for line in lines), present + absent, group
     )
-    items = ItemCollector(ActionReader(stated or held_on, people))
+    items = ItemCollector(ActionReader(stated_on or held_on, people))
     for section, line in with_sections(lines, people.is_person):
         items.add(section, line)
     numbers = (_MEETING.search(line) for line in _head(lines))
     return ParsedNotes(
-        held_on=stated,
+        held_on=stated_on,
         meeting=next((int(number[1]) for number in numbers if number), None),
         present=present,
         absent=absent,

@@ -39,12 +39,12 @@ class NameRecogniser:
         self._known: dict[str, bool] = {}
         self._names: set[str] = set()
         self._first_names: set[str] = set()
-        for each in attendees:
-            parts = name_words(each.name) or [each.name]
+        for attendee in attendees:
+            parts = name_words(attendee.name) or [attendee.name]
             self._first_names.add(parts[0])
             initials = {"".join(part[0] for part in parts), parts[0][0] + parts[-1][0]}
             self._names |= {parts[0], parts[-1], " ".join(parts)}
-            self._names.add(" ".join(name_words(each.organisation)))
+            self._names.add(" ".join(name_words(attendee.organisation)))
             self._names |= {letters.upper() for letters in initials}
         self._lower_case = {
             word for word in text.split() if word.islower()
@@ -74,21 +74,21 @@ class NameRecogniser:
         owners = self.names(heading)
         return bool(owners) and all(map(self.is_known, owners))
 
-    def names(self, written: str, *, is_certain: bool = False) -> tuple[str, ...]:
+    def names(self, text: str, *, is_certain: bool = False) -> tuple[str, ...]:
         """Return the owners if the text consists only of names, otherwise nothing.
 
         ``is_certain`` means that a label or column identifies the text as owners.
         """
-        written = written.strip(EDGES + ".[]")
-        if len(written) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(written)):
+        text = text.strip(EDGES + ".[]")
+        if len(text) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(text)):
             return ()
-        parts = name_words(written)
+        parts = name_words(text)
         is_stacked = is_certain and self._first_names.issuperset(parts)
         if is_stacked and " ".join(parts) not in self._names:  # lines of a PDF's cell
-            written = written.replace(" ", ",") if written.istitle() else written
-        owners = split_owners(written)
-        if owners[1:] and self._is_in_group(written):
-            return (written,)  # "Health & Care Cluster"
+            text = text.replace(" ", ",") if text.istitle() else text
+        owners = split_owners(text)
+        if owners[1:] and self._is_in_group(text):
+            return (text,)  # "Health & Care Cluster"
         return owners if is_certain or all(map(self._is_name, owners)) else ()
 
     def leading(self, text: str) -> tuple[tuple[str, ...], str]:
@@ -125,17 +125,17 @@ class NameRecogniser:
             match and match.is_known and not (match.is_partial and name.islower())
         )
 
-    def _is_name(self, written: str) -> bool:
-        parts = _ASIDE.sub("", written).split()
+    def _is_name(self, text: str) -> bool:
+        parts = _ASIDE.sub("", text).split()
         if parts[1:] and fold(parts[0]) in words.ARTICLES:
             parts = parts[1:]
-        is_phrase = not 0 < len(parts) <= _MOST_WORDS or re.search(r'[:?!"=]', written)
+        is_phrase = not 0 < len(parts) <= _MOST_WORDS or re.search(r'[:?!"=]', text)
         if is_phrase or fold(parts[0]) in words.NOT_NAMES:
             return False
-        if self.is_known(written):
+        if self.is_known(text):
             return True
         if parts[-1].rpartition("-")[2] in words.TEAMS or (
-            parts[0] == "All" and written.endswith("s")
+            parts[0] == "All" and text.endswith("s")
         ):
             return not words.FILLERS.intersection(parts[1:]) and parts[3:] == []
         if not parts[1:] and self._is_ordinary(parts[0]):
@@ -159,8 +159,8 @@ class NameRecogniser:
         """Whether the words before a colon are a title, as in "Budget: ask (Anna)"."""
         if self.is_person(head):
             return False
-        if (aside := TAIL.search(head)) and self.is_person(aside[1]):
-            return not self.is_known(head[: aside.start()].strip())
+        if (bracket := TAIL.search(head)) and self.is_person(bracket[1]):
+            return not self.is_known(head[: bracket.start()].strip())
         tail = TAIL.search(rest)
         owners = self.names(tail[1]) if tail else ()
         is_set_off = ". (" in rest  # as Teams writes it

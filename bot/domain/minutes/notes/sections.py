@@ -103,7 +103,7 @@ class _OpenSection:
     has_subheadings: bool = False
 
     def take(self, line: NotesLine) -> None:
-        """Note how the list is laid out, from its first lines."""
+        """Infer the list's layout from its first lines."""
         first = self.first
         is_heading = (
             first and not first.is_bullet and (first.is_title or first.is_short)
@@ -173,7 +173,7 @@ def with_sections(
         while stack and stack[-1].ends_at(line):
             stack.pop()
         if section is not None:
-            stack = [each for each in stack if line.level or each.heading.level]
+            stack = [outer for outer in stack if line.level or outer.heading.level]
             in_list = previous.is_bullet and previous.is_numbered == line.is_numbered
             stack.append(
                 _OpenSection(section, line, in_list and not line.text.endswith(":"))
@@ -210,10 +210,10 @@ def _labelled(line: NotesLine) -> Iterator[SectionLine]:
     if len(cells) == len(("label", "names")) and section_of(cells[0]):
         is_header = pattern(f"{words.NAME}|{words.ORGANISATION}").match(fold(cells[1]))
         cells = [] if is_header else [f"{cells[0].rstrip(':')}: {cells[1]}"]
-    whole = _APOLOGY.sub(r"\1: ", line.text)
+    full_text = _APOLOGY.sub(r"\1: ", line.text)
     # "Present: Anna, Piet. Excused: Jon" has two lists.
-    cut = pattern(rf"[,.;] (?={words.ABSENT} ?:)").search(fold(whole))
-    parts = [whole[: cut.start()], whole[cut.end() :]] if cut else [whole]
+    cut = pattern(rf"[,.;] (?={words.ABSENT} ?:)").search(fold(full_text))
+    parts = [full_text[: cut.start()], full_text[cut.end() :]] if cut else [full_text]
     for text in cells or parts:
         label, *rest = re.split(r" ?[:;] ?| [-\u2013] ", text, maxsplit=1)
         section = section_of(label) if rest else None

@@ -31,11 +31,11 @@ def read_header(cells: Sequence[str]) -> dict[str, int]:
     columns: dict[str, int] = {}
     if any(len(cell) > _LONGEST_TITLE or _NUMBER.fullmatch(cell) for cell in cells):
         return columns
-    for place, cell in enumerate(map(fold, cells)):
+    for index, cell in enumerate(map(fold, cells)):
         for name, source in _COLUMNS.items():
             is_number = re.search(r"\b(?:no|nr|id|ref|number)\b|#", cell)
             if not is_number and pattern(rf"{source}(?:\W.{{0,14}})?").fullmatch(cell):
-                columns.setdefault(name, place)
+                columns.setdefault(name, index)
                 break
     return columns
 
@@ -47,7 +47,7 @@ def row_items(
     reader: ActionReader,
 ) -> Iterator[ProposedAction | ProposedDecision]:
     """Yield the items in a row of a table that has these columns."""
-    row = {name: cells[place] for name, place in columns.items() if place < len(cells)}
+    row = {name: cells[index] for name, index in columns.items() if index < len(cells)}
     for kind in row.keys() & {"action", "decision"}:
         if _NUMBER.fullmatch(row[kind]):  # "Action 3" beside its description
             row[kind] = row.get("task", "")
@@ -59,7 +59,7 @@ def row_items(
     owners = reader.people.names(
         row.get("owner") or row.get("name", ""), is_certain=True
     )
-    others = [cell for place, cell in enumerate(cells) if place not in columns.values()]
+    others = [cell for index, cell in enumerate(cells) if index not in columns.values()]
     longest = row.get("task") or max(others, key=len, default="")
     is_listed = section in {
         NotesSection.ACTIONS,
@@ -69,10 +69,10 @@ def row_items(
     if "action" not in row:
         is_plan = {"owner", "task"} <= row.keys() and ("due" in row or "status" in row)
         text = longest if is_listed or is_plan else ""
-    elif "owner" not in row and (named := reader.people.names(text)) and longest:
+    elif "owner" not in row and (names := reader.people.names(text)) and longest:
         # British minutes have a column "Action" with the owner's initials.
         action = reader.read(SENTENCE_END.split(longest)[-1])
-        text, owners = action.text, named
+        text, owners = action.text, names
         row.setdefault("due", str(action.due or ""))
     if not text:
         return

@@ -26,8 +26,8 @@ def pattern(source: str) -> re.Pattern[str]:
 
 def _any(phrases: str) -> str:
     """Return a pattern for any of some comma-separated patterns, the longest first."""
-    each = (" ".join(phrase.split()) for phrase in phrases.split(","))
-    return f"(?:{'|'.join(sorted(each, key=len, reverse=True))})"
+    options = (" ".join(phrase.split()) for phrase in phrases.split(","))
+    return f"(?:{'|'.join(sorted(options, key=len, reverse=True))})"
 
 
 def _set(words: str) -> frozenset[str]:

@@ -69,9 +69,9 @@ def save(
     draft = drafts.load(work, token).ticked(ticks or {})
     meeting = _held_meeting(work, draft)
     _save_attendance(work, meeting, draft.attendance)
-    chosen = [each for each in draft.items if each.selected]
-    counts = _save_decisions(work, meeting, chosen, token)
-    counts += _save_actions(work, meeting, chosen)
+    selected = [item for item in draft.items if item.selected]
+    counts = _save_decisions(work, meeting, selected, token)
+    counts += _save_actions(work, meeting, selected)
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     record = live.record_of(work, live.current(work, meeting.number))
     is_posted = False
@@ -132,8 +132,8 @@ def _save_attendance(
 ) -> None:
     if attendance == Attendance():
         return
-    listed = {*attendance.present, *attendance.apologies}
-    absent = (e.key for e in work.active_clusters() if e.key not in listed)
+    mentioned = {*attendance.present, *attendance.apologies}
+    absent = (c.key for c in work.active_clusters() if c.key not in mentioned)
     attendance = replace(attendance, absent=tuple(absent) if attendance.present else ())
     if attendance != meeting.attendance:
         attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
@@ -141,14 +141,14 @@ def _save_attendance(
 
 
 def _save_decisions(
-    work: UserUnitOfWork, meeting: Meeting, chosen: Sequence[NotesItem], token: str
+    work: UserUnitOfWork, meeting: Meeting, selected: Sequence[NotesItem], token: str
 ) -> Counter[str]:
-    stored, counts = {each.number: each for each in meeting.decisions}, Counter[str]()
-    items = [each for each in chosen if each.kind is NotesItemKind.DECISION]
+    stored, counts = {d.number: d for d in meeting.decisions}, Counter[str]()
+    items = [item for item in selected if item.kind is NotesItemKind.DECISION]
     # Match again, as someone may have saved the same notes since the preview.
     for index, item in enumerate(rules.link_decisions(items, meeting.decisions)):
         existing = next(
-            (stored[e] for e in item.numbers or items[index].numbers if e in stored),
+            (stored[n] for n in item.numbers or items[index].numbers if n in stored),
             None,
         )
         if existing is None:
@@ -176,20 +176,20 @@ def _save_decisions(
 
 
 def _save_actions(
-    work: UserUnitOfWork, meeting: Meeting, chosen: Sequence[NotesItem]
+    work: UserUnitOfWork, meeting: Meeting, selected: Sequence[NotesItem]
 ) -> Counter[str]:
     session, sig_id, counts = work.session, work.sig.id, Counter[str]()
     items = rules.link_actions(
-        [each for each in chosen if each.kind is not NotesItemKind.DECISION],
+        [item for item in selected if item.kind is not NotesItemKind.DECISION],
         action_rows.all_actions(session, sig_id, meeting_id=meeting.id),
         meeting=meeting.number,
         cluster_of=owners.clusters_by_key(work),
     )
-    usual_due = drafts.next_meeting(work, meeting)
+    default_due = drafts.next_meeting(work, meeting)
     for item in items:
-        stored = [action_rows.find(session, sig_id, each) for each in item.numbers]
+        stored = [action_rows.find(session, sig_id, n) for n in item.numbers]
         if item.kind is NotesItemKind.ACTION:
-            due = item.due or (stored[0].due_on if stored else usual_due)
+            due = item.due or (stored[0].due_on if stored else default_due)
             counts += _save_action(
                 work, meeting, replace(item, due=due), stored, is_dated=bool(item.due)
             )
@@ -207,64 +207,64 @@ def _save_action(
     is_dated: bool,
 ) -> Counter[str]:
     """Add an action, once per cluster if it is for all, or update the stored ones."""
-    if any(each.meeting != meeting.number for each in stored):
+    if any(a.meeting != meeting.number for a in stored):
         # It belongs to an earlier meeting, so only update its due date.
-        moved = [replace(e, due_on=item.due) for e in stored if is_dated and e.is_open]
+        moved = [replace(a, due_on=item.due) for a in stored if is_dated and a.is_open]
         return Counter(updated=_update(work, stored, moved))
     names = work.directory().names
-    keys = tuple(each for each in item.owners if each in names)
-    wanted: Sequence[str | None] = keys[:1]
-    helpers = keys[1:]
+    keys = tuple(key for key in item.owners if key in names)
+    targets: Sequence[str | None] = keys[:1]
+    co_owners = keys[1:]
     if ALL_CLUSTERS in item.owners:
-        wanted = [*(each.key for each in ordered(work.active_clusters()))]
-    wanted = wanted or [each.owner for each in stored] or [None]
+        targets = [*(c.key for c in ordered(work.active_clusters()))]
+    targets = targets or [a.owner for a in stored] or [None]
     title = shortened(item.text, MAX_TITLE)
     detail = item.text if title != item.text else ""
     if item.written:
         detail = f"{detail}\n\nOwner in the notes: {item.written}".strip()
-    kept = [(each, each.owner) for each in stored if each.owner in wanted]
-    spare = [each for each in stored if each.owner not in wanted]
-    missing = [each for each in wanted if each not in {e.owner for e in stored}]
+    matched = [(a, a.owner) for a in stored if a.owner in targets]
+    surplus = [a for a in stored if a.owner not in targets]
+    missing = [key for key in targets if key not in {a.owner for a in stored}]
     changed = [
         replace(
-            each,
+            a,
             title=title,
-            detail=detail or each.detail,
+            detail=detail or a.detail,
             owner=owner,
-            co_owners=helpers if item.owners else each.co_owners,
-            due_on=item.due if is_dated else each.due_on,
+            co_owners=co_owners if item.owners else a.co_owners,
+            due_on=item.due if is_dated else a.due_on,
         )
-        for each, owner in (*kept, *zip(spare, missing, strict=False))
+        for a, owner in (*matched, *zip(surplus, missing, strict=False))
     ]
-    for owner in missing[len(spare) :]:
+    for owner in missing[len(surplus) :]:
         new = ActionItem(
             number=0,
             title=title,
             detail=detail,
             owner=owner,
-            co_owners=helpers,
+            co_owners=co_owners,
             meeting=meeting.number,
             due_on=item.due,
             recorded_by=work.caller.person.id,
         )
         creation.add(work, new)
-    _finish(work, meeting, NotesItemKind.CANCEL, spare[len(missing) :])
+    _finish(work, meeting, NotesItemKind.CANCEL, surplus[len(missing) :])
     is_updated = _update(work, stored, changed)
-    return Counter(actions=len(missing) > len(spare), updated=is_updated)
+    return Counter(actions=len(missing) > len(surplus), updated=is_updated)
 
 
 def _update(
     work: UserUnitOfWork, stored: Sequence[ActionItem], changed: Sequence[ActionItem]
 ) -> bool:
     """Save the changed actions, notify new owners and return whether any changed."""
-    before = {each.number: each for each in stored}
-    different = [each for each in changed if each != before[each.number]]
-    for each in different:
-        is_reassigned = each.owner != before[each.number].owner
+    before = {a.number: a for a in stored}
+    different = [a for a in changed if a != before[a.number]]
+    for action in different:
+        is_reassigned = action.owner != before[action.number].owner
         view = common.store(
-            work, each, ActionChange.ASSIGNED if is_reassigned else ActionChange.MOVED
+            work, action, ActionChange.ASSIGNED if is_reassigned else ActionChange.MOVED
         )
-        if is_reassigned and each.is_open:
+        if is_reassigned and action.is_open:
             common.notify(
                 work, view, ActionChange.ASSIGNED, common.owner_ids(view, work.roster())
             )
@@ -278,18 +278,18 @@ def _finish(
     actions: Sequence[ActionItem],
 ) -> Counter[str]:
     """Mark open actions as done, so that the minutes list them, or cancel them."""
-    is_done, still_open = kind is NotesItemKind.DONE, [e for e in actions if e.is_open]
-    event, words = (
+    is_done, still_open = kind is NotesItemKind.DONE, [a for a in actions if a.is_open]
+    event, comment = (
         (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, _LEFT_OUT)
     )
     day, by = meeting.starts_local.date(), work.caller.person.id
-    for each in still_open:
+    for action in still_open:
         finished = action_rules.apply_event(
-            each, event=event, today=day, by=by, words=words
+            action, event=event, today=day, by=by, words=comment
         )
         common.store(work, finished, action_rules.TRANSITIONS[event].verb)
     if is_done:
-        ids = [each.id for each in still_open if each.meeting != meeting.number]
+        ids = [a.id for a in still_open if a.meeting != meeting.number]
         action_rows.uncarry(work.session, meeting.id, action_id=ids)
         action_rows.carry(work.session, meeting.id, left_open=(), read_out=ids)
     return Counter({"done" if is_done else "updated": bool(still_open)})

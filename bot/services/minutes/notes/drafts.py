@@ -110,7 +110,9 @@ def change_meeting(
     """
     draft, form = load(work, token), FormReader(typed)
     clusters = list(work.directory().clusters.values())
-    present, apologies = (form.choices(e, clusters) for e in ("present", "apologies"))
+    present, apologies = (
+        form.choices(name, clusters) for name in ("present", "apologies")
+    )
     held = _held(work, form)
     is_other = held != (draft.meeting or draft.held_on)
     if is_other and not (draft.text or draft.is_attendance_only):
@@ -120,7 +122,7 @@ def change_meeting(
             "another.",
         )
     form.raise_errors()
-    excused = tuple(each for each in apologies if each not in present)
+    excused = tuple(key for key in apologies if key not in present)
     attendance = replace(draft.attendance, present=present, apologies=excused)
     draft = replace(draft, attendance=attendance)
     if is_other and draft.is_attendance_only:
@@ -144,13 +146,13 @@ def forward(work: UserUnitOfWork, *, token: str) -> tuple[str, ...]:
     if not writers:
         raise NotFoundError("The group currently has no chair or secretariat in Slack.")
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
-    for each in writers:
-        draft_rows.save(work.session, work.sig.id, each.id, draft)
-        kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{each.id}"
+    for writer in writers:
+        draft_rows.save(work.session, work.sig.id, writer.id, draft)
+        kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{writer.id}"
         work.notify_user(
-            each, kind, work.caller.person.id, key=key, until=_FORWARD_USEFUL
+            writer, kind, work.caller.person.id, key=key, until=_FORWARD_USEFUL
         )
-    return tuple(str(each.user_id) for each in writers)
+    return tuple(str(writer.user_id) for writer in writers)
 
 
 @message_loader
@@ -167,16 +169,18 @@ def forwarded_for_message(
 @query(Permission.WRITE_MINUTES)
 def owner_choices(work: UserUnitOfWork, *, names: SlackNames) -> dict[str, str]:
     """Return all possible action owners, as labels by key."""
-    who = work.directory()
+    directory = work.directory()
     choices = {ALL_CLUSTERS: "All clusters"}
-    for each in work.roster():
-        if each.is_active and (key := who.people.get(each.person.id)):
-            name = names.get(each.person.user_id or "") or each.person.display_name
-            cluster = who.names.get(who.clusters.get(each.place.cluster_id or 0, ""))
-            choices[key] = (name or who.names[key]) + (
+    for member in work.roster():
+        if member.is_active and (key := directory.people.get(member.person.id)):
+            name = names.get(member.person.user_id or "") or member.person.display_name
+            cluster = directory.names.get(
+                directory.clusters.get(member.place.cluster_id or 0, "")
+            )
+            choices[key] = (name or directory.names[key]) + (
                 f" ({cluster})" if cluster else ""
             )
-    return choices | {each.key: each.name for each in ordered(work.active_clusters())}
+    return choices | {c.key: c.name for c in ordered(work.active_clusters())}
 
 
 def load(work: UserUnitOfWork, token: str) -> NotesDraft:
@@ -190,10 +194,12 @@ def load(work: UserUnitOfWork, token: str) -> NotesDraft:
 
 def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     """Return a draft with the group data that its preview needs."""
-    who, past = work.directory(), parser.past_meetings(work)
+    directory, past = work.directory(), parser.past_meetings(work)
     meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
-    people = [each.person for each in work.roster() if each.person.id in who.people]
-    named = {who.people[e.id]: e.display_name for e in people if e.display_name}
+    people = [m.person for m in work.roster() if m.person.id in directory.people]
+    display_names = {
+        directory.people[p.id]: p.display_name for p in people if p.display_name
+    }
     notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
     return NotesPreview(
         sig_id=work.sig.id,
@@ -202,9 +208,9 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         meeting=meeting,
         meetings=past,
         next_meeting=next_meeting(work, meeting),
-        names=who.names | named,
-        accounts={who.people[each.id]: each.user_id for each in people if each.user_id},
-        clusters=tuple(each.key for each in ordered(work.active_clusters())),
+        names=directory.names | display_names,
+        accounts={directory.people[p.id]: p.user_id for p in people if p.user_id},
+        clusters=tuple(c.key for c in ordered(work.active_clusters())),
         replies=len(notes),
         may_save=not isinstance(work, UserUnitOfWork)
         or work.may(Permission.WRITE_MINUTES),
@@ -215,9 +221,9 @@ def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
     """Return the day of the next meeting, on which undated actions are due."""
     after = max(work.now, meeting.starts_at) if meeting else work.now
     days = (
-        each.starts_local.date()
-        for each in meeting_rows.all_meetings(work.session, work.sig.id)
-        if each.is_upcoming and each.starts_at > after
+        m.starts_local.date()
+        for m in meeting_rows.all_meetings(work.session, work.sig.id)
+        if m.is_upcoming and m.starts_at > after
     )
     return min(days, default=None)
 

@@ -25,33 +25,37 @@ def preview(
         raise NotFoundError(f"M-{held} does not exist or has not taken place yet.")
     draft = replace(parser.read(work, text, names=names, held=held), file_name=name)
     result = drafts.preview_of(work, draft)
-    named = {key: names[user] for key, user in result.accounts.items() if user in names}
-    return replace(result, names={**result.names, **named})
+    slack_names = {
+        key: names[user] for key, user in result.accounts.items() if user in names
+    }
+    return replace(result, names={**result.names, **slack_names})
 
 
 def without_group(text: str, today: date) -> NotesPreview:
     """Preview a text without a group to resolve names against."""
     notes = parse_notes(text, held_on=today)
     decisions = [
-        NotesItem(kind=NotesItemKind.DECISION, text=each.text, selected=each.selected)
-        for each in notes.decisions
+        NotesItem(
+            kind=NotesItemKind.DECISION, text=decision.text, selected=decision.selected
+        )
+        for decision in notes.decisions
     ]
     actions = [
         NotesItem(
             kind=NotesItemKind.ACTION,
-            text=each.text,
-            selected=each.selected,
-            written=", ".join(each.owners),
-            due=each.due,
+            text=action.text,
+            selected=action.selected,
+            written=", ".join(action.owners),
+            due=action.due,
         )
-        for each in notes.actions
-        if not each.is_done
+        for action in notes.actions
+        if not action.is_done
     ]
     draft = NotesDraft(
         token="",
         kind=notes.kind,
         held_on=notes.held_on or today,
-        strangers=tuple(each.name for each in notes.present),
+        strangers=tuple(person.name for person in notes.present),
         items=(*decisions, *actions),
         is_truncated=notes.is_truncated,
     )

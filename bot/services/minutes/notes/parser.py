@@ -43,16 +43,14 @@ _MAX_UNRECOGNISED = 30
 def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
     """Return the meetings that can have notes, including today's, latest first."""
     meetings = [
-        each
-        for each in meeting_rows.all_meetings(work.session, work.sig.id)
-        if not each.is_cancelled
-        and (
-            not each.at(work.now).is_upcoming or each.starts_local.date() <= work.today
-        )
+        m
+        for m in meeting_rows.all_meetings(work.session, work.sig.id)
+        if not m.is_cancelled
+        and (not m.at(work.now).is_upcoming or m.starts_local.date() <= work.today)
     ]
     # A meeting that has started ranks before one later today.
     meetings.sort(
-        key=lambda e: (not e.at(work.now).is_upcoming, e.starts_at), reverse=True
+        key=lambda m: (not m.at(work.now).is_upcoming, m.starts_at), reverse=True
     )
     return tuple(meetings)
 
@@ -87,11 +85,11 @@ def read(
     if day != guess and parsed.actions:  # "by Friday" counts from the meeting
         parsed = _parse(text, day, index)
     is_notes = parsed.kind is TextKind.NOTES
-    noted = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
-    if not (text or noted):
+    notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    if not (text or notes):
         raise InvalidInputError({"text": _EMPTY})
-    if noted and is_notes:
-        replies = "\n\n".join(each.text for each in noted)
+    if notes and is_notes:
+        replies = "\n\n".join(note.text for note in notes)
         parsed = _merged(parsed, _parse(replies, day, index))
     attendance, strangers = _attendance(work, parsed, index, meeting)
     return NotesDraft(
@@ -115,7 +113,7 @@ def read(
 
 def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | None:
     """Return the meeting with this number, or on this day."""
-    return next((e for e in past if held in {e.number, e.starts_local.date()}), None)
+    return next((m for m in past if held in {m.number, m.starts_local.date()}), None)
 
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
@@ -125,13 +123,15 @@ def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
 def _merged(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
     """Add the items from the thread that are missing from the notes."""
 
-    def is_new(new: Sequence[str], known: Iterable[str]) -> list[bool]:
-        return [each is None for each in match_existing(new, dict(enumerate(known)))]
+    def is_new(new: Sequence[str], existing: Iterable[str]) -> list[bool]:
+        return [
+            match is None for match in match_existing(new, dict(enumerate(existing)))
+        ]
 
     decisions = is_new(
-        [e.text for e in replies.decisions], (e.text for e in notes.decisions)
+        [d.text for d in replies.decisions], (d.text for d in notes.decisions)
     )
-    actions = is_new([e.text for e in replies.actions], (e.text for e in notes.actions))
+    actions = is_new([a.text for a in replies.actions], (a.text for a in notes.actions))
     return replace(
         notes,
         present=notes.present or replies.present,
@@ -151,37 +151,37 @@ def _attendance(
     """
     stored = meeting.attendance if meeting else Attendance()
     people = work.directory().people
-    external = {e.person.id for e in work.roster() if e.place.role is Role.EXTERNAL}
+    external = {m.person.id for m in work.roster() if m.place.role is Role.EXTERNAL}
 
-    def resolved(
+    def resolve(
         attendees: Iterable[Attendee],
     ) -> tuple[list[str], list[str], list[str]]:
-        clusters, externals, strangers = list[str](), list[str](), list[str]()
-        for each in attendees:
-            match = index.attendee(each.name, each.organisation)
-            keys = {e.cluster.key if e.cluster else "" for e in match.candidates}
+        clusters, externals, unknown = list[str](), list[str](), list[str]()
+        for attendee in attendees:
+            match = index.attendee(attendee.name, attendee.organisation)
+            keys = {c.cluster.key if c.cluster else "" for c in match.candidates}
             person = match.owner.person if match.owner else None
             if person and person.id in external:
                 externals.append(people[person.id])
             elif len(keys) == 1:
                 clusters += filter(None, keys)
             elif not match.is_all:
-                strangers.append(each.name or each.organisation)
-        return clusters, externals, strangers
+                unknown.append(attendee.name or attendee.organisation)
+        return clusters, externals, unknown
 
-    present, externals, strangers = resolved(parsed.present)
+    present, externals, unknown = resolve(parsed.present)
     if parsed.kind is not TextKind.NOTES or not present:
         present, externals = (
             [*stored.present, *present],
             [*stored.external_present, *externals],
         )
-    excused = resolved(parsed.absent)[0] or stored.apologies
+    excused = resolve(parsed.absent)[0] or stored.apologies
     attendance = Attendance(
         present=tuple(dict.fromkeys(present)),
         apologies=tuple(key for key in dict.fromkeys(excused) if key not in present),
         external_present=tuple(dict.fromkeys(externals)),
     )
-    return attendance, tuple(dict.fromkeys(strangers))[:_MAX_UNRECOGNISED]
+    return attendance, tuple(dict.fromkeys(unknown))[:_MAX_UNRECOGNISED]
 
 
 def _items(
@@ -193,37 +193,46 @@ def _items(
     has_text: bool,
 ) -> tuple[NotesItem, ...]:
     """Return the proposed items, each linked to any stored record it duplicates."""
-    who, number = work.directory(), meeting.number if meeting else 0
-    stored = action_rows.all_actions(work.session, work.sig.id, who=who)
-    titles = {each.number: each.title for each in stored}
+    directory, number = work.directory(), meeting.number if meeting else 0
+    stored = action_rows.all_actions(work.session, work.sig.id, who=directory)
+    titles = {a.number: a.title for a in stored}
     decisions = [
-        NotesItem(kind=NotesItemKind.DECISION, text=each.text, selected=each.selected)
-        for each in parsed.decisions
+        NotesItem(kind=NotesItemKind.DECISION, text=d.text, selected=d.selected)
+        for d in parsed.decisions
     ]
     actions = rules.link_actions(
-        [_action(each, index, who, titles) for each in parsed.actions],
+        [_action(a, index, directory, titles) for a in parsed.actions],
         stored,
         meeting=number,
         cluster_of=owners.clusters_by_key(work),
     )
     dropped: Iterator[NotesItem] = iter(())
     if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
-        dropped = rules.dropped(actions, (e for e in stored if e.meeting == number))
-    offered = sorted(
-        rules.reviewed(actions, stored), key=lambda e: (e.kind, not e.selected)
+        dropped = rules.dropped(actions, (a for a in stored if a.meeting == number))
+    action_items = sorted(
+        rules.reviewed(actions, stored), key=lambda i: (i.kind, not i.selected)
     )
-    decided = rules.link_decisions(decisions, meeting.decisions if meeting else ())
-    return (*sorted(decided, key=lambda e: not e.selected), *offered, *dropped)
+    decision_items = rules.link_decisions(
+        decisions, meeting.decisions if meeting else ()
+    )
+    return (
+        *sorted(decision_items, key=lambda i: not i.selected),
+        *action_items,
+        *dropped,
+    )
 
 
 def _action(
-    action: ProposedAction, index: OwnerIndex, who: Directory, titles: dict[int, str]
+    action: ProposedAction,
+    index: OwnerIndex,
+    directory: Directory,
+    titles: dict[int, str],
 ) -> NotesItem:
-    matches = [index.resolve(each) for each in action.owners]
-    keys = [owners.key_of(each.owner, who) for each in matches if each.owner]
-    if any(each.is_all for each in matches):
+    matches = [index.resolve(name) for name in action.owners]
+    keys = [owners.key_of(m.owner, directory) for m in matches if m.owner]
+    if any(m.is_all for m in matches):
         keys, matches = [ALL_CLUSTERS], []
-    unsure = next((each for each in matches if each.is_ambiguous), None)
+    ambiguous = next((m for m in matches if m.is_ambiguous), None)
     # Other groups number their actions too: A-3 is ours only if the words fit.
     number = action.number or 0
     is_ours = number in titles and (
@@ -236,10 +245,10 @@ def _action(
         text=action.text or titles.get(number, ""),
         selected=action.selected,
         owners=tuple(dict.fromkeys(keys)),
-        written=", ".join(each.written for each in matches if not each.owner),
+        written=", ".join(m.written for m in matches if not m.owner),
         candidates={
-            owners.key_of(each, who): owners.label_of(each)
-            for each in (unsure.candidates if unsure else ())
+            owners.key_of(owner, directory): owners.label_of(owner)
+            for owner in (ambiguous.candidates if ambiguous else ())
         },
         due=action.due,
         numbers=(number,) if is_ours else (),

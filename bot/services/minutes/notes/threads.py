@@ -59,12 +59,12 @@ def of_meeting(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...
     start = (meeting.began_at or meeting.starts_at) - _GATHERING
     return tuple(
         MeetingThread(
-            channel=each.channel_id,
-            ts=each.ts,
-            since=None if each.kind in _OWN_THREADS else start,
+            channel=message.channel_id,
+            ts=message.ts,
+            since=None if message.kind in _OWN_THREADS else start,
         )
-        for each in posted
-        if each.channel_id and each.ts and each.thread_key is None
+        for message in posted
+        if message.channel_id and message.ts and message.thread_key is None
     )
 
 
@@ -75,9 +75,9 @@ def save_replies(
     """Store replies as notes, each once; return how many are new or edited."""
     minutes_rows.lock(work.session, work.sig.id, number)
     meeting, changed = live.current(work, number), 0
-    people = {each.person.user_id: each.person.id for each in work.roster()}
-    for each in replies:
-        text, source = normalise(each.text), f"reply:{meeting.id}:{each.source}"
+    people = {m.person.user_id: m.person.id for m in work.roster()}
+    for reply in replies:
+        text, source = normalise(reply.text), f"reply:{meeting.id}:{reply.source}"
         existing = minutes_rows.by_source(work.session, source)
         if not text or (existing and existing.text == text):
             continue
@@ -85,7 +85,7 @@ def save_replies(
             minutes_rows.save(work.session, replace(existing, text=text))
         else:
             new = Note(
-                meeting_id=meeting.id, text=text, author_id=people.get(each.user_id)
+                meeting_id=meeting.id, text=text, author_id=people.get(reply.user_id)
             )
             minutes_rows.add(work.session, new, source=source)
         changed += 1
