@@ -61,15 +61,15 @@ class _CommandGroup(TyperGroup):
         except ConvenorError as error:
             for line in (
                 f"convenor: {error}",
-                *(f"  {each}" for each in _error_details(error)),
+                *(f"  {detail}" for detail in _error_details(error)),
             ):
                 typer.echo(line, err=True)
             raise typer.Exit(1) from None
         except OSError as error:
             if error.filename is None and error.errno not in _DISK_ERRORS:
                 raise
-            place = error.filename or "The disk"
-            typer.echo(f"convenor: {place} can't be used: {error.strerror}.", err=True)
+            target = error.filename or "The disk"
+            typer.echo(f"convenor: {target} can't be used: {error.strerror}.", err=True)
             raise typer.Exit(1) from None
 
 
@@ -88,7 +88,7 @@ def _load_command(name: str) -> Any:
 
 def _error_details(error: Exception) -> tuple[str, ...]:
     if isinstance(error, ImportRejectedError):
-        return tuple(each for each in error.problems if each != str(error))
+        return tuple(problem for problem in error.problems if problem != str(error))
     if isinstance(error, NotInstalledError):
         return (install_command(error.extra),)
     return ()
@@ -105,8 +105,8 @@ for _name, (_, _help) in _COMMANDS.items():
     app.command(_name, help=_help)(lambda: None)
 
 
-def _show_version(asked: bool) -> None:  # noqa: FBT001 - typer's way
-    if asked:
+def _show_version(requested: bool) -> None:  # noqa: FBT001 - typer's way
+    if requested:
         typer.echo(f"convenor {metadata.version('convenor')}")
         raise typer.Exit
 

@@ -29,11 +29,11 @@ _NO_GROUP = (
 
 
 @contextmanager
-def current_database(url: str | None, otherwise: str = _NO_GROUP) -> Iterator[Database]:
+def current_database(url: str | None, message: str = _NO_GROUP) -> Iterator[Database]:
     """Open the database; raise ``NotFoundError`` if its schema is not current."""
     url = load_database_url(url)
     if not migrate.is_current(url):
-        raise NotFoundError(otherwise)
+        raise NotFoundError(message)
     with closing(open_database(url)) as database:
         yield database
 
@@ -51,15 +51,15 @@ def echo(lines: Iterable[object]) -> None:
         typer.echo(line)
 
 
-def read_up_to(file: Path, most: int) -> bytes:
-    """Read at most ``most + 1`` bytes, so that the caller can detect a larger file.
+def read_up_to(file: Path, limit: int) -> bytes:
+    """Read at most ``limit + 1`` bytes, so that the caller can detect a larger file.
 
     Raises:
         ConvenorError: the file cannot be read.
     """
     try:
-        with file.open("rb") as opened:
-            return opened.read(most + 1)
+        with file.open("rb") as stream:
+            return stream.read(limit + 1)
     except FileNotFoundError:
         raise NotFoundError(f"There is no file {file}.") from None
     except OSError as error:

@@ -125,12 +125,12 @@ def export_command(
     """
     message = "The database is empty or out of date. Run: convenor migrate"
     with current_database(database_url, message) as database:
-        written = exchange.export(database, sig, directory)
+        paths = exchange.export(database, sig, directory)
         if everything:
-            written += (directory / "everything.zip",)
-            chosen = setup.only(database, sig).id
-            backups.write(database, system_clock, written[-1], sig_id=chosen)
-    echo(written)
+            paths += (directory / "everything.zip",)
+            sig_id = setup.only(database, sig).id
+            backups.write(database, system_clock, paths[-1], sig_id=sig_id)
+    echo(paths)
 
 
 def migrate_command(*, database_url: DatabaseUrl = None) -> None:

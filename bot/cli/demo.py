@@ -148,9 +148,9 @@ def running_empty(
             yield stage
 
 
-def _local_slack(port: int, watch: SimulatedClock) -> Playground:
+def _local_slack(port: int, clock: SimulatedClock) -> Playground:
     slack = Playground(
-        port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=watch.now
+        port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=clock.now
     )
     slack.extra_routes += page.routes(slack, manifest=manifest.load_manifest())
     return slack
@@ -158,7 +158,7 @@ def _local_slack(port: int, watch: SimulatedClock) -> Playground:
 
 @contextlib.contextmanager
 def _bot(
-    slack: Playground, folder: Path, watch: SimulatedClock, group: Mapping[str, Any]
+    slack: Playground, folder: Path, clock: SimulatedClock, group: Mapping[str, Any]
 ) -> Iterator[DemoStage]:
     """Run the bot; ``group`` holds the settings that preconfigure a group."""
     settings = load(
@@ -170,25 +170,25 @@ def _bot(
         convenor_backups="off",
         **group,
     )
-    convenor = composition.build(settings, clock=watch.now)
+    convenor = composition.build(settings, clock=clock.now)
     convenor.start()
-    slack.next_day = lambda: _advance_one_day(watch, convenor)
+    slack.next_day = lambda: _advance_one_day(clock, convenor)
     try:
         slack.wait_for_bot()
-        yield DemoStage(slack=slack, tick=convenor.tick, watch=watch, folder=folder)
+        yield DemoStage(slack=slack, tick=convenor.tick, watch=clock, folder=folder)
         _drain_events(slack)
     finally:
         convenor.close()
 
 
-def _advance_one_day(watch: SimulatedClock, convenor: Convenor) -> None:
+def _advance_one_day(clock: SimulatedClock, convenor: Convenor) -> None:
     """Advance the clock to the next morning, running due jobs along the way."""
-    now = watch.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
+    now = clock.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
     days = (now.date(), now.date() + timedelta(days=1))
     last = datetime.combine(days[-1], _MORNING)
-    for wall in (datetime.combine(day, hour) for day in days for hour in _HOURS):
-        if now < wall <= last:
-            watch.advance_to(resolve(wall, ZONE).starts_at)
+    for wall_time in (datetime.combine(day, hour) for day in days for hour in _HOURS):
+        if now < wall_time <= last:
+            clock.advance_to(resolve(wall_time, ZONE).starts_at)
             convenor.tick()
 
 
@@ -198,20 +198,20 @@ def _drain_events(slack: Playground) -> None:
     slack.installation.events = set()
     with contextlib.suppress(TimeoutError):
         slack.wait_until(
-            lambda: all(each.state != "pending" for each in slack.deliveries),
+            lambda: all(event.state != "pending" for event in slack.deliveries),
             _ACK_SECONDS,
         )
 
 
 def _populate(slack: Playground) -> None:
-    for each in CAST:
+    for user in CAST:
         slack.workspace.add_user(
-            id=each.user_id,
-            name=each.short_name,
-            real_name=each.name,
-            tz=each.zone,
-            is_admin=each.user_id == CHAIR,
-            is_restricted=each.is_guest,
+            id=user.user_id,
+            name=user.short_name,
+            real_name=user.name,
+            tz=user.zone,
+            is_admin=user.user_id == CHAIR,
+            is_restricted=user.is_guest,
         )
     slack.workspace.add_user(
         id="UOTHER",
@@ -220,7 +220,7 @@ def _populate(slack: Playground) -> None:
         tz="Europe/Vienna",
         team_id="TOTHER",
     )
-    members = [each.user_id for each in CAST] + ["UOTHER"]
+    members = [user.user_id for user in CAST] + ["UOTHER"]
     slack.workspace.add_channel(
         id=CHANNEL, name="sig-digitalisation", members=members, is_ext_shared=True
     )
@@ -255,7 +255,7 @@ def _folder(keep: Path | None, *, keep_temporary: bool) -> Iterator[Path]:
 
 
 def _wait_for_signal() -> None:
-    ended = threading.Event()
+    stop = threading.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: ended.set())
-    ended.wait()
+        signal.signal(number, lambda *_: stop.set())
+    stop.wait()

@@ -48,16 +48,16 @@ def weeks_until(today: date) -> int:
 def shift_dates(value: Any, weeks: int) -> Any:
     """Return a value of the exchange format with its dates shifted by ``weeks``."""
     if isinstance(value, list):
-        return [shift_dates(each, weeks) for each in value]
+        return [shift_dates(item, weeks) for item in value]
     if not isinstance(value, Mapping):
         return value
-    changed = {key: _shift_value(key, each, weeks) for key, each in value.items()}
-    if _INSTANT in changed:
+    shifted = {key: _shift_value(key, item, weeks) for key, item in value.items()}
+    if _INSTANT in shifted:
         # The wall time is authoritative; its UTC offset changes with daylight saving.
-        wall = datetime.fromisoformat(changed[_WALL])
-        instant = resolve(wall, changed["tz"]).starts_at
-        changed[_INSTANT] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
-    return changed
+        wall = datetime.fromisoformat(shifted[_WALL])
+        instant = resolve(wall, shifted["tz"]).starts_at
+        shifted[_INSTANT] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
+    return shifted
 
 
 def _shift_value(key: str, value: Any, weeks: int) -> Any:
@@ -100,7 +100,7 @@ _DAYS_TO_CALL = 2
 class DemoUser(NamedTuple):
     """A demo user: their Slack profile and their membership of the sample group.
 
-    One who ``is_known`` has already joined and seen the privacy notice.
+    ``is_known``: they have already joined and seen the privacy notice.
     """
 
     user_id: str
@@ -158,7 +158,7 @@ CAST = (
 )
 
 
-_AUTHORS = {each.place["cluster"]: each.key for each in CAST if "cluster" in each.place}
+_AUTHORS = {user.place["cluster"]: user.key for user in CAST if "cluster" in user.place}
 
 
 def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
@@ -172,21 +172,21 @@ def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
         return None
     sample = json.dumps(sample_of(team_id, today=clock().date())).encode()
     exchange.import_file(db, clock, sample)
-    for each in CAST:
-        if each.is_known:
+    for user in CAST:
+        if user.is_known:
             onboarding.join(
-                db, clock, each.origin(team_id), nonce=each.user_id, zone=each.zone
+                db, clock, user.origin(team_id), nonce=user.user_id, zone=user.zone
             )
     chair = _chair(db, team_id)
-    planned = _schedule_calls(db, clock, chair)
+    scheduled = _schedule_calls(db, clock, chair)
     poll = _open_poll(db, clock, chair)
-    for each in CAST:
-        has_answered = each.is_known and each.user_id != _LATE
-        who = callers.find(db, each.origin(team_id)) if has_answered else None
-        if who is not None and who.actor.cluster_id is not None:
-            _answer(db, clock, who, planned.meetings[0], poll)
+    for user in CAST:
+        has_answered = user.is_known and user.user_id != _LATE
+        caller = callers.find(db, user.origin(team_id)) if has_answered else None
+        if caller is not None and caller.actor.cluster_id is not None:
+            _answer(db, clock, caller, scheduled.meetings[0], poll)
     _draft(db, clock, chair)
-    return planned.meetings[0].starts_at
+    return scheduled.meetings[0].starts_at
 
 
 def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Path:
@@ -194,12 +194,12 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
 
     It is the stored edition, so it can be edited and imported again.
     """
-    edition, drawn = whitepaper.edition(db, clock, _chair(db, team_id), version="")
-    for form in (ExportFormat.MARKDOWN, ExportFormat.HTML):
-        path = folder / file_name(edition.version, form)
-        path.write_bytes(export(edition, form, pictures=drawn).content)
-    pictures = {picture.name: picture.content for picture in drawn}
-    for name, content in (pictures | word_file(edition, drawn)).items():
+    edition, images = whitepaper.edition(db, clock, _chair(db, team_id), version="")
+    for file_format in (ExportFormat.MARKDOWN, ExportFormat.HTML):
+        path = folder / file_name(edition.version, file_format)
+        path.write_bytes(export(edition, file_format, pictures=images).content)
+    pictures = {picture.name: picture.content for picture in images}
+    for name, content in (pictures | word_file(edition, images)).items():
         (folder / name).write_bytes(content)
     return path
 
@@ -250,17 +250,17 @@ def _add_demo_users(sample: dict[str, Any], team_id: str) -> None:
     records = sample["roles"] + sample["external_stakeholders"]
     by_key = {record["id"]: record for record in records}
     sample["members"] = []
-    for each in CAST:
+    for user in CAST:
         account = {
-            "slack_user_id": each.user_id,
+            "slack_user_id": user.user_id,
             "slack_team_id": team_id,
-            "tz": each.zone,
+            "tz": user.zone,
         }
-        if "key" in each.place:
-            by_key[each.place["key"]].update(account)
-        elif "cluster" in each.place:
-            member = {"id": each.key, "role": "member", "name": ""}
-            sample["members"].append(member | dict(each.place) | account)
+        if "key" in user.place:
+            by_key[user.place["key"]].update(account)
+        elif "cluster" in user.place:
+            member = {"id": user.key, "role": "member", "name": ""}
+            sample["members"].append(member | dict(user.place) | account)
 
 
 def _chair(db: Database, team_id: str) -> Caller:
@@ -272,7 +272,7 @@ def _chair(db: Database, team_id: str) -> Caller:
 
 def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeetings:
     """Schedule a fortnightly call, the first soon enough to be announced."""
-    typed: FormValues = {
+    values: FormValues = {
         "title": "Drafting call",
         "day": _working_day(clock, _DAYS_TO_CALL).isoformat(),
         "time": "10:00",
@@ -285,24 +285,24 @@ def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeeti
         "ahead": "1",
         "on_holiday": "skip",
     }
-    return creation.schedule(db, clock, chair, nonce="drafting call", typed=typed)
+    return creation.schedule(db, clock, chair, nonce="drafting call", typed=values)
 
 
 def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:
-    blank = polls.form_defaults(db, clock, chair)
-    titled = {**blank.values, "title": "Workshop: next year's priorities"}
-    suggested = polls.suggest(db, clock, chair, values=titled, shown=blank.shown)
-    return polls.open_poll(db, clock, chair, nonce="workshop", values=suggested.values)
+    defaults = polls.form_defaults(db, clock, chair)
+    values = {**defaults.values, "title": "Workshop: next year's priorities"}
+    suggestion = polls.suggest(db, clock, chair, values=values, shown=defaults.shown)
+    return polls.open_poll(db, clock, chair, nonce="workshop", values=suggestion.values)
 
 
 def _answer(
-    db: Database, clock: Clock, who: Caller, meeting: Meeting, poll: Poll
+    db: Database, clock: Clock, caller: Caller, meeting: Meeting, poll: Poll
 ) -> None:
     """Reply for a user: attend the next call and vote in the poll."""
-    rsvps.answer(db, clock, who, meeting_id=meeting.id, said=Rsvp.YES)
+    rsvps.answer(db, clock, caller, meeting_id=meeting.id, said=Rsvp.YES)
     replies = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
     answers = {slot.id: next(replies).value for slot in poll.slots}
-    polls.answer(db, clock, who, poll_id=poll.id, zone=poll.zone, answers=answers)
+    polls.answer(db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers)
 
 
 def _draft(db: Database, clock: Clock, chair: Caller) -> None:

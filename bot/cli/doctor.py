@@ -47,12 +47,12 @@ def doctor() -> None:
     # The SDK would log the same errors that are explained below.
     logging.getLogger("slack_sdk").setLevel(logging.CRITICAL)
     failed = 0
-    for finding in run_checks():
-        failed += finding.advice is not None
-        mark = "✓" if finding.advice is None else "✗"
-        typer.echo(f"{mark} {finding.name}")
-        if finding.advice:
-            typer.echo(f"    {finding.advice}")
+    for result in run_checks():
+        failed += result.advice is not None
+        mark = "✓" if result.advice is None else "✗"
+        typer.echo(f"{mark} {result.name}")
+        if result.advice:
+            typer.echo(f"    {result.advice}")
     if failed:
         typer.echo(f"\n{failed} to fix. Run convenor doctor again afterwards.")
         raise typer.Exit(1)
@@ -81,8 +81,10 @@ def run_checks() -> Iterator[CheckResult]:
         yield from _slack(settings, slack)
     elif database.advice is None:
         yield from _hosted(settings)
-    for extra, what in extras.missing().items():
-        yield CheckResult(f"{what} are off (optional; {extras.install_command(extra)})")
+    for extra, feature in extras.missing().items():
+        yield CheckResult(
+            f"{feature} are off (optional; {extras.install_command(extra)})"
+        )
 
 
 def _templates(settings: Settings) -> Iterator[CheckResult]:
@@ -152,32 +154,32 @@ def _hosted(settings: Settings) -> Iterator[CheckResult]:
     if not migrate.is_current(settings.database_url):
         return
     with closing(open_database(settings.database_url)) as database:
-        hosted = OAuthWorkspaces(settings, database, system_clock)
-        for each in hosted.listed():
-            name, advice = f"Workspace {each.team_id} ({each.name})", None
+        registry = OAuthWorkspaces(settings, database, system_clock)
+        for row in registry.listed():
+            name, advice = f"Workspace {row.team_id} ({row.name})", None
             try:
-                if workspace := hosted.of(each.team_id):
+                if workspace := registry.of(row.team_id):
                     workspace.client.auth_test()
                 else:
                     name += (
                         " has removed the app; its data will be deleted on "
-                        f"{each.due_at:%Y-%m-%d}"
+                        f"{row.due_at:%Y-%m-%d}"
                     )
             except SettingsError as error:
                 advice = str(error)
             except _FAILED as error:
-                again = (
+                hint = (
                     "If this persists while the bot is running, ask a workspace "
                     f"admin to open {address}"
                 )
-                advice = _advice_for(error, _GONE, again)
+                advice = _advice_for(error, _GONE, hint)
             yield CheckResult(name, advice)
 
 
 def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
-    asked_at = system_clock().timestamp()
+    requested_at = system_clock().timestamp()
     try:
-        answer = client.auth_test()
+        response = client.auth_test()
     except SlackApiError as error:
         advice = "Copy the Bot User OAuth Token (xoxb-) again."
         yield CheckResult("Bot token", _advice_for(error, errors.WRONG_TOKEN, advice))
@@ -186,10 +188,10 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
         yield CheckResult("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
         return
     yield CheckResult(
-        f"Bot token (workspace {answer.get('team') or answer['team_id']})"
+        f"Bot token (workspace {response.get('team') or response['team_id']})"
     )
-    headers = {name.lower(): value for name, value in answer.headers.items()}
-    yield _clock_skew(headers, asked_at)
+    headers = {name.lower(): value for name, value in response.headers.items()}
+    yield _clock_skew(headers, requested_at)
     yield from _scopes(headers)
     if token := settings.slack_app_token:
         yield _app_token(client, token.get_secret_value())
@@ -270,7 +272,7 @@ def _reason(error: Exception) -> str:
 
 
 def _scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
-    granted = {each.strip() for each in headers.get("x-oauth-scopes", "").split(",")}
+    granted = {name.strip() for name in headers.get("x-oauth-scopes", "").split(",")}
     if granted == {""}:
         yield CheckResult("Permissions (not reported by this server)")
         return
@@ -285,10 +287,10 @@ def _scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
             yield CheckResult(f"Permission {scope} is off (optional: {reason})")
 
 
-def _clock_skew(headers: Mapping[str, str], asked_at: float) -> CheckResult:
+def _clock_skew(headers: Mapping[str, str], requested_at: float) -> CheckResult:
     if "date" not in headers:
         return CheckResult("Clock (not reported by this server)")
-    skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - asked_at)
+    skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - requested_at)
     if skew > _MAX_SKEW_SECONDS:
         advice = f"The system clock is off by {skew:.0f} seconds. Turn on NTP."
         return CheckResult("Clock", advice)

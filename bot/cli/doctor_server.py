@@ -33,8 +33,8 @@ def check_database(settings: Settings) -> CheckResult:
         current = migrate.is_current(settings.database_url)
     except ConvenorError as error:
         return CheckResult("Database", str(error))
-    later = "" if current else " (convenor run will upgrade it)"
-    return CheckResult(f"Database{later}")
+    note = "" if current else " (convenor run will upgrade it)"
+    return CheckResult(f"Database{note}")
 
 
 def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
@@ -59,7 +59,7 @@ def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
 def _why_unwritable(folder: Path) -> str | None:
     """Try to write to the folder, or to its nearest existing parent."""
     try:
-        nearest = next(each for each in (folder, *folder.parents) if each.exists())
+        nearest = next(path for path in (folder, *folder.parents) if path.exists())
         tempfile.TemporaryFile(dir=nearest).close()
     except OSError as error:
         return (error.strerror or type(error).__name__).lower()
@@ -87,7 +87,7 @@ def _is_convenor(host: str, port: int) -> bool:
     try:
         with closing(HTTPConnection(host, port, timeout=_SECONDS)) as connection:
             connection.request("GET", "/readyz")
-            answer = json.loads(connection.getresponse().read(_LONGEST_ANSWER))
+            body = json.loads(connection.getresponse().read(_LONGEST_ANSWER))
     except (OSError, HTTPException, ValueError):
         return False
-    return isinstance(answer, dict) and answer.keys() == {"ready", "problems"}
+    return isinstance(body, dict) and body.keys() == {"ready", "problems"}

@@ -16,8 +16,8 @@ _EXTRAS = {
 def missing() -> dict[str, str]:
     """Return the extras that are not installed, with the feature each enables."""
     return {
-        extra: what
-        for extra, (module, what) in _EXTRAS.items()
+        extra: feature
+        for extra, (module, feature) in _EXTRAS.items()
         if find_spec(module) is None
     }
 

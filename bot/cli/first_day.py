@@ -81,15 +81,15 @@ _TITLES = (
 
 def populate(slack: Playground) -> None:
     """Add the six people and their channel; the first of them is an admin."""
-    for each in PEOPLE:
+    for person in PEOPLE:
         slack.workspace.add_user(
-            id=each.user_id,
-            name=each.name.split()[0].lower(),
-            real_name=each.name,
-            tz=each.zone,
-            is_admin=each is PEOPLE[0],
+            id=person.user_id,
+            name=person.name.split()[0].lower(),
+            real_name=person.name,
+            tz=person.zone,
+            is_admin=person is PEOPLE[0],
         )
-    members = [each.user_id for each in PEOPLE]
+    members = [person.user_id for person in PEOPLE]
     slack.workspace.add_channel(id=CHANNEL, name="sig-digitalisation", members=members)
 
 
@@ -99,7 +99,7 @@ def play(stage: DemoStage) -> None:
     Raises:
         ConvenorError: A step did not have the expected result.
     """
-    chair, *members = (stage.person(each.user_id) for each in PEOPLE[:4])
+    chair, *members = (stage.person(person.user_id) for person in PEOPLE[:4])
     chapter("Part 1. Day one: a new group gets its first practices into a draft")
     _set_up(stage, chair)
     for member, character in zip(members, PEOPLE[1:], strict=False):
@@ -109,10 +109,10 @@ def play(stage: DemoStage) -> None:
     inbox = stage.answer(chair, "Needs your decision", *_TITLES)
     stage.says(chair, "sees privately:", inbox.text)
     chair.press(inbox, "Accept all practices")
-    accepted = stage.answer(chair, "5 practices accepted")
-    stage.says(chair, "presses [Accept all practices] and sees:", accepted.text)
+    confirmation = stage.answer(chair, "5 practices accepted")
+    stage.says(chair, "presses [Accept all practices] and sees:", confirmation.text)
     stage.says(chair, "presses [Create draft].")
-    chair.press(accepted, "Create draft")
+    chair.press(confirmation, "Create draft")
     paths = save_draft(stage, chair, "first-day", *_TITLES)
     typer.echo("\nThe first draft has all five practices:")
     for path in paths:
@@ -138,8 +138,8 @@ def _set_up(stage: DemoStage, chair: SimulatedUser) -> None:
         chair, "presses [Schedule] and adds the join link for the monthly meeting."
     )
     chair.press(checklist, "Invite")
-    invited = stage.answer(chair, "invitations")
-    stage.says(chair, "presses [Invite] and sees:", invited.text)
+    confirmation = stage.answer(chair, "invitations")
+    stage.says(chair, "presses [Invite] and sees:", confirmation.text)
 
 
 def _join(stage: DemoStage, member: SimulatedUser, character: Character) -> None:
@@ -166,8 +166,8 @@ def _share_five(
     direct = stage.slack.workspace.direct_channel(clara.id).id
     clara.upload(direct, "data-stewards.docx", _word_file())
     _check_and_share(stage, clara, _WORD[0])
-    posted = bruno.say(CHANNEL, _POSTED)
-    bruno.message_shortcut(SAVE_SHORTCUT, CHANNEL, posted.ts)
+    message = bruno.say(CHANNEL, _POSTED)
+    bruno.message_shortcut(SAVE_SHORTCUT, CHANNEL, message.ts)
     _share(stage, bruno, "chooses [Save as practice] on a message, and ticks the box.")
 
 
@@ -181,11 +181,11 @@ def _check_and_share(stage: DemoStage, author: SimulatedUser, title: str) -> Non
 def _share(
     stage: DemoStage,
     author: SimulatedUser,
-    told: str,
-    typed: Mapping[str, str] | None = None,
+    narration: str,
+    values: Mapping[str, str] | None = None,
 ) -> None:
-    _submit(stage, author, "practice_idea", {**(typed or {}), "publish": ["publish"]})
-    stage.says(author, told)
+    _submit(stage, author, "practice_idea", {**(values or {}), "publish": ["publish"]})
+    stage.says(author, narration)
 
 
 def _submit(
@@ -212,8 +212,8 @@ def _word_file() -> bytes:
         "word/document.xml": f'<w:document xmlns:w="{schemas}/wordprocessingml/2006/'
         f'main"><w:body>{body}</w:body></w:document>',
     }
-    packed = io.BytesIO()
-    with zipfile.ZipFile(packed, "w") as file:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as file:
         for name, xml in parts.items():
             file.writestr(name, xml)
-    return packed.getvalue()
+    return buffer.getvalue()

@@ -77,13 +77,13 @@ def form_command(
 ) -> None:
     """Print the blank form: `convenor practice form > form.md`."""
     url = load_database_url(database_url)
-    themes, chosen = DEFAULT_THEMES, None
+    themes, group = DEFAULT_THEMES, None
     if migrate.is_current(url):  # use the group's themes if there is a group
         with current_database(url) as database:
-            themes, chosen = practices.form_for(database, sig)
+            themes, group = practices.form_for(database, sig)
     elif sig is not None:
         raise NotFoundError(_NO_GROUP)
-    name = chosen.name if chosen else "our group"
+    name = group.name if group else "our group"
     markdown, table = offline_form_views.files(
         offline_form_views.questions(themes), group=name
     )
@@ -205,32 +205,32 @@ class FileImport:
         (name, data), sig = self.written, setup.only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENTS):
             practice = ParsedPractice(content=run(extract_practice, text))
-            reading = ParsedForm(digest=digest(text), practices=[practice])
+            parsed = ParsedForm(digest=digest(text), practices=[practice])
         else:
-            asked = offline_form_views.questions(practices.form_for(db, sig.id)[0])
-            reading = run(offline_form.read, name, data, asked, page=self.encoding)
-        typer.echo(practice_views.plain_text(self.file.name, reading))
-        if not reading.is_valid:
+            questions = offline_form_views.questions(practices.form_for(db, sig.id)[0])
+            parsed = run(offline_form.read, name, data, questions, page=self.encoding)
+        typer.echo(practice_views.plain_text(self.file.name, parsed))
+        if not parsed.is_valid:
             typer.echo(_NOTHING, err=True)
             raise typer.Exit(1)
         cluster = practices.sponsor(db, sig, self.sponsor).cluster
         if self.yes or typer.confirm(f"Import for {cluster.name}?"):
-            self._save_drafts(db, sig, reading)
+            self._save_drafts(db, sig, parsed)
         else:
             typer.echo(_NOTHING)
 
     def _import_table(self, db: Database, data: bytes) -> None:
         """Preview each row of a spreadsheet, ask for confirmation and save."""
-        who = for_operator(db, setup.only(db, self.sig_id), self.sponsor)
-        told = ColumnMapping(self.kind) if self.kind else None
+        caller = for_operator(db, setup.only(db, self.sig_id), self.sponsor)
+        mapping = ColumnMapping(self.kind) if self.kind else None
         plan = spreadsheets.plan(
-            db, system_clock, who, data, told=told, page=self.encoding
+            db, system_clock, caller, data, told=mapping, page=self.encoding
         )
         typer.echo(table_views.plain_text(plan))
         if plan.taken and (self.yes or typer.confirm("Save?")):
             typer.echo(
                 table_views.saved_message(
-                    plan, apply_plan(db, system_clock, who, plan=plan)
+                    plan, apply_plan(db, system_clock, caller, plan=plan)
                 )
             )
         else:
@@ -245,21 +245,23 @@ class FileImport:
             raise typer.Exit(1)
         if not edits.changes or not (self.yes or typer.confirm("Save?")):
             return
-        for new in edits.changes:
-            if "content" in new.values and new.record is None:
-                draft = [ParsedPractice(content=new.values["content"])]
+        for change in edits.changes:
+            if "content" in change.values and change.record is None:
+                draft = [ParsedPractice(content=change.values["content"])]
                 self._save_drafts(
-                    db, sig, ParsedForm(digest=new.digest, practices=draft)
+                    db, sig, ParsedForm(digest=change.digest, practices=draft)
                 )
-        if updates := [e for e in edits.changes if e.record or "title" in e.values]:
+        if updates := [
+            row for row in edits.changes if row.record or "title" in row.values
+        ]:
             echo(
                 exchange.import_changes(db, system_clock, updates, sig_id=sig.id).lines
             )
 
-    def _save_drafts(self, db: Database, sig: Sig, reading: ParsedForm) -> None:
+    def _save_drafts(self, db: Database, sig: Sig, parsed: ParsedForm) -> None:
         """Create the drafts and print the result for each."""
         for result in practices.import_form_for(
-            db, system_clock, sig=sig, cluster=self.sponsor, reading=reading
+            db, system_clock, sig=sig, cluster=self.sponsor, reading=parsed
         ):
             outcome = (
                 "Draft saved" if result.is_new else "Already imported from this file"
@@ -276,9 +278,9 @@ def _is_of_practices(data: bytes) -> bool:
 def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
     with db.read() as session:
         if not _is_of_practices(data):
-            who, day = directory(session, sig.id), today(system_clock, sig)
-            items = action_rows.all_actions(session, sig.id, who=who)
-            action_views = common.views_of(session, sig.id, items, who=who)
-            return run(action_tables.read, data, action_views, who.names, today=day)
-        listed = practice_rows.numbered(session, sig.id)
-    return run(practice_files.read, data, listed, practices.form_for(db, sig.id)[0])
+            names, day = directory(session, sig.id), today(system_clock, sig)
+            items = action_rows.all_actions(session, sig.id, who=names)
+            action_views = common.views_of(session, sig.id, items, who=names)
+            return run(action_tables.read, data, action_views, names.names, today=day)
+        rows = practice_rows.numbered(session, sig.id)
+    return run(practice_files.read, data, rows, practices.form_for(db, sig.id)[0])

@@ -73,9 +73,7 @@ def init(
         values["SLACK_API_URL"] = slack_api_url
     _write_private(_ENV.resolve(), _with_values(existing, values))
     typer.echo(f"\nSaved in {_ENV.resolve()}, which only you can read.\n")
-    for name in (
-        each for each in values if os.getenv(each, "") not in {"", values[each]}
-    ):
+    for name in (key for key in values if os.getenv(key, "") not in {"", values[key]}):
         typer.echo(f"Note: {name} in your environment overrides .env. Unset it.")
     doctor()
     typer.echo(_NEXT)
@@ -105,12 +103,12 @@ def _read_existing(*, is_allowed: bool) -> str:
     return _ENV.read_text("utf-8", "surrogateescape")
 
 
-def _token(label: str, given: str, prefix: str, instructions: str) -> str:
+def _token(label: str, argument: str, prefix: str, instructions: str) -> str:
     """Return the token that was passed, or ask until a plausible one is pasted."""
-    if given:
-        if problem := settings.token_problem(given.strip(), prefix):
+    if argument:
+        if problem := settings.token_problem(argument.strip(), prefix):
             raise SettingsError(f"The {label.lower()} {problem}.")
-        return given.strip()
+        return argument.strip()
     typer.echo(instructions)
     while True:
         prompt = f"{label} ({prefix}…, hidden as you paste)"
@@ -122,9 +120,11 @@ def _token(label: str, given: str, prefix: str, instructions: str) -> str:
 
 def _with_values(text: str, values: Mapping[str, str]) -> str:
     """Set variables in the text of a .env file, and keep all other lines."""
-    replaced = re.compile(rf"\s*(export\s+)?({'|'.join(values)})\s*=", re.IGNORECASE)
-    kept = [line for line in text.splitlines() if not replaced.match(line)]
-    return "\n".join([*kept, *(f"{name}={each}" for name, each in values.items()), ""])
+    pattern = re.compile(rf"\s*(export\s+)?({'|'.join(values)})\s*=", re.IGNORECASE)
+    lines = [line for line in text.splitlines() if not pattern.match(line)]
+    return "\n".join(
+        [*lines, *(f"{name}={value}" for name, value in values.items()), ""]
+    )
 
 
 def _write_private(file: Path, text: str) -> None:

@@ -103,8 +103,10 @@ def retention(
     with current_database(database_url) as database:
         for sig, counts in apply_policy(database, system_clock, policy).items():
             typer.echo(f"{sig.name}, {'would be ' if dry_run else ''}deleted:")
-            for each, number in counts.items():
-                typer.echo(f"  {each.word}, after {policy.days[each]} days: {number}")
+            for category, number in counts.items():
+                typer.echo(
+                    f"  {category.word}, after {policy.days[category]} days: {number}"
+                )
 
 
 def erase(
@@ -117,11 +119,11 @@ def erase(
     with current_database(database_url) as database:
         with database.read() as session:
             groups = sigs.all_sigs(session)
-        matches = [each for each in groups if group in {str(each.id), each.name}]
+        matches = [sig for sig in groups if group in {str(sig.id), sig.name}]
         if len(matches) != 1:
-            listed = ", ".join(f"{each.id} ({each.name})" for each in groups) or "none"
+            available = ", ".join(f"{sig.id} ({sig.name})" for sig in groups) or "none"
             raise NotFoundError(
-                f"Please enter a group's number. Available groups: {listed}"
+                f"Please enter a group's number. Available groups: {available}"
             )
         (sig,) = matches
         typer.echo(f"{sig.name}: {_row_summary(privacy.row_counts(database, sig))}")
@@ -139,7 +141,7 @@ def erase(
 
 
 def _row_summary(rows: Mapping[str, int]) -> str:
-    listed = ", ".join(
+    counts = ", ".join(
         f"{word} {rows.get(name, 0)}" for name, word in _TABLE_LABELS.items()
     )
-    return f"{listed}; {sum(rows.values())} rows in total."
+    return f"{counts}; {sum(rows.values())} rows in total."

@@ -30,17 +30,17 @@ def as_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
         "meeting": str(meeting.ref) if meeting else None,
         "present": [*_present(preview), *draft.strangers],
         "decisions": [
-            {"text": each.text, "selected": each.selected}
-            for each in _items_of_kind(preview, NotesItemKind.DECISION)
+            {"text": item.text, "selected": item.selected}
+            for item in _items_of_kind(preview, NotesItemKind.DECISION)
         ],
         "actions": [
             {
-                "text": each.text,
-                "owner": _owner(preview, each) or None,
-                "due": due.isoformat() if (due := _due(preview, each)) else None,
-                "selected": each.selected,
+                "text": item.text,
+                "owner": _owner(preview, item) or None,
+                "due": due.isoformat() if (due := _due(preview, item)) else None,
+                "selected": item.selected,
             }
-            for each in _items_of_kind(preview, NotesItemKind.ACTION)
+            for item in _items_of_kind(preview, NotesItemKind.ACTION)
         ],
     }
     return json.dumps(value, ensure_ascii=False, indent=2)
@@ -59,7 +59,7 @@ def as_lines(preview: NotesPreview) -> Iterator[str]:
     for kind, heading in _HEADINGS.items():
         if items := _items_of_kind(preview, kind):
             yield f"\n{heading}"
-            yield from (_line(preview, each) for each in items)
+            yield from (_line(preview, item) for item in items)
 
 
 def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
@@ -86,8 +86,8 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
         yield "No decisions or actions were found."
     if draft.is_truncated:
         yield f"Only the first {MAX_ITEMS} decisions and actions were read."
-    for each in _items_of_kind(preview, NotesItemKind.DONE) if with_earlier else ():
-        yield f"Reported as done: {_references(each)}"
+    for item in _items_of_kind(preview, NotesItemKind.DONE) if with_earlier else ():
+        yield f"Reported as done: {_references(item)}"
 
 
 def saved_summary(result: ImportedNotes) -> str:
@@ -107,11 +107,13 @@ def saved_summary(result: ImportedNotes) -> str:
 
 
 def _items_of_kind(preview: NotesPreview, kind: NotesItemKind) -> list[NotesItem]:
-    return [each for each in preview.draft.items if each.kind is kind]
+    return [item for item in preview.draft.items if item.kind is kind]
 
 
 def _names(preview: NotesPreview, keys: Iterable[str]) -> list[str]:
-    return ["all" if e == ALL_CLUSTERS else preview.names.get(e, e) for e in keys]
+    return [
+        "all" if key == ALL_CLUSTERS else preview.names.get(key, key) for key in keys
+    ]
 
 
 def _present(preview: NotesPreview) -> list[str]:

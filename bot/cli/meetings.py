@@ -104,7 +104,7 @@ def _slack_names(db: Database, chair: Caller) -> SlackNames:
     ids = owners.accounts(db, system_clock, chair)
     with ThreadPoolExecutor(_AT_ONCE) as pool:
         names = pool.map(partial(lookups.names_of, client), ids)
-        return {user: each[0] for user, each in zip(ids, names, strict=True) if each}
+        return {user: name[0] for user, name in zip(ids, names, strict=True) if name}
 
 
 def _show(preview: NotesPreview, *, as_json: bool) -> None:

@@ -19,12 +19,12 @@ def report_command(
     sig: GroupOption = None,
 ) -> None:
     """Print a year's statistics and save them as a spreadsheet and a chart."""
-    typed = "" if year is None else str(year)
-    with open_group(database_url, sig) as (database, chosen):
-        report = reports.read_for(database, system_clock, sig=chosen, year=typed)
+    year_text = "" if year is None else str(year)
+    with open_group(database_url, sig) as (database, group):
+        report = reports.read_for(database, system_clock, sig=group, year=year_text)
     typer.echo(report_views.plain_text(report), nl=False)
     if not report.is_empty:
         files = report_views.files(report)
-        echo(write_all(output, {each.name: each.content for each in files.made}))
+        echo(write_all(output, {file.name: file.content for file in files.made}))
         if files.trouble:
             typer.echo(files.trouble)

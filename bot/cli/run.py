@@ -28,11 +28,11 @@ def run() -> None:
 
 def serve(settings: Settings) -> None:
     """Run the bot; uvicorn owns this thread and the signals."""
-    with _listen(settings.host, settings.port) as listening:
-        _serve(settings, listening)
+    with _listen(settings.host, settings.port) as listener:
+        _serve(settings, listener)
 
 
-def _serve(settings: Settings, listening: socket.socket) -> None:
+def _serve(settings: Settings, listener: socket.socket) -> None:
     convenor = composition.build(settings)
     drained: list[bool] = []
     server = uvicorn.Server(
@@ -55,7 +55,7 @@ def _serve(settings: Settings, listening: socket.socket) -> None:
     # uvicorn raises the signal again after a clean stop; here it means success.
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: None)
-    server.run(sockets=[listening])
+    server.run(sockets=[listener])
     if drained == [False]:
         # A stuck listener would keep the process alive indefinitely. Its work is in the
         # database and resumes after the next start.

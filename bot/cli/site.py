@@ -23,9 +23,9 @@ def site(
     sig: GroupOption = None,
 ) -> None:
     """Export approved public content as a static website."""
-    with open_group(database_url, sig) as (database, chosen):
-        draft, pictures = build_draft(database, chosen)
-        published = whitepaper.latest_published(database, chosen.id)
+    with open_group(database_url, sig) as (database, group):
+        draft, pictures = build_draft(database, group)
+        published = whitepaper.latest_published(database, group.id)
     files = pages.files(draft, pictures, published)
     _remove_obsolete(folder, files)
     write_all(folder, {_WRITTEN: "\n".join(files).encode(), **files})
@@ -37,10 +37,10 @@ def site(
 def _remove_obsolete(folder: Path, names: Collection[str]) -> None:
     """Delete obsolete files of the previous run; refuse to overwrite any others."""
     index = folder / _WRITTEN
-    ours = set(index.read_text().split("\n")) if index.exists() else set()
-    existing = {each.name for each in folder.glob("*")}
-    if others := sorted(existing.intersection(names) - ours):
+    previous = set(index.read_text().split("\n")) if index.exists() else set()
+    existing = {path.name for path in folder.glob("*")}
+    if others := sorted(existing.intersection(names) - previous):
         problem = f"{folder} contains {others[0]}, which Convenor didn't create."
         raise ConvenorError(f"{problem} Please choose an empty folder.")
-    for name in existing.intersection(ours).difference(names):
+    for name in existing.intersection(previous).difference(names):
         (folder / name).unlink()

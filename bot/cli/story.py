@@ -62,7 +62,7 @@ class SimulatedClock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DemoStage:
-    """The running demo; ``tick`` runs the jobs that are due by the ``watch``.
+    """The running demo; ``tick`` runs the jobs that are due by the ``clock``.
 
     ``paper`` is the sample group's paper. ``meets_at`` is the group's next meeting, and
     is set only for a newly created group, since each reminder is sent only once.
@@ -85,19 +85,19 @@ class DemoStage:
 
     def answer(self, person: SimulatedUser, *parts: str) -> SlackMessage:
         """Wait for an ephemeral message that contains all these parts."""
-        shown = partial(person.messages, CHANNEL)
-        return self.newest(lambda: [each for each in shown() if each.ephemeral], *parts)
+        messages = partial(person.messages, CHANNEL)
+        return self.newest(lambda: [m for m in messages() if m.ephemeral], *parts)
 
     def newest(
-        self, among: Callable[[], Sequence[SlackMessage]], *parts: str
+        self, fetch: Callable[[], Sequence[SlackMessage]], *parts: str
     ) -> SlackMessage:
         """Wait for a message that contains all these parts."""
 
         def fits(message: SlackMessage) -> bool:
-            return all(each in f"{message.text}{message.blocks}" for each in parts)
+            return all(part in f"{message.text}{message.blocks}" for part in parts)
 
         matches: list[SlackMessage] = self.slack.wait_until(
-            lambda: [*filter(fits, among())]
+            lambda: [*filter(fits, fetch())]
         )
         return matches[-1]
 
@@ -110,22 +110,24 @@ class DemoStage:
         self.says(person, f"types {command} {text}".rstrip() + ".")
         person.command(command, text, channel=CHANNEL)
 
-    def says(self, person: SimulatedUser, what: str, text: str = "") -> None:
+    def says(self, person: SimulatedUser, narration: str, text: str = "") -> None:
         """Print what a person does, and the text that they see."""
-        typer.echo(f"\n{person.user.real_name} {what}")
-        space = self.slack.workspace
-        reader = RenderContext(
-            names={user.id: user.real_name for user in space.users.values()},
-            channels={place.id: place.name for place in space.channels.values()},
+        typer.echo(f"\n{person.user.real_name} {narration}")
+        workspace = self.slack.workspace
+        context = RenderContext(
+            names={user.id: user.real_name for user in workspace.users.values()},
+            channels={
+                channel.id: channel.name for channel in workspace.channels.values()
+            },
             zone=zone_named(person.user.tz),
-            now=space.now(),
+            now=workspace.now(),
         )
         lines = [
-            text_content(mrkdwn(line, reader)).rstrip() for line in text.splitlines()
+            text_content(mrkdwn(line, context)).rstrip() for line in text.splitlines()
         ]
         for line in lines[:_LINES]:
-            shown = line if len(line) <= _WIDTH else f"{line[:_WIDTH].rstrip()} …"
-            typer.echo(f"  | {shown}")
+            text_line = line if len(line) <= _WIDTH else f"{line[:_WIDTH].rstrip()} …"
+            typer.echo(f"  | {text_line}")
         if len(lines) > _LINES:
             typer.echo(f"  | … and {len(lines) - _LINES} more lines")
 
@@ -150,11 +152,11 @@ def play(stage: DemoStage) -> None:
     chapter("4. The paper: edits carry over into the next draft")
     _edit(stage, secretariat, stage.paper)
     stage.types(chair, "/whitepaper", "draft")
-    written = save_draft(stage, chair, "after-the-story", _TITLE, _SENTENCE)
+    paths = save_draft(stage, chair, "after-the-story", _TITLE, _SENTENCE)
     typer.echo(
         "\nThe end. The paper now includes the new practice and the added sentence:"
     )
-    for path in written:
+    for path in paths:
         typer.echo(f"  {path}")
 
 
@@ -169,16 +171,16 @@ def _share(stage: DemoStage, author: SimulatedUser) -> None:
     expect(not author.submit().errors, "the idea")
     answer = stage.answer(author, "has been saved as an idea")
     stage.says(author, "sees privately:", answer.text)
-    announced = stage.message(author, _TITLE, "has been shared as an idea")
-    stage.says(author, "and everyone else in the channel see:", announced.text)
+    announcement = stage.message(author, _TITLE, "has been shared as an idea")
+    stage.says(author, "and everyone else in the channel see:", announcement.text)
     author.press(answer, "Allow publication")
-    sent = stage.answer(author, "has been sent")
-    stage.says(author, "presses [Allow publication] and sees:", sent.text)
+    confirmation = stage.answer(author, "has been sent")
+    stage.says(author, "presses [Allow publication] and sees:", confirmation.text)
 
 
 def _accept(stage: DemoStage, author: SimulatedUser, chair: SimulatedUser) -> None:
-    announced = stage.message(chair, _TITLE, "has been submitted")
-    ref = re.findall(r"P-\d+", announced.text)[0]
+    announcement = stage.message(chair, _TITLE, "has been submitted")
+    ref = re.findall(r"P-\d+", announcement.text)[0]
     stage.types(chair, "/practice", f"accept {ref}")
     notification = stage.newest(author.direct_messages, ref, "has been accepted")
     stage.says(author, "gets a direct message:", notification.text)
@@ -202,11 +204,11 @@ def _propose(stage: DemoStage, secretariat: SimulatedUser) -> None:
 def _attend(stage: DemoStage, member: SimulatedUser) -> None:
     """Reply to the invitation, then receive the reminder."""
     stage.types(member, "/meeting", "next")
-    shown = stage.answer(member, YES, "Add to my calendar")
-    stage.says(member, "sees:", shown.text)
-    member.press(shown, YES)
-    answered = stage.answer(member, "You're attending")
-    stage.says(member, "presses [Attending] and sees privately:", answered.text)
+    card = stage.answer(member, YES, "Add to my calendar")
+    stage.says(member, "sees:", card.text)
+    member.press(card, YES)
+    confirmation = stage.answer(member, "You're attending")
+    stage.says(member, "presses [Attending] and sees privately:", confirmation.text)
     if stage.meets_at is not None:
         stage.watch.advance_to(stage.meets_at - timedelta(days=1))
         stage.tick()
@@ -239,36 +241,36 @@ def _act(stage: DemoStage, chair: SimulatedUser, owner: SimulatedUser) -> None:
 
 def _edit(stage: DemoStage, secretariat: SimulatedUser, paper: Path) -> None:
     """Add a sentence to an editable section of the paper, and import the file."""
-    edited = paper.with_suffix(".md")
-    mark = f"\n<!-- sig:end {_SECTION} -->"
-    head, end, rest = edited.read_text("utf-8").partition(mark)
+    path = paper.with_suffix(".md")
+    marker = f"\n<!-- sig:end {_SECTION} -->"
+    head, end, rest = path.read_text("utf-8").partition(marker)
     expect(end, "the section markers")
-    edited.write_text(f"{head} {_SENTENCE}{end}{rest}", "utf-8")
-    stage.says(secretariat, f"adds a sentence to {edited.name}:", _SENTENCE)
+    path.write_text(f"{head} {_SENTENCE}{end}{rest}", "utf-8")
+    stage.says(secretariat, f"adds a sentence to {path.name}:", _SENTENCE)
     stage.types(secretariat, "/whitepaper", "import")
     stage.view(secretariat, "whitepaper_import")
-    added = secretariat.new_file(edited.name, edited.read_bytes())
-    secretariat.fill({"file": [added]})
+    file = secretariat.new_file(path.name, path.read_bytes())
+    secretariat.fill({"file": [file]})
     expect(not secretariat.submit().errors, "the edited draft")
     preview = stage.answer(secretariat, APPLY)
     stage.says(secretariat, "uploads the file and sees:", preview.text)
     secretariat.press(preview, APPLY)
-    imported = stage.answer(secretariat, "*Imported:*")
-    stage.says(secretariat, "presses [Import] and sees:", imported.text)
+    confirmation = stage.answer(secretariat, "*Imported:*")
+    stage.says(secretariat, "presses [Import] and sees:", confirmation.text)
 
 
 def save_draft(
     stage: DemoStage, chair: SimulatedUser, folder: str, *passages: str
 ) -> list[Path]:
     """Wait for a draft that contains these passages; save and return its files."""
-    posted = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
-    stage.says(chair, "sees in the channel:", posted.text)
+    message = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
+    stage.says(chair, "sees in the channel:", message.text)
     directory, paths = stage.folder / folder, []
     directory.mkdir(exist_ok=True)
-    for file in posted.files:
+    for file in message.files:
         paths.append(directory / file.name)
         paths[-1].write_bytes(chair.download(file))
-    (text,) = (each.read_text("utf-8") for each in paths if each.suffix == ".md")
+    (text,) = (path.read_text("utf-8") for path in paths if path.suffix == ".md")
     for passage in passages:
         expect(passage in text, f"“{passage}” in the paper")
     return paths
@@ -288,11 +290,11 @@ def chapter(title: str) -> None:
     typer.echo(f"\n\n{title}\n{'=' * len(title)}")
 
 
-def expect(fulfilled: object, what: str) -> None:
+def expect(condition: object, step: str) -> None:
     """Stop the walkthrough if a step failed.
 
     Raises:
         ConvenorError: Names the step.
     """
-    if not fulfilled:
-        raise ConvenorError(f"The walkthrough failed at {what}.")
+    if not condition:
+        raise ConvenorError(f"The walkthrough failed at {step}.")

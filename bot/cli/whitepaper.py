@@ -30,7 +30,7 @@ from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
 from bot.sandbox import run
 from bot.services import whitepaper
 from bot.services.group.members import today
-from bot.services.practices import images as brought
+from bot.services.practices import images as image_service
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.settings import load_templates_folder
 from bot.uploads import whitepaper as whitepaper_rules
@@ -85,16 +85,16 @@ def draft(
     sig: GroupOption = None,
 ) -> None:
     """Create a draft of the white paper and save it as files."""
-    written = write(
+    paths = write(
         database_url,
         output,
         as_of=as_of.date() if as_of else None,
-        formats=[ExportFormat(each) for each in formats or _DEFAULT_FORMATS],
+        formats=[ExportFormat(name) for name in formats or _DEFAULT_FORMATS],
         sig_id=sig,
         kind=publication,
-        numbers=[parse(each, RecordKind.PRACTICE) for each in practice or ()],
+        numbers=[parse(ref, RecordKind.PRACTICE) for ref in practice or ()],
     )
-    echo(written)
+    echo(paths)
 
 
 def write(
@@ -114,11 +114,11 @@ def write(
         ConvenorError: the folder is not writable.
         UnavailableError: a package needed for one of the formats is not installed.
     """
-    with open_group(database_url, sig_id) as (database, chosen):
-        paper, images = build_draft(database, chosen, as_of)
+    with open_group(database_url, sig_id) as (database, group):
+        paper, images = build_draft(database, group, as_of)
         editable_formats = {ExportFormat.MARKDOWN, ExportFormat.DOCX} & {*formats}
         if editable_formats and kind is PublicationKind.REPORT:
-            whitepaper_rules.remember_export(database, chosen.id, paper.markdown)
+            whitepaper_rules.remember_export(database, group.id, paper.markdown)
     files = publications.files(paper, kind, images, forms=formats, numbers=numbers)
     return write_all(output, files)
 
@@ -134,8 +134,8 @@ def build_draft(
     paper = documents.build_draft(
         snapshot, as_of=day, custom=custom, draw=figures.render_for_readers
     )
-    numbers = (box.number for box in paper.document.register)
-    return paper, brought.for_publication(database, sig.id, numbers)
+    numbers = (entry.number for entry in paper.document.register)
+    return paper, image_service.for_publication(database, sig.id, numbers)
 
 
 @commands.command()
@@ -148,19 +148,19 @@ def picture(
     sig: GroupOption = None,
 ) -> None:
     """Add an image to a practice, or a logo to the group."""
-    number, typed = (
+    number, form = (
         0 if of == "logo" else parse(of, RecordKind.PRACTICE),
         FormReader({"alt": alt}),
     )
-    alt_text = typed.line("alt", ALT_LIMIT, missing="Please describe the image.") or ""
-    typed.raise_errors()
+    alt_text = form.line("alt", ALT_LIMIT, missing="Please describe the image.") or ""
+    form.raise_errors()
     content = shrink_image(read_up_to(file, PICTURE_BYTES))
-    with open_group(database_url, sig) as (database, chosen):
-        submitted = whitepaper.snapshot_for_operator(database, chosen.id).practices
-        if number and number not in {each.number for each in submitted}:
+    with open_group(database_url, sig) as (database, group):
+        submitted = whitepaper.snapshot_for_operator(database, group.id).practices
+        if number and number not in {practice.number for practice in submitted}:
             raise NotFoundError(f"This group has no submitted practice P-{number}.")
         new = Picture(name=name_of(number), alt=alt_text, content=content)
-        brought.save_all(database, chosen.id, [new])
+        image_service.save_all(database, group.id, [new])
     typer.echo("Image saved. It will appear in the booklet, slides and website.")
 
 
@@ -177,8 +177,8 @@ def import_draft(
     Chapters become sections. If a section already has different text, both versions are
     saved and you can choose between them in Slack.
     """
-    with open_group(database_url, sig) as (database, chosen):
-        import_paper(database, chosen, file, yes=yes)
+    with open_group(database_url, sig) as (database, group):
+        import_paper(database, group, file, yes=yes)
 
 
 def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:

@@ -117,8 +117,8 @@ def recognise(
 ) -> Recognition:
     """Recognise a request; after a slash command, only that command's intents count."""
     line = with_references(normalise_line(text[: _LONGEST * 4])[:_LONGEST].strip(" ¿¡"))
-    if typed := _typed_command(line.strip(" .,;:!?"), commands):
-        return Recognition(typed.line, [Choice(typed, f"Run {typed.line}")])
+    if wish := _typed_command(line.strip(" .,;:!?"), commands):
+        return Recognition(wish.line, [Choice(wish, f"Run {wish.line}")])
     if line.startswith("/"):
         command, _, line = line.partition(" ")
         if command not in commands:
@@ -133,8 +133,8 @@ def _classify(line: str, commands: Commands, context: Context | None) -> Recogni
         return Recognition(GREETING)
     kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
     possible = partial(_fits, kinds=kinds, commands=commands)
-    typed = f"/{line.lower()}"
-    exact = typed if typed in INTENTS else classifier.phrase_intent(words)
+    as_command = f"/{line.lower()}"
+    exact = as_command if as_command in INTENTS else classifier.phrase_intent(words)
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):
@@ -144,7 +144,7 @@ def _classify(line: str, commands: Commands, context: Context | None) -> Recogni
         predictions = [Prediction(name, 1.0)]
     else:
         predictions = classifier.classify(words, possible)
-    predictions = [each for each in predictions if not _is_denied(each.intent, line)]
+    predictions = [p for p in predictions if not _is_denied(p.intent, line)]
     predictions.append(Prediction(UNCLEAR, 0))
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
@@ -227,10 +227,12 @@ def _accepts(name: str, kinds: frozenset[str]) -> bool:
 def _is_foreign(line: str, words: Sequence[str]) -> bool:
     """Whether a request seems to be in a language without training sentences."""
     model = classifier.model()
-    spoken = [word for word in words if word.isalpha() and len(word) > 1]
-    signs = sum(word in model.foreign for word in spoken)
-    signs += len(_FOREIGN_LETTERS.findall(line))
-    return bool(signs) and signs * 2 >= sum(word in model.vocabulary for word in spoken)
+    alphabetic = [word for word in words if word.isalpha() and len(word) > 1]
+    hits = sum(word in model.foreign for word in alphabetic)
+    hits += len(_FOREIGN_LETTERS.findall(line))
+    return bool(hits) and hits * 2 >= sum(
+        word in model.vocabulary for word in alphabetic
+    )
 
 
 def _is_familiar(line: str, best: Prediction) -> bool:
@@ -257,6 +259,6 @@ def _choice(prediction: Prediction, line: str, context: Context | None) -> Choic
     # The last full stop of "6.1." is part of the date.
     line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
     intent, slots = complete(INTENTS[prediction.intent], line, context)
-    command, _, about = fill(intent.line, slots).partition(" ")
-    wish = Wish(command, about, asks_first=intent.effect is not Effect.READS)
+    command, _, arguments = fill(intent.line, slots).partition(" ")
+    wish = Wish(command, arguments, asks_first=intent.effect is not Effect.READS)
     return Choice(wish, fill(intent.label, slots), slots.get("unmatched", ""))

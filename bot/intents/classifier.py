@@ -26,7 +26,7 @@ TOKEN = re.compile(
     re.IGNORECASE,
 )
 UNKNOWN = "<unknown>"
-# Weights are stored as integers, in these parts of one.
+# Weights are stored as integers: multiplied by this factor.
 PRECISION = 10
 _CANNOT = re.compile(r"\bcan ?not\b", re.IGNORECASE)
 _STEM = 4
@@ -133,8 +133,8 @@ def span_features(
 ) -> list[SpanFeatures]:
     """Return the tagger's features of each token, in general and for this intent."""
     plain = map(normalise, tokens)
-    known = [word_class(w) or (w if w in frame_words else UNKNOWN) for w in plain]
-    padded, rows = ["^", "^", *known, "$", "$"], []
+    words = [word_class(w) or (w if w in frame_words else UNKNOWN) for w in plain]
+    padded, rows = ["^", "^", *words, "$", "$"], []
     for index, token in enumerate(tokens):
         earlier, before, word, after, later = padded[index : index + 5]
         case = f"{token[0].isupper()} {before == '^'}"

@@ -105,7 +105,7 @@ def complete(
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         old, values["successor"] = references[:2][::order]
         values[old[0]] = old
-    values["other"] = next((each for each in references if each[0] != "A"), "")
+    values["other"] = next((ref for ref in references if ref[0] != "A"), "")
     return INTENTS[_narrowed(intent, values)], values
 
 
@@ -197,11 +197,11 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         before = re.findall(r"\w+", line.partition(text)[0]) if text else []
         if owner := slots.keyword("owner", " ".join(before[-4:])):
             values["text"] = f"{owner}: {values['text']}"
-    known = (
+    sections = (
         name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text))
     )
     return values | {
-        "section": next(known, text),
+        "section": next(sections, text),
         "source": _SEARCHES.get(intent.name, ""),
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "url": next(iter(slots.URL.findall(line)), ""),
@@ -328,7 +328,7 @@ def _long(day: date) -> str:
 def _cluster(line: str, context: Context | None) -> str:
     """Return the cluster that is named, or the only one in a country that is named."""
     clusters, folded = context.clusters if context else (), slots.fold(line)
-    named = [each for each in clusters if slots.fold(each.name) in folded]
+    by_name = [c for c in clusters if slots.fold(c.name) in folded]
     country = slots.find_country(line)
-    meant = named or [each for each in clusters if country and each.country == country]
-    return meant[0].name if len(meant) == 1 else ""
+    matches = by_name or [c for c in clusters if country and c.country == country]
+    return matches[0].name if len(matches) == 1 else ""

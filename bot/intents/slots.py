@@ -84,7 +84,7 @@ last: last letzte[nr]? dernier ultimo laatste ostatni
 half: half halbe demi media mezz pol
 """)
 _UNITS = ("minute", "hour", "day", "week", "month")
-_MONTH, _WEEKDAY, _UNIT = ("|".join(each) for each in (MONTHS, WEEKDAYS, _UNITS))
+_MONTH, _WEEKDAY, _UNIT = ("|".join(names) for names in (MONTHS, WEEKDAYS, _UNITS))
 # Applied in order, after the translation.
 _REWRITES = tuple(
     (re.compile(pattern), replacement)

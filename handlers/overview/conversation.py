@@ -85,10 +85,10 @@ def _on_direct_message(request: Request) -> None:
         _on_message(request)
 
 
-def _on_sentence(command: str, request: Request, typed: str) -> None:
+def _on_sentence(command: str, request: Request, text: str) -> None:
     """Answer a sentence after a command; a single word is a mistyped subcommand."""
-    first, _, more = typed.partition(" ")
-    recognition = recognise(typed, _commands(request))
+    first, _, more = text.partition(" ")
+    recognition = recognise(text, _commands(request))
     if more and (recognition.intent != catalogue.UNCLEAR or recognition.choices):
         _answer(request, str(request.args.body["text"]))
     else:
@@ -100,15 +100,17 @@ def _every_command(request: Request) -> None:
     request.reply(helps.show(command.name, command.rights(request.args)))
 
 
-def _on_message(ask: Request) -> None:
+def _on_message(request: Request) -> None:
     """Answer a person's message once; ignore edits, files and bots."""
-    event, team = ask.args.body["event"], ask.args.body.get("team_id")
+    event, team = request.args.body["event"], request.args.body.get("team_id")
     user, text = event.get("user"), str(event.get("text") or "")
-    is_ours = event.get("bot_id") or user in {None, ask.args.context.bot_user_id}
+    is_ours = event.get("bot_id") or user in {None, request.args.context.bot_user_id}
     if is_ours or any(event.get(name) for name in _IGNORED_FIELDS):
         return
     channel = str(event["channel"])
-    if not home.claim_message(*ask.deps.given, key=f"{team}:{channel}:{event['ts']}"):
+    if not home.claim_message(
+        *request.deps.given, key=f"{team}:{channel}:{event['ts']}"
+    ):
         return
     body = {
         "user_id": user,
@@ -117,11 +119,11 @@ def _on_message(ask: Request) -> None:
         "channel_id": None if channel.startswith("D") else channel,
         "answer_in": {"channel": channel, "thread_ts": event.get("thread_ts")},
     }
-    request = ask.with_payload(body)
+    scoped = request.with_payload(body)
     if _is_content(text):
-        request.run_guarded(lambda: uploads.receive(request, event))
+        scoped.run_guarded(lambda: uploads.receive(scoped, event))
     else:
-        request.run_guarded(lambda: _answer(request, text))
+        scoped.run_guarded(lambda: _answer(scoped, text))
 
 
 def _answer(request: Request, text: str) -> None:
@@ -140,21 +142,21 @@ def _answer(request: Request, text: str) -> None:
 def _group_pressed(request: Request) -> None:
     sig_id, text = buttons.read(request.value)
     origin = replace(request.origin, channel_id=None)
-    mine = {sig.id: sig for sig in callers.groups_for(request.deps.db, origin)}
-    if sig_id in mine:
-        _answer_in(request, mine[sig_id], text)
+    groups = {sig.id: sig for sig in callers.groups_for(request.deps.db, origin)}
+    if sig_id in groups:
+        _answer_in(request, groups[sig_id], text)
     else:
         _turn_away(request, origin)
 
 
 def _answer_in(request: Request, sig: Sig, text: str) -> None:
     origin = replace(request.origin, sig_id=sig.id)
-    who = members.find(request.deps.db, origin)
-    if who is None or not who.has_seen_notice:
+    caller = members.find(request.deps.db, origin)
+    if caller is None or not caller.has_seen_notice:
         _invite(request, origin, sig, _immediate(recognise(text, _commands(request))))
         return
-    members.require_access(request.deps.clock, who)
-    request = replace(request, found=who)
+    members.require_access(request.deps.clock, caller)
+    request = replace(request, found=caller)
     context = _context(request, text) if text else None
     recognition = recognise(text, _commands(request), context)
     if wish := _immediate(recognition):
@@ -178,13 +180,13 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         request.reply(conversation.small_talk(sig, recognition.intent))
 
 
-def _run(ask: Request, wish: Wish) -> None:
-    body, sig = ask.args.body, ask.caller.sig
-    place = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
+def _run(request: Request, wish: Wish) -> None:
+    body, sig = request.args.body, request.caller.sig
+    target = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
     if "response_url" in body:  # answer where the button was pressed
-        place = {"response_url": body["response_url"]}
-    request = {"command": wish.command, "text": wish.about, **place}
-    ask.redispatch(request, channel=sig.channel_id)
+        target = {"response_url": body["response_url"]}
+    payload = {"command": wish.command, "text": wish.about, **target}
+    request.redispatch(payload, channel=sig.channel_id)
 
 
 def _immediate(recognition: Recognition) -> Wish | None:
@@ -196,7 +198,7 @@ def _immediate(recognition: Recognition) -> Wish | None:
 
 
 def _commands(request: Request) -> Commands:
-    return {name: each.words for name, each in request.listeners.commands.items()}
+    return {name: spec.words for name, spec in request.listeners.commands.items()}
 
 
 def _visible(
@@ -210,8 +212,8 @@ def _visible(
 
 
 def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
-    listed = _visible(request, meeting_queries.listed, which=which)
-    return listed.meetings if listed else ()
+    page = _visible(request, meeting_queries.listed, which=which)
+    return page.meetings if page else ()
 
 
 def _today(request: Request) -> date:
@@ -219,21 +221,21 @@ def _today(request: Request) -> date:
 
 
 def _context(request: Request, text: str) -> Context:
-    listed, due_dates = _visible(request, clusters.list_clusters), {}
+    register, due_dates = _visible(request, clusters.list_clusters), {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
-        story = (
+        details = (
             _visible(request, action_queries.show, named=ref) if ref[0] == "A" else None
         )
-        if story and story.shown.action.due_on:
-            due_dates[ref] = story.shown.action.due_on
+        if details and details.shown.action.due_on:
+            due_dates[ref] = details.shown.action.due_on
     return Context(
         today=_today(request),
         upcoming=_meetings(request, MeetingFilter.COMING),
         past=_meetings(request, MeetingFilter.PAST),
         cancelled=_meetings(request, MeetingFilter.CANCELLED),
         clusters=[
-            ClusterName(each.name, each.country)
-            for each in (listed.clusters if listed else ())
+            ClusterName(cluster.name, cluster.country)
+            for cluster in (register.clusters if register else ())
         ],
         due_dates=due_dates,
     )
@@ -264,28 +266,28 @@ def _recap(request: Request, text: str) -> None:
     start = datetime.combine(
         since, datetime.min.time(), request.caller.sig.zone_for(None)
     )
-    held = [
-        each
-        for each in _meetings(request, MeetingFilter.PAST)
-        if each.starts_at >= start
+    meetings = [
+        meeting
+        for meeting in _meetings(request, MeetingFilter.PAST)
+        if meeting.starts_at >= start
     ]
-    decided = [
-        each
-        for each in _visible(request, decisions.listed) or ()
-        if (each.decision.decided_on or date.min) >= since
+    records = [
+        record
+        for record in _visible(request, decisions.listed) or ()
+        if (record.decision.decided_on or date.min) >= since
     ]
-    shared = [
-        each
-        for each in reversed(request.read(practices.listed))
-        if each.submitted_at and each.submitted_at >= start
+    new_practices = [
+        practice
+        for practice in reversed(request.read(practices.listed))
+        if practice.submitted_at and practice.submitted_at >= start
     ]
     overview = request.read(home.read, places={})
-    request.reply(briefings.recap(overview, since, held, decided, shared))
+    request.reply(briefings.recap(overview, since, meetings, records, new_practices))
 
 
 def _deadlines(request: Request, _: str) -> None:
     open_polls = [
-        each for each in _visible(request, polls.listed) or () if each.is_open
+        poll for poll in _visible(request, polls.listed) or () if poll.is_open
     ]
     outline = _visible(request, outline_service.outline)
     sections = [
@@ -298,9 +300,9 @@ def _deadlines(request: Request, _: str) -> None:
         request.read(home.read, places={}),
     )
     periods = [
-        each
-        for each in (comments.windows if comments else ())
-        if each.is_open(overview.as_of)
+        period
+        for period in (comments.windows if comments else ())
+        if period.is_open(overview.as_of)
     ]
     request.reply(briefings.deadlines(overview, open_polls, sections, periods))
 
@@ -308,22 +310,24 @@ def _deadlines(request: Request, _: str) -> None:
 def _pending(request: Request, text: str) -> None:
     """Show who hasn't replied to whatever is open, or who has shared no practice."""
     if text.lower().startswith(("practice", "contribution")):
-        everyone = request.read(whitepaper.current_document).contributions
-        names = [each.name for each in everyone if not each.practices]
+        contributions = request.read(whitepaper.current_document).contributions
+        names = [row.name for row in contributions if not row.practices]
         post = briefings.without_practice(
-            request.caller.sig, names, has_clusters=bool(everyone)
+            request.caller.sig, names, has_clusters=bool(contributions)
         )
     else:
         surveys = [
-            each for each in request.read(survey_service.list_surveys) if each.is_open
+            survey
+            for survey in request.read(survey_service.list_surveys)
+            if survey.is_open
         ]
-        boards = [
-            request.read(polls.get_poll, poll_id=each.id)
-            for each in _visible(request, polls.listed) or ()
-            if each.is_open
+        poll_views = [
+            request.read(polls.get_poll, poll_id=poll.id)
+            for poll in _visible(request, polls.listed) or ()
+            if poll.is_open
         ]
         replies = _visible(request, rsvps.get_replies, text="")
-        post = briefings.pending(request.caller.sig, surveys, boards, replies)
+        post = briefings.pending(request.caller.sig, surveys, poll_views, replies)
     request.reply(post)
 
 
@@ -346,13 +350,13 @@ def _join_link(request: Request, text: str) -> None:
     )
 
 
-def _invite(request: Request, origin: Origin, sig: Sig, asks: Wish | None) -> None:
+def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> None:
     """Invite someone to join; a guest is told why they can't."""
     arrival = members.arrival(request.deps.db, origin)
     if arrival.is_new:
         members.require_may_join(profile_of(request.args, origin))
     request.reply(
-        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, asks=asks)
+        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, asks=wish)
     )
 
 

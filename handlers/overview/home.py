@@ -88,7 +88,7 @@ def _invite(request: Request) -> None:
     client, sig = request.args.client, request.caller.sig
     in_channel = history.members(client, str(sig.channel_id))
     user_ids = [
-        each for each in in_channel[:_MAX_INVITATIONS] if _may_join(request, each)
+        user for user in in_channel[:_MAX_INVITATIONS] if _may_join(request, user)
     ]
     request.reply(
         checklist.invitations_sent(
@@ -126,8 +126,8 @@ def _run_command(request: Request) -> None:
 
 def _caller_and_argument(request: Request) -> tuple[Caller, str]:
     """Return the caller and the button's argument; onboard a new user first."""
-    sig_id, about = buttons.read(request.value)
-    return request.found or request.for_group(sig_id).caller, about
+    sig_id, argument = buttons.read(request.value)
+    return request.found or request.for_group(sig_id).caller, argument
 
 
 def _tabs(request: Request) -> HomeTabs:

@@ -61,91 +61,97 @@ class LinkRequest:
         return result
 
 
-def page(deps: Deps, token: str, typed: Mapping[str, str]) -> WebPage:
-    """Return the page for a link; ``typed`` holds the submitted form data, if any."""
+def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
+    """Return the page for a link; ``values`` holds the submitted form data, if any."""
     try:
-        link, who = subscriptions.verify_link(*deps.given, token)
-        response = _render(LinkRequest(deps, link, who, typed))
+        link, caller = subscriptions.verify_link(*deps.given, token)
+        response = _render(LinkRequest(deps, link, caller, values))
     except NotSavedError as error:
         return link_page_views.error_page(
-            str(error), typed, HTTPStatus.SERVICE_UNAVAILABLE
+            str(error), values, HTTPStatus.SERVICE_UNAVAILABLE
         )
     except ConvenorError as error:
-        return link_page_views.error_page(str(error), typed, HTTPStatus.GONE)
-    recipient = who.person.display_name or "the recipient of the email"
-    return replace(response, group=who.sig.name, whose=recipient)
+        return link_page_views.error_page(str(error), values, HTTPStatus.GONE)
+    recipient = caller.person.display_name or "the recipient of the email"
+    return replace(response, group=caller.sig.name, whose=recipient)
 
 
-def _render(visit: LinkRequest) -> WebPage:
-    show = _PAGES[visit.link.purpose]
+def _render(request: LinkRequest) -> WebPage:
+    show = _PAGES[request.link.purpose]
     try:
-        return show(visit)
+        return show(request)
     except InvalidInputError as error:
-        form = show(replace(visit, typed={}))
-        input_names = {each.name for each in form.inputs}
+        form = show(replace(request, typed={}))
+        input_names = {item.name for item in form.inputs}
         others = [
             message for name, message in error.fields.items() if name not in input_names
         ]
         return replace(
             form,
-            typed=visit.typed,
+            typed=request.typed,
             errors=error.fields,
             problem=" ".join(others),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
         )
 
 
-def _meeting(visit: LinkRequest) -> WebPage:
+def _meeting(request: LinkRequest) -> WebPage:
     """Show or save an RSVP."""
-    about = visit.link.about
-    if visit["do"] not in link_page_views.RSVP_LABELS:
-        return link_page_views.meeting(visit.run(rsvps.answerable, meeting_id=about))
-    visit.run(rsvps.answer, meeting_id=about, said=Rsvp(visit["do"]))
+    meeting_id = request.link.about
+    if request["do"] not in link_page_views.RSVP_LABELS:
+        return link_page_views.meeting(
+            request.run(rsvps.answerable, meeting_id=meeting_id)
+        )
+    request.run(rsvps.answer, meeting_id=meeting_id, said=Rsvp(request["do"]))
     return link_page_views.thanks()
 
 
-def _poll(visit: LinkRequest) -> WebPage:
+def _poll(request: LinkRequest) -> WebPage:
     """Show or save the response to a date poll."""
-    sheet = visit.run(polls.voter_answers, poll_id=visit.link.about)
-    if not visit["do"]:
-        return link_page_views.poll(sheet)
-    answers = {e.id: word for e in sheet.poll.slots if (word := visit[f"slot_{e.id}"])}
-    result = visit.run(
-        polls.answer, poll_id=sheet.poll.id, zone=visit["zone"], answers=answers
+    ballot = request.run(polls.voter_answers, poll_id=request.link.about)
+    if not request["do"]:
+        return link_page_views.poll(ballot)
+    answers = {
+        s.id: word for s in ballot.poll.slots if (word := request[f"slot_{s.id}"])
+    }
+    result = request.run(
+        polls.answer, poll_id=ballot.poll.id, zone=request["zone"], answers=answers
     )
     if not result.is_saved:
         raise InvalidInputError({"zone": _ZONE_CHANGED})
     return link_page_views.thanks()
 
 
-def _survey(visit: LinkRequest) -> WebPage:
+def _survey(request: LinkRequest) -> WebPage:
     """Answer a survey, or share a practice in response to it."""
-    survey = visit.run(surveys.answerable, call_id=visit.link.about)
-    if not visit["do"]:
+    survey = request.run(surveys.answerable, call_id=request.link.about)
+    if not request["do"]:
         return link_page_views.survey(survey)
-    if visit["do"] != NOTHING and survey.call.is_for_practices:
-        return _share(visit, link_page_views.survey(survey))
-    text = "" if visit["do"] == NOTHING else _text(visit)
-    visit.run(surveys.answer, call_id=survey.call.id, values={"text": text})
+    if request["do"] != NOTHING and survey.call.is_for_practices:
+        return _share(request, link_page_views.survey(survey))
+    text = "" if request["do"] == NOTHING else _text(request)
+    request.run(surveys.answer, call_id=survey.call.id, values={"text": text})
     return link_page_views.thanks()
 
 
-def _share(visit: LinkRequest, form: WebPage) -> WebPage:
+def _share(request: LinkRequest, form: WebPage) -> WebPage:
     idea = ShortFormAnswers(
-        what=visit["what"],
-        where=visit["where"],
-        result=visit["result"],
-        title=visit["title"],
+        what=request["what"],
+        where=request["where"],
+        result=request["result"],
+        title=request["title"],
     )
     # Submitting the same answers twice creates only one practice.
-    nonce = digest(repr((visit.link.person_id, visit.link.about, idea)))
-    warned = visit.run(practices.idea_warnings, idea=idea).warned
-    if warned and visit["seen"] != nonce:
-        seen = ", ".join(sorted({each for found in warned.values() for each in found}))
-        problem = _CONTACT_WARNING.format(seen)
-        return replace(form, typed=visit.typed, hidden={"seen": nonce}, problem=problem)
-    practice = visit.run(
-        practices.share, nonce=nonce, idea=idea, call_id=visit.link.about
+    nonce = digest(repr((request.link.person_id, request.link.about, idea)))
+    warnings = request.run(practices.idea_warnings, idea=idea).warned
+    if warnings and request["seen"] != nonce:
+        excerpts = ", ".join(sorted({m for ms in warnings.values() for m in ms}))
+        problem = _CONTACT_WARNING.format(excerpts)
+        return replace(
+            form, typed=request.typed, hidden={"seen": nonce}, problem=problem
+        )
+    practice = request.run(
+        practices.share, nonce=nonce, idea=idea, call_id=request.link.about
     )
     return link_page_views.thanks(
         f"It has been shared with the group as {practice.ref}. You can add details "
@@ -153,20 +159,23 @@ def _share(visit: LinkRequest, form: WebPage) -> WebPage:
     )
 
 
-def _practice(visit: LinkRequest) -> WebPage:
+def _practice(request: LinkRequest) -> WebPage:
     """Complete a practice idea one question at a time, then submit it."""
-    about = visit.link.about
-    if visit["revision"].isdecimal():
-        revision, needed = int(visit["revision"][:9]), visit.deps.reviews
-        visit.run(
-            follow_ups.confirm, practice_id=about, revision=revision, needed=needed
+    practice_id = request.link.about
+    if request["revision"].isdecimal():
+        revision, needed = int(request["revision"][:9]), request.deps.reviews
+        request.run(
+            follow_ups.confirm,
+            practice_id=practice_id,
+            revision=revision,
+            needed=needed,
         )
         return link_page_views.thanks("Your practice has been submitted for approval.")
-    themes = visit.run(practices.choices).themes
-    by_name = {each.name: each for each in offline_form_views.questions(themes)}
-    if visit["name"] in FOLLOW_UP_FIELDS:
-        _answer(visit, by_name[visit["name"]])
-    pending = visit.run(follow_ups.next_of, practice_id=about)
+    themes = request.run(practices.choices).themes
+    by_name = {q.name: q for q in offline_form_views.questions(themes)}
+    if request["name"] in FOLLOW_UP_FIELDS:
+        _answer(request, by_name[request["name"]])
+    pending = request.run(follow_ups.next_of, practice_id=practice_id)
     if pending is None:
         return link_page_views.thanks(
             "There are no more questions about this practice."
@@ -176,78 +185,84 @@ def _practice(visit: LinkRequest) -> WebPage:
     return link_page_views.question(pending, by_name[pending.name])
 
 
-def _answer(visit: LinkRequest, question: offline_form.FormQuestion) -> None:
-    about, name = visit.link.about, question.name
-    if visit["do"] == NOTHING:
-        visit.run(follow_ups.leave_open, practice_id=about, field=name)
+def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
+    practice_id, name = request.link.about, question.name
+    if request["do"] == NOTHING:
+        request.run(follow_ups.leave_open, practice_id=practice_id, field=name)
         return
-    read, problems = parse_answers(
-        {name: RawAnswer(FilePosition(), _text(visit))}, [question]
+    parsed, problems = parse_answers(
+        {name: RawAnswer(FilePosition(), _text(request))}, [question]
     )
     if problems:
         raise InvalidInputError({"text": problems[0].said})
-    changes = {name: getattr(read.content, name)}
-    visit.run(
-        follow_ups.answer, practice_id=about, change=lambda it: replace(it, **changes)
+    changes = {name: getattr(parsed.content, name)}
+    request.run(
+        follow_ups.answer,
+        practice_id=practice_id,
+        change=lambda old: replace(old, **changes),
     )
 
 
-def _text(visit: LinkRequest) -> str:
-    if not visit["text"].strip():
+def _text(request: LinkRequest) -> str:
+    if not request["text"].strip():
         raise InvalidInputError({"text": _EMPTY})
-    return visit["text"]
+    return request["text"]
 
 
-def _settings(visit: LinkRequest) -> WebPage:
+def _settings(request: LinkRequest) -> WebPage:
     """Opt in to emails, unsubscribe or request new links."""
-    if visit["do"] == SEND:
-        visit.run(subscriptions.agree)
+    if request["do"] == SEND:
+        request.run(subscriptions.agree)
         return link_page_views.thanks(
             "You're now subscribed. Every email includes a link to unsubscribe."
         )
-    if visit["do"] == NOTHING or visit["List-Unsubscribe"] == "One-Click":
-        visit.run(subscriptions.stop, person_id=visit.link.person_id)
+    if request["do"] == NOTHING or request["List-Unsubscribe"] == "One-Click":
+        request.run(subscriptions.stop, person_id=request.link.person_id)
         return link_page_views.thanks(
             "Your address has been deleted. You won't receive any more emails."
         )
-    if visit["do"] in {"renew", "data"}:
-        visit.run(subscriptions.renew if visit["do"] == "renew" else privacy.send_link)
+    if request["do"] in {"renew", "data"}:
+        request.run(
+            subscriptions.renew if request["do"] == "renew" else privacy.send_link
+        )
         return link_page_views.thanks(
             "Please check your inbox for today's email with the new link."
         )
     notice = privacy_texts.notice(
-        visit.who.sig.name, privacy.uses(), visit.deps.keeping
+        request.who.sig.name, privacy.uses(), request.deps.keeping
     )
-    own = visit.run(subscriptions.subscriptions).own
-    has_agreed = bool(own and own.agreed_at)
-    if visit.link.purpose is LinkPurpose.AGREE and not has_agreed:
+    subscription = request.run(subscriptions.subscriptions).own
+    has_agreed = bool(subscription and subscription.agreed_at)
+    if request.link.purpose is LinkPurpose.AGREE and not has_agreed:
         return link_page_views.opt_in(privacy_texts.lines(notice))
     return link_page_views.settings(privacy_texts.lines(notice), has_agreed=has_agreed)
 
 
-def _data(visit: LinkRequest) -> WebPage:
+def _data(request: LinkRequest) -> WebPage:
     """View, download, correct or delete one's personal data."""
-    person_id, chosen = visit.link.person_id, visit.run(privacy.choices)
-    match visit["do"]:
+    person_id, choices = request.link.person_id, request.run(privacy.choices)
+    match request["do"]:
         case "file":
-            copy = privacy_texts.as_json(visit.who.sig.name, visit.run(privacy.copy))
+            copy = privacy_texts.as_json(
+                request.who.sig.name, request.run(privacy.copy)
+            )
             return WebPage("", file=copy)
         case "preview":
-            erasure = visit.run(privacy.preview, person_id=person_id)
+            erasure = request.run(privacy.preview, person_id=person_id)
             lines = privacy_texts.lines(
-                privacy_texts.preview(erasure, visit.deps.keeping)
+                privacy_texts.preview(erasure, request.deps.keeping)
             )
             return WebPage("Delete your data?", lines, {"erase": "Delete permanently"})
         case "erase":
-            visit.run(privacy.erase, person_id=person_id)
+            request.run(privacy.erase, person_id=person_id)
             return link_page_views.thanks(privacy_texts.DELETED)
         case link_page_views.SEND:
-            submitted = {each: visit[f"may_{each}"] for each in chosen.said}
-            answers = {each: word == "yes" for each, word in submitted.items() if word}
-            visit.run(privacy.choose, name=visit["name"], said=answers)
+            submitted = {key: request[f"may_{key}"] for key in choices.said}
+            answers = {key: word == "yes" for key, word in submitted.items() if word}
+            request.run(privacy.choose, name=request["name"], said=answers)
             return link_page_views.thanks(privacy_texts.CHOICES_SAVED)
     return link_page_views.data(
-        chosen, privacy_texts.lines(privacy_texts.stored(visit.run(privacy.copy)))
+        choices, privacy_texts.lines(privacy_texts.stored(request.run(privacy.copy)))
     )
 
 

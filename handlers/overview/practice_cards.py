@@ -29,19 +29,19 @@ def show(request: Request, name: str) -> None:
     """Show the card of a practice."""
     practice = find(request, name)
     offers = request.read(matching.of_practice, practice_id=practice.id)
-    advice = request.read(recommendations.citing_practice, practice=practice.number)
+    citations = request.read(recommendations.citing_practice, practice=practice.number)
     card = cards.card(
         practice,
         possible=practices.possible(request.deps.clock, request.caller, practice),
         related=[
             matching_messages.on_practice(offers) if offers else "",
-            recommendation_views.on_practice(advice) if advice else "",
+            recommendation_views.on_practice(citations) if citations else "",
         ],
         has_reviewers=request.read(reviews.has_reviewers),
     )
     if practice.number is not None:
-        around = request.read(
+        actions = request.read(
             action_queries.related_to, kind=RecordKind.PRACTICE, number=practice.number
         )
-        card = with_actions(card, around)
+        card = with_actions(card, actions)
     request.reply(card)

@@ -21,18 +21,18 @@ from templates.overview import privacy_texts
 
 def register(on: Router) -> None:
 
-    def pressed(then: Callable[[Request], None], request: Request) -> None:
+    def pressed(handler: Callable[[Request], None], request: Request) -> None:
         is_erasing = request.action_id == privacy_views.ERASE
         request = request.for_group(
             int(read_value(request.value)["g"] if is_erasing else request.value)
         )
         is_open = request.action_id in {privacy_notice.READ, privacy_views.MINE}
-        then(request if is_open else replace(request, found=_subject(request)))
+        handler(request if is_open else replace(request, found=_subject(request)))
 
     on.subcommand(
         "/sig", "privacy", handler=lambda request, _: _notice(request), anybody=True
     )
-    for action_id, then in {
+    for action_id, handler in {
         privacy_notice.READ: _notice,
         privacy_views.MINE: _notice,
         privacy_views.SHOW: _show,
@@ -42,7 +42,7 @@ def register(on: Router) -> None:
         privacy_views.OTHER: _open_other,
         privacy_views.ERASE: _erase,
     }.items():
-        on.action(action_id, handler=partial(pressed, then), anybody=True)
+        on.action(action_id, handler=partial(pressed, handler), anybody=True)
     on.form(privacy_views.CHOOSE, on_submit=_choose, who=_subject)
     on.form(privacy_views.OTHER, on_submit=_take_other)
 
@@ -54,7 +54,7 @@ def _subject(request: Request) -> Caller:
 
 def _notice(request: Request) -> None:
     origin = replace(request.origin, sig_id=request.sig_id)
-    arrival, who = (
+    arrival, caller = (
         members.arrival(request.deps.db, origin),
         members.find(request.deps.db, origin),
     )
@@ -64,7 +64,7 @@ def _notice(request: Request) -> None:
     ):  # pushed on top of the welcome modal
         request.open_modal(as_view(privacy_views.notice(parts, arrival.chairs), ""))
         return
-    may_manage = who is not None and who.may(
+    may_manage = caller is not None and caller.may(
         request.deps.clock, Permission.MANAGE_MEMBERS
     )
     request.reply(
@@ -117,11 +117,11 @@ def _open_other(request: Request) -> None:
 
 
 def _take_other(request: Request) -> None:
-    account, listed = request.inputs.get("account"), request.inputs.get("person")
+    account, person_id = request.inputs.get("account"), request.inputs.get("person")
     matches = [
-        each
-        for each in request.read(privacy.people)
-        if (account and each.user_id == account) or str(each.id) == listed
+        person
+        for person in request.read(privacy.people)
+        if (account and person.user_id == account) or str(person.id) == person_id
     ]
     if len(matches) != 1:
         message = "Please select one person whose data is stored by this group."

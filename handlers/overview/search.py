@@ -4,7 +4,7 @@ from bot.domain.overview.search import RecordKind
 from bot.services.overview.search import search
 from bot.slack.router import Request, Router
 from templates.common.messages import Post
-from templates.overview import search as overview_views
+from templates.overview import search as search_views
 from templates.practices import lists as practice_lists
 
 _IN_PRACTICES = f"in:{RecordKind.PRACTICE}"
@@ -13,11 +13,11 @@ _IN_PRACTICES = f"in:{RecordKind.PRACTICE}"
 def register(on: Router) -> None:
     on.subcommand("/sig", "search", "find", handler=_search)
     on.subcommand("/practice", "search", "find", handler=_search_practices)
-    on.action(overview_views.FIELD, handler=_on_enter)
+    on.action(search_views.FIELD, handler=_on_enter)
     on.action(
-        overview_views.BEFORE,
-        overview_views.AFTER,
-        overview_views.EVERYTHING,
+        search_views.BEFORE,
+        search_views.AFTER,
+        search_views.EVERYTHING,
         handler=_turn_page,
     )
     # "Search" below free text, and the paging buttons of earlier releases.
@@ -33,11 +33,11 @@ def register(on: Router) -> None:
 
 def _search(request: Request, text: str) -> None:
     if text.strip():
-        request.reply(overview_views.results(request.read(search, words=text)))
+        request.reply(search_views.results(request.read(search, words=text)))
     else:
         request.reply(
             Post.of(
-                "What are you looking for?", overview_views.field(request.caller.sig.id)
+                "What are you looking for?", search_views.field(request.caller.sig.id)
             )
         )
 
@@ -47,14 +47,14 @@ def _search_practices(request: Request, text: str) -> None:
 
 
 def _on_enter(request: Request) -> None:
-    sig_id = overview_views.group_of_field(request.args.body["actions"][0]["block_id"])
+    sig_id = search_views.group_of_field(request.args.body["actions"][0]["block_id"])
     request = request.for_group(sig_id)
-    request.reply(overview_views.results(request.read(search, words=request.value)))
+    request.reply(search_views.results(request.read(search, words=request.value)))
 
 
 def _turn_page(request: Request, prefix: str = "") -> None:
-    sig_id, text, offset = overview_views.read_button(request.value)
+    sig_id, text, offset = search_views.read_button(request.value)
     page = request.for_group(sig_id).read(
         search, words=f"{prefix} {text}", offset=offset
     )
-    request.reply(overview_views.results(page), instead=True)
+    request.reply(search_views.results(page), instead=True)

@@ -42,8 +42,8 @@ def _make_page(request: Request, _: str) -> None:
     """Create the group's canvas in its channel."""
     db, client = request.deps.db, request.args.client
     # Writing to the existing canvas reveals whether it has been deleted.
-    if own := request.read(outlook.own_page):
-        page, upcoming = own
+    if existing := request.read(outlook.own_page):
+        page, upcoming = existing
         group_pages.write(db, client, replace(page, fingerprint=""), upcoming)
     new = request.save(outlook.begin_page)
     request.reply(

@@ -100,10 +100,10 @@ class OwnerFilter:
         self, person: Mapped[int | None], cluster: Mapped[int | None]
     ) -> sa.ColumnElement[bool]:
         """Return the condition that either owner column refers to them."""
-        theirs: sa.ColumnElement[bool] = person == self.person_id
+        is_person: sa.ColumnElement[bool] = person == self.person_id
         if self.cluster_id is None:
-            return theirs
-        return sa.or_(theirs, cluster == self.cluster_id)
+            return is_person
+        return sa.or_(is_person, cluster == self.cluster_id)
 
     def share(self) -> sa.Case[str]:
         """Return the SQL expression for why an action appears on their Home."""
@@ -116,7 +116,7 @@ class OwnerFilter:
         if self.cluster_id is not None:
             cluster = col(ActionItemRow.owner_cluster_id) == self.cluster_id
             conditions.append((cluster, ActionInvolvement.CLUSTER))
-        cases = ((which, sa.literal(share.value)) for which, share in conditions)
+        cases = ((when, sa.literal(share.value)) for when, share in conditions)
         return sa.case(*cases, else_=sa.literal(ActionInvolvement.HELPS.value))
 
 
@@ -157,7 +157,7 @@ def practices(session: Session, owner_filter: OwnerFilter) -> HomePage[Practice]
         row.author_id == owner_filter.person_id,
         status.in_(_PRACTICE_ORDER),
     )
-    rank = sa.case({each: at for at, each in enumerate(_PRACTICE_ORDER)}, value=status)
+    rank = sa.case({s: i for i, s in enumerate(_PRACTICE_ORDER)}, value=status)
     query = query.order_by(rank, col(row.number).desc(), col(row.id).desc())
     return _page(session, query, HomeList.PRACTICES, owner_filter, _practice)
 
@@ -221,7 +221,7 @@ def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, 
         **held,
     )
     return tuple(
-        sorted((e for e, end in ends if end + MINUTES_DUE <= now), reverse=True)
+        sorted((n for n, end in ends if end + MINUTES_DUE <= now), reverse=True)
     )
 
 
@@ -272,8 +272,8 @@ def _page(
 ) -> HomePage[T]:
     """Return the user's current page of a list, always in two queries."""
     run = session.connection().execute
-    counted = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
-    total = run(counted).scalar_one()
+    count = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
+    total = run(count).scalar_one()
     offset = page_start(part, owner_filter.places.get(part, 0), total)
     rows = run(query.limit(SIZES[part]).offset(offset)).mappings()
     items = tuple(make(**row) for row in rows)
@@ -282,22 +282,22 @@ def _page(
 
 def _fields(record: type[Any], table: type[Any]) -> Any:
     """Select only the table's columns that the record has."""
-    mapped = (each for each in column_bindings(record, table) if not each.is_link)
-    return sa.select(*(getattr(table, e.column).label(e.field) for e in mapped))
+    mapped = (b for b in column_bindings(record, table) if not b.is_link)
+    return sa.select(*(getattr(table, b.column).label(b.field) for b in mapped))
 
 
 def _practices() -> Any:
     names = ("id", "sig_id", "number", "status", "label", "revision")
-    own, text = (getattr(PracticeRow, each) for each in names), PracticeRevisionRow
-    return sa.select(*own, col(text.title)).where(
+    columns, text = (getattr(PracticeRow, name) for name in names), PracticeRevisionRow
+    return sa.select(*columns, col(text.title)).where(
         col(text.practice_id) == PracticeRow.id,
         col(text.revision) == PracticeRow.revision,
     )
 
 
-def _practice(title: str, **own: Any) -> Practice:
-    return Practice(content=PracticeContent(title=title), **own)
+def _practice(title: str, **values: Any) -> Practice:
+    return Practice(content=PracticeContent(title=title), **values)
 
 
-def _task(asked_at: datetime, **own: Any) -> ReviewTask:
-    return ReviewTask(practice=_practice(**own), asked_at=asked_at)
+def _task(asked_at: datetime, **values: Any) -> ReviewTask:
+    return ReviewTask(practice=_practice(**values), asked_at=asked_at)

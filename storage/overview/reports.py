@@ -33,8 +33,8 @@ _PRESENT = TableQuery(
 def records(session: Session, sig: Sig) -> ReportData:
     """Return all the data needed to compute any year's report."""
     present = {"state": "present", "cluster_id": Not(None)}
-    wanted = DecisionRow.number, DecisionRow.meeting_id, DecisionRow.decided_on
-    decisions = columns(session, *wanted, sig_id=sig.id)
+    fields = DecisionRow.number, DecisionRow.meeting_id, DecisionRow.decided_on
+    decisions = columns(session, *fields, sig_id=sig.id)
     return ReportData(
         group=sig.name,
         zone=sig.zone,
@@ -43,10 +43,10 @@ def records(session: Session, sig: Sig) -> ReportData:
         present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **present),
         practices=tuple(
             SharedPractice(
-                practice=each.practice,
-                given_on=each.first_consent.given_on if each.first_consent else None,
+                practice=row.practice,
+                given_on=row.first_consent.given_on if row.first_consent else None,
             )
-            for each in outlines(session, sig.id)
+            for row in outlines(session, sig.id)
         ),
         actions=_closed(session, sig.id),
         recommendations=recommendations.all_recommendations(session, sig.id),

@@ -112,7 +112,7 @@ def paper_material(
         themes=theme_rows.themes(session, sig.id),
         clusters=clusters.clusters(session, sig.id),
         networks=network_rows.networks(session, sig.id),
-        practices=tuple(each.practice for each in summaries),
+        practices=tuple(summary.practice for summary in summaries),
         recommendations=recommendations.all_recommendations(session, sig.id),
         meetings=MEETINGS.all(session, sig_id=sig.id),
     )
@@ -140,13 +140,13 @@ def delivery(session: Session, sig_id: int, now: datetime) -> DeliveryStats:
         failed=numbers[MessageState.FAILED],
         waiting=sum(numbers[state] for state in _UNSENT),
         waiting_since=min(waiting, default=None),
-        reasons=tuple(sorted(reasons.items(), key=lambda each: (-each[1], each[0]))),
+        reasons=tuple(sorted(reasons.items(), key=lambda pair: (-pair[1], pair[0]))),
     )
     if stats.is_healthy:
         return stats
-    is_trouble = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
-    troubles = latest(session, sig_id, now, is_trouble, limit=_TROUBLES)
-    return replace(stats, troubles=troubles)
+    is_problem = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
+    problems = latest(session, sig_id, now, is_problem, limit=_TROUBLES)
+    return replace(stats, troubles=problems)
 
 
 def people(
@@ -164,8 +164,8 @@ def people(
     guests = MEMBERS.rows(session, role=Role.EXTERNAL, expires_on=Not(None), **where)
     guests.sort(key=lambda row: row.expires_on)
     return (
-        tuple(_someone(e) for e in unassigned if e.user_id),
-        tuple(_someone(e) for e in guests if expires_soon(e.expires_on, today)),
+        tuple(_someone(row) for row in unassigned if row.user_id),
+        tuple(_someone(row) for row in guests if expires_soon(row.expires_on, today)),
     )
 
 
@@ -212,14 +212,14 @@ def _names(
     """Return the references (such as M-4) of the records that messages are about."""
     references: dict[MessageSubject | None, str] = {}
     for kind, table in _TABLES.items():
-        ids = [each.id for each in subjects if each and each.kind is kind]
+        ids = [s.id for s in subjects if s and s.kind is kind]
         numbered = pairs(session, table.number, table.id, sig_id=sig_id, id=ids)
         references |= {
-            MessageSubject(kind=kind, id=e): label(kind, n) for n, e in numbered.items()
+            MessageSubject(kind=kind, id=i): label(kind, n) for n, i in numbered.items()
         }
     return references
 
 
 def _someone(row: Row) -> PersonRef:
-    words = row.title or row.role.replace("_", " ")
-    return PersonRef(user_id=row.user_id, words=words, expires_on=row.expires_on)
+    description = row.title or row.role.replace("_", " ")
+    return PersonRef(user_id=row.user_id, words=description, expires_on=row.expires_on)

@@ -57,7 +57,7 @@ def _names(names: Iterable[str]) -> str:
 def recap(
     home: Home,
     since: date,
-    held: Sequence[Meeting],
+    past_meetings: Sequence[Meeting],
     decisions: Sequence[RecordedDecision],
     practices: Sequence[Practice],
 ) -> Post:
@@ -65,27 +65,27 @@ def recap(
     groups = {
         ("meetings", "/meeting list past"): [
             (
-                f"{meetings.named(each)} took place on {long_date(each.starts_local)}.",
+                f"{meetings.named(m)} took place on {long_date(m.starts_local)}.",
                 "Minutes",
-                f"/meeting minutes {each.ref}",
+                f"/meeting minutes {m.ref}",
             )
-            for each in held
+            for m in past_meetings
         ],
         ("decisions", "/decision list"): [
             (
-                f"Decision {_title(each.ref, each.decision.text)}",
+                f"Decision {_title(record.ref, record.decision.text)}",
                 "View",
-                f"/decision show {each.ref}",
+                f"/decision show {record.ref}",
             )
-            for each in decisions
+            for record in decisions
         ],
         ("practices", "/practice list"): [
             (
-                f"New practice {_title(each.ref, each.content.title)}",
+                f"New practice {_title(practice.ref, practice.content.title)}",
                 "Read",
-                f"/practice show {each.ref}",
+                f"/practice show {practice.ref}",
             )
-            for each in practices
+            for practice in practices
         ],
     }
     rows: list[Row] = []
@@ -134,11 +134,11 @@ def _deadlines(
     for poll in open_polls:
         row = f"vote in {polls.named(poll)}", "View", f"/meeting poll {poll.number}"
         yield local(poll.deadline_at), row
-    for proposed in home.rounds.items:
-        if proposed.round is not None:
-            command = f"/whitepaper recommend {proposed.ref}"
-            row = f"respond to recommendation *{proposed.ref}*", "View", command
-            yield local(proposed.round.closes_at), row
+    for record in home.rounds.items:
+        if record.round is not None:
+            command = f"/whitepaper recommend {record.ref}"
+            row = f"respond to recommendation *{record.ref}*", "View", command
+            yield local(record.round.closes_at), row
     for action in home.actions.items:
         if action.due_on:
             ref = label(RecordKind.ACTION, action.number)
@@ -149,7 +149,7 @@ def _deadlines(
     for period in periods:
         row = "comment on the white paper", "View", "/whitepaper comments"
         yield local(period.closes_at - timedelta(seconds=1)), row
-    for due_on, part in ((each.due_on, each) for each in sections if each.due_on):
+    for due_on, part in ((s.due_on, s) for s in sections if s.due_on):
         text = f"white paper section “{mrkdwn(part.title)}”"
         yield due_on, (text, "View", f"/whitepaper section {part.key}")
 
@@ -157,7 +157,7 @@ def _deadlines(
 def pending(
     sig: Sig,
     surveys: Iterable[SurveyView],
-    boards: Iterable[PollView],
+    poll_views: Iterable[PollView],
     replies: RsvpView | None,
 ) -> Post:
     """Show who hasn't replied to each open survey and poll and to the next invitation.
@@ -165,10 +165,10 @@ def pending(
     Only the chair or secretariat see which clusters haven't answered a survey.
     """
 
-    def missing(what: str, names: Sequence[str], *, may_name: bool = True) -> str:
+    def missing(title: str, names: Sequence[str], *, may_name: bool = True) -> str:
         if not names:
-            return f"{what}\nEvery cluster has replied."
-        return f"{what}\nNo reply yet: {_names(names) if may_name else len(names)}"
+            return f"{title}\nEvery cluster has replied."
+        return f"{title}\nNo reply yet: {_names(names) if may_name else len(names)}"
 
     rows: list[Row] = []
     for survey in surveys:
@@ -177,10 +177,10 @@ def pending(
             f"Survey {survey_messages.subject(survey)}", names, may_name=survey.may_lead
         )
         rows.append((text, "View", "/sig ask list"))
-    for board in boards:
-        names = [board.names.get(key, key) for key in board.tally.silent]
-        command = f"/meeting poll {board.poll.number}"
-        rows.append((missing(polls.named(board.poll), names), "View", command))
+    for view in poll_views:
+        names = [view.names.get(key, key) for key in view.tally.silent]
+        command = f"/meeting poll {view.poll.number}"
+        rows.append((missing(polls.named(view.poll), names), "View", command))
     if replies and replies.is_open and replies.names:
         meeting = replies.meeting
         names = [replies.names.get(key, key) for key in replies.forecast.silent]
@@ -206,15 +206,15 @@ def without_practice(sig: Sig, names: Sequence[str], *, has_clusters: bool) -> P
 def join_link(sig: Sig, meeting: Meeting, *, may_change: bool) -> Post:
     """Give the join link of a meeting, or say that it has none."""
     head = f"{meetings.named(meeting)}, {reader_time(meeting.starts_at)}"
-    ways = [_button(sig, "View meeting", f"/meeting show {meeting.ref}")]
+    elements = [_button(sig, "View meeting", f"/meeting show {meeting.ref}")]
     if meeting.is_cancelled:
-        return paragraph(f"{head}\nThis meeting has been cancelled.", *ways)
+        return paragraph(f"{head}\nThis meeting has been cancelled.", *elements)
     if meeting.join_url:
-        return paragraph(f"{head}\nJoin link: {mrkdwn(meeting.join_url)}", *ways)
+        return paragraph(f"{head}\nJoin link: {mrkdwn(meeting.join_url)}", *elements)
     if may_change:
-        ways.append(_button(sig, "Add link", f"/meeting link {meeting.ref}", 1))
+        elements.append(_button(sig, "Add link", f"/meeting link {meeting.ref}", 1))
     place = f" The location is {mrkdwn(meeting.place)}." if meeting.place else ""
-    return paragraph(f"{head}\nThere's no join link yet.{place}", *ways)
+    return paragraph(f"{head}\nThere's no join link yet.{place}", *elements)
 
 
 def pause(sig: Sig, person: Person, today: date) -> Post:

@@ -75,7 +75,10 @@ def hello(sig: Sig, *, with_commands: bool = False) -> Post:
 
 
 def _shortcuts(sig: Sig) -> list[ButtonElement]:
-    return [buttons.button(name, each, sig.id) for each, name in _MOST_ASKED.items()]
+    return [
+        buttons.button(name, action_id, sig.id)
+        for action_id, name in _MOST_ASKED.items()
+    ]
 
 
 def _with_shortcuts(sig: Sig, text: str) -> Post:
@@ -109,7 +112,7 @@ def confirmation(sig: Sig, choice: Choice) -> Post:
 def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> Post:
     """Offer the nearest choices, followed by the results of searching for the words."""
     text = _NOT_UNDERSTOOD[recognition.intent]
-    ways = [
+    elements = [
         _choice_button(
             sig, truncate(decode_slack(choice.label), _NAME), action_id, choice
         )
@@ -117,13 +120,13 @@ def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> 
             recognition.choices, buttons.INTENT_ACTIONS, strict=False
         )
     ]
-    if ways:
-        text += " Is it one of these?" if ways[1:] else " Is it this?"
-    ways = ways or _shortcuts(sig)[:2]
-    ways.append(buttons.button("Something else", buttons.MORE, sig.id))
+    if elements:
+        text += " Is it one of these?" if elements[1:] else " Is it this?"
+    elements = elements or _shortcuts(sig)[:2]
+    elements.append(buttons.button("Something else", buttons.MORE, sig.id))
     if results is None:
-        return paragraph(text, *ways)
-    return Post.of(text, ways, results.blocks, text=f"{text}\n{results.text}")
+        return paragraph(text, *elements)
+    return Post.of(text, elements, results.blocks, text=f"{text}\n{results.text}")
 
 
 def _choice_button(
@@ -149,13 +152,13 @@ def join_prompt(
     return paragraph(text, buttons.start(sig.id, asks.line if asks else ""))
 
 
-def group_question(groups: Sequence[Sig], asked: str) -> Post:
+def group_question(groups: Sequence[Sig], text: str) -> Post:
     """Ask which of their groups a message is about."""
-    ways = []
-    for at, sig in enumerate(groups[:_MOST_BUTTONS]):
-        value = json.dumps({"g": sig.id, "a": truncate(asked, _ASKED)})
-        ways.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{at}", value))
-    return paragraph("You're in several groups. Which one do you mean?", *ways)
+    elements = []
+    for index, sig in enumerate(groups[:_MOST_BUTTONS]):
+        value = json.dumps({"g": sig.id, "a": truncate(text, _ASKED)})
+        elements.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{index}", value))
+    return paragraph("You're in several groups. Which one do you mean?", *elements)
 
 
 def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
@@ -165,5 +168,5 @@ def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:
     """Return the selected group's id and the shortcut's callback id."""
-    chosen = int(forms.read_values(view).get("group") or 0)
-    return chosen, str(forms.unpack_metadata(view).get("s") or "")
+    sig_id = int(forms.read_values(view).get("group") or 0)
+    return sig_id, str(forms.unpack_metadata(view).get("s") or "")

@@ -10,7 +10,7 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import DecisionStatus
 from bot.domain.overview.digests import Digest
 from templates import inbox, recommendations
-from templates import polls as poll_words
+from templates import polls as poll_views
 from templates.actions import formatting
 from templates.common.messages import (
     Content,
@@ -27,8 +27,8 @@ from templates.meetings import rsvps
 from templates.minutes.live import MINUTES
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
-from templates.recommendations import modals as recommendation_words
-from templates.surveys import messages as call_cards
+from templates.recommendations import modals as recommendation_modals
+from templates.surveys import messages as survey_messages
 from templates.whitepaper.outline import WRITE
 
 PAUSE = "digest_pause"
@@ -48,60 +48,60 @@ _BLOCKS = 48
 _CHARACTERS = 11_500
 
 
-def digest(found: Digest) -> Post:
+def digest(data: Digest) -> Post:
     """Render one person's weekly digest for a group."""
-    name = mrkdwn(truncate(found.sig.name, _NAME))
-    if found.is_empty:
+    name = mrkdwn(truncate(data.sig.name, _NAME))
+    if data.is_empty:
         return paragraph(f"*{name}:* nothing is due at the moment.")
     head = f":calendar: *This week in {name}*"
-    channel = found.sig.channel_id
+    channel = data.sig.channel_id
     where = f"<#{channel}>" if channel else "the group's channel"
     post = Post.of(
         head,
-        _missed(found),
-        _invitation(found),
-        inbox.blocks(found.inbox),
+        _missed(data),
+        _invitation(data),
+        inbox.blocks(data.inbox),
         (
             (
-                formatting.line(each, found.today, with_owner=False),
-                formatting.buttons(each),
+                formatting.line(action, data.today, with_owner=False),
+                formatting.buttons(action),
             )
-            for each in found.actions
+            for action in data.actions
         ),
-        f"… and {found.more} more. Type `/action mine` in {where} to see them all."
-        if found.more
+        f"… and {data.more} more. Type `/action mine` in {where} to see them all."
+        if data.more
         else "",
-        _polls(found),
-        _reviews(found),
-        _rounds(found),
-        map(call_cards.pending_row, found.calls[:SHOWN_OTHERS]),
-        _sections(found),
-        _settings(found.sig, PAUSE, STOP),
-        text=f"{head}\n{_summary_line(found)}",
+        _polls(data),
+        _reviews(data),
+        _rounds(data),
+        map(survey_messages.pending_row, data.calls[:SHOWN_OTHERS]),
+        _sections(data),
+        _settings(data.sig, PAUSE, STOP),
+        text=f"{head}\n{_summary_line(data)}",
     )
     return _fit_blocks(post, ())
 
 
 def with_deferred(summary: Post, deferred: Iterable[Post | None]) -> Post:
     """Add the messages that were deferred to this digest, without duplicates."""
-    distinct = {each.text: each for each in deferred if each}
-    return _fit_blocks(summary, [e for post in distinct.values() for e in post.blocks])
+    distinct = {post.text: post for post in deferred if post}
+    return _fit_blocks(summary, [b for post in distinct.values() for b in post.blocks])
 
 
 def _fit_blocks(summary: Post, added: Sequence[Block]) -> Post:
     """Insert blocks above the last row, leaving any overflow to the Home tab."""
     *blocks, last = summary.blocks
-    kept = list(blocks)
-    while kept and not _fits((*kept, *added, last)):
-        kept.pop()
-    if len(kept) < len(blocks):
-        blocks = [*kept, section("There's more on my Home tab.")]
+    fitting = list(blocks)
+    while fitting and not _fits((*fitting, *added, last)):
+        fitting.pop()
+    if len(fitting) < len(blocks):
+        blocks = [*fitting, section("There's more on my Home tab.")]
     order = (*blocks, *added, last) if blocks else (last, *added)
     return replace(summary, blocks=order[: _BLOCKS + 1])
 
 
 def _fits(blocks: Sequence[Block]) -> bool:
-    texts = (getattr(getattr(each, "text", None), "text", "") for each in blocks)
+    texts = (getattr(getattr(b, "text", None), "text", "") for b in blocks)
     return len(blocks) <= _BLOCKS and sum(map(len, texts)) <= _CHARACTERS
 
 
@@ -126,91 +126,91 @@ def setting(digest_setting: DigestSetting) -> Post:
     return paragraph(text, *_settings(digest_setting.sig, *choices))
 
 
-def _missed(found: Digest) -> Iterator[Content]:
-    if meeting := found.missed:
-        decided = [
-            f"• *{each.ref}* {truncate(mrkdwn(each.text), _DECISION)}"
-            for each in meeting.decisions
-            if each.status is DecisionStatus.ADOPTED
+def _missed(data: Digest) -> Iterator[Content]:
+    if meeting := data.missed:
+        decisions = [
+            f"• *{decision.ref}* {truncate(mrkdwn(decision.text), _DECISION)}"
+            for decision in meeting.decisions
+            if decision.status is DecisionStatus.ADOPTED
         ]
         day = long_date(meeting.starts_local.date())
-        lead = "The group decided:" if decided else "No decisions were recorded."
+        lead = "The group decided:" if decisions else "No decisions were recorded."
         lines = (
             f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
-            *truncate_list(decided, _DECISIONS, "… and {} more."),
+            *truncate_list(decisions, _DECISIONS, "… and {} more."),
         )
-        read = button("Read minutes", MINUTES, meeting.number, found.sig.id)
+        read = button("Read minutes", MINUTES, meeting.number, data.sig.id)
         yield section("\n".join(lines), read)
 
 
-def _invitation(found: Digest) -> Iterator[Content]:
-    if meeting := found.meeting:
+def _invitation(data: Digest) -> Iterator[Content]:
+    if meeting := data.meeting:
         title = mrkdwn(truncate(meeting.title, _SHORT))
         day = long_date(meeting.starts_local.date())
         yield f"Are you attending *{meeting.ref}* {title} on {day}?"
         yield rsvps.buttons(meeting)
 
 
-def _polls(found: Digest) -> Iterator[Content]:
-    for poll in found.polls[:SHOWN_OTHERS]:
+def _polls(data: Digest) -> Iterator[Content]:
+    for poll in data.polls[:SHOWN_OTHERS]:
         text = (
-            f"Your cluster hasn't voted in {poll_words.named(poll)} yet. It closes "
-            f"{poll_words.deadline(poll)}."
+            f"Your cluster hasn't voted in {poll_views.named(poll)} yet. It closes "
+            f"{poll_views.deadline(poll)}."
         )
-        value = poll_words.value(poll, found.sig.id)
-        yield section(text, button("Vote", poll_words.ANSWER, value))
+        value = poll_views.value(poll, data.sig.id)
+        yield section(text, button("Vote", poll_views.ANSWER, value))
 
 
-def _reviews(found: Digest) -> Iterator[Content]:
-    for practice in found.reviews[:SHOWN_OTHERS]:
+def _reviews(data: Digest) -> Iterator[Content]:
+    for practice in data.reviews[:SHOWN_OTHERS]:
         title = mrkdwn(truncate(practice.content.title, _SHORT))
         review = practice_button("Review", practice_buttons.REVIEW, practice)
         yield section(f"Please review *{practice.ref}* {title}", review)
-    if more := len(found.reviews[SHOWN_OTHERS:]):
+    if more := len(data.reviews[SHOWN_OTHERS:]):
         yield f"… and {count(more, 'more review')}."
 
 
-def _rounds(found: Digest) -> Iterator[Content]:
-    for asked in found.rounds[:SHOWN_OTHERS]:
-        until = f" by {reader_time(asked.round.closes_at)}" if asked.round else ""
+def _rounds(data: Digest) -> Iterator[Content]:
+    for record in data.rounds[:SHOWN_OTHERS]:
+        until = f" by {reader_time(record.round.closes_at)}" if record.round else ""
         text = (
             "Please give your cluster's position on "
-            f"{recommendation_words.ref_and_title(asked)}{until}. Silence counts as "
+            f"{recommendation_modals.ref_and_title(record)}{until}. Silence counts as "
             "agreement."
         )
-        yield section(text, recommendations.open_button(asked))
-    if more := len(found.rounds[SHOWN_OTHERS:]):
+        yield section(text, recommendations.open_button(record))
+    if more := len(data.rounds[SHOWN_OTHERS:]):
         yield f"… and {count(more, 'more recommendation')}."
 
 
-def _sections(found: Digest) -> Iterator[Content]:
-    for each in found.sections[:SHOWN_OTHERS]:
+def _sections(data: Digest) -> Iterator[Content]:
+    for part in data.sections[:SHOWN_OTHERS]:
         due = ""
-        if each.due_on is not None:
-            is_over = each.due_on < found.today
-            due = f", {'was due' if is_over else 'due'} {long_date(each.due_on)}"
-        title = mrkdwn(truncate(each.title, _SHORT))
+        if part.due_on is not None:
+            is_over = part.due_on < data.today
+            due = f", {'was due' if is_over else 'due'} {long_date(part.due_on)}"
+        title = mrkdwn(truncate(part.title, _SHORT))
         text = f"Your white paper section still needs writing: *{title}*{due}"
-        yield section(text, button("Write section", WRITE, each.id))
-    if len(found.sections) > SHOWN_OTHERS:
-        yield f"… and {len(found.sections) - SHOWN_OTHERS} more sections."
+        yield section(text, button("Write section", WRITE, part.id))
+    if len(data.sections) > SHOWN_OTHERS:
+        yield f"… and {len(data.sections) - SHOWN_OTHERS} more sections."
 
 
-def _summary_line(found: Digest) -> str:
-    actions = len(found.actions) + found.more
-    named = (
-        (int(found.missed is not None), "missed meeting"),
-        (len(found.inbox), "pending decision"),
+def _summary_line(data: Digest) -> str:
+    actions = len(data.actions) + data.more
+    totals = (
+        (int(data.missed is not None), "missed meeting"),
+        (len(data.inbox), "pending decision"),
         (actions, "action"),
-        (len(found.reviews), "review"),
-        (len(found.rounds), "recommendation"),
-        (len(found.calls), "question"),
-        (len(found.polls), "poll"),
-        (int(found.meeting is not None), "invitation"),
-        (len(found.sections), "section"),
+        (len(data.reviews), "review"),
+        (len(data.rounds), "recommendation"),
+        (len(data.calls), "question"),
+        (len(data.polls), "poll"),
+        (int(data.meeting is not None), "invitation"),
+        (len(data.sections), "section"),
     )
-    return ", ".join(count(number, what) for number, what in named if number) + "."
+    return ", ".join(count(number, noun) for number, noun in totals if number) + "."
 
 
 def _settings(sig: Sig, *choices: str) -> list[ButtonElement]:
-    return [button(_CHOICES[each], each, str(sig.id)) for each in choices]
+    return [button(_CHOICES[key], key, str(sig.id)) for key in choices]

@@ -65,21 +65,21 @@ def thanks(text: str = _CHANGE) -> WebPage:
     return WebPage("Thank you!", [text])
 
 
-def error_page(why: str, typed: Mapping[str, str], status: int) -> WebPage:
+def error_page(message: str, values: Mapping[str, str], status: int) -> WebPage:
     """Return an error page that repeats the user's text so that it is not lost."""
-    written = [typed.get(name, "") for name in ("what", "where", "result", "text")]
-    lines = [why, "You wrote:", *written] if any(written) else [why]
+    texts = [values.get(name, "") for name in ("what", "where", "result", "text")]
+    lines = [message, "You wrote:", *texts] if any(texts) else [message]
     return WebPage("Sorry, that didn't work", lines, status=status)
 
 
 def opt_in(notice: Sequence[str]) -> WebPage:
     """Return the email opt-in page."""
-    what = (
+    text = (
         "You'll receive invitations, polls, surveys for your cluster and a weekly "
         "digest."
     )
     buttons = {SEND: "Yes, subscribe", NOTHING: "No, delete my address"}
-    return WebPage("Take part by email?", [what], buttons, below=notice)
+    return WebPage("Take part by email?", [text], buttons, below=notice)
 
 
 def settings(notice: Sequence[str], *, has_agreed: bool) -> WebPage:
@@ -93,59 +93,62 @@ def settings(notice: Sequence[str], *, has_agreed: bool) -> WebPage:
     return WebPage("Your emails and data", (), buttons | more, below=notice)
 
 
-def data(chosen: PrivacyChoices, stored: Sequence[str]) -> WebPage:
+def data(choices: PrivacyChoices, stored: Sequence[str]) -> WebPage:
     """Return the page that shows a person's stored data and privacy choices."""
     yes_or_no = {"yes": "Yes", "no": "No"}
-    inputs = [WebInput(f"may_{each}", each.word, yes_or_no) for each in chosen.said]
+    inputs = [WebInput(f"may_{key}", key.word, yes_or_no) for key in choices.said]
     consents = {
-        f"may_{e}": "yes" if given else "no" for e, given in chosen.said.items()
+        f"may_{key}": "yes" if is_given else "no"
+        for key, is_given in choices.said.items()
     }
     return WebPage(
         "Your data",
         [f"Everything stored about you is listed below. {ASK_THE_CHAIR}"],
         {SEND: "Save", "file": "Download my data", "preview": "Delete my data"},
         [WebInput("name", "Your name", rows=1), *inputs],
-        typed={"name": chosen.name, **consents},
+        typed={"name": choices.name, **consents},
         below=stored,
     )
 
 
 def meeting(view: RsvpView) -> WebPage:
     """Return the RSVP page."""
-    held = view.meeting
+    record = view.meeting
     before = RSVP_LABELS.get(view.own or "")
-    asks = (
+    prompt = (
         f"You replied: {before}. Would you like to change that?"
         if before
         else "Will you attend?"
     )
     return WebPage(
-        held.title, [when(held.starts_local, held.zone), held.place, asks], RSVP_LABELS
+        record.title,
+        [when(record.starts_local, record.zone), record.place, prompt],
+        RSVP_LABELS,
     )
 
 
-def poll(sheet: VoterAnswers) -> WebPage:
+def poll(ballot: VoterAnswers) -> WebPage:
     """Return the date poll page."""
-    asked = sheet.poll
+    record = ballot.poll
     return WebPage(
-        asked.title,
+        record.title,
         [
             (
                 "When are you available? The meeting will last "
-                f"{asked.duration_minutes} minutes."
+                f"{record.duration_minutes} minutes."
             )
         ],
         {SEND: "Save"},
         [
             WebInput(
-                f"slot_{each.id}",
-                when(each.starts_local, asked.zone),
+                f"slot_{slot.id}",
+                when(slot.starts_local, record.zone),
                 _AVAILABILITY_LABELS,
             )
-            for each in asked.slots
+            for slot in record.slots
         ],
-        typed={f"slot_{slot}": said for slot, said in sheet.answers.items()},
-        hidden={"zone": asked.zone},
+        typed={f"slot_{slot}": answer for slot, answer in ballot.answers.items()},
+        hidden={"zone": record.zone},
     )
 
 
@@ -219,8 +222,8 @@ def installed(workspace: str, *, days: int) -> WebPage:
     return WebPage(f"Convenor has been added to {workspace}", [first], below=[last])
 
 
-def install_failed(why: str, *, again: str) -> WebPage:
+def install_failed(message: str, *, again: str) -> WebPage:
     """Return the page shown when installation fails."""
     return WebPage(
-        "Convenor wasn't installed", [why], links={again: "Try again"}, status=400
+        "Convenor wasn't installed", [message], links={again: "Try again"}, status=400
     )

@@ -49,20 +49,20 @@ def notice(
     parts: TextByHeading, chairs: Sequence[Person], *buttons: ButtonElement
 ) -> Post:
     """Return the full privacy notice, naming the chairs as contacts."""
-    contacts = [f"<@{each.user_id}>" for each in chairs if each.user_id]
-    asking = " or ".join(contacts) or "the group's chair"
-    return _post(parts, *buttons, last=f"Questions? Ask {asking}.")
+    contacts = [f"<@{chair.user_id}>" for chair in chairs if chair.user_id]
+    contact = " or ".join(contacts) or "the group's chair"
+    return _post(parts, *buttons, last=f"Questions? Ask {contact}.")
 
 
 def rights_buttons(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
     """Return a button for each data right."""
-    offered = {
+    labels = {
         SHOW: "View my data",
         CHOOSE: "Name and consent",
         PREVIEW: "Delete my data",
     }
-    offered |= {OTHER: "Delete someone's data"} if leads else {}
-    return [button(label, action, sig_id) for action, label in offered.items()]
+    labels |= {OTHER: "Delete someone's data"} if leads else {}
+    return [button(label, action, sig_id) for action, label in labels.items()]
 
 
 def data_summary(data: PersonalData, sig_id: int) -> Post:
@@ -93,17 +93,17 @@ def files(group: str, personal_data: PersonalData) -> Sequence[OutgoingFile]:
 
 def choices_form(state: RecordModalState, choices: PrivacyChoices) -> View:
     """Return the name and consent modal; its metadata lists the consents offered."""
-    offered = {str(each): each.word for each in choices.said}
-    ticked = [each for each, is_given in choices.said.items() if is_given]
+    labels = {str(key): key.word for key in choices.said}
+    ticked = [key for key, is_given in choices.said.items() if is_given]
     blocks = (
         forms.text("name", "Your name", choices.name, limit=NAME_LIMIT),
-        forms.checkboxes("consents", "I allow Convenor to", offered, ticked),
+        forms.checkboxes("consents", "I allow Convenor to", labels, ticked),
         forms.note(
             f"{privacy_texts.ASK_THE_CHAIR} Manage emails with `/sig mail` and your "
             "practices with `/practice mine`."
         ),
     )
-    meta = {"c": state.channel, "g": state.record_id, "offered": [*offered]}
+    meta = {"c": state.channel, "g": state.record_id, "offered": [*labels]}
     return forms.modal(CHOOSE, meta, blocks, title="Name and consent")
 
 
@@ -111,7 +111,7 @@ def read_choices(view: Mapping[str, Any]) -> Mapping[Consent, bool]:
     """Return whether each consent offered was ticked."""
     ticked = forms.read_values(view).get("consents") or ()
     return {
-        Consent(each): each in ticked for each in forms.unpack_metadata(view)["offered"]
+        Consent(key): key in ticked for key in forms.unpack_metadata(view)["offered"]
     }
 
 
@@ -120,9 +120,9 @@ def other_form(state: RecordModalState, people: Sequence[Person]) -> View:
 
     It has a second menu because Slack's user picker omits deactivated accounts.
     """
-    listed = sorted(people, key=lambda e: bool(e.user_id) and e.state == "active")
+    ordered = sorted(people, key=lambda p: bool(p.user_id) and p.state == "active")
     names = {
-        str(e.id): e.display_name or e.user_id or str(e.key) for e in listed[:_IN_MENU]
+        str(p.id): p.display_name or p.user_id or str(p.key) for p in ordered[:_IN_MENU]
     }
     hint = (
         "First and last name, as written in the minutes. Separate several with commas."
@@ -145,9 +145,9 @@ def preview(
 ) -> Post:
     """Return the erasure preview with the Delete button."""
     value = json.dumps({"g": sig_id, "p": person.id, "n": names}, ensure_ascii=False)
-    who = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
+    name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
     erase = button("Delete", ERASE, value, sure=_CONFIRM_DELETE, style="danger")
-    return _post(parts, erase, last=f"Delete all data about {who}?")
+    return _post(parts, erase, last=f"Delete all data about {name}?")
 
 
 def retention_report(total: int) -> Post:

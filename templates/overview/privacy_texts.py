@@ -53,11 +53,11 @@ _LABELS = {
 }
 
 
-def notice(group: str, uses: Uses, keeping: RetentionPeriods) -> TextByHeading:
+def notice(group: str, uses: Uses, retention: RetentionPeriods) -> TextByHeading:
     """Return the privacy notice."""
     periods = "".join(
         f"{sentence_case(period.word)}: {f'{days} days' if days else 'no limit'}. "
-        for period, days in keeping.days.items()
+        for period, days in retention.days.items()
     )
     return {
         "Who is responsible": (
@@ -72,8 +72,7 @@ def notice(group: str, uses: Uses, keeping: RetentionPeriods) -> TextByHeading:
             "patients."
         ),
         **{
-            use.word: f"{'; '.join(map(_label, listed))}."
-            for use, listed in uses.items()
+            use.word: f"{'; '.join(map(_label, kinds))}." for use, kinds in uses.items()
         },
         "Why": (
             "to run the group, which is its legitimate interest. Publishing your text "
@@ -94,29 +93,29 @@ def notice(group: str, uses: Uses, keeping: RetentionPeriods) -> TextByHeading:
 def overview(data: PersonalData) -> TextByHeading:
     """Return a count for each kind of data, with a few recognisable examples."""
     parts = {}
-    for what, rows in data.items():
+    for kind, rows in data.items():
         examples = [*dict.fromkeys(filter(None, map(_describe_row, rows)))]
         text = "; ".join(examples[:_FEW]) + ("; and more" if examples[_FEW:] else "")
         if text:
-            parts[sentence_case(_counted({what: len(rows)}))] = text
+            parts[sentence_case(_counted({kind: len(rows)}))] = text
         else:
-            parts[sentence_case(_label(what))] = str(len(rows))
+            parts[sentence_case(_label(kind))] = str(len(rows))
     return parts
 
 
 def _describe_row(row: Mapping[str, Any]) -> str:
-    names = [e for e in _IDENTIFYING_COLUMNS if row.get(e)]
+    names = [key for key in _IDENTIFYING_COLUMNS if row.get(key)]
     names = ["title"] if "title" in names and "role" not in names else names
-    return ", ".join(shortened(normalise_line(str(row[e])), _WORDS) for e in names)
+    return ", ".join(shortened(normalise_line(str(row[key])), _WORDS) for key in names)
 
 
 def stored(data: PersonalData) -> TextByHeading:
     """Return all stored data, one line per entry."""
     return {
-        f"{sentence_case(_label(what))} ({len(rows)})": "".join(
-            "\n• " + "; ".join(_fact(*each) for each in _in_order(row)) for row in rows
+        f"{sentence_case(_label(kind))} ({len(rows)})": "".join(
+            "\n• " + "; ".join(_fact(*item) for item in _in_order(row)) for row in rows
         )
-        for what, rows in data.items()
+        for kind, rows in data.items()
     }
 
 
@@ -132,14 +131,14 @@ def as_json(group: str, data: PersonalData) -> bytes:
 
 
 def preview(
-    erasure_preview: ErasurePreview, keeping: RetentionPeriods
+    erasure_preview: ErasurePreview, retention: RetentionPeriods
 ) -> TextByHeading:
     """Describe what an erasure deletes, what it keeps, and why."""
-    names = "".join(f", “{each}”" for each in erasure_preview.names)
-    schedule = "every night and " if keeping.is_nightly else "only "
+    names = "".join(f", “{name}”" for name in erasure_preview.names)
+    schedule = "every night and " if retention.is_nightly else "only "
     backups = (
-        f"My backups, made {schedule}before an update, are kept for {keeping.backups} "
-        "days."
+        f"My backups, made {schedule}before an update, are kept for "
+        f"{retention.backups} days."
     )
     parts = {
         "What will be deleted": (
@@ -176,16 +175,16 @@ def preview(
 
 def _counted(numbers: Mapping[str, int]) -> str:
     return "; ".join(
-        _label(what) + (f" ({n})" if n > 1 else "") for what, n in numbers.items()
+        _label(kind) + (f" ({n})" if n > 1 else "") for kind, n in numbers.items()
     )
 
 
-def _label(what: str) -> str:
-    return _LABELS.get(what, what)
+def _label(kind: str) -> str:
+    return _LABELS.get(kind, kind)
 
 
 def _in_order(row: Mapping[str, Any]) -> Sequence[tuple[str, Any]]:
-    return sorted(row.items(), key=lambda each: isinstance(each[1], datetime))
+    return sorted(row.items(), key=lambda item: isinstance(item[1], datetime))
 
 
 def _fact(name: str, value: Any) -> str:

@@ -59,29 +59,29 @@ _TERMINAL = _Style(str, "{}", "{}")
 def summary(report: YearReport) -> Post:
     """Return the report as short lines that also fit a phone screen."""
     texts = [
-        truncate(text, SECTION_LIMIT) for text in _texts(report, _SLACK, most=_ROWS)
+        truncate(text, SECTION_LIMIT) for text in _texts(report, _SLACK, limit=_ROWS)
     ]
     return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT))
 
 
 def plain_text(report: YearReport) -> str:
     """Return the untruncated report for a terminal."""
-    texts = _texts(report, _TERMINAL, most=len(report.clusters))
+    texts = _texts(report, _TERMINAL, limit=len(report.clusters))
     return "\n\n".join(texts) + "\n"
 
 
-def _texts(report: YearReport, style: _Style, *, most: int) -> Iterator[str]:
+def _texts(report: YearReport, style: _Style, *, limit: int) -> Iterator[str]:
     if report.is_empty:
         yield f"No meetings, practices or action items were recorded in {report.year}."
         return
     yield _head(report, style)
-    for row in report.clusters[:most]:
+    for row in report.clusters[:limit]:
         attendance = f"Meetings {row.figures.attended} of {report.held} · "
         title = style.strong.format(_title(row, style))
         yield f"{title}\n{attendance}{_parts(row.figures)}"
-    if len(report.clusters) > most:
+    if len(report.clusters) > limit:
         more = (
-            f"See the table for {count(len(report.clusters) - most, 'more cluster')}."
+            f"See the table for {count(len(report.clusters) - limit, 'more cluster')}."
         )
         yield style.aside.format(more)
     if not report.others.is_empty:
@@ -113,7 +113,7 @@ def _title(row: ClusterYear, style: _Style) -> str:
     name = style.spell(truncate(row.name, _NAME))
     if row.now_part_of:
         successors = ", ".join(
-            style.spell(truncate(each, _NAME)) for each in row.now_part_of
+            style.spell(truncate(name, _NAME)) for name in row.now_part_of
         )
         return f"{name} (now part of {successors})"
     return f"{name} (no longer active)" if row.is_former else name
@@ -188,7 +188,7 @@ def chart(report: YearReport) -> bytes:
 
 def _panels(report: YearReport, figures: list[Figures]) -> list[ChartPanel]:
     def series(label: str, name: str, colour: str = charts.BLUE) -> ChartSeries:
-        values = [getattr(each, name) for each in figures]
+        values = [getattr(row, name) for row in figures]
         return ChartSeries(label=label, values=values, colour=colour)
 
     adopted = report.total.recommendations

@@ -83,7 +83,7 @@ def results(page: Results) -> Post:
     if page.kinds:
         everything = _value(page.sig_id, page.words, 0)
         buttons.append(button("Search everything", EVERYTHING, everything))
-    titles = (f"*{e.record.ref}* {_marked(e.title)}" for e in page.hits)
+    titles = (f"*{h.record.ref}* {_marked(h.title)}" for h in page.hits)
     return Post.of(
         head,
         map(show, exact),
@@ -107,18 +107,22 @@ def _value(sig_id: int, text: str, offset: int) -> str:
     return json.dumps(fields, ensure_ascii=False).replace("<", "\\u003c")
 
 
-def _heading(page: Results, shown: int) -> str:
-    names = ("the white paper" if e is RecordKind.SECTION else e for e in page.kinds)
+def _heading(page: Results, exact_count: int) -> str:
+    names = ("the white paper" if k is RecordKind.SECTION else k for k in page.kinds)
     where = f" in {' and '.join(sorted(names))}" if page.kinds else ""
     subject = f"for “{mrkdwn(page.words)}”{where}"
     if not page.hits:
         return f"No results {subject}. Try other words, or just the start of a word."
-    if not shown:
+    if not exact_count:
         return f"No exact matches {subject}. *Nearest matches:*"
     total = count(page.total, "result")
     if page.total > MAX_COUNT:
         total = f"More than {MAX_COUNT} results"
-    span = f", {page.offset + 1} to {page.offset + shown}" if page.total > PAGE else ""
+    span = (
+        f", {page.offset + 1} to {page.offset + exact_count}"
+        if page.total > PAGE
+        else ""
+    )
     return f"*{total}* {subject}{span}."
 
 
@@ -141,8 +145,8 @@ def _open_button(record: SearchRecord) -> ButtonElement:
         return button("Open", survey_messages.SHOW, record.id, record.sig_id)
     is_blank = record.kind is RecordKind.MINUTES and record.status
     command = "/meeting show" if is_blank else _COMMANDS[record.kind]
-    about = f"{command} {record.key or record.ref}"
-    return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, about=about)
+    line = f"{command} {record.key or record.ref}"
+    return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, about=line)
 
 
 def _marked(spans: Iterable[Span]) -> str:

@@ -130,10 +130,10 @@ def _practice_button(status: GroupStatus) -> ButtonElement | None:
 
 def zoned_time(moment: datetime, zone: str) -> str:
     """Format a moment in a zone: Tuesday 14 December 2027, 14:00 Brussels time."""
-    there = moment.astimezone(ZoneInfo(zone))
+    local = moment.astimezone(ZoneInfo(zone))
     city = zone.rpartition("/")[2].replace("_", " ")
-    year = long_date(there.date())
-    return f"{WEEKDAYS[there.weekday()]} {year}, {there:%H:%M} {city} time"
+    day = long_date(local.date())
+    return f"{WEEKDAYS[local.weekday()]} {day}, {local:%H:%M} {city} time"
 
 
 def log(delivery: DeliveryStats, lines: Sequence[DeliveryLogEntry]) -> Post:
@@ -175,15 +175,15 @@ def _meeting(meeting: Meeting | None) -> Iterator[str]:
         yield "*Next meeting:* none scheduled."
         return
     yield f"*Next meeting:* {meeting.ref} {truncate(mrkdwn(meeting.title), _LINE)}"
-    there = zoned_time(meeting.starts_at, meeting.zone)
-    yield f"{reader_time(meeting.starts_at)} your time ({there})"
+    local_time = zoned_time(meeting.starts_at, meeting.zone)
+    yield f"{reader_time(meeting.starts_at)} your time ({local_time})"
 
 
 def _practices(status: GroupStatus) -> Iterator[str]:
     if not status.practices:
         yield "*Practices:* none yet."
         return
-    states = ", ".join(f"{n} {labels.STATUSES[each]}" for each, n in status.by_status)
+    states = ", ".join(f"{n} {labels.STATUSES[s]}" for s, n in status.by_status)
     yield f"*Practices:* {len(status.practices)}; {states}."
     if status.waiting:
         verb = "is" if len(status.waiting) == 1 else "are"
@@ -223,8 +223,8 @@ def _paper(status: GroupStatus) -> Iterator[str]:
         [f"• {truncate(mrkdwn(line), _LINE)}" for line in missing], _SHOWN
     )
     kinds = {gap.kind for gap in status.missing}
-    for answered, advice in _REMEDIES:
-        if kinds & answered:
+    for gap_kinds, advice in _REMEDIES:
+        if kinds & gap_kinds:
             yield f"{_ADVICE_PREFIX} {advice}"
 
 
@@ -243,7 +243,7 @@ def _clusters(status: GroupStatus) -> Iterator[str]:
             "with `/sig setup`."
         )
     if status.silent:
-        names = _names(each.name for each in status.silent)
+        names = _names(cluster.name for cluster in status.silent)
         yield f"No practices yet from {names}."
         yield (
             f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers: "
@@ -261,7 +261,7 @@ def _networks(status: GroupStatus) -> Iterator[str]:
     if not status.quiet:
         yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
         return
-    names = _names(each.name for each in status.quiet)
+    names = _names(network.name for network in status.quiet)
     yield (
         f"*Networks:* {status.networks}; {len(status.quiet)} not contacted in the "
         f"last 90 days: {names}."
@@ -294,16 +294,16 @@ def _delivery(delivery: DeliveryStats) -> Iterator[str]:
     if delivery.is_healthy:
         yield "All messages in the last 30 days were delivered on time."
         return
-    why = "; ".join(
+    reasons = "; ".join(
         f"{mrkdwn(reason.replace('_', ' ')) or 'no reason given'}: {number}"
         for reason, number in delivery.reasons[:3]
     )
-    troubles = {
+    problems = {
         "sent late": delivery.late,
         "skipped as out of date": delivery.missed,
-        f"failed ({why})" if why else "failed": delivery.failed,
+        f"failed ({reasons})" if reasons else "failed": delivery.failed,
     }
-    if summary := tally(troubles):
+    if summary := tally(problems):
         yield f"Messages in the last 30 days: {summary}."
     if delivery.waiting and delivery.waiting_since:
         since = reader_time(delivery.waiting_since)
@@ -316,14 +316,14 @@ def _delivery(delivery: DeliveryStats) -> Iterator[str]:
 
 
 def _people(people: Sequence[PersonRef]) -> str:
-    return ", ".join(truncate_list([_person(each) for each in people], _SHOWN))
+    return ", ".join(truncate_list([_person(p) for p in people], _SHOWN))
 
 
-def _person(someone: PersonRef) -> str:
-    named = f"<@{someone.user_id}>" if someone.user_id else mrkdwn(someone.words)
-    if someone.expires_on is None:
-        return named
-    return f"{named} (last day {long_date(someone.expires_on)})"
+def _person(person: PersonRef) -> str:
+    name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.words)
+    if person.expires_on is None:
+        return name
+    return f"{name} (last day {long_date(person.expires_on)})"
 
 
 def _names(names: Iterable[str]) -> str:
@@ -334,23 +334,23 @@ def _names(names: Iterable[str]) -> str:
 
 def _line(entry: DeliveryLogEntry) -> str:
     """Describe one delivery: its kind, due time and outcome."""
-    what = _KIND_LABELS.get(entry.kind, entry.kind.replace("_", " ")).capitalize()
+    subject = _KIND_LABELS.get(entry.kind, entry.kind.replace("_", " ")).capitalize()
     if entry.about:
-        what += f" for {entry.about}"
+        subject += f" for {entry.about}"
     if entry.minutes is not None:
-        what += f" ({meetings.lead_time(entry.minutes)} before)"
+        subject += f" ({meetings.lead_time(entry.minutes)} before)"
     where = "to one person" if entry.is_private else "to the channel"
-    text = f"{what} {where}, due {reader_time(entry.due_at)}: {_outcome(entry)}"
+    text = f"{subject} {where}, due {reader_time(entry.due_at)}: {_outcome(entry)}"
     return f"• {truncate(text, _LOG_LINE)}"
 
 
 def _outcome(entry: DeliveryLogEntry) -> str:
-    why = mrkdwn(_REASON_LABELS.get(entry.reason, entry.reason.replace("_", " ")))
-    reason = f": {why}" if why else ""
+    cause = mrkdwn(_REASON_LABELS.get(entry.reason, entry.reason.replace("_", " ")))
+    reason = f": {cause}" if cause else ""
     match entry.state:
         case MessageState.SENT if entry.sent_at is not None:
-            how = "*sent late*" if entry.is_late else "sent"
-            return f"{how} {reader_time(entry.sent_at)}"
+            verb = "*sent late*" if entry.is_late else "sent"
+            return f"{verb} {reader_time(entry.sent_at)}"
         case MessageState.MISSED:
             return f"*missed*{reason}"
         case MessageState.FAILED:

@@ -39,11 +39,11 @@ FREE = "CFREE"
 Say = Callable[[Scene], OutboxMessage]
 
 
-def _of(kind, about, *, to="author", key="a:b:r1:c") -> Say:
+def _of(kind, subject, *, to="author", key="a:b:r1:c") -> Say:
     """Return a factory for a message to a person about a record of the scene."""
 
-    def say(scene: Scene) -> OutboxMessage:
-        object_id = about(scene) if callable(about) else getattr(scene.ids, about)
+    def build(scene: Scene) -> OutboxMessage:
+        object_id = subject(scene) if callable(subject) else getattr(scene.ids, subject)
         return OutboxMessage(
             key=key(scene) if callable(key) else key,
             kind=kind,
@@ -53,7 +53,7 @@ def _of(kind, about, *, to="author", key="a:b:r1:c") -> Say:
             due_at=NOW,
         )
 
-    return say
+    return build
 
 
 def _group(scene: Scene) -> int:
@@ -107,8 +107,8 @@ def _answered(scene: Scene) -> str:
 def _before(scene: Scene) -> str:
     """Return the key of the RSVP reminder."""
     with scene.database.read() as session:
-        _, coming = meetings.find_by_id(session, scene.ids.coming_id)
-    return reminder_key(coming.id, DEFAULT_LEAD_TIMES[0], coming.starts_at)
+        _, meeting = meetings.find_by_id(session, scene.ids.coming_id)
+    return reminder_key(meeting.id, DEFAULT_LEAD_TIMES[0], meeting.starts_at)
 
 
 def _without_minutes(scene: Scene) -> OutboxMessage:
@@ -136,7 +136,7 @@ def _forwarded(scene: Scene) -> str:
 def _to_do(kind: MessageKind) -> Say:
     """Return a factory for a reminder of the member's action that is due today."""
 
-    def say(scene: Scene) -> OutboxMessage:
+    def build(scene: Scene) -> OutboxMessage:
         sig, source = scene.sig, "reminded"
         with scene.database.begin() as session:
             person_id = scene.callers["member"].person.id
@@ -146,13 +146,13 @@ def _to_do(kind: MessageKind) -> Say:
                 owner=directory(session, sig.id).people[person_id],
                 due_on=TODAY,
             )
-            known = actions.by_source(session, sig.id, source)
-            action = known or actions.add(session, sig.id, new, source=source)
+            existing = actions.by_source(session, sig.id, source)
+            action = existing or actions.add(session, sig.id, new, source=source)
             tasks = reminders.tasks(session, sig.id, numbers=[action.number])
             reader = next(
-                each
-                for each in members.roster(session, sig.id)
-                if each.person.id == person_id
+                member
+                for member in members.roster(session, sig.id)
+                if member.person.id == person_id
             )
         *_, due = action_rules.reminders(tasks[0], reader, sig)
         return OutboxMessage(
@@ -164,26 +164,26 @@ def _to_do(kind: MessageKind) -> Say:
             due_at=NOW,
         )
 
-    return say
+    return build
 
 
 def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
     """Return a factory for a notice about a meeting changed that many times."""
 
-    def say(scene: Scene) -> str:
+    def build(scene: Scene) -> str:
         return f"meeting:{getattr(scene.ids, name)}:{kind}:{sequence}:channel"
 
-    return _of(kind, name, to="channel", key=say)
+    return _of(kind, name, to="channel", key=build)
 
 
 def _question(scene: Scene) -> OutboxMessage:
     """Return the weekly question to an author about what an idea is missing."""
     person = scene.callers["author"].person
-    asked = _of(
+    build = _of(
         K.PRACTICE_PERMISSION, "idea", key=f"practice:{scene.ids.idea}:permission"
     )
     with scene.database.begin() as session:
-        outbox.enqueue(session, replace(asked(scene), state=MessageState.SENT))
+        outbox.enqueue(session, replace(build(scene), state=MessageState.SENT))
         update_rows(
             session, PracticeRevisionRow, {"problem": ""}, practice_id=scene.ids.idea
         )
@@ -352,16 +352,16 @@ def covered() -> set[MessageKind]:
 def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
     """Yield each kind of message with its post, as rendered by the worker."""
     tell_all(scene)
-    for kind, say in _MESSAGES.items():
+    for kind, build in _MESSAGES.items():
         with scene.database.begin() as session:
             state = SigState.ARCHIVED if kind in _WITHOUT_CHANNEL else SigState.ACTIVE
-            known = sigs.get(session, scene.sig.id)
-            sigs.save(session, replace(known, state=state, is_shared=True))
-            gone = PersonState.LEFT if kind is K.CHAIR_GONE else PersonState.ACTIVE
+            sig = sigs.get(session, scene.sig.id)
+            sigs.save(session, replace(sig, state=state, is_shared=True))
+            status = PersonState.LEFT if kind is K.CHAIR_GONE else PersonState.ACTIVE
             for person in members.roster(session, scene.sig.id):
                 if person.place.role is Role.CHAIR:
-                    members.save_person(session, replace(person.person, state=gone))
-        message = say(scene)
+                    members.save_person(session, replace(person.person, state=status))
+        message = build(scene)
         post = RENDERERS[kind](scene.database, message)
         assert post is not None, f"{kind}: the reason of the message is gone"
         yield message, post

@@ -44,9 +44,9 @@ _STATES = (
 )
 
 
-def fill(session, who, *, actions=0, practices=0, polls=0, rounds=0, first=1):
+def fill(session, caller, *, actions=0, practices=0, polls=0, rounds=0, first=1):
     """Give a member that many actions, practices, reviews, polls and rounds."""
-    sig_id, person_id = who.sig.id, who.person.id
+    sig_id, person_id = caller.sig.id, caller.person.id
     session.add_all(
         ActionItemRow(
             sig_id=sig_id,
@@ -68,8 +68,8 @@ def fill(session, who, *, actions=0, practices=0, polls=0, rounds=0, first=1):
         )
         for number in range(first, first + practices)
     ]
-    for at, row in enumerate(rows):
-        row.status = _STATES[at % len(_STATES)]
+    for index, row in enumerate(rows):
+        row.status = _STATES[index % len(_STATES)]
     session.add_all(rows)
     session.flush()
     session.add_all(_text(row) for row in rows)
@@ -98,10 +98,10 @@ def fill(session, who, *, actions=0, practices=0, polls=0, rounds=0, first=1):
                 state=PollState.OPEN,
             )
         )
-    asked = [_recommendation(sig_id, each) for each in range(first, first + rounds)]
-    session.add_all(asked)
+    recommendations = [_recommendation(sig_id, n) for n in range(first, first + rounds)]
+    session.add_all(recommendations)
     session.flush()
-    session.add_all(_round(row.id) for row in asked)
+    session.add_all(_round(row.id) for row in recommendations)
     session.flush()
 
 
@@ -148,15 +148,19 @@ def clock():
     return NOW
 
 
-def somebody(database, sig, role=Role.MEMBER, user="UCALLER", country=None, **place):
+def somebody(
+    database, sig, role=Role.MEMBER, user="UCALLER", country=None, **membership
+):
     """Add a member who has already seen the privacy notice."""
     if country:
-        place["cluster_id"] = a_cluster(database, sig.id, country)
-    who = a_caller(database, sig, role, user, **place)
+        membership["cluster_id"] = a_cluster(database, sig.id, country)
+    caller = a_caller(database, sig, role, user, **membership)
     with database.begin() as session:
-        seen = replace(who.person, notice_version=NOTICE_VERSION, notice_seen_at=NOW)
-        members.save_person(session, seen)
-    return who
+        person = replace(
+            caller.person, notice_version=NOTICE_VERSION, notice_seen_at=NOW
+        )
+        members.save_person(session, person)
+    return caller
 
 
 def origin(user="UCALLER"):
@@ -167,11 +171,11 @@ def screen(database, user="UCALLER", now=NOW):
     return home.screen(database, lambda: now, origin=origin(user))
 
 
-def shown(found, notice=""):
+def shown(state, notice=""):
     """Return the Home tab with *More* expanded, validated against Slack's rules."""
-    if found.home is not None:
-        found = replace(found, home=replace(found.home, is_unfolded=True))
-    view = page.view(found, notice=notice).to_dict()
+    if state.home is not None:
+        state = replace(state, home=replace(state.home, is_unfolded=True))
+    view = page.view(state, notice=notice).to_dict()
     playground_validation.check_view(view, kind="home")
     assert len(view["blocks"]) <= NEVER_MORE
     assert len(json.dumps(view).encode()) <= KILOBYTES

@@ -86,19 +86,19 @@ class Floor:
                 for block, element in elements(message.blocks):
                     yield message, block, element
 
-    # What the group's members were shown
+    # What members were shown
 
     def buttons(self) -> dict[str, list[Pressed]]:
         """Return where each button was seen, and with which values."""
-        found: dict[str, list[Pressed]] = {}
+        buttons: dict[str, list[Pressed]] = {}
         for body in self._shown():
             view = body if body.get("type") == "modal" else None
             for element in _elements(body):
                 pressed = Pressed(str(element.get("value") or ""), view)
-                known = found.setdefault(element["action_id"], [])
-                if pressed.value not in {each.value for each in known}:
-                    known.append(pressed)
-        return found
+                presses = buttons.setdefault(element["action_id"], [])
+                if pressed.value not in {press.value for press in presses}:
+                    presses.append(pressed)
+        return buttons
 
     def views(self) -> dict[str, Json]:
         """Return a form of each kind that was seen."""
@@ -106,18 +106,18 @@ class Floor:
         return {body["callback_id"]: body for body in bodies}
 
     def _shown(self) -> list[Json]:
-        return [each.body for each in self.slack.workspace.published]
+        return [item.body for item in self.slack.workspace.published]
 
     # Forged interactions that Slack's client would not allow
 
     def forge_press(self, person, action_id: str, pressed: Pressed) -> None:
         """Press a button that was shown to someone else."""
-        site, space = self.slack.site, self.slack.workspace
+        site, workspace = self.slack.site, self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}
         # The block id of a checkbox or text field identifies its subject.
         is_input = action_id in {"notes_tick", "search_field"}
         block_id = pressed.value if is_input else "forged"
-        action |= {"block_id": block_id, "action_ts": space.new_ts()}
+        action |= {"block_id": block_id, "action_ts": workspace.new_ts()}
         if pressed.view is None:
             message = self._first_message(person)
             payload = payloads.message_action(site, person.user, message, action)
@@ -128,15 +128,15 @@ class Floor:
 
     def forge_submission(self, person, view: Json) -> Json:
         """Submit a form that was opened for someone else."""
-        opened = self._held(person, view)
-        payload = payloads.view_submission(self.slack.site, person.user, opened)
+        modal = self._held(person, view)
+        payload = payloads.view_submission(self.slack.site, person.user, modal)
         return self._send(payload)
 
     def forge_query(self, person, action_id: str, view: Json) -> Json:
         """Request the options of a menu that the user was never shown."""
-        opened, ids = self._held(person, view), ("forged", action_id)
+        modal, ids = self._held(person, view), ("forged", action_id)
         payload = payloads.suggestion(
-            self.slack.site, person.user, opened, ids=ids, value="e"
+            self.slack.site, person.user, modal, ids=ids, value="e"
         )
         return self._send(payload)
 
@@ -155,9 +155,9 @@ class Floor:
 
     def forge_command(self, person, command: str, text: str) -> None:
         """Send a command; Slack offers none to users from other workspaces."""
-        place = self.slack.workspace.channels[CHANNEL]
+        channel = self.slack.workspace.channels[CHANNEL]
         site, user = self.slack.site, person.user
-        payload = payloads.command(site, user, place, name=command, text=text)
+        payload = payloads.command(site, user, channel, name=command, text=text)
         delivery = self.slack.courier.interact(COMMAND, payload)
         assert delivery.acked, (command, text, delivery.failure)
 
@@ -168,11 +168,11 @@ class Floor:
 
     def _held(self, person, body: Json) -> SlackView:
         """Return a forged modal that the bot did not open for this user."""
-        space = self.slack.workspace
-        view = space.new_view(person.id, body | {"title": FORGED})
-        with space.change():
-            space.stack(person.id).clear()
-            space.stack(person.id).append(view)
+        workspace = self.slack.workspace
+        view = workspace.new_view(person.id, body | {"title": FORGED})
+        with workspace.change():
+            workspace.stack(person.id).clear()
+            workspace.stack(person.id).append(view)
         return view
 
     def _first_message(self, person) -> SlackMessage:
@@ -180,26 +180,28 @@ class Floor:
 
     def answers(self, person) -> list[str]:
         """Return the user's private replies, oldest first."""
-        space = self.slack.workspace
-        with space.look():  # avoid copying: the channel holds many messages
+        workspace = self.slack.workspace
+        with workspace.look():  # avoid copying: the channel holds many messages
             here = [
-                m for m in space.ephemerals.get(person.id, ()) if m.channel == CHANNEL
+                m
+                for m in workspace.ephemerals.get(person.id, ())
+                if m.channel == CHANNEL
             ]
-            direct = space.direct_channel(person.id).messages.values()
+            direct = workspace.direct_channel(person.id).messages.values()
             return [m.text for m in (*here, *direct)]
 
-    def told(self, person, ask: Callable[[], object]) -> list[str]:
+    def told(self, person, send: Callable[[], object]) -> list[str]:
         """Perform a request as a user and return the private reply.
 
         The reply is a message or a notice at the top of the open form.
         """
-        heard = len(self.answers(person))
-        ask()
+        before = len(self.answers(person))
+        send()
 
-        def said() -> list[str]:
-            return [*self.answers(person)[heard:], *_problems(person.view)]
+        def new_replies() -> list[str]:
+            return [*self.answers(person)[before:], *_problems(person.view)]
 
-        sentences = self.slack.wait_until(said)
+        sentences = self.slack.wait_until(new_replies)
         with self.slack.workspace.change():
             self.slack.workspace.stack(person.id).clear()
         return sentences
@@ -210,16 +212,16 @@ class Floor:
         Excludes forged forms and those that only explain a refusal.
         """
         return [
-            each.body
-            for each in self.slack.workspace.published
-            if each.kind == "modal"
-            and each.to in people
-            and each.body.get("title") != FORGED
-            and not _problems(each.body)
+            item.body
+            for item in self.slack.workspace.published
+            if item.kind == "modal"
+            and item.to in people
+            and item.body.get("title") != FORGED
+            and not _problems(item.body)
         ]
 
 
-def bare_view(callback_id: str, **about: Any) -> Json:
+def bare_view(callback_id: str, **metadata: Any) -> Json:
     """Return a form with only its name and origin."""
     field = {"type": "plain_text_input", "action_id": "value"}
     block = {"type": "input", "block_id": "forged", "label": FORGED, "element": field}
@@ -228,7 +230,7 @@ def bare_view(callback_id: str, **about: Any) -> Json:
         "callback_id": callback_id,
         "title": FORGED,
         "submit": FORGED,
-        "private_metadata": json.dumps({"c": CHANNEL} | about),
+        "private_metadata": json.dumps({"c": CHANNEL} | metadata),
         "blocks": [block],
     }
 
@@ -236,16 +238,16 @@ def bare_view(callback_id: str, **about: Any) -> Json:
 def _problems(view: Json | None) -> list[str]:
     """Return the errors shown at the top of a form after submission."""
     blocks = (view or {}).get("blocks", ())
-    found = [block for block in blocks if block["block_id"] == PROBLEM]
-    return [block["text"]["text"] for block in found]
+    errors = [block for block in blocks if block["block_id"] == PROBLEM]
+    return [block["text"]["text"] for block in errors]
 
 
 def _elements(value: Any) -> Iterator[Json]:
     if isinstance(value, dict):
         if "action_id" in value:
             yield value
-        for each in value.values():
-            yield from _elements(each)
+        for child in value.values():
+            yield from _elements(child)
     elif isinstance(value, list):
-        for each in value:
-            yield from _elements(each)
+        for child in value:
+            yield from _elements(child)

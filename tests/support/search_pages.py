@@ -27,5 +27,5 @@ def a_page(words, *practices, total=None, offset=0):
         words=words,
         total=total or len(practices),
         offset=offset,
-        hits=tuple(hit_of(each, words) for each in practices),
+        hits=tuple(hit_of(practice, words) for practice in practices),
     )

@@ -18,8 +18,10 @@ CLUSTERS = (
     Cluster(id=4, key="sierra", name="Sierra Salud Cluster", country="ES"),
 )
 THEMES = tuple(
-    Theme(slug=f"t{place}", label=label, position=place)
-    for place, label in enumerate(("Remote care", "Procurement", "Genomics"), start=1)
+    Theme(slug=f"t{position}", label=label, position=position)
+    for position, label in enumerate(
+        ("Remote care", "Procurement", "Genomics"), start=1
+    )
 )
 _PRACTICES = (
     (
@@ -85,15 +87,15 @@ RECOMMENDATIONS = (
 
 
 def short_practice(number, **changes):
-    home, place, title, description, evidence = _PRACTICES[(number - 1) % 5]
-    cluster = CLUSTERS[home]
+    cluster_index, region, title, description, evidence = _PRACTICES[(number - 1) % 5]
+    cluster = CLUSTERS[cluster_index]
     values = dict.fromkeys(("summary", "problem", "transfer", "organisation"), "") | {
         "id": number,
         "title": title,
         "description": description,
         "evidence": evidence,
         "country": cluster.country,
-        "nuts_name": place,
+        "nuts_name": region,
         "cluster_key": cluster.key,
         "themes": (),
     }

@@ -21,8 +21,8 @@ class Digest:
     """The content of one person's weekly digest.
 
     ``actions`` are the most urgent and ``more`` counts the rest. ``meeting`` is the
-    next meeting if they have not replied. ``rounds`` are recommendations and ``calls``
-    surveys that their cluster has not answered. ``sections`` are their unwritten white
+    next meeting if they have not replied. ``rounds`` are recommendations that, like the
+    ``surveys``, their cluster has not answered. ``sections`` are their unwritten white
     paper sections. ``missed`` is a meeting that their cluster missed and whose minutes
     were just posted. ``inbox`` holds pending decisions, for the chair and secretariat.
     """
@@ -43,21 +43,23 @@ class Digest:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to report."""
-        asked = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
-        return not (self.actions or any(asked)) and not (
+        requests = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
+        return not (self.actions or any(requests)) and not (
             self.meeting or self.missed or self.inbox
         )
 
 
-def unwritten(owned: Iterable[Section], today: date) -> tuple[Section, ...]:
+def unwritten(sections: Iterable[Section], today: date) -> tuple[Section, ...]:
     """Return the unwritten sections that are overdue or due soon, earliest first."""
     due_soon = [
-        each
-        for each in owned
-        if each.is_unwritten
-        and not (each.locked or each.is_removed)
-        and (each.due_on or today) <= today + DIGEST_HORIZON
+        section
+        for section in sections
+        if section.is_unwritten
+        and not (section.locked or section.is_removed)
+        and (section.due_on or today) <= today + DIGEST_HORIZON
     ]
     return tuple(
-        sorted(due_soon, key=lambda each: (each.due_on or date.max, each.position))
+        sorted(
+            due_soon, key=lambda section: (section.due_on or date.max, section.position)
+        )
     )

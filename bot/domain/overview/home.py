@@ -163,11 +163,11 @@ class ChairAlerts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Home:
-    """Everything on one user's Home; ``holes`` is only for the chair and secretariat.
+    """Everything on one user's Home; ``alerts`` are for the chair and secretariat.
 
     ``has_finished``: they completed an action, or one of theirs is done. ``rounds`` are
-    waiting for their cluster's response; ``calls`` are all open surveys.
-    ``is_unfolded``: they clicked *More*.
+    waiting for their cluster's response; ``surveys`` are all open surveys.
+    ``is_expanded``: they clicked *More*.
     """
 
     sig: Sig
@@ -193,12 +193,12 @@ class Home:
     @property
     def unanswered(self) -> tuple[SurveyView, ...]:
         """The surveys that the user's cluster has yet to answer."""
-        return tuple(each for each in self.calls if each.is_waiting)
+        return tuple(survey for survey in self.calls if survey.is_waiting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HomeTabState:
-    """The stored state of a user's Home tab; see ``storage.tables.delivery``."""
+    """The stored state of a user's Home tab; ``places`` are its page offsets."""
 
     person_id: int
     sig_id: int | None = None
@@ -215,7 +215,7 @@ class HomeScreen:
     """What a user sees when they open Home.
 
     ``groups`` is empty if they are in none. ``home`` is None if they must join ``sig``
-    first (``asks_cluster``: they will be asked for their cluster), or if ``refused``
+    first (``asks_cluster``: they will be asked for their cluster), or if ``denial``
     says why they cannot. ``event`` is the last audit log event that the view reflects.
     """
 

@@ -131,21 +131,21 @@ def read_year(text: str, today: date) -> int:
     Raises:
         InvalidInputError: The text is not a year, or the year is out of range.
     """
-    typed = text.strip()
-    if not typed:
+    digits = text.strip()
+    if not digits:
         return today.year
-    if not _YEAR.fullmatch(typed):
-        sentence = (
+    if not _YEAR.fullmatch(digits):
+        message = (
             f"Please enter a four-digit year, for example /sig report {today.year}."
         )
-        raise InvalidInputError({"year": sentence})
-    year = int(typed)
+        raise InvalidInputError({"year": message})
+    year = int(digits)
     if year > today.year:
-        sentence = f"{year} hasn't started yet. The latest report is for {today.year}."
-        raise InvalidInputError({"year": sentence})
+        message = f"{year} hasn't started yet. The latest report is for {today.year}."
+        raise InvalidInputError({"year": message})
     if year < FIRST_YEAR:
-        sentence = f"Reports aren't available for years before {FIRST_YEAR}."
-        raise InvalidInputError({"year": sentence})
+        message = f"Reports aren't available for years before {FIRST_YEAR}."
+        raise InvalidInputError({"year": message})
     return year
 
 
@@ -153,25 +153,25 @@ def count_year(records: ReportData, year: int, *, today: date) -> YearReport:
     """Compute a year's figures per cluster, for others, and in total."""
     zone = ZoneInfo(records.zone)
     held = {
-        each.id
-        for each in records.meetings
-        if each.status is MeetingStatus.HELD
-        and each.starts_at.astimezone(zone).year == year
+        meeting.id
+        for meeting in records.meetings
+        if meeting.status is MeetingStatus.HELD
+        and meeting.starts_at.astimezone(zone).year == year
     }
     adopted = [
-        each
-        for each in records.recommendations
-        if each.status is RecommendationStatus.ADOPTED
+        item
+        for item in records.recommendations
+        if item.status is RecommendationStatus.ADOPTED
     ]
     years = _decision_years(records, zone)
-    of_year = [each for each in adopted if years.get(each.decision or 0) == year]
-    cluster_ids = {each.id for each in records.clusters}
+    of_year = [item for item in adopted if years.get(item.decision or 0) == year]
+    cluster_ids = {cluster.id for cluster in records.clusters}
     counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
     for name, clusters in _counted_items(records, year, held, of_year):
         total[name] += 1
-        for cluster in {each if each in cluster_ids else None for each in clusters}:
+        for cluster in {c if c in cluster_ids else None for c in clusters}:
             counts[cluster][name] += 1
-    figures = {each: Figures(**counts[each]) for each in (None, *cluster_ids)}
+    figures = {key: Figures(**counts[key]) for key in (None, *cluster_ids)}
     return YearReport(
         group=records.group,
         year=year,
@@ -180,18 +180,18 @@ def count_year(records: ReportData, year: int, *, today: date) -> YearReport:
         clusters=_rows(records, figures),
         others=figures[None],
         total=Figures(**total),
-        undated=sum(each.decision not in years for each in adopted),
+        undated=sum(item.decision not in years for item in adopted),
     )
 
 
 def _decision_years(records: ReportData, zone: ZoneInfo) -> dict[int, int]:
     """Return each decision's year, from its meeting or else its own date."""
-    met = {each.id: each.starts_at.astimezone(zone).year for each in records.meetings}
-    own = {number: day.year for number, day in records.decided_on.items() if day}
-    return own | {
-        number: met[meeting]
+    meeting_years = {m.id: m.starts_at.astimezone(zone).year for m in records.meetings}
+    own_years = {number: day.year for number, day in records.decided_on.items() if day}
+    return own_years | {
+        number: meeting_years[meeting]
         for number, meeting in records.decided_in.items()
-        if meeting in met
+        if meeting in meeting_years
     }
 
 
@@ -202,17 +202,22 @@ def _counted_items(
     for meeting in held:
         for cluster in set(records.present.get(meeting, ())):
             yield "attended", [cluster]
-    givers = {}
+    contributors = {}
     for shared in records.practices:
-        giver = givers[shared.practice.number] = _contributor(shared.practice)
+        contributor = contributors[shared.practice.number] = _contributor(
+            shared.practice
+        )
         years = _years(shared, ZoneInfo(records.zone))
-        yield from ((name, [giver]) for name in years if years[name] == year)
+        yield from ((name, [contributor]) for name in years if years[name] == year)
     for action in records.actions:
         if action.done_on and action.done_on.year == year:
             name = "closed_late" if action.is_late else "closed_in_time"
             yield name, [action.cluster_id]
-    for each in adopted:
-        yield "recommendations", [givers[e] for e in each.evidence if e in givers]
+    for item in adopted:
+        yield (
+            "recommendations",
+            [contributors[n] for n in item.evidence if n in contributors],
+        )
 
 
 def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
@@ -223,8 +228,8 @@ def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
     """
     practice = shared.practice
     submitted, accepted = (
-        each.astimezone(zone).year if each else None
-        for each in (practice.submitted_at, practice.accepted_at)
+        moment.astimezone(zone).year if moment else None
+        for moment in (practice.submitted_at, practice.accepted_at)
     )
     if submitted is None and shared.given_on:
         submitted = shared.given_on.year
@@ -244,8 +249,8 @@ def _rows(
     records: ReportData, figures: Mapping[int | None, Figures]
 ) -> tuple[ClusterYear, ...]:
     """Return rows sorted by cluster name, omitting former clusters with no activity."""
-    names = {each.id: each.name for each in records.clusters}
-    ordered = sorted(records.clusters, key=lambda each: (each.name.casefold(), each.id))
+    names = {cluster.id: cluster.name for cluster in records.clusters}
+    ordered = sorted(records.clusters, key=lambda c: (c.name.casefold(), c.id))
     rows = []
     for cluster in ordered:
         is_former = cluster.status is not OrganisationStatus.ACTIVE

@@ -56,7 +56,7 @@ class DeliveryStats:
 
     ``sent`` counts all delivered messages, including the ``late`` ones. ``waiting``
     counts those due but unsent, the oldest since ``waiting_since``. ``reasons`` counts
-    failures by Slack error code. ``troubles`` lists the latest problem deliveries.
+    failures by Slack error code. ``problems`` lists the latest problem deliveries.
     """
 
     sent: int = 0
@@ -126,18 +126,18 @@ class GroupStatus:
     @property
     def by_status(self) -> tuple[tuple[PracticeStatus, int], ...]:
         """The number of practices in each status, in display order."""
-        statuses = [each.status for each in self.practices]
+        statuses = [practice.status for practice in self.practices]
         return tuple(
-            (each, statuses.count(each)) for each in _ORDER if each in statuses
+            (status, statuses.count(status)) for status in _ORDER if status in statuses
         )
 
     @property
     def waiting(self) -> tuple[str, ...]:
         """The practices awaiting review, such as ``P-7``, oldest first."""
         return tuple(
-            label(RecordKind.PRACTICE, each.number)
-            for each in self.practices
-            if each.status in IN_REVIEW
+            label(RecordKind.PRACTICE, practice.number)
+            for practice in self.practices
+            if practice.status in IN_REVIEW
         )
 
 
@@ -156,16 +156,14 @@ _ORDER = (
 
 def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
     """Return the meeting in progress, or else the next one."""
-    coming = (
-        each for each in meetings if each.status in _COMING and each.ends_at > now
-    )
-    return min(coming, key=lambda each: (each.starts_at, each.number), default=None)
+    upcoming = (m for m in meetings if m.status in _COMING and m.ends_at > now)
+    return min(upcoming, key=lambda m: (m.starts_at, m.number), default=None)
 
 
 def active(clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
     """Return the active clusters, sorted by name."""
-    current = (each for each in clusters if each.status is OrganisationStatus.ACTIVE)
-    return tuple(sorted(current, key=lambda each: (each.name.casefold(), each.id)))
+    current = (c for c in clusters if c.status is OrganisationStatus.ACTIVE)
+    return tuple(sorted(current, key=lambda c: (c.name.casefold(), c.id)))
 
 
 def without_contributions(
@@ -179,27 +177,25 @@ def without_contributions(
     A cluster's contributions also count for its successors; ``heirs`` maps cluster ids
     to their successors' ids.
     """
-    contributed = (each for each in practices if each.status not in _NO_CONTRIBUTION)
-    contributors = {
-        each.cluster_id for each in contributed if each.cluster_id is not None
-    }
-    credited = transitive_closure(contributors, lambda each: heirs.get(each, ()))
-    return tuple(each for each in active(clusters) if each.id not in credited)
+    contributed = (p for p in practices if p.status not in _NO_CONTRIBUTION)
+    contributors = {p.cluster_id for p in contributed if p.cluster_id is not None}
+    credited = transitive_closure(contributors, lambda key: heirs.get(key, ()))
+    return tuple(c for c in active(clusters) if c.id not in credited)
 
 
 def active_networks(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
     """Return the networks that have not ended."""
-    return tuple(each for each in networks if not is_ended(each, today))
+    return tuple(network for network in networks if not is_ended(network, today))
 
 
 def due_for_contact(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
     """Return the active networks not contacted for 90 days, longest first."""
     overdue = (
-        each
-        for each in active_networks(networks, today)
-        if (each.last_contact_on or date.min) < today - QUIET_AFTER
+        network
+        for network in active_networks(networks, today)
+        if (network.last_contact_on or date.min) < today - QUIET_AFTER
     )
-    return tuple(sorted(overdue, key=lambda each: each.last_contact_on or date.min))
+    return tuple(sorted(overdue, key=lambda n: n.last_contact_on or date.min))
 
 
 def expires_soon(expires_on: date | None, today: date) -> bool:

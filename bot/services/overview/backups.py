@@ -40,12 +40,12 @@ def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) 
         _remove_leftovers(file.parent)
         handle, name = tempfile.mkstemp(_PARTIAL_SUFFIX, _PARTIAL_PREFIX, file.parent)
         try:
-            with os.fdopen(handle, "wb") as opened, db.read() as session:
+            with os.fdopen(handle, "wb") as stream, db.read() as session:
                 with suppress(OSError):  # some network file systems have no locks
-                    fcntl.flock(opened, fcntl.LOCK_EX)
-                archives.write(session, opened, sig_id=sig_id, made_at=made_at)
-                opened.flush()
-                os.fsync(opened)
+                    fcntl.flock(stream, fcntl.LOCK_EX)
+                archives.write(session, stream, sig_id=sig_id, made_at=made_at)
+                stream.flush()
+                os.fsync(stream)
                 Path(name).replace(file)
         finally:
             Path(name).unlink(missing_ok=True)
@@ -56,8 +56,8 @@ def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) 
 def _remove_leftovers(folder: Path) -> None:
     """Delete what killed backups left. One that is still running holds its lock."""
     for partial in folder.glob(f"{_PARTIAL_PREFIX}*{_PARTIAL_SUFFIX}"):
-        with suppress(OSError), partial.open("r+b") as opened:
-            fcntl.flock(opened, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        with suppress(OSError), partial.open("r+b") as stream:
+            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
             partial.unlink()
     # Earlier releases wrote into a hidden temporary folder.
     for partial in [*folder.glob(".????????/convenor-*.zip")]:
@@ -89,16 +89,16 @@ def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> bo
             heartbeat.note_backup(
                 session, now, backup_at=now if is_new else last_good or now
             )
-    for place in {folder or _data_folder(db) / "backups", _data_folder(db)}:
-        _delete_old(place, until=today - timedelta(days))
+    for directory in {folder or _data_folder(db) / "backups", _data_folder(db)}:
+        _delete_old(directory, until=today - timedelta(days))
     return True
 
 
 def _delete_old(folder: Path, *, until: date) -> None:
     _remove_leftovers(folder)
-    for each in folder.glob("convenor-*.zip"):
-        if (own := _OWN.fullmatch(each.name)) and own[1] <= str(until):
-            each.unlink(missing_ok=True)
+    for file in folder.glob("convenor-*.zip"):
+        if (match := _OWN.fullmatch(file.name)) and match[1] <= str(until):
+            file.unlink(missing_ok=True)
 
 
 def _report_failure(db: Database, now: datetime, reason: str) -> None:

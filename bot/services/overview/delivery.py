@@ -30,7 +30,7 @@ def fail(
     notice that itself fails is retried daily for a week.
     """
     with db.begin() as session:
-        is_mine = outbox_rows.finish(
+        is_claimed = outbox_rows.finish(
             session,
             message,
             state=MessageState.FAILED,
@@ -38,7 +38,7 @@ def fail(
             reason=reason,
             now=now,
         )
-        if not is_mine:
+        if not is_claimed:
             return
         if message.kind is MessageKind.DELIVERY_FAILED:
             _retry_notice(session, message, now=now)
@@ -51,18 +51,23 @@ def fail(
 
 
 def _report_failure(
-    session: Session, message: OutboxMessage, reader: str, *, reason: str, now: datetime
+    session: Session,
+    message: OutboxMessage,
+    recipient: str,
+    *,
+    reason: str,
+    now: datetime,
 ) -> None:
     """Notify someone of a failure, unless a pending notice already covers it."""
     notices = outbox_rows.notices_of(
-        session, message.sig_id, reason=reason, reader=reader
+        session, message.sig_id, reason=reason, reader=recipient
     )
     if notices and notices[0].state is MessageState.PENDING:
         return
-    not_failed = [each for each in notices if each.state is not MessageState.FAILED]
+    not_failed = [n for n in notices if n.state is not MessageState.FAILED]
     due_at = max(now, not_failed[0].due_at + _REPORT_INTERVAL) if not_failed else now
     _enqueue_notice(
-        session, message, reader, reason=reason, number=len(notices), due_at=due_at
+        session, message, recipient, reason=reason, number=len(notices), due_at=due_at
     )
 
 
@@ -75,7 +80,7 @@ def _retry_notice(session: Session, notice: OutboxMessage, *, now: datetime) -> 
     notices = outbox_rows.notices_of(
         session, notice.sig_id, reason=reason, reader=notice.recipient
     )
-    failed = list(takewhile(lambda each: each.state is MessageState.FAILED, notices))
+    failed = list(takewhile(lambda n: n.state is MessageState.FAILED, notices))
     if len(failed) < _REPORT_INTERVAL.days:
         _enqueue_notice(
             session,
@@ -90,7 +95,7 @@ def _retry_notice(session: Session, notice: OutboxMessage, *, now: datetime) -> 
 def _enqueue_notice(
     session: Session,
     message: OutboxMessage,
-    reader: str,
+    recipient: str,
     *,
     reason: str,
     number: int,
@@ -100,11 +105,11 @@ def _enqueue_notice(
     outbox_rows.enqueue(
         session,
         OutboxMessage(
-            key=f"failed:{message.sig_id}:{reason}:{reader}:{number + 1}",
+            key=f"failed:{message.sig_id}:{reason}:{recipient}:{number + 1}",
             kind=MessageKind.DELIVERY_FAILED,
             sig_id=message.sig_id,
             object_id=message.id,
-            recipient=reader,
+            recipient=recipient,
             due_at=due_at,
             not_after=due_at + timedelta(days=7),
         ),
@@ -123,12 +128,12 @@ def failures(
         notices = outbox_rows.notices_of(
             session, notice.sig_id, reason=reason, reader=notice.recipient
         )
-        sent = [each for each in notices if each.id < notice.id and each.ts is not None]
+        sent = [n for n in notices if n.id < notice.id and n.ts is not None]
         since = sent[0].first_tried_at if sent else None
-        alike = outbox_rows.failed_since(
+        similar = outbox_rows.failed_since(
             session, notice.sig_id, reason=reason, since=since
         )
-    return [first, *(each for each in alike if each.id != first.id)], reason
+    return [first, *(m for m in similar if m.id != first.id)], reason
 
 
 def thread_of(db: Database, message: OutboxMessage) -> tuple[str, str] | None:
@@ -157,16 +162,16 @@ def channel_lost(
     after the corresponding Slack event, and the chair and secretariat are notified
     once.
     """
-    place = message.recipient.removeprefix(f"{FILE}:")
+    channel_id = message.recipient.removeprefix(f"{FILE}:")
     with db.read() as session:
         sig = sig_rows.get(session, message.sig_id) if message.sig_id else None
-    if sig is None or sig.team_id is None or sig.channel_id != place:
+    if sig is None or sig.team_id is None or sig.channel_id != channel_id:
         return False
     setup.record_state(
         db,
         clock,
         team_id=sig.team_id,
-        channel_id=place,
+        channel_id=channel_id,
         sighting=ChannelState(status=status),
     )
     return True
@@ -175,8 +180,8 @@ def channel_lost(
 def expire_held_messages(db: Database, now: datetime) -> None:
     """Mark as missed the messages that expired while their group had no channel."""
     with db.read() as session:
-        is_anything = outbox_rows.has_expired_held_messages(session, now)
-    if is_anything:
+        has_expired = outbox_rows.has_expired_held_messages(session, now)
+    if has_expired:
         with db.begin() as session:
             outbox_rows.expire_held_messages(session, now)
 

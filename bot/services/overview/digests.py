@@ -65,16 +65,16 @@ def _digest_for(work: UnitOfWork, reader: Member) -> Digest:
     """Collect everything that needs one member's attention."""
     missed = _missed(work, reader)
     actions, more = _actions(work, reader, missed)
-    asked = _roster_if_representative(work, reader)
+    roster = _roster_if_representative(work, reader)
     return Digest(
         sig=work.sig,
         today=work.today,
         actions=actions,
         more=more,
         reviews=_reviews(work, reader),
-        polls=tuple(_polls(work, reader, asked)),
-        rounds=_rounds(work, reader, asked),
-        calls=surveys.waiting_for(work, reader, asked),
+        polls=tuple(_polls(work, reader, roster)),
+        rounds=_rounds(work, reader, roster),
+        calls=surveys.waiting_for(work, reader, roster),
         meeting=_meeting(work, reader),
         sections=_sections(work, reader),
         missed=missed,
@@ -133,18 +133,18 @@ def _actions(
 ) -> tuple[tuple[ActionView, ...], int]:
     session, sig_id = work.session, work.sig.id
     tasks = action_reminders.tasks(session, sig_id)
-    mine = [each for each in tasks if reminders.owns(each, reader)]
-    first, more = rules.digest_actions(
-        mine, work.today, from_meeting=missed.id if missed else 0
+    own_tasks = [task for task in tasks if reminders.owns(task, reader)]
+    urgent, more = rules.digest_actions(
+        own_tasks, work.today, from_meeting=missed.id if missed else 0
     )
-    if not first:
+    if not urgent:
         return (), more
-    who = work.directory()
-    places = {each.number: place for place, each in enumerate(first)}
-    actions = action_rows.all_actions(session, sig_id, who=who)
-    selected = [each for each in actions if each.number in places]
-    selected.sort(key=lambda each: places[each.number])
-    return common.views_of(session, sig_id, selected, who=who), more
+    directory = work.directory()
+    ranks = {task.number: rank for rank, task in enumerate(urgent)}
+    actions = action_rows.all_actions(session, sig_id, who=directory)
+    selected = [action for action in actions if action.number in ranks]
+    selected.sort(key=lambda action: ranks[action.number])
+    return common.views_of(session, sig_id, selected, who=directory), more
 
 
 def _reviews(work: UnitOfWork, reader: Member) -> tuple[Practice, ...]:
@@ -167,8 +167,8 @@ def _polls(
     """Yield the open polls in which this person is asked to vote for their cluster."""
     for poll in poll_rows.polls(work.session, work.sig.id) if members else ():
         if poll.at(work.now).state is PollState.OPEN:
-            asked = polls.to_remind(work, poll, members)
-            if reader.person.id in {each.person.id for each in asked}:
+            voters = polls.to_remind(work, poll, members)
+            if reader.person.id in {voter.person.id for voter in voters}:
                 yield poll
 
 
@@ -186,13 +186,14 @@ def _rounds(
 def _meeting(work: UnitOfWork, reader: Member) -> Meeting | None:
     """Return the next meeting, if it is soon and this person has not replied."""
     invited = reader.place.meetings if reader.place.role is Role.EXTERNAL else None
-    near = work.now, work.now + rules.MEETING_NEAR
-    ahead = [
-        each
-        for each in meeting_rows.between(work.session, work.sig.id, *near)
-        if is_open(each, now=work.now) and (invited is None or each.number in invited)
+    window = work.now, work.now + rules.MEETING_NEAR
+    upcoming = [
+        meeting
+        for meeting in meeting_rows.between(work.session, work.sig.id, *window)
+        if is_open(meeting, now=work.now)
+        and (invited is None or meeting.number in invited)
     ]
-    meeting = min(ahead, key=lambda each: (each.starts_at, each.number), default=None)
+    meeting = min(upcoming, key=lambda m: (m.starts_at, m.number), default=None)
     if meeting is None:
         return None
     answer = rsvp_rows.of_person(work.session, meeting.id, reader.person.id)
@@ -208,16 +209,16 @@ def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     posted = outbox.MESSAGES.all(
         work.session, sig_id=work.sig.id, kind=kind, due_at=since
     )
-    ids = [each.object_id for each in posted if each.due_at < monday]
+    ids = [message.object_id for message in posted if message.due_at < monday]
     if not ids:
         return None
     cluster = work.directory().clusters.get(reader.place.cluster_id)
     missed = [
-        each
-        for each in meeting_rows.all_meetings(work.session, work.sig.id, id=ids)
-        if each.attendance.present and cluster not in each.attendance.present
+        meeting
+        for meeting in meeting_rows.all_meetings(work.session, work.sig.id, id=ids)
+        if meeting.attendance.present and cluster not in meeting.attendance.present
     ]
-    return max(missed, key=lambda each: each.starts_at, default=None)
+    return max(missed, key=lambda m: m.starts_at, default=None)
 
 
 def _sections(work: UnitOfWork, reader: Member) -> tuple[Section, ...]:

@@ -62,9 +62,9 @@ def record_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
     with db.begin() as session:
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         if person is not None:
-            places = _page_offsets(session, person.id, HomeList.REST, 0)
+            offsets = _page_offsets(session, person.id, HomeList.REST, 0)
             home_rows.save_tab(
-                session, person.id, now, places=places, opened_at=now, read_at=None
+                session, person.id, now, places=offsets, opened_at=now, read_at=None
             )
 
 
@@ -88,8 +88,8 @@ def turn_page(
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         if person is None:
             return False
-        places = _page_offsets(session, person.id, part, offset)
-        home_rows.save_tab(session, person.id, now, places=places)
+        offsets = _page_offsets(session, person.id, part, offset)
+        home_rows.save_tab(session, person.id, now, places=offsets)
     return True
 
 
@@ -98,14 +98,14 @@ def _page_offsets(
 ) -> dict[str, int]:
     """Return the user's page offsets, with that of ``part`` replaced."""
     tab = home_rows.find(session, person_id)
-    places = {**(tab.places if tab else {}), part: offset}
-    return {each.value: at for each, at in places.items()}
+    offsets = {**(tab.places if tab else {}), part: offset}
+    return {key.value: value for key, value in offsets.items()}
 
 
 def record_published(
     db: Database, clock: Clock, *, screen: HomeScreen, shown_hash: str | None, mark: str
 ) -> None:
-    """Record the view that was published; ``mark`` is its fingerprint.
+    """Record the view that was published.
 
     If the user has switched groups meanwhile, their choice is kept and the tab stays
     due. Nothing is stored for someone who is in no group yet.
@@ -132,7 +132,7 @@ def record_unchanged(
     db: Database, clock: Clock, *, screens: Collection[HomeScreen]
 ) -> None:
     """Record that these tabs are current: the new events did not affect them."""
-    tabs = [(each.tab, each.event) for each in screens if each.tab is not None]
+    tabs = [(s.tab, s.event) for s in screens if s.tab is not None]
     if not tabs:
         return
     now = clock()
@@ -191,12 +191,12 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
         tab = home_rows.find(session, person.id) if person else None
         if person is None or not groups:
             return HomeScreen(groups=groups, tab=tab, event=event)
-        sig = next((e for e in groups if tab and e.id == tab.sig_id), groups[0])
+        sig = next((g for g in groups if tab and g.id == tab.sig_id), groups[0])
         empty = HomeScreen(groups=groups, sig=sig, tab=tab, event=event)
         actor = member_rows.actor(session, sig.id, person.id)
         if not privacy.has_seen(person.notice_version):
-            place = member_rows.any_membership(session, sig.id, person.id)
-            return replace(empty, asks_cluster=is_asked_for_cluster(place))
+            membership = member_rows.any_membership(session, sig.id, person.id)
+            return replace(empty, asks_cluster=is_asked_for_cluster(membership))
         if actor is None:
             return empty
         caller = Caller(sig=sig, person=person, actor=actor)
@@ -214,9 +214,9 @@ def read(work: UserUnitOfWork, *, places: PageOffsets) -> Home:
     return _read(work, places)
 
 
-def _read(work: UserUnitOfWork, places: PageOffsets) -> Home:
+def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
     session, sig_id, actor = work.session, work.sig.id, work.caller.actor
-    owner = record_of(OwnerFilter, actor, places=places)
+    owner = record_of(OwnerFilter, actor, places=offsets)
     may_vote = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
     is_leader = work.may(Permission.MANAGE_MEMBERS)
     return Home(
@@ -230,7 +230,7 @@ def _read(work: UserUnitOfWork, places: PageOffsets) -> Home:
         polls=home_rows.polls(session, owner, work.now)
         if may_vote
         else HomePage(part=HomeList.POLLS),
-        rounds=_rounds(work, places),
+        rounds=_rounds(work, offsets),
         sections=home_rows.sections(session, owner),
         edition=status_rows.last_edition(session, sig_id),
         calls=surveys.open_survey_views(work, actor),
@@ -240,19 +240,19 @@ def _read(work: UserUnitOfWork, places: PageOffsets) -> Home:
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
-        is_unfolded=bool(places.get(HomeList.REST)),
+        is_unfolded=bool(offsets.get(HomeList.REST)),
     )
 
 
 def _rounds(
-    work: UserUnitOfWork, places: PageOffsets
+    work: UserUnitOfWork, offsets: PageOffsets
 ) -> HomePage[RecommendationRecord]:
     """Return the recommendations that the caller's cluster has not responded to."""
     part, cluster_id = HomeList.ROUNDS, work.caller.actor.cluster_id
     if not work.may(Permission.VOTE) or cluster_id is None:
         return HomePage(part=part)
     pending = rounds.awaiting_reply(work, cluster_id)
-    start = page_start(part, places.get(part, 0), len(pending))
+    start = page_start(part, offsets.get(part, 0), len(pending))
     items = pending[start : start + SIZES[part]]
     return HomePage(part=part, total=len(pending), offset=start, items=items)
 
@@ -260,16 +260,16 @@ def _rounds(
 def _next(work: UserUnitOfWork) -> NextMeeting | None:
     session, sig_id = work.session, work.sig.id
     numbers = home_rows.upcoming_meetings(session, sig_id, work.now)
-    invited = [each for each in numbers if work.caller.actor.may_attend(each)]
+    invited = [n for n in numbers if work.caller.actor.may_attend(n)]
     meeting = meeting_rows.find(session, sig_id, invited[0]) if invited else None
     if meeting is None:
         return None
-    own = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
+    rsvp = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
     return NextMeeting(
         meeting=meeting,
         forecast=rsvps.forecast_of(work, meeting),
-        own=own.answer if own else None,
-        own_represented_by=own.represented_by if own else "",
+        own=rsvp.answer if rsvp else None,
+        own_represented_by=rsvp.represented_by if rsvp else "",
     )
 
 

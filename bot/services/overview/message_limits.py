@@ -34,15 +34,13 @@ def hold_back(
         zone = work.sig.zone_for(reader.person.zone)
         start = rules.week_start(now, zone)
         key = digest_key(work.sig.id, reader.person.id, now.astimezone(zone).date())
-        summary = outbox.by_key(session, key)
-        if summary and _comes_first(summary, message):
-            outbox.defer(
-                session, message, worker=worker, until=summary.due_at + _MOMENT
-            )
+        digest = outbox.by_key(session, key)
+        if digest and _comes_first(digest, message):
+            outbox.defer(session, message, worker=worker, until=digest.due_at + _MOMENT)
             return True
         if not outbox.has_sent(session, message, kinds=rules.UNSOLICITED, since=start):
             return False
-        sent = summary if summary and summary.state is MessageState.SENT else None
+        sent = digest if digest and digest.state is MessageState.SENT else None
         if message.kind in rules.DEFERRED and not (
             sent and message.due_at <= sent.due_at + _MOMENT
         ):
@@ -58,38 +56,36 @@ def hold_back(
         )
         if sent and message.kind in rules.SUMMARISED:
             # Editing the digest adds the question without triggering a notification.
-            kind, again = (
+            kind, refresh_key = (
                 MessageKind.ACTION_DIGEST_REFRESH,
                 f"{key}{REFRESH_SEPARATOR}m{message.id}",
             )
-            work.enqueue(kind, sent.object_id, to=sent.recipient, key=again)
+            work.enqueue(kind, sent.object_id, to=sent.recipient, key=refresh_key)
         return True
 
 
-def _comes_first(summary: OutboxMessage, message: OutboxMessage) -> bool:
+def _comes_first(digest: OutboxMessage, message: OutboxMessage) -> bool:
     """Return whether this week's digest is pending and early enough for the message."""
-    is_waiting = summary.state is MessageState.PENDING and summary.id != message.id
-    is_in_time = message.not_after is None or summary.due_at < message.not_after
-    return is_waiting and is_in_time and message.due_at <= summary.due_at
+    is_waiting = digest.state is MessageState.PENDING and digest.id != message.id
+    is_in_time = message.not_after is None or digest.due_at < message.not_after
+    return is_waiting and is_in_time and message.due_at <= digest.due_at
 
 
 @message_loader
 def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxMessage]:
     """Return the deferred messages included in a weekly digest."""
-    summary = (
+    digest = (
         outbox.by_key(work.session, message.key.partition(REFRESH_SEPARATOR)[0])
         or message
     )
     filters = {
         "sig_id": work.sig.id,
-        "recipient": summary.recipient,
+        "recipient": digest.recipient,
         "kind": sorted(rules.DEFERRED),
     }
     waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
-    since = After(summary.due_at - rules.WEEK / 2)
+    since = After(digest.due_at - rules.WEEK / 2)
     held = outbox.MESSAGES.all(
         work.session, reason=rules.HELD_BACK, due_at=since, **filters
     )
-    return [
-        each for each in (*held, *waiting) if each.due_at <= summary.due_at + _MOMENT
-    ]
+    return [m for m in (*held, *waiting) if m.due_at <= digest.due_at + _MOMENT]

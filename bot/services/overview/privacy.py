@@ -73,9 +73,9 @@ def is_unwanted(db: Database, message: OutboxMessage) -> bool:
         readers = members.in_group(session, message.sig_id, user_id=message.recipient)
         sig = sigs.get(session, message.sig_id)
     return any(
-        (message.kind in REMINDERS and not each.is_reminded)
-        or each.is_paused(message.due_at.astimezone(sig.zone_for(each.zone)).date())
-        for each in readers
+        (message.kind in REMINDERS and not person.is_reminded)
+        or person.is_paused(message.due_at.astimezone(sig.zone_for(person.zone)).date())
+        for person in readers
     )
 
 
@@ -89,8 +89,8 @@ def set_reminders(
     person = members.person(work.session, work.caller.person.id)
     # Pausing never turns on reminders that were off.
     is_reminded = person.is_reminded if paused_until else enabled
-    changed = replace(person, is_reminded=is_reminded, paused_until=paused_until)
-    return members.save_person(work.session, changed)
+    updated = replace(person, is_reminded=is_reminded, paused_until=paused_until)
+    return members.save_person(work.session, updated)
 
 
 @query(None, after_access=True)
@@ -130,17 +130,17 @@ def choose(work: UserUnitOfWork, *, name: str, said: Mapping[Consent, bool]) -> 
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
     subject_key = work.session, work.sig.id, person.id
-    for consent, was in privacy_queries.consents_of(*subject_key).items():
-        if said.get(consent, was) == was:
+    for consent, before in privacy_queries.consents_of(*subject_key).items():
+        if said.get(consent, before) == before:
             continue
         if consent is Consent.PRINT:
-            privacy_queries.withdraw(*subject_key, work.today if was else None)
+            privacy_queries.withdraw(*subject_key, work.today if before else None)
         elif consent is Consent.NAME:
-            privacy_queries.set_named_in_print(*subject_key, is_printed=not was)
+            privacy_queries.set_named_in_print(*subject_key, is_printed=not before)
         else:
-            privacy_queries.set_named_in_answers(*subject_key, is_shown=not was)
+            privacy_queries.set_named_in_answers(*subject_key, is_shown=not before)
         work.audit(
-            f"{'withdrew' if was else 'gave'}_consent_{consent}", "person", person.id
+            f"{'withdrew' if before else 'gave'}_consent_{consent}", "person", person.id
         )
 
 
@@ -156,16 +156,17 @@ def preview(
 ) -> ErasurePreview:
     """Return the effect of erasing someone; ``names`` are their other spellings."""
     session, sig_id, person = work.session, work.sig.id, _erasable(work, person_id)
-    signs = _identifiers(work, person, names)
-    goes, stays = privacy_queries.erasure_counts(session, sig_id, person)
+    identifiers = _identifiers(work, person, names)
+    deleted, anonymised = privacy_queries.erasure_counts(session, sig_id, person)
     return ErasurePreview(
-        goes=goes,
-        stays=stays,
-        names=signs.names,
+        goes=deleted,
+        stays=anonymised,
+        names=identifiers.names,
         published=[
-            each.version
-            for each in editions.all_editions(session, sig_id)
-            if each.is_published and signs.taken_out(each.markdown) != each.markdown
+            edition.version
+            for edition in editions.all_editions(session, sig_id)
+            if edition.is_published
+            and identifiers.taken_out(edition.markdown) != edition.markdown
         ],
         is_elsewhere=privacy_queries.is_elsewhere(session, sig_id, person_id),
     )
@@ -182,16 +183,16 @@ def erase(
     """Erase the caller's data or, for a leader, someone else's on request."""
     with db.read() as session:
         work = UserUnitOfWork.for_caller(caller, session, clock())
-        signs = _identifiers(work, _erasable(work, person_id), names)
-    redacted = _redact_texts(db, caller.sig.id, signs)
+        identifiers = _identifiers(work, _erasable(work, person_id), names)
+    redacted = _redact_texts(db, caller.sig.id, identifiers)
     with db.begin() as session:
         sigs.lock(session, caller.sig.id)
         work = UserUnitOfWork.for_caller(caller, session, clock())
-        _erase_person(work, _erasable(work, person_id), signs, redacted)
+        _erase_person(work, _erasable(work, person_id), identifiers, redacted)
 
 
 def _redact_texts(
-    db: Database, sig_id: int, signs: PersonIdentifiers
+    db: Database, sig_id: int, identifiers: PersonIdentifiers
 ) -> set[RowVersion]:
     """Redact a person from all texts in short transactions; return the rows checked.
 
@@ -200,35 +201,33 @@ def _redact_texts(
     """
     with db.read() as session:
         all_batches = redaction.batches(session, sig_id)
-        batches = [each for each in all_batches if each.table.name != "membership"]
+        batches = [batch for batch in all_batches if batch.table.name != "membership"]
     for batch in batches:
         with db.read() as session:
-            has_traces = redaction.has_traces(session, batch, signs)
+            has_traces = redaction.has_traces(session, batch, identifiers)
         if has_traces:
             with db.begin() as session:
-                redaction.redact(session, sig_id, batch, signs)
+                redaction.redact(session, sig_id, batch, identifiers)
     return {row for batch in batches for row in batch.rows}
 
 
 def _erase_person(
     work: UnitOfWork,
     person: Person,
-    signs: PersonIdentifiers,
+    identifiers: PersonIdentifiers,
     redacted: set[RowVersion],
 ) -> None:
     """Remove a person from the group and redact anything written since the search."""
     if members.any_membership(work.session, work.sig.id, person.id):
         end_membership(work, person.id)
     work.audit("erased", "person", person.id)
-    erasure.erase(work.session, work.sig.id, person, signs, redacted)
+    erasure.erase(work.session, work.sig.id, person, identifiers, redacted)
 
 
 def _erasable(work: UserUnitOfWork, person_id: int) -> Person:
     if person_id != work.caller.person.id:
         work.require(Permission.MANAGE_MEMBERS)
-    by_id = {
-        each.id: each for each in privacy_queries.people(work.session, work.sig.id)
-    }
+    by_id = {p.id: p for p in privacy_queries.people(work.session, work.sig.id)}
     if person_id not in by_id:
         raise NotFoundError(_NOTHING.format("this person"))
     require_chair_left(work.roster(), person_id)
@@ -239,9 +238,9 @@ def _identifiers(
     work: UnitOfWork, person: Person, names: Collection[str]
 ) -> PersonIdentifiers:
     group = work.session, work.sig.id
-    common = [work.sig.name, *(each.label for each in themes.themes(*group))]
-    common += [each.name for each in clusters.clusters(*group)]
-    common += [each.name for each in networks.networks(*group)]
+    common = [work.sig.name, *(theme.label for theme in themes.themes(*group))]
+    common += [cluster.name for cluster in clusters.clusters(*group)]
+    common += [network.name for network in networks.networks(*group)]
     identifiers = full_names((person.display_name, *names), common=common)
     identifiers += filter(None, [privacy_queries.address(*group, person.id)])
     return PersonIdentifiers(account=person.user_id or "", names=identifiers)
@@ -251,24 +250,24 @@ ExpiredCounts = Mapping[Sig, Mapping[RetentionCategory, int]]
 
 
 def count_expired(
-    db: Database, clock: Clock, keeping: RetentionPeriods
+    db: Database, clock: Clock, retention: RetentionPeriods
 ) -> ExpiredCounts:
     """Count each group's expired data by retention category."""
     with db.read() as session:
         return {
             sig: {
                 period: erasure.count_expired(session, sig.id, period, before)
-                for period, before in _limits(keeping, clock()).items()
+                for period, before in _limits(retention, clock()).items()
             }
             for sig in sigs.all_sigs(session)
         }
 
 
 def delete_expired(
-    db: Database, clock: Clock, keeping: RetentionPeriods
+    db: Database, clock: Clock, retention: RetentionPeriods
 ) -> ExpiredCounts:
     """Delete expired data and return the counts."""
-    expired, limits = count_expired(db, clock, keeping), _limits(keeping, clock())
+    expired, limits = count_expired(db, clock, retention), _limits(retention, clock())
     for sig, counts in expired.items():
         if total := sum(counts.values()):
             with db.begin() as session:
@@ -297,9 +296,11 @@ def erase_group(db: Database, sig: Sig) -> None:
 
 
 def _limits(
-    keeping: RetentionPeriods, now: datetime
+    retention: RetentionPeriods, now: datetime
 ) -> Mapping[RetentionCategory, datetime]:
-    return {each: now - timedelta(days) for each, days in keeping.days.items() if days}
+    return {
+        period: now - timedelta(days) for period, days in retention.days.items() if days
+    }
 
 
 def _delete(work: UnitOfWork, limits: Mapping[RetentionCategory, datetime]) -> None:
@@ -314,18 +315,18 @@ def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) ->
     with db.read() as session:
         work = UnitOfWork(session=session, sig=sig, now=clock())
         former = [
-            members.person(session, e)
-            for e in erasure.former_people(session, sig.id, before)
+            members.person(session, person_id)
+            for person_id in erasure.former_people(session, sig.id, before)
         ]
-        people = [(each, _identifiers(work, each, ())) for each in former]
-    for person, signs in people:
-        redacted = _redact_texts(db, sig.id, signs)
+        people = [(person, _identifiers(work, person, ())) for person in former]
+    for person, identifiers in people:
+        redacted = _redact_texts(db, sig.id, identifiers)
         with db.begin() as session:
             work = UnitOfWork(
                 session=session, sig=sigs.lock(session, sig.id), now=clock()
             )
             if person.id in erasure.former_people(session, sig.id, before):
-                _erase_person(work, person, signs, redacted)
+                _erase_person(work, person, identifiers, redacted)
 
 
 def _notify_retention(work: UnitOfWork, total: int) -> None:

@@ -30,8 +30,8 @@ def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearRep
 
 
 def _counted(work: UnitOfWork, year: str) -> YearReport:
-    wanted = read_year(year, work.today)
+    number = read_year(year, work.today)
     records = report_rows.records(work.session, sig_rows.get(work.session, work.sig.id))
     # If the bot is not running, past meetings have not been marked as held.
-    meetings = tuple(each.at(work.now) for each in records.meetings)
-    return count_year(replace(records, meetings=meetings), wanted, today=work.today)
+    meetings = tuple(meeting.at(work.now) for meeting in records.meetings)
+    return count_year(replace(records, meetings=meetings), number, today=work.today)

@@ -64,7 +64,7 @@ def search(
     if start := _PRACTICE_FILTERS.search(text):
         text, filters = text[: start.start()], text[start.start() :]
         practices = chosen(db, clock, caller, filters=filters).practices
-        only[RecordKind.PRACTICE] = [each.id for each in practices]
+        only[RecordKind.PRACTICE] = [practice.id for practice in practices]
         kinds = frozenset(only)
     query = parse_query(text)
     refresh_index(db)
@@ -124,7 +124,7 @@ def _page(
         if variants := similarity.variants(query, vocabulary, documents):
             room = max(_MIN_NEAREST, PAGE - exact_count)
             nearest = searcher.nearest(variants, total + room)
-            matches += [each for each in nearest if each not in exact][:room]
+            matches += [match for match in nearest if match not in exact][:room]
             similar = similarity.by_term(variants)
     loaded = {
         Match(kind, record.id, record.revision): record
@@ -140,4 +140,4 @@ def _page(
 
 
 def _ids(matches: Sequence[Match], kind: RecordKind) -> list[int]:
-    return [each.record_id for each in matches if each.kind == kind]
+    return [match.record_id for match in matches if match.kind == kind]

@@ -30,29 +30,29 @@ def read(work: UserUnitOfWork) -> GroupStatus:
     sig, day = sig_rows.get(work.session, work.sig.id), work.today
     group = work.session, sig.id
     summaries = outlines(*group)
-    material = status_rows.paper_material(work.session, sig, summaries)
+    snapshot = status_rows.paper_material(work.session, sig, summaries)
     practices = tuple(
         PracticeState(
-            number=each.practice.number or 0,
-            status=each.status,
-            cluster_id=each.practice.cluster_id,
+            number=summary.practice.number or 0,
+            status=summary.status,
+            cluster_id=summary.practice.cluster_id,
         )
-        for each in summaries
+        for summary in summaries
     )
     return GroupStatus(
         sig=sig,
         today=day,
-        meeting=next_meeting(material.meetings, work.now),
+        meeting=next_meeting(snapshot.meetings, work.now),
         practices=practices,
         actions=status_rows.actions(*group, day),
         edition=status_rows.last_edition(*group),
-        missing=assemble(material, as_of=day).missing,
-        clusters=active(material.clusters),
+        missing=assemble(snapshot, as_of=day).missing,
+        clusters=active(snapshot.clusters),
         silent=without_contributions(
-            material.clusters, practices, heirs=status_rows.heirs(*group)
+            snapshot.clusters, practices, heirs=status_rows.heirs(*group)
         ),
-        networks=len(active_networks(material.networks, day)),
-        quiet=due_for_contact(material.networks, day),
+        networks=len(active_networks(snapshot.networks, day)),
+        quiet=due_for_contact(snapshot.networks, day),
         leaders=_for_leaders(work) if work.may(Permission.MANAGE_MEMBERS) else None,
     )
 

@@ -35,7 +35,7 @@ def erase(
     session: Session,
     sig_id: int,
     person: Person,
-    signs: PersonIdentifiers,
+    identifiers: PersonIdentifiers,
     redacted: Collection[redaction.RowVersion],
 ) -> None:
     """Erase a former member, and record the clean-up that remains in Slack.
@@ -49,7 +49,7 @@ def erase(
         session, queries.TEXTS, queries.texts_of(sig_id, person.id), submitter_role=""
     )
     _drop_organisation(session, sig_id, person.id)
-    places = _channels(session, sig_id, person)
+    channels = _channels(session, sig_id, person)
     run(sa.delete(OUTBOX).where(queries.sent_to(sig_id, person)))
     for link in personal_data.person_references():
         table, refers_to_person = link.column.table, link.of(sig_id, person.id)
@@ -63,16 +63,19 @@ def erase(
             session, table, refers_to_person, **{link.column.name: replacement}
         )
     for batch in redaction.batches(session, sig_id, without=redacted):
-        redaction.redact(session, sig_id, batch, signs)
-    if signs.account:
-        redaction.replace_account(session, sig_id, signs.account, f"X{pseudonym}")
+        redaction.redact(session, sig_id, batch, identifiers)
+    if identifiers.account:
+        redaction.replace_account(session, sig_id, identifiers.account, f"X{pseudonym}")
     _drop_if_in_no_group(session, sig_id, person)
     indexing.refresh(session)
     session.expire_all()
     team = session.get_one(SigRow, sig_id).team_id
     session.add(
         ErasureRow(
-            team_id=team, account=signs.account, names=[*signs.names], places=places
+            team_id=team,
+            account=identifiers.account,
+            names=[*identifiers.names],
+            places=channels,
         )
     )
 
@@ -91,7 +94,7 @@ def erase_group(session: Session, sig_id: int) -> None:
     person_ids = run(
         sa.select(PERSON.c.id).where(personal_data.of_group(PERSON, sig_id))
     )
-    people = [members.person(session, each) for each in person_ids.scalars().all()]
+    people = [members.person(session, key) for key in person_ids.scalars().all()]
     for table in reversed(personal_data.tables()):
         run(sa.delete(table).where(personal_data.of_group(table, sig_id)))
     for person in people:
@@ -103,15 +106,21 @@ def erase_group(session: Session, sig_id: int) -> None:
 def unfinished(session: Session) -> Sequence[Erasure]:
     """Return the erasures whose clean-up has not finished."""
     return [
-        record_of(Erasure, e, signs=PersonIdentifiers(account=e.account, names=e.names))
-        for e in session.exec(select(ErasureRow).order_by(col(ErasureRow.id)))
+        record_of(
+            Erasure, row, signs=PersonIdentifiers(account=row.account, names=row.names)
+        )
+        for row in session.exec(select(ErasureRow).order_by(col(ErasureRow.id)))
     ]
 
 
-def save_progress(session: Session, erasure_id: int, places: Mapping[str, str]) -> None:
+def save_progress(
+    session: Session, erasure_id: int, channels: Mapping[str, str]
+) -> None:
     """Save the channels still to clean; after the last, forget who was erased."""
-    values: dict[str, Any] = {} if places else {"account": "", "names": []}
-    update_rows(session, ErasureRow, {"places": dict(places), **values}, id=erasure_id)
+    values: dict[str, Any] = {} if channels else {"account": "", "names": []}
+    update_rows(
+        session, ErasureRow, {"places": dict(channels), **values}, id=erasure_id
+    )
 
 
 def finish(session: Session, erasure_id: int) -> None:
@@ -137,8 +146,8 @@ def _drop_organisation(session: Session, sig_id: int, person_id: int) -> None:
     if former and (organisation_id := former.place.get("organisation_id")):
         users = (ClusterRow, MembershipRow)
         unused = (
-            ~select(e).filter_by(organisation_id=organisation_id).exists()
-            for e in users
+            ~select(table).filter_by(organisation_id=organisation_id).exists()
+            for table in users
         )
         session.exec(
             sa.delete(OrganisationRow).filter_by(id=organisation_id).where(*unused)
@@ -161,7 +170,7 @@ def count_expired(
     if period is RetentionCategory.FORMER:
         return len(former_people(session, sig_id, before))
     return sum(
-        queries.count(session, *each) for each in _expired(sig_id, period, before)
+        queries.count(session, *query) for query in _expired(sig_id, period, before)
     )
 
 
@@ -178,21 +187,21 @@ def former_people(session: Session, sig_id: int, before: datetime) -> Sequence[i
 
     A guest who is only a role in an imported list is not personal data.
     """
-    former, place, person = FormerMemberRow, MembershipRow, PersonRow
-    here = select(place.person_id).filter_by(sig_id=sig_id)
+    former, member, person = FormerMemberRow, MembershipRow, PersonRow
+    current = select(member.person_id).filter_by(sig_id=sig_id)
     left = select(former.person_id).where(
         former.sig_id == sig_id,
         former.ended_at < before,
-        col(former.person_id).not_in(here),
+        col(former.person_id).not_in(current),
     )
     is_off = (col(person.state) == PersonState.LEFT) & (col(person.updated_at) < before)
     is_over = sa.and_(
-        col(place.role) == Role.EXTERNAL,
-        col(place.expires_on) < before.date(),
-        col(place.updated_at) < before,
-        col(place.invited_by).is_not(None) | col(place.key).is_(None),
+        col(member.role) == Role.EXTERNAL,
+        col(member.expires_on) < before.date(),
+        col(member.updated_at) < before,
+        col(member.invited_by).is_not(None) | col(member.key).is_(None),
     )
-    ended = here.where(place.person_id == person.id, is_off | is_over)
+    ended = current.where(member.person_id == person.id, is_off | is_over)
     return [*session.exec(left), *session.exec(ended)]
 
 
@@ -200,7 +209,7 @@ def _expired(
     sig_id: int, period: RetentionCategory, before: datetime
 ) -> Iterator[tuple[sa.Table, Any]]:
     for table in personal_data.tables():
-        if (kept := personal_data.retention_policy(table)).period is period:
+        if (policy := personal_data.retention_policy(table)).period is period:
             moment = sa.bindparam("before", before, type_=table.c.updated_at.type)
-            is_over = sa.text(f"({kept.over})").bindparams(moment)
+            is_over = sa.text(f"({policy.over})").bindparams(moment)
             yield table, sa.and_(personal_data.of_group(table, sig_id), is_over)

@@ -14,7 +14,7 @@ from bot.domain.common.privacy import Consent, PersonalData
 from bot.domain.group.models import Person, PersonState
 from bot.domain.practices import Attribution, Practice, PracticeStatus
 from storage import practices
-from storage.common import personal_data as personal_data_rows
+from storage.common import personal_data as schema
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON, Condition, retention_policy
 from storage.tables import (
@@ -36,7 +36,7 @@ _UNNAMED, _NAMED = Attribution.ORGANISATION, Attribution.NAME_AND_ORGANISATION
 def people(session: Session, sig_id: int) -> Sequence[Person]:
     """Return everyone about whom the group holds data, including former members."""
     query = select(PersonRow).where(
-        personal_data_rows.of_group(PERSON, sig_id),
+        schema.of_group(PERSON, sig_id),
         PersonRow.state != PersonState.ERASED,
     )
     rows = session.exec(query.order_by(col(PersonRow.id)))
@@ -45,23 +45,23 @@ def people(session: Session, sig_id: int) -> Sequence[Person]:
 
 def address(session: Session, sig_id: int, person_id: int) -> str:
     """Return a person's email address, if the group has it."""
-    place = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
-    return place.email if place else ""
+    membership = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
+    return membership.email if membership else ""
 
 
 def sent_to(sig_id: int, person: Person) -> Condition:
     """Return the condition that an outbox row has this person among its recipients."""
-    listed = "," + sa.func.replace(OUTBOX.c.recipient, ":", ",", type_=sa.String) + ","
+    padded = "," + sa.func.replace(OUTBOX.c.recipient, ":", ",", type_=sa.String) + ","
     is_theirs = OUTBOX.c.recipient == f"mail:{person.id}"
     if person.user_id:
-        is_theirs |= listed.contains(f",{person.user_id},", autoescape=True)
+        is_theirs |= padded.contains(f",{person.user_id},", autoescape=True)
     return is_theirs & (OUTBOX.c.sig_id == sig_id)
 
 
 def texts_of(sig_id: int, person_id: int) -> Condition:
     """Return the condition that a practice revision belongs to this author."""
-    theirs = select(PracticeRow.id).filter_by(sig_id=sig_id, author_id=person_id)
-    return TEXTS.c.practice_id.in_(theirs)
+    authored = select(PracticeRow.id).filter_by(sig_id=sig_id, author_id=person_id)
+    return TEXTS.c.practice_id.in_(authored)
 
 
 def count(session: Session, table: sa.Table, *where: Any) -> int:
@@ -77,20 +77,18 @@ def erasure_counts(
     deleted[retention_policy(OUTBOX).what] = count(
         session, OUTBOX, sent_to(sig_id, person)
     )
-    for table in personal_data_rows.tables():
+    for table in schema.tables():
         if links := [
-            each
-            for each in personal_data_rows.person_references()
-            if each.column.table is table
+            link for link in schema.person_references() if link.column.table is table
         ]:
-            named = sa.or_(*(each.of(sig_id, person.id) for each in links))
+            refers = sa.or_(*(link.of(sig_id, person.id) for link in links))
             is_deleted = sa.or_(
-                *(each.of(sig_id, person.id) & each.goes for each in links)
+                *(link.of(sig_id, person.id) & link.goes for link in links)
             )
             deleted_rows = count(session, table, is_deleted)
             deleted[retention_policy(table).what] += deleted_rows
             anonymised[retention_policy(table).what] += (
-                count(session, table, named) - deleted_rows
+                count(session, table, refers) - deleted_rows
             )
     return +deleted, +anonymised
 
@@ -99,7 +97,7 @@ def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
     """Whether another group holds data about this person."""
     return any(
         count(session, column.table, column == person_id, ~link.of(sig_id, person_id))
-        for link in personal_data_rows.person_references()
+        for link in schema.person_references()
         for column in [link.column]
     )
 
@@ -115,13 +113,13 @@ def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData
         records[category] += (dict(_plain(columns, row, names), **more) for row in rows)
 
     add(_exported_columns(PERSON), PERSON.c.id == person.id)
-    for link in personal_data_rows.person_references():
+    for link in schema.person_references():
         table, where = link.column.table, link.of(sig_id, person.id)
         if link.is_theirs:
             add(_exported_columns(table), where)
         else:
             summary_columns = [
-                e for e in table.c if e.name in {"number", "title", "created_at"}
+                c for c in table.c if c.name in {"number", "title", "created_at"}
             ]
             role = link.column.name.removesuffix("_id").removesuffix("_person")
             add(summary_columns, where, named_as=role.replace("_", " "))
@@ -130,14 +128,14 @@ def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData
     return {category: rows for category, rows in records.items() if rows}
 
 
-def _exported_columns(table: sa.Table) -> Sequence[personal_data_rows.Column]:
-    hidden = {*personal_data_rows.columns_holding(table, DataClass.SECRET)}
-    hidden |= {each.column for each in personal_data_rows.person_references()}
-    return [e for e in table.c if e not in hidden and e.name not in _OF_THE_ROW]
+def _exported_columns(table: sa.Table) -> Sequence[schema.Column]:
+    hidden = {*schema.columns_holding(table, DataClass.SECRET)}
+    hidden |= {link.column for link in schema.person_references()}
+    return [c for c in table.c if c not in hidden and c.name not in _OF_THE_ROW]
 
 
 def _plain(
-    columns: Sequence[personal_data_rows.Column],
+    columns: Sequence[schema.Column],
     row: Sequence[Any],
     names: Callable[[sa.Table], Mapping[int, Any]],
 ) -> Iterator[tuple[str, Any]]:
@@ -153,16 +151,14 @@ def _plain(
 
 def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
     source: sa.FromClause = table
-    named = table
+    name_table = table
     if table.name == "cluster":
-        named = metadata.tables["organisation"]
-        source = table.join(named)
-    columns = [named.c[each] for each in _NAMING if each in named.c][:2]
+        name_table = metadata.tables["organisation"]
+        source = table.join(name_table)
+    columns = [name_table.c[name] for name in _NAMING if name in name_table.c][:2]
     query = sa.select(table.c.id, *columns).select_from(source)
-    rows = session.connection().execute(
-        query.where(personal_data_rows.of_group(table, sig_id))
-    )
-    return {key: ", ".join(str(e) for e in values if e) or key for key, *values in rows}
+    rows = session.connection().execute(query.where(schema.of_group(table, sig_id)))
+    return {key: ", ".join(str(v) for v in values if v) or key for key, *values in rows}
 
 
 def consents_of(
@@ -170,26 +166,26 @@ def consents_of(
 ) -> Mapping[Consent, bool]:
     """Return the person's current choice for each consent that applies to them."""
     own_practices = _practices(session, sig_id, person_id)
-    consents = [e.consent for e in own_practices if e.consent and _is_offered(e)]
-    named = select(CallAnswerRow.is_named).where(_answers(sig_id, person_id))
+    consents = [p.consent for p in own_practices if p.consent and _is_offered(p)]
+    query = select(CallAnswerRow.is_named).where(_answers(sig_id, person_id))
     choices = {
-        Consent.PRINT: [each.withdrawn_on is None for each in consents],
+        Consent.PRINT: [consent.withdrawn_on is None for consent in consents],
         Consent.NAME: [
-            each.content.attribution is _NAMED
-            for each in own_practices
-            if each.consent and each.content.attribution in {_NAMED, _UNNAMED}
+            practice.content.attribution is _NAMED
+            for practice in own_practices
+            if practice.consent and practice.content.attribution in {_NAMED, _UNNAMED}
         ],
-        Consent.ANSWERS: [*session.exec(named)],
+        Consent.ANSWERS: [*session.exec(query)],
     }
-    return {consent: any(each) for consent, each in choices.items() if each}
+    return {consent: any(flags) for consent, flags in choices.items() if flags}
 
 
 def withdraw(session: Session, sig_id: int, person_id: int, on: date | None) -> None:
     """Withdraw consent to print a person's practices; with no date, restore it."""
-    for each in _practices(session, sig_id, person_id):
-        if each.consent and _is_offered(each):
-            changed = replace(each.consent, withdrawn_on=on)
-            practices.set_consent(session, each.id, person_id, changed)
+    for practice in _practices(session, sig_id, person_id):
+        if practice.consent and _is_offered(practice):
+            consent = replace(practice.consent, withdrawn_on=on)
+            practices.set_consent(session, practice.id, person_id, consent)
 
 
 def set_named_in_print(
@@ -197,10 +193,10 @@ def set_named_in_print(
 ) -> None:
     """Set whether a person is named with their practices, except anonymous ones."""
     old, new = (_UNNAMED, _NAMED) if is_printed else (_NAMED, _UNNAMED)
-    for each in _practices(session, sig_id, person_id):
-        if each.consent and each.consent.attribution is old:
-            changed = replace(each.consent, attribution=new)
-            practices.set_consent(session, each.id, person_id, changed)
+    for practice in _practices(session, sig_id, person_id):
+        if practice.consent and practice.consent.attribution is old:
+            consent = replace(practice.consent, attribution=new)
+            practices.set_consent(session, practice.id, person_id, consent)
     texts = sa.update(TEXTS).where(texts_of(sig_id, person_id))
     session.exec(texts.filter_by(attribution=old).values(attribution=new))
 
@@ -214,7 +210,7 @@ def set_named_in_answers(
 
 
 def _practices(session: Session, sig_id: int, person_id: int) -> Sequence[Practice]:
-    return [e for e in practices.numbered(session, sig_id) if e.author_id == person_id]
+    return [p for p in practices.numbered(session, sig_id) if p.author_id == person_id]
 
 
 def _is_offered(practice: Practice) -> bool:

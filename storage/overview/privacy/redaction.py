@@ -40,37 +40,37 @@ def batches(
 ) -> Iterator[RedactionBatch]:
     """Yield the group's rows that contain user-written text."""
     for table in (
-        e
-        for e in personal_data.tables()
-        if personal_data.columns_holding(e, DataClass.SAID)
+        table
+        for table in personal_data.tables()
+        if personal_data.columns_holding(table, DataClass.SAID)
     ):
         query = sa.select(table.c.updated_at, *table.primary_key.columns)
         result = session.connection().execute(query.where(_editable(table, sig_id)))
         versions = (RowVersion(table.name, (*key,), at) for at, *key in result.all())
-        rows = [each for each in versions if each not in without]
+        rows = [version for version in versions if version not in without]
         size = 1 if table.name in _WHOLE_PAPERS else _ROWS_PER_BATCH
         for start in range(0, len(rows), size):
             yield RedactionBatch(table, rows[start : start + size])
 
 
 def has_traces(
-    session: Session, batch: RedactionBatch, signs: PersonIdentifiers
+    session: Session, batch: RedactionBatch, identifiers: PersonIdentifiers
 ) -> bool:
     """Whether any text of the batch names the person."""
     query = sa.select(
         *personal_data.columns_holding(batch.table, DataClass.SAID)
     ).where(_within(batch))
     rows = session.connection().execute(query).all()
-    return any(signs.taken_out([*row]) != [*row] for row in rows)
+    return any(identifiers.taken_out([*row]) != [*row] for row in rows)
 
 
 def redact(
-    session: Session, sig_id: int, batch: RedactionBatch, signs: PersonIdentifiers
+    session: Session, sig_id: int, batch: RedactionBatch, identifiers: PersonIdentifiers
 ) -> None:
     """Remove the person from the batch's texts and from the search index."""
     table = batch.table
     where = _within(batch) & _editable(table, sig_id)
-    changed = _replace(session, table, DataClass.SAID, where, signs.taken_out)
+    changed = _replace(session, table, DataClass.SAID, where, identifiers.taken_out)
     if changed and table.name == "practice_revision":
         # The previous release may have indexed them during a rolling update.
         practices = {row["practice_id"] for row in changed}
@@ -81,16 +81,20 @@ def redact(
 
 def replace_account(session: Session, sig_id: int, account: str, by: str) -> None:
     """Replace a Slack id in system-written text by a pseudonym, keeping keys unique."""
-    signs = PersonIdentifiers(account=account)
+    identifiers = PersonIdentifiers(account=account)
     for table in personal_data.tables():
         if conditions := [
-            sa.cast(each, sa.Text).icontains(account, autoescape=True)
-            for each in personal_data.columns_holding(table, DataClass.MADE)
-            if not isinstance(each.type, sa.LargeBinary)
+            sa.cast(column, sa.Text).icontains(account, autoescape=True)
+            for column in personal_data.columns_holding(table, DataClass.MADE)
+            if not isinstance(column.type, sa.LargeBinary)
         ]:
             where = _editable(table, sig_id) & sa.or_(*conditions)
             _replace(
-                session, table, DataClass.MADE, where, lambda e: signs.taken_out(e, by)
+                session,
+                table,
+                DataClass.MADE,
+                where,
+                lambda text: identifiers.taken_out(text, by),
             )
 
 
@@ -113,16 +117,16 @@ def _replace(
 ) -> list[sa.RowMapping]:
     """Edit all columns of one kind; return the changed rows with their old values."""
     columns, key = personal_data.columns_holding(table, kind), table.primary_key.columns
-    owner = [each for each in table.c if each.name == "practice_id"]
+    owner = [c for c in table.c if c.name == "practice_id"]
     query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
     changed = []
     for row in session.connection().execute(query).mappings().all():
-        after = {each.name: edit(row[each]) for each in columns}
-        if new := {name: each for name, each in after.items() if each != row[name]}:
+        after = {c.name: edit(row[c]) for c in columns}
+        if new := {name: value for name, value in after.items() if value != row[name]}:
             for name in _HASHED & new.keys() if "sha256" in table.c else ():
                 new["sha256"] = digest(new[name])
             update_untouched(
-                session, table, sa.and_(*(e == row[e] for e in key)), **new
+                session, table, sa.and_(*(c == row[c] for c in key)), **new
             )
             changed.append(row)
     return changed
@@ -131,8 +135,8 @@ def _replace(
 def _within(batch: RedactionBatch) -> Condition:
     key = batch.table.primary_key.columns
     if len(key) == 1:
-        return key[0].in_([each.key[0] for each in batch.rows])
-    return sa.tuple_(*key).in_([each.key for each in batch.rows])
+        return key[0].in_([row.key[0] for row in batch.rows])
+    return sa.tuple_(*key).in_([row.key for row in batch.rows])
 
 
 def _editable(table: sa.Table, sig_id: int) -> Condition:

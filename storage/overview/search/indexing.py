@@ -119,9 +119,11 @@ def _document(record: SearchRecord, newest: SearchRecord) -> dict[str, Any]:
 def _index(session: Session, kind: RecordKind, ids: Sequence[int]) -> None:
     """Replace the documents of these records, except those that have not changed."""
     connection = session.connection()
-    loaded = sorted(records.load(session, kind, ids), key=lambda each: each.revision)
-    newest = {each.id: each for each in loaded}
-    new = {(e.id, e.revision): _document(e, newest[e.id]) for e in loaded}
+    loaded = sorted(
+        records.load(session, kind, ids), key=lambda record: record.revision
+    )
+    newest = {record.id: record for record in loaded}
+    new = {(r.id, r.revision): _document(r, newest[r.id]) for r in loaded}
     outdated = []
     usage: Counter[tuple[int, str]] = Counter()
     for old in _stored(connection, kind, ids):
@@ -147,7 +149,7 @@ def _stored(
         fts = _fts(DOCUMENT)
         tokens = sa.select(fts.c.tokens).where(fts.c.rowid == DOCUMENT.c.id)
         tokens = tokens.scalar_subquery().label("tokens")
-    query = sa.select(*(each for each in DOCUMENT.c if each.name != "tokens"), tokens)
+    query = sa.select(*(c for c in DOCUMENT.c if c.name != "tokens"), tokens)
     query = query.where(DOCUMENT.c.kind == kind.value, DOCUMENT.c.record_id.in_(ids))
     return [
         {**row, "tokens": set(row.tokens.replace("'", "").split())}
@@ -177,8 +179,8 @@ def _count_words(
         delete = WORD.delete().where(WORD.c.id == sa.bindparam("unused"))
         connection.execute(delete, unused)
     if is_sqlite:
-        added = (e for e in rows if e.documents == changes[e.sig_id, e.word])
-        _insert_fts(connection, WORD, {e.id: fragments(e.word) for e in added})
+        added = (r for r in rows if r.documents == changes[r.sig_id, r.word])
+        _insert_fts(connection, WORD, {r.id: fragments(r.word) for r in added})
 
 
 def _insert(

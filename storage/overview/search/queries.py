@@ -128,7 +128,7 @@ class Searcher:
                 ranking.append((score, Match(*match)))
             if len(ranking) >= limit:
                 break
-        ranking.sort(key=lambda each: -each[0])
+        ranking.sort(key=lambda pair: -pair[0])
         return [
             match
             for score, match in ranking[:limit]
@@ -138,8 +138,12 @@ class Searcher:
     def _scores(self, variants: Sequence[Variant]) -> Mapping[int, float]:
         """Score documents by id from the index alone, before any permission check."""
         probes = sorted(
-            (each.weight * weight, each.term, self._token(f"{zone}{each.word}"))
-            for each in _affordable(variants)
+            (
+                variant.weight * weight,
+                variant.term,
+                self._token(f"{zone}{variant.word}"),
+            )
+            for variant in _affordable(variants)
             for zone, weight in _ZONE_WEIGHTS.items()
         )
         # One string per token, because fetching thousands of rows takes far longer.
@@ -213,10 +217,10 @@ class Searcher:
 def _affordable(variants: Sequence[Variant]) -> Iterator[Variant]:
     """Yield the heaviest variant, and as many others as ``_MAX_POSTINGS`` allows."""
     spent = 0
-    for each in variants:
-        if not spent or spent + each.documents <= _MAX_POSTINGS:
-            spent += each.documents
-            yield each
+    for variant in variants:
+        if not spent or spent + variant.documents <= _MAX_POSTINGS:
+            spent += variant.documents
+            yield variant
 
 
 def _condition(scope: Scope) -> str:
@@ -233,7 +237,7 @@ def _condition(scope: Scope) -> str:
     for kind in sorted(scope.kinds):
         condition = f"d.kind = '{kind}'"
         if kind in scope.only:
-            ids = ", ".join(f"{each:d}" for each in (0, *scope.only[kind]))
+            ids = ", ".join(f"{key:d}" for key in (0, *scope.only[kind]))
             condition += f" AND d.record_id IN ({ids})"
         if kind is RecordKind.PRACTICE:
             condition += f" AND {readable}"
@@ -242,4 +246,4 @@ def _condition(scope: Scope) -> str:
 
 
 def _literals(values: Iterable[str]) -> str:
-    return ", ".join(f"'{each}'" for each in values)
+    return ", ".join(f"'{value}'" for value in values)

@@ -76,7 +76,7 @@ def _children(
     session: Session, table: str, ids: Ids, by: str
 ) -> Mapping[int, list[Any]]:
     """Return rows by their parent's id; of revisions only the newest."""
-    children: dict[int, list[Any]] = {each: [] for each in ids}
+    children: dict[int, list[Any]] = {key: [] for key in ids}
     for row in _rows(session, table, ids, by):
         children[getattr(row, by)].append(row)
     return children
@@ -84,11 +84,11 @@ def _children(
 
 def _paragraphs(name: str, markdown: str) -> list[Passage]:
     plain = _MARKUP.sub("", _LINK.sub(r"\1", markdown))
-    return [Passage(name, each) for each in plain.split("\n\n") if each.strip()]
+    return [Passage(name, text) for text in plain.split("\n\n") if text.strip()]
 
 
 def _record(kind: RecordKind, row: Any, **values: Any) -> SearchRecord:
-    values["passages"] = [Passage(*each) for each in values["passages"] if each[1]]
+    values["passages"] = [Passage(*pair) for pair in values["passages"] if pair[1]]
     return SearchRecord(kind=kind, id=row.id, **values)
 
 
@@ -133,10 +133,10 @@ def _minutes(session: Session, ids: Ids) -> Iterator[SearchRecord]:
         for version in minutes[row.id]:
             passages += _paragraphs("minutes", version.body)
             last_note = version.takes_in.get("note", 0)
-        passages += [Passage("note", e.text) for e in notes[row.id] if e.id > last_note]
+        passages += [Passage("note", n.text) for n in notes[row.id] if n.id > last_note]
         has_minutes = bool(passages)
         if has_minutes or row.status in {"in_progress", "held"}:
-            agenda = [Passage("agenda", each.title) for each in agendas[row.id]]
+            agenda = [Passage("agenda", item.title) for item in agendas[row.id]]
             yield _record(
                 RecordKind.MINUTES,
                 row,
@@ -193,7 +193,7 @@ def _surveys(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     """Yield surveys with their answers, but never who gave them."""
     answers = _children(session, "call_answer", ids, "call_id")
     for row in _rows(session, "call", ids):
-        shown = () if row.is_for_practices else answers[row.id]
+        visible = () if row.is_for_practices else answers[row.id]
         yield _record(
             RecordKind.SURVEY,
             row,
@@ -201,7 +201,7 @@ def _surveys(session: Session, ids: Ids) -> Iterator[SearchRecord]:
             ref="Survey",
             title=row.text,
             when=row.opened_at,
-            passages=[("answer", each.text) for each in shown],
+            passages=[("answer", answer.text) for answer in visible],
             status="withdrawn" if row.is_withdrawn else "",
             is_retired=row.is_withdrawn,
         )
@@ -212,8 +212,8 @@ def _sections(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     paper_ids = {row.paper_id for row in _rows(session, "section", ids)}
     outlines = _rows(session, "section", paper_ids, "paper_id")
     for paper in _rows(session, "white_paper", paper_ids):
-        outline = [e for e in outlines if e.paper_id == paper.id and not e.removed_at]
-        for number, row in enumerate(sorted(outline, key=lambda e: e.position), 1):
+        outline = [s for s in outlines if s.paper_id == paper.id and not s.removed_at]
+        for number, row in enumerate(sorted(outline, key=lambda s: s.position), 1):
             if row.id in revisions:
                 newest = next(iter(revisions[row.id]), None)
                 yield _record(

@@ -1,1 +1,1 @@
-"""App Home, and the bot's replies to mentions and direct messages."""
+"""App Home, and the summary that is also the reply to a bare command."""

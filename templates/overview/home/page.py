@@ -83,12 +83,12 @@ def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:
         yield from (*summary_views.lines(screen.home, more), search.field(sig.id))
 
 
-def _group_menu(groups: Sequence[Sig], chosen: Sig) -> Block:
-    offered = {each.id: options.option(str(each.id), each.name) for each in groups}
+def _group_menu(groups: Sequence[Sig], selected: Sig) -> Block:
+    by_id = {sig.id: options.option(str(sig.id), sig.name) for sig in groups}
     menu = StaticSelectElement(
         action_id=buttons.GROUP,
-        options=list(offered.values()),
-        initial_option=offered.get(chosen.id),
+        options=list(by_id.values()),
+        initial_option=by_id.get(selected.id),
     )
     text = "You're in several groups. Choose one:"
     return section(text, menu, block_id="home_groups")
@@ -107,7 +107,7 @@ def _expanded(home: Home) -> Iterator[Content]:
         reviews = map(summary_views.review, home.reviews.items)
         yield from _list("Waiting for your review", home.reviews, reviews)
     if home.polls.total:
-        polls = (summary_views.poll(each, home.sig.id) for each in home.polls.items)
+        polls = (summary_views.poll(poll, home.sig.id) for poll in home.polls.items)
         yield from _list("Polls waiting for your reply", home.polls, polls)
     if home.unanswered:
         yield from (DividerBlock(), *summary_views.open_surveys(home))
@@ -131,9 +131,7 @@ def _meeting(home: Home) -> Iterator[Content]:
 def _shortcuts(home: Home) -> list[Block]:
     labels = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
     labels |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
-    elements = (
-        buttons.button(text, each, home.sig.id) for each, text in labels.items()
-    )
+    elements = (buttons.button(text, key, home.sig.id) for key, text in labels.items())
     data = button("My data", privacy.MINE, home.sig.id)
     return row(*elements, data, block_id="home_quick")
 
@@ -141,29 +139,29 @@ def _shortcuts(home: Home) -> list[Block]:
 def _actions(home: Home) -> Iterator[Content]:
     """Show the user's open actions, each with its buttons."""
     labels = {DONE: "Done", SNOOZE: "Snooze", SHOW: "View"}
-    for to_do in home.actions.items:
-        value = f"{home.sig.id}:{to_do.number}"
-        elements = (button(text, each, value) for each, text in labels.items())
-        yield summary_views.action(home, to_do)
-        yield from row(*elements, block_id=f"home_action_{to_do.number}")
+    for action in home.actions.items:
+        value = f"{home.sig.id}:{action.number}"
+        elements = (button(text, key, value) for key, text in labels.items())
+        yield summary_views.action(home, action)
+        yield from row(*elements, block_id=f"home_action_{action.number}")
 
 
 def _paper(home: Home) -> Iterator[Content]:
     """Show the paper's progress and the user's own sections."""
     yield f"*White paper:* {status.edition_summary(home.edition)}."
     if home.sections.total:
-        lines = (_section(home, each) for each in home.sections.items)
+        lines = (_section(home, part) for part in home.sections.items)
         yield "\n".join(("Your sections:", *lines))
         yield from _pager(home.sections)
 
 
-def _section(home: Home, own: OwnSection) -> str:
-    facts = [_STATES[own.state]]
-    if own.due_on is not None:
-        is_late = own.due_on < home.today and own.state is SectionState.EMPTY
+def _section(home: Home, part: OwnSection) -> str:
+    facts = [_STATES[part.state]]
+    if part.due_on is not None:
+        is_late = part.due_on < home.today and part.state is SectionState.EMPTY
         was = ":warning: was due" if is_late else "due"
-        facts.append(f"{was} on {long_date(own.due_on)}")
-    return f"• {mrkdwn(truncate(own.title, _TITLE))}: {', '.join(facts)}"
+        facts.append(f"{was} on {long_date(part.due_on)}")
+    return f"• {mrkdwn(truncate(part.title, _TITLE))}: {', '.join(facts)}"
 
 
 def _list(title: str, page: HomePage[Any], rows: Content) -> list[Content]:

@@ -23,8 +23,8 @@ from bot.domain.polls import Poll
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations.rounds import RecommendationRecord
 from templates import inbox, recommendations
-from templates import meetings as meeting_words
-from templates import polls as poll_words
+from templates import meetings as meeting_views
+from templates import polls as poll_views
 from templates.actions.formatting import DONE
 from templates.common import buttons, words
 from templates.common.messages import Post, button, row, section
@@ -36,8 +36,8 @@ from templates.meetings import rsvps
 from templates.overview import status
 from templates.practices import buttons as practice_buttons
 from templates.practices import labels
-from templates.recommendations import modals as recommendation_words
-from templates.surveys import messages as call_cards
+from templates.recommendations import modals as recommendation_modals
+from templates.surveys import messages as survey_messages
 
 _NOTHING = "Nothing needs your attention."
 _LINE_LENGTH = 600
@@ -60,8 +60,8 @@ def screen(home: Home) -> Post:
     """Return the summary as a message."""
     more = buttons.button("More", buttons.MORE, home.sig.id)
     blocks = [section(f"*{mrkdwn(home.sig.name)}*"), *lines(home, more)]
-    texts = (each.text for each in blocks if isinstance(each, SectionBlock))
-    return Post(text="\n".join(e.text for e in texts if e and e.text), blocks=blocks)
+    texts = (block.text for block in blocks if isinstance(block, SectionBlock))
+    return Post(text="\n".join(t.text for t in texts if t and t.text), blocks=blocks)
 
 
 def lines(home: Home, more: ButtonElement) -> list[Block]:
@@ -86,7 +86,7 @@ def _waiting(home: Home) -> list[Block]:
     if not tasks:
         return []
     lists = (home.polls, home.rounds, home.reviews, home.actions)
-    unseen = sum(each.total - len(each.items) for each in lists)
+    unseen = sum(page.total - len(page.items) for page in lists)
     others = len(tasks) + unseen - 1
     where = " below" if home.is_unfolded else " under *More*"
     more = f" (plus {count(others, 'other item')}{where})" if others else ""
@@ -96,16 +96,16 @@ def _waiting(home: Home) -> list[Block]:
 def _tasks(home: Home) -> Iterator[Block]:
     """Yield the user's pending tasks, each with one button, except snoozed actions."""
     yield from open_surveys(home)
-    yield from (poll(each, home.sig.id) for each in home.polls.items)
+    yield from (poll(item, home.sig.id) for item in home.polls.items)
     yield from map(recommendation, home.rounds.items)
     yield from map(review, home.reviews.items)
-    for to_do in home.actions.items:
-        if not to_do.is_snoozed(home.today):
-            done = button("Done", DONE, home.sig.id, to_do.number)
-            yield _row(action(home, to_do), done)
-    for each in home.practices.items:
-        if each.status is PracticeStatus.CHANGES_REQUESTED:
-            yield practice(each)
+    for open_action in home.actions.items:
+        if not open_action.is_snoozed(home.today):
+            done = button("Done", DONE, home.sig.id, open_action.number)
+            yield _row(action(home, open_action), done)
+    for item in home.practices.items:
+        if item.status is PracticeStatus.CHANGES_REQUESTED:
+            yield practice(item)
 
 
 def _meeting(home: Home) -> list[Block]:
@@ -113,11 +113,11 @@ def _meeting(home: Home) -> list[Block]:
         return [section("No meeting has been scheduled yet.")]
     meeting = home.next.meeting
     when = reader_time(meeting.starts_at)
-    line = f"*Next meeting:* {meeting_words.named(meeting)}, {when}"
+    line = f"*Next meeting:* {meeting_views.named(meeting)}, {when}"
     if not is_open(meeting, now=home.as_of):
         return [section(truncate(line, _LINE_LENGTH))]
-    own = rsvps.own_reply(home.next.own, home.next.own_represented_by)
-    return [section(truncate(f"{line}\n{own}", _LINE_LENGTH)), rsvps.buttons(meeting)]
+    reply = rsvps.own_reply(home.next.own, home.next.own_represented_by)
+    return [section(truncate(f"{line}\n{reply}", _LINE_LENGTH)), rsvps.buttons(meeting)]
 
 
 def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
@@ -136,19 +136,19 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
         write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
         yield _row(f":memo: The minutes of {refs} are due.", write)
     if alerts.without_owner:
-        many = count(len(alerts.without_owner), "action")
+        total = count(len(alerts.without_owner), "action")
         refs = _refs(alerts.without_owner, RecordKind.ACTION)
         show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
-        yield _row(f":bust_in_silhouette: {many} without an owner: {refs}.", show)
+        yield _row(f":bust_in_silhouette: {total} without an owner: {refs}.", show)
     if lost := words.tally({"failed": alerts.failed, "missed": alerts.missed}):
         log = button("Delivery log", status.BUTTON)
         yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
-    for each in home.calls[:_MAX_SURVEYS]:
-        yield call_cards.progress(each)
+    for survey in home.calls[:_MAX_SURVEYS]:
+        yield survey_messages.progress(survey)
 
 
 def _refs(numbers: Sequence[int], kind: RecordKind) -> str:
-    return ", ".join(label(kind, each) for each in numbers[:_MAX_REFS]) + _more(numbers)
+    return ", ".join(label(kind, n) for n in numbers[:_MAX_REFS]) + _more(numbers)
 
 
 def _more(numbers: Sequence[object]) -> str:
@@ -157,43 +157,45 @@ def _more(numbers: Sequence[object]) -> str:
 
 def open_surveys(home: Home) -> list[Block]:
     """Show the surveys that the user's cluster has not answered."""
-    return [call_cards.pending_row(each) for each in home.unanswered[:_MAX_SURVEYS]]
+    return [survey_messages.pending_row(s) for s in home.unanswered[:_MAX_SURVEYS]]
 
 
-def action(home: Home, to_do: OpenAction) -> str:
+def action(home: Home, item: OpenAction) -> str:
     """Describe an action and its status."""
-    ref, facts = label(RecordKind.ACTION, to_do.number), " · ".join(_facts(home, to_do))
-    return f"*{ref}* {mrkdwn(truncate(to_do.title, _TITLE))}\n{facts}"
+    ref, facts = label(RecordKind.ACTION, item.number), " · ".join(_facts(home, item))
+    return f"*{ref}* {mrkdwn(truncate(item.title, _TITLE))}\n{facts}"
 
 
-def _facts(home: Home, to_do: OpenAction) -> Iterable[str]:
-    if to_do.due_on is None:
+def _facts(home: Home, item: OpenAction) -> Iterable[str]:
+    if item.due_on is None:
         yield "no due date"
-    elif to_do.is_overdue(home.today):
-        yield f":warning: was due on {long_date(to_do.due_on)}"
-    elif to_do.due_on == home.today:
+    elif item.is_overdue(home.today):
+        yield f":warning: was due on {long_date(item.due_on)}"
+    elif item.due_on == home.today:
         yield "due today"
     else:
-        yield f"due on {long_date(to_do.due_on)}"
-    if to_do.status is ActionStatus.BLOCKED:
-        why = f": {mrkdwn(truncate(to_do.reason, _TITLE))}" if to_do.reason else ""
-        yield f":no_entry: blocked{why}"
-    elif to_do.status is ActionStatus.IN_PROGRESS:
+        yield f"due on {long_date(item.due_on)}"
+    if item.status is ActionStatus.BLOCKED:
+        reason = f": {mrkdwn(truncate(item.reason, _TITLE))}" if item.reason else ""
+        yield f":no_entry: blocked{reason}"
+    elif item.status is ActionStatus.IN_PROGRESS:
         yield "in progress"
-    if to_do.snoozed_until and to_do.is_snoozed(home.today):
-        yield f":zzz: snoozed until {long_date(to_do.snoozed_until)}"
-    if share := _SHARES.get(ActionInvolvement(to_do.share)):
+    if item.snoozed_until and item.is_snoozed(home.today):
+        yield f":zzz: snoozed until {long_date(item.snoozed_until)}"
+    if share := _SHARES.get(ActionInvolvement(item.share)):
         yield share
 
 
-def practice(one: Practice) -> SectionBlock:
+def practice(item: Practice) -> SectionBlock:
     """Show a practice and its status, with a button for the author's next step."""
-    name, action_id = _PRACTICE_BUTTONS.get(one.status, ("Read", practice_buttons.READ))
-    standing = labels.STATUSES[one.status]
-    if one.label is not None:
-        standing += f", {labels.ACCEPTED_AS[one.label]}"
-    text = f"{_practice_heading(one)}\n{sentence_case(standing)}"
-    return _row(text, practice_buttons.button(name, action_id, one))
+    name, action_id = _PRACTICE_BUTTONS.get(
+        item.status, ("Read", practice_buttons.READ)
+    )
+    state = labels.STATUSES[item.status]
+    if item.label is not None:
+        state += f", {labels.ACCEPTED_AS[item.label]}"
+    text = f"{_practice_heading(item)}\n{sentence_case(state)}"
+    return _row(text, practice_buttons.button(name, action_id, item))
 
 
 def review(task: ReviewTask) -> SectionBlock:
@@ -205,16 +207,16 @@ def review(task: ReviewTask) -> SectionBlock:
     return _row(text, open_button)
 
 
-def poll(asked: Poll, sig_id: int) -> SectionBlock:
+def poll(item: Poll, sig_id: int) -> SectionBlock:
     """Show a poll that the user has not answered."""
-    text = f"{poll_words.named(asked)}\nCloses {reader_time(asked.deadline_at)}"
-    open_button = button("Vote", poll_words.ANSWER, poll_words.value(asked, sig_id))
+    text = f"{poll_views.named(item)}\nCloses {reader_time(item.deadline_at)}"
+    open_button = button("Vote", poll_views.ANSWER, poll_views.value(item, sig_id))
     return _row(text, open_button)
 
 
 def recommendation(record: RecommendationRecord) -> SectionBlock:
     """Show a recommendation that the user's cluster has not responded to."""
-    text = recommendation_words.ref_and_title(record)
+    text = recommendation_modals.ref_and_title(record)
     if record.round is not None:
         until = reader_time(record.round.closes_at)
         text += f"\nRespond by {until}. Silence counts as agreement."
@@ -226,5 +228,5 @@ def _practice_heading(practice: Practice) -> str:
     return f"*{practice.ref}* {title}"
 
 
-def _row(text: str, beside: ButtonElement) -> SectionBlock:
-    return section(truncate(text, _SUMMARY), beside)
+def _row(text: str, accessory: ButtonElement) -> SectionBlock:
+    return section(truncate(text, _SUMMARY), accessory)

@@ -13,7 +13,7 @@ from bot.cli.story import SimulatedClock
 
 from support.paths import DATA
 
-# When wording changes on purpose, `UPDATE_GOLDEN=1` writes this file anew.
+# After a deliberate change of wording, `UPDATE_GOLDEN=1` rewrites this file.
 TOLD = DATA / "demo_story.txt"
 # A Thursday; the clocks change before the next meeting.
 NOW = datetime(2026, 3, 26, 9, tzinfo=UTC)
@@ -25,27 +25,27 @@ def folder(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def told(folder):
-    """Play the story once in a new group and return what was printed."""
-    printed = io.StringIO()
+def output(folder):
+    """Play the walkthrough once in a new group and return its output."""
+    stdout = io.StringIO()
     with (
-        contextlib.redirect_stdout(printed),
+        contextlib.redirect_stdout(stdout),
         demo.running(folder, watch=SimulatedClock(lambda: NOW)) as stage,
     ):
         story.play(stage)
         problems = stage.slack.complaints
 
     assert problems == []
-    return printed.getvalue().replace(str(folder), "FOLDER").strip()
+    return stdout.getvalue().replace(str(folder), "FOLDER").strip()
 
 
-def test_the_story_is_told_word_for_word(told):
+def test_walkthrough_matches_golden_output(output):
     if os.environ.get("UPDATE_GOLDEN"):
-        TOLD.write_text(f"{told}\n", "utf-8")
-    assert told == TOLD.read_text("utf-8").strip()
+        TOLD.write_text(f"{output}\n", "utf-8")
+    assert output == TOLD.read_text("utf-8").strip()
 
 
-def test_in_a_kept_folder_the_story_goes_on(told, folder):
+def test_walkthrough_continues_in_kept_folder(output, folder):
     result = CliRunner().invoke(app, ["demo", "--once", "--keep", str(folder)])
 
     assert result.exit_code == 0, result.output

@@ -1,8 +1,8 @@
 """An outsider in a shared channel and a guest try every button and form.
 
-Whoever is in the channel can press what the bot posts there; that Slack's client would
-not let them send the rest is no reason to answer it. Nothing changes, and each is told
-in a polite sentence, to them alone, whom to ask.
+Anyone in the channel can click what the bot posts there, and the bot must not rely on
+Slack's client to block other requests. Nothing may change, and each request gets a
+polite private reply that says whom to ask.
 """
 
 import shutil
@@ -43,7 +43,7 @@ _OF_TABLES = (
     spreadsheets.SAVE,
     spreadsheets.COLUMNS,
     spreadsheets.FULL,
-    *(f"{spreadsheets.READ_AS}{each}" for each in columns.TableKind),
+    *(f"{spreadsheets.READ_AS}{kind}" for kind in columns.TableKind),
 )
 _POLITE = (
     GUESTS,
@@ -54,20 +54,19 @@ _POLITE = (
     "Only a workspace admin or owner can set up a group.",
     "Group has no chair at the moment. Ask a workspace admin or owner",
     "Only the group's chair or secretariat, or a workspace admin",
-    # The help says the same to everybody who is in no group.
+    # Help is the same for everyone who is in no group.
     ":warning: You're no longer in this group.",
     "`/",
     "I don't recognise `/",
-    # What happens with people's data is no secret either.
+    # The privacy notice is public too.
     "*Who is responsible:*",
 )
-# The zones of the world are no secret of a group; the welcome offers newcomers to go
-# on without a cluster.
+# Time zones are not group data, and the welcome modal lets newcomers continue without a
+# cluster.
 OPEN_MENUS = {"sig_zone", "members_cluster_search"}
-# Going back in a form shows what the form itself carried, and nothing of the group.
-# Everybody may read what happens with their data.
+# Going back in a form shows only the form's own state. The privacy notice is public.
 OWN_FORM = {"sig_setup_back", "privacy_read"}
-# They are answered with files, and have no buttons.
+# These reply with files and have no buttons.
 SLOW = (
     *("/sig report", "/practice export", "/action export"),
     *("/practice accept", "/whitepaper"),
@@ -77,26 +76,26 @@ BOTH = pytest.mark.parametrize("who", [STRANGER, VISITOR])
 
 
 @pytest.fixture(scope="module")
-def made(migrated_sqlite, tmp_path_factory):
-    """The file with the group, and the group."""
+def group_file(migrated_sqlite, tmp_path_factory):
+    """The database file and the group in it."""
     path = tmp_path_factory.mktemp("floor") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
     scene = build(Scene(database), "Group")
     with database.begin() as session:
-        known = sigs.get(session, scene.sig.id)
-        sigs.save(session, replace(known, is_shared=True))
+        sig = sigs.get(session, scene.sig.id)
+        sigs.save(session, replace(sig, is_shared=True))
     every_message.tell_all(scene)
-    database.close()  # all of it is in the one file now, to be copied
+    database.close()  # checkpoint, so that the file can be copied
     scene.database = open_database(f"sqlite:///{path}", clock=clock)
     yield path, scene
     scene.database.close()
 
 
 @pytest.fixture(scope="module")
-def posts(made):
-    """What the bot posts, of every kind; rendered from a copy of the group."""
-    path, scene = made
+def posts(group_file):
+    """One post of every kind, rendered from a copy of the group."""
+    path, scene = group_file
     copy = shutil.copy(path, path.with_name("copy.db"))
     database = open_database(f"sqlite:///{copy}", clock=clock)
     yield [post for _, post in every_message.posts(replace(scene, database=database))]
@@ -104,31 +103,31 @@ def posts(made):
 
 
 @pytest.fixture(scope="module")
-def floor(made, posts):
-    """A bot that has posted a message of every kind where strangers can press it."""
-    path, scene = made
+def harness(group_file, posts):
+    """A bot that has posted every kind of message where outsiders can click it."""
+    path, scene = group_file
     with Playground(commands=list(helps.COMMANDS)) as slack:
         _people(slack, scene)
         convenor = composition.build(_settings(slack, path), clock=clock)
         convenor.start()
         slack.wait_for_bot()
-        floor = Floor(slack, convenor, scene)
+        harness = Floor(slack, convenor, scene)
         for post in posts:
-            floor.post(post)
+            harness.post(post)
         for name, lines in _typed(scene).items():
-            floor.type_as(name, lines)
-        floor.settle()
-        yield floor
+            harness.type_as(name, lines)
+        harness.settle()
+        yield harness
         convenor.close()
 
 
 def _typed(scene):
-    """Return commands whose answers have all the buttons that there are."""
+    """Return, by user, commands whose replies together show every button."""
     ref = {
         name: f"P-{scene.ids.number_of[getattr(scene.ids, name)]}"
         for name in ("waiting", "accepted", "edited")
     }
-    examples = [line.example for each in helps.COMMANDS.values() for line in each]
+    examples = [line.example for lines in helps.COMMANDS.values() for line in lines]
     chair = [
         *(line for line in examples if not line.startswith(SLOW)),
         "/sig clusters show other",
@@ -198,7 +197,7 @@ _OF_RECOMMENDATIONS = (
 
 
 def _forged(sig_id):
-    """Return buttons that a small group's people are not shown: pages, steps back."""
+    """Return payloads for buttons that a small group never shows, such as paging."""
     form = bare_view("forged", g=sig_id)
     values = {
         "sig_setup_move": str(sig_id),
@@ -316,21 +315,21 @@ def _forged(sig_id):
 
 
 def assert_polite(sentence, where):
-    """Let pass what says whom to ask, or what the bot does; no trouble of its own."""
+    """Assert that a reply says whom to ask or what the bot does, and is no error."""
     assert sentence.startswith(_POLITE), f"{where}: {sentence}"
 
 
 def _people(slack, scene):
-    space = slack.workspace
+    workspace = slack.workspace
     with scene.database.read() as session:
-        known = [row.user_id for row in session.exec(select(PersonRow))]
-    people = [user for user in known if user]
+        user_ids = [row.user_id for row in session.exec(select(PersonRow))]
+    people = [user for user in user_ids if user]
     for user in people:
-        space.add_user(id=user, name=user.lower())
-    space.add_user(id=STRANGER, name="stranger", team_id="TOTHER")
-    space.add_user(id=VISITOR, name="visitor", is_restricted=True)
+        workspace.add_user(id=user, name=user.lower())
+    workspace.add_user(id=STRANGER, name="stranger", team_id="TOTHER")
+    workspace.add_user(id=VISITOR, name="visitor", is_restricted=True)
     members = [*people, STRANGER, VISITOR]
-    space.add_channel(id=CHANNEL, name="sig", members=members, is_ext_shared=True)
+    workspace.add_channel(id=CHANNEL, name="sig", members=members, is_ext_shared=True)
 
 
 def _settings(slack, path):
@@ -346,85 +345,90 @@ def _settings(slack, path):
 
 
 @pytest.fixture(autouse=True)
-def nothing_changes(floor):
-    """Whatever a test of this file does: no row is changed, and no form is opened."""
-    before = walking.dump(floor.scene.database)
+def nothing_changes(harness):
+    """Check that no test in this file changes a row or opens a form."""
+    before = walking.dump(harness.scene.database)
     yield
-    assert walking.changed(before, walking.dump(floor.scene.database)) == []
-    assert floor.opened({STRANGER, VISITOR}) == []
+    assert walking.changed(before, walking.dump(harness.scene.database)) == []
+    assert harness.opened({STRANGER, VISITOR}) == []
 
 
-def test_there_is_a_message_of_every_kind():
+def test_examples_cover_every_message_kind():
     assert every_message.covered() == set(MessageKind) - CARRIER_KINDS
 
 
 @BOTH
-def test_every_button_of_every_message(floor, who):
-    person = floor.slack.person(who)
-    buttons = list(floor.pressable(person))
+def test_outsider_cannot_use_posted_buttons(harness, who):
+    person = harness.slack.person(who)
+    buttons = list(harness.pressable(person))
 
     for message, block, element in buttons:
-        is_this = {"value": element.get("value"), "block_id": block["block_id"]}
+        selector = {"value": element.get("value"), "block_id": block["block_id"]}
         action_id = element["action_id"]
-        told = floor.told(person, partial(person.press, message, action_id, **is_this))
-        assert told == [GUESTS], action_id
+        replies = harness.told(
+            person, partial(person.press, message, action_id, **selector)
+        )
+        assert replies == [GUESTS], action_id
 
-    shown = {element["action_id"] for _, _, element in buttons}
-    assert shown >= {"practice_read", "introduction_yes", "members_cluster_add"}
+    action_ids = {element["action_id"] for _, _, element in buttons}
+    assert action_ids >= {"practice_read", "introduction_yes", "members_cluster_add"}
 
 
 @BOTH
-def test_every_button_that_only_members_are_shown(floor, who):
-    person, seen = floor.slack.person(who), floor.buttons()
-    forged = _forged(floor.scene.sig.id)
+def test_outsider_cannot_use_members_only_buttons(harness, who):
+    person, seen = harness.slack.person(who), harness.buttons()
+    forged = _forged(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
-    carried = {
-        each: seen.get(each) or forged.get(each.partition(":")[0])
-        for each in sorted(floor.bound.actions.keys() - OWN_FORM)
+    payloads = {
+        key: seen.get(key) or forged.get(key.partition(":")[0])
+        for key in sorted(harness.bound.actions.keys() - OWN_FORM)
     }
-    unknown = [each for each, known in carried.items() if not known]
+    unknown = [key for key, presses in payloads.items() if not presses]
     assert not unknown, "write in _forged what these buttons carry"
-    for action_id, known in carried.items():
-        for pressed in known:
-            press = partial(floor.forge_press, person, action_id, pressed)
-            for sentence in floor.told(person, press):
+    for action_id, presses in payloads.items():
+        for pressed in presses:
+            press = partial(harness.forge_press, person, action_id, pressed)
+            for sentence in harness.told(person, press):
                 assert_polite(sentence, action_id)
 
 
 @BOTH
-def test_every_form(floor, who):
-    person, views = floor.slack.person(who), floor.views()
-    for callback_id in floor.bound.views:
-        bare = bare_view(callback_id, g=floor.scene.sig.id)
+def test_outsider_cannot_submit_forms(harness, who):
+    person, views = harness.slack.person(who), harness.views()
+    for callback_id in harness.bound.views:
+        bare = bare_view(callback_id, g=harness.scene.sig.id)
         for view in filter(None, (bare, views.get(callback_id))):
-            answer = floor.forge_submission(person, view)
+            answer = harness.forge_submission(person, view)
             assert answer["response_action"] == "errors", callback_id
             for sentence in answer["errors"].values():
                 assert_polite(sentence, callback_id)
 
 
-def test_every_menu_has_no_entries_for_a_stranger(floor):
-    person, view = floor.slack.person(STRANGER), bare_view("any", g=floor.scene.sig.id)
-    for action_id in floor.bound.menus:
-        options = floor.forge_query(person, action_id, view)["options"]
+def test_menus_have_no_options_for_outsider(harness):
+    person, view = (
+        harness.slack.person(STRANGER),
+        bare_view("any", g=harness.scene.sig.id),
+    )
+    for action_id in harness.bound.menus:
+        options = harness.forge_query(person, action_id, view)["options"]
         values = {option["value"] for option in options}
         assert not values or action_id in OPEN_MENUS, (action_id, values)
 
 
 @BOTH
-def test_every_command(floor, who):
-    person = floor.slack.person(who)
-    for name, command in floor.bound.commands.items():
+def test_outsider_cannot_use_commands(harness, who):
+    person = harness.slack.person(who)
+    for name, command in harness.bound.commands.items():
         for text in ("", "anything", *command.words):
-            ask = partial(floor.forge_command, person, name, text)
-            for sentence in floor.told(person, ask):
+            send = partial(harness.forge_command, person, name, text)
+            for sentence in harness.told(person, send):
                 assert_polite(sentence, f"{name} {text}")
 
 
 @BOTH
-def test_every_shortcut(floor, who):
-    person = floor.slack.person(who)
-    for callback_id in floor.bound.shortcuts:
-        for forge in (floor.forge_shortcut, floor.forge_message_shortcut):
-            for sentence in floor.told(person, partial(forge, person, callback_id)):
+def test_outsider_cannot_use_shortcuts(harness, who):
+    person = harness.slack.person(who)
+    for callback_id in harness.bound.shortcuts:
+        for forge in (harness.forge_shortcut, harness.forge_message_shortcut):
+            for sentence in harness.told(person, partial(forge, person, callback_id)):
                 assert_polite(sentence, callback_id)

@@ -1,7 +1,7 @@
 """Members' and chairs' monthly tasks take a minimum of clicks.
 
-`pytest -s` on this file prints what each task asks:
-presses, and fields that were filled in. A command that is typed is no press.
+`pytest -s` on this file prints the clicks and fields that each task needs. Typing a
+command does not count as a click.
 """
 
 from datetime import timedelta
@@ -19,14 +19,14 @@ SCREEN = "*Next meeting:*"
 
 
 class Hand:
-    """Somebody's mouse and keyboard; what they do is counted."""
+    """Acts as a user and counts their clicks and the fields that they fill in."""
 
     def __init__(self, stage, user_id):
         self.slack, self.person = stage.slack, stage.person(user_id)
         self.presses = self.fields = 0
 
     def type(self, text, answer=""):
-        """Type a command; wait for a message with these words, or for a form."""
+        """Type a command; wait for a message with ``answer``, or for a form."""
         command, _, rest = text.partition(" ")
         return self._do(
             lambda: self.person.command(command, rest, channel=CHANNEL), answer
@@ -37,7 +37,7 @@ class Hand:
         return self._do(lambda: self.person.press(message, button), answer)
 
     def send(self, answer="", **values):
-        """Fill in the form that is open and send it."""
+        """Fill in the open form and submit it."""
         self.fields += len(values)
         self.presses += 1
         self.person.fill(
@@ -59,61 +59,61 @@ class Hand:
         return self.slack.wait_until(new)
 
     def _messages(self, before):
-        """Return what is new, or says something else now."""
-        found = self.person.messages(CHANNEL)
-        return [m for m in found if (m.ts, m.text) not in before]
+        """Return the new and edited messages."""
+        messages = self.person.messages(CHANNEL)
+        return [m for m in messages if (m.ts, m.text) not in before]
 
 
-def share_an_idea(hand):
-    hand.press(hand.type("/sig", SCREEN), "Share a practice")
-    hand.send(
+def share_an_idea(user):
+    user.press(user.type("/sig", SCREEN), "Share a practice")
+    user.send(
         "has been shared as an idea",
         **{"What do you do?": "Nurses call patients at home"},
     )
 
 
-def answer_a_poll(hand):
-    hand.press(hand.type("/sig", SCREEN), "Vote")
-    first = next(b for b in hand.person.view["blocks"] if b["type"] == "input")
-    hand.send("Thank you", **{first["label"]["text"]: "Yes"})
+def answer_a_poll(user):
+    user.press(user.type("/sig", SCREEN), "Vote")
+    first = next(b for b in user.person.view["blocks"] if b["type"] == "input")
+    user.send("Thank you", **{first["label"]["text"]: "Yes"})
 
 
-def say_yes_to_a_meeting(hand):
-    hand.press(hand.type("/sig", SCREEN), "Attending", "You're attending")
+def say_yes_to_a_meeting(user):
+    user.press(user.type("/sig", SCREEN), "Attending", "You're attending")
 
 
-def find_a_practice(hand):
-    hand.type("/practice find prescriptions", "P-")
+def find_a_practice(user):
+    user.type("/practice find prescriptions", "P-")
 
 
-def see_what_i_owe(hand):
-    hand.type("/sig", "*Needs your attention*")
+def see_what_i_owe(user):
+    user.type("/sig", "*Needs your attention*")
 
 
-def say_that_it_is_done(hand):
-    hand.press(hand.type("/sig", SCREEN), "Done", "is done")
+def say_that_it_is_done(user):
+    user.press(user.type("/sig", SCREEN), "Done", "is done")
 
 
-def schedule_the_monthly_call(hand):
-    hand.type("/meeting schedule")
+def schedule_the_monthly_call(user):
+    user.type("/meeting schedule")
     day = (system_clock() + timedelta(days=40)).date().isoformat()
-    hand.send(**{"Date (or first date of the series)": day, "Start time": "11:00"})
-    hand.send("has been scheduled")
+    user.send(**{"Date (or first date of the series)": day, "Start time": "11:00"})
+    user.send("has been scheduled")
 
 
-def ask_for_a_date(hand):
-    hand.type("/meeting poll")
-    hand.send("*Poll 2: Board*", **{"Meeting title": "Board"})
+def ask_for_a_date(user):
+    user.type("/meeting poll")
+    user.send("*Poll 2: Board*", **{"Meeting title": "Board"})
 
 
-def call_for_practices(hand):
-    hand.type("/sig ask practices about remote monitoring")
-    hand.send()
-    hand.send("*Survey for all clusters:*")
+def call_for_practices(user):
+    user.type("/sig ask practices about remote monitoring")
+    user.send()
+    user.send("*Survey for all clusters:*")
 
 
-def draft_the_paper(hand):
-    hand.type("/whitepaper draft", "*Edition")
+def draft_the_paper(user):
+    user.type("/whitepaper draft", "*Edition")
 
 
 TASKS = {
@@ -138,13 +138,13 @@ def stage(tmp_path_factory):
 
 
 @pytest.mark.parametrize("task", TASKS, ids=lambda task: task.__name__)
-def test_it_takes_three_presses_at_most(stage, task):
-    hand = Hand(stage, TASKS[task])
+def test_task_needs_at_most_three_clicks_and_fields(stage, task):
+    user = Hand(stage, TASKS[task])
 
-    task(hand)
+    task(user)
 
     print(  # noqa: T201 - for whoever asks with -s
-        f"{task.__name__:26} {hand.presses} presses, {hand.fields} fields"
+        f"{task.__name__:26} {user.presses} presses, {user.fields} fields"
     )
-    assert hand.presses <= MOST_PRESSES
-    assert hand.fields <= MOST_FIELDS
+    assert user.presses <= MOST_PRESSES
+    assert user.fields <= MOST_FIELDS

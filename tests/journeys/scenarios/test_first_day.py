@@ -54,11 +54,11 @@ def slides(title, place):
 
 
 class Day:
-    """The empty workspace, and what its people do in it."""
+    """Drives the users of an empty workspace."""
 
     def __init__(self, stage):
         self.stage, self.slack = stage, stage.slack
-        people = (stage.person(each.user_id) for each in first_day.PEOPLE)
+        people = (stage.person(character.user_id) for character in first_day.PEOPLE)
         self.chair, self.bruno, self.clara, self.david, self.eva, _ = people
 
     def form(self, person, callback_id):
@@ -108,18 +108,24 @@ class Day:
 
     def share(self, person, title):
         self.type(person, "/practice")
-        said = {"title": title, "what": "We call people.", "result": "Fewer come back."}
-        self.submit(person, "practice_idea", said | PRINT)
+        values = {
+            "title": title,
+            "what": "We call people.",
+            "result": "Fewer come back.",
+        }
+        self.submit(person, "practice_idea", values | PRINT)
 
     def paper(self, *passages):
-        def found():
+        def drafts():
             files = (f for m in self.chair.messages(CHANNEL) for f in m.files)
             texts = (self.chair.download(f) for f in files if f.name.endswith(".md"))
             return [
-                e for e in map(bytes.decode, texts) if all(p in e for p in passages)
+                text
+                for text in map(bytes.decode, texts)
+                if all(p in text for p in passages)
             ]
 
-        return self.slack.wait_until(found)[-1]
+        return self.slack.wait_until(drafts)[-1]
 
 
 @pytest.fixture
@@ -137,7 +143,7 @@ def day(empty):
     return empty
 
 
-def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
+def test_practices_from_five_sources_reach_first_draft(empty):
     day, chair = empty, empty.chair
     checklist = day.set_up()
     chair.press(checklist, "Schedule")
@@ -162,19 +168,19 @@ def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
         "A second opinion for nurses": "Kiel, Germany",
         "Fewer journeys to the clinic": "Braga, Portugal",
     }
-    typed, pasted, in_word, in_pdf, in_slides = places
+    in_form, pasted, in_word, in_pdf, in_slides = places
 
     day.type(day.bruno, "/practice")
     form = day.form(day.bruno, "practice_idea")
     assert asked_in(form) == ["title", "what", "where", "result", "publish"]
     assert not form["state"]["values"]["publish"]["value"]["selected_options"]
-    said = {
-        "title": typed,
+    values = {
+        "title": in_form,
         "what": "We call.",
-        "where": places[typed],
+        "where": places[in_form],
         "result": "Good",
     }
-    day.submit(day.bruno, "practice_idea", said | PRINT)
+    day.submit(day.bruno, "practice_idea", values | PRINT)
     lines = (pasted, f"Location: {places[pasted]}", *map("\n".join, SECTIONS))
     day.clara.say(day.direct(day.clara), "\n".join(lines))
     day.clara.press(day.told(day.clara, "looks like a practice"), "Check and share")
@@ -192,25 +198,25 @@ def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
     paper = day.paper(*places)
     headings = [line for line in paper.splitlines() if line.startswith("#")]
     for title, place in places.items():
-        assert any(title in each for each in headings), title
+        assert any(title in heading for heading in headings), title
         assert place in paper
     assert "Get started" not in str(day.home(chair, "Confirm cluster"))
     day.type(chair, "/sig", "ask list")
     day.stage.answer(chair, "3 of 3")
     everything = [*chair.messages(CHANNEL), *chair.direct_messages()]
     everything += day.bruno.direct_messages()
-    assert "reviewer" not in str([(e.text, e.blocks) for e in everything]).lower()
+    assert "reviewer" not in str([(m.text, m.blocks) for m in everything]).lower()
 
 
-def test_home_and_the_command_show_the_same_inbox(day):
+def test_home_and_review_command_show_same_inbox(day):
     day.share(day.bruno, "Calls after discharge")
 
     day.type(day.chair, "/practice", "review")
 
-    listed = day.stage.answer(day.chair, "Needs your decision")
+    inbox = day.stage.answer(day.chair, "Needs your decision")
     home = day.home(day.chair, "Calls after discharge")
     for part in ("(2)", "Calls after discharge", "Example Health Porto", "no vote yet"):
-        assert part in listed.text
+        assert part in inbox.text
         assert part in str(home)
     day.chair.press(home, "Confirm cluster")
     day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
@@ -218,7 +224,7 @@ def test_home_and_the_command_show_the_same_inbox(day):
     day.told(day.bruno, "has been accepted")
 
 
-def test_the_chairs_own_correction_is_printed_without_a_further_step(day):
+def test_chair_edit_is_printed_without_approval(day):
     day.share(day.bruno, "Cals after discharge")
     day.chair.press(day.stage.message(day.chair, "has been submitted"), "Accept")
     day.told(day.bruno, "has been accepted")
@@ -232,7 +238,7 @@ def test_the_chairs_own_correction_is_printed_without_a_further_step(day):
     assert "Cals" not in day.paper("Calls after discharge")
 
 
-def test_a_text_after_the_command_fills_in_the_form_and_is_kept_whole(day):
+def test_command_text_prefills_form_untruncated(day):
     story = " ".join(f"Sentence {number} about the pilot." for number in range(400))
 
     day.type(day.bruno, "/practice", f"Review of medication at home\n{story}")
@@ -243,7 +249,7 @@ def test_a_text_after_the_command_fills_in_the_form_and_is_kept_whole(day):
     assert typed_in(form, "where") == "Portugal"
 
 
-def test_a_link_becomes_the_address_of_a_practice(day):
+def test_pasted_link_becomes_practice_link(day):
     link = "https://projects.example.org/wound-care"
 
     day.bruno.say(day.direct(day.bruno), link)
@@ -254,7 +260,7 @@ def test_a_link_becomes_the_address_of_a_practice(day):
     day.stage.answer(day.bruno, "Wound care by video", link)
 
 
-def test_what_is_unclear_is_asked_about_and_not_lost(day):
+def test_unclear_text_prompts_question_and_is_kept(day):
     day.bruno.say(day.direct(day.bruno), UNCLEAR)
 
     question = day.told(day.bruno, "What is this?")
@@ -265,7 +271,7 @@ def test_what_is_unclear_is_asked_about_and_not_lost(day):
 
 
 @pytest.mark.parametrize("is_file", [True, False])
-def test_a_newcomer_joins_and_what_they_sent_is_read(day, is_file):
+def test_newcomer_content_is_read_after_joining(day, is_file):
     eva, title = day.eva, "Wound care by video"
     if is_file:
         eva.upload(day.direct(eva), "care.docx", word_file(title, "Odense, Denmark"))
@@ -278,7 +284,7 @@ def test_a_newcomer_joins_and_what_they_sent_is_read(day, is_file):
     day.told(eva, "looks like a practice", title)
 
 
-def test_a_scanned_pdf_gets_a_sentence_that_says_so(day):
+def test_scanned_pdf_gets_explanation(day):
     picture = typst.compile(b"#rect(width: 10cm, height: 10cm, fill: black)")
 
     day.bruno.upload(day.direct(day.bruno), "scan.pdf", picture)
@@ -286,7 +292,7 @@ def test_a_scanned_pdf_gets_a_sentence_that_says_so(day):
     assert "table" not in day.told(day.bruno, "scan").text
 
 
-def test_the_same_file_again_is_the_same_practice(day):
+def test_reuploaded_file_is_recognised_as_same_practice(day):
     title = "Wound care by video"
     data = word_file(title, "Odense, Denmark")
     day.share_file(day.bruno, "care.docx", data, title)
@@ -296,7 +302,7 @@ def test_the_same_file_again_is_the_same_practice(day):
     day.told(day.bruno, "already shared this as *P-1*")
 
 
-def test_a_survey_opens_from_the_search(day):
+def test_survey_opens_from_search_result(day):
     day.type(day.chair, "/sig", "ask Who runs a voucher scheme?")
     day.submit(day.chair, "call_new", {})
     day.submit(day.chair, "call_send", {})
@@ -308,7 +314,7 @@ def test_a_survey_opens_from_the_search(day):
     day.stage.answer(day.bruno, "Who runs a voucher scheme?", "Answer")
 
 
-def test_only_those_who_may_edit_a_decision_are_offered_to(day):
+def test_edit_decision_button_requires_permission(day):
     day.type(day.chair, "/decision", "We adopt the voucher model")
     day.submit(day.chair, "decision_form", {})
     day.stage.answer(day.chair, "Recorded as D-1")
@@ -319,7 +325,7 @@ def test_only_those_who_may_edit_a_decision_are_offered_to(day):
         assert ("Edit wording" in str(card.blocks)) is may_edit
 
 
-def test_the_first_comment_is_reached_by_buttons(day):
+def test_empty_comment_list_links_to_outline(day):
     day.type(day.bruno, "/whitepaper", "comments")
 
     day.bruno.press(day.stage.answer(day.bruno, "No comments yet"), "Choose a section")
@@ -327,7 +333,7 @@ def test_the_first_comment_is_reached_by_buttons(day):
     day.stage.answer(day.bruno, "White paper outline")
 
 
-def test_a_consultation_has_a_closing_date_by_default(day):
+def test_consultation_has_default_closing_date(day):
     day.type(day.chair, "/whitepaper", "recommend Fund voucher schemes")
     day.submit(day.chair, "recommendation_form", {"addressees": ["eu"]})
     day.chair.press(day.stage.answer(day.chair, "Saved as"), "Consult clusters…")
@@ -337,7 +343,7 @@ def test_a_consultation_has_a_closing_date_by_default(day):
     day.stage.message(day.bruno, "Does your cluster support this recommendation?")
 
 
-def test_a_cluster_that_shares_its_own_practice_is_named_once(day):
+def test_card_names_contributing_cluster_once(day):
     day.share(day.bruno, "Calls after discharge")
     day.stage.answer(day.bruno, "has been sent")
 

@@ -15,14 +15,14 @@ def answer(slack, person, words, channel=CHANNEL):
 
 
 def opened(slack, person):
-    """Return what the form that opens has in its text fields."""
+    """Wait for a form and return the initial values of its fields."""
     slack.wait_until(lambda: person.view is not None)
-    inputs = (each for each in person.view["blocks"] if each["type"] == "input")
-    return {each["block_id"]: each["element"].get("initial_value") for each in inputs}
+    inputs = (b for b in person.view["blocks"] if b["type"] == "input")
+    return {b["block_id"]: b["element"].get("initial_value") for b in inputs}
 
 
-def save(person, **typed):
-    person.fill(typed)
+def save(person, **values):
+    person.fill(values)
     assert person.submit().errors == {}
 
 
@@ -35,17 +35,17 @@ def with_a_practice(slack):
 
 
 def suffixes(message):
-    return [each.name.rpartition(".")[2] for each in message.files]
+    return [file.name.rpartition(".")[2] for file in message.files]
 
 
-def test_a_draft_is_one_message_and_its_check_sets_the_title(slack, convenor):
+def test_draft_is_one_message_and_check_sets_title(slack, convenor):
     chair = slack.person("UCHAIR")
     draft(slack, chair)
 
     message = answer(slack, chair, "*Edition 0.1*")
-    thread = [each for each in chair.messages(CHANNEL) if each.thread_ts == message.ts]
+    thread = [m for m in chair.messages(CHANNEL) if m.thread_ts == message.ts]
     assert suffixes(message) == ["pdf", "docx", "md"]
-    assert [suffixes(each) for each in thread if each.ts != message.ts] == [["html"]]
+    assert [suffixes(m) for m in thread if m.ts != message.ts] == [["html"]]
     assert not seen(chair, CHANNEL, "Creating a draft")
 
     check = answer(slack, chair, "Editor's check")
@@ -61,7 +61,7 @@ def test_a_draft_is_one_message_and_its_check_sets_the_title(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_summary_and_a_theme_are_written_from_their_composed_text(slack, convenor):
+def test_summary_and_theme_editors_start_from_generated_text(slack, convenor):
     chair = with_a_practice(slack)
     draft(slack, chair)
 
@@ -83,7 +83,7 @@ def test_the_summary_and_a_theme_are_written_from_their_composed_text(slack, con
     assert slack.complaints == []
 
 
-def test_a_sentence_becomes_a_recommendation_and_gets_its_evidence(slack, convenor):
+def test_recommendation_is_adopted_given_evidence_and_published(slack, convenor):
     chair, member = with_a_practice(slack), slack.person("UOTHER")
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER, "EE")
 

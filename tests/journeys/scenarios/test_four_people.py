@@ -17,7 +17,7 @@ from support.scenarios_reviews import (
 )
 
 CHANGES = scenarios_reviews.CHANGES | {"names_no_patient": ["names_no_patient"]}
-# What the group has already, shared by the reviewer from Portugal.
+# An existing practice, shared by the reviewer from Portugal.
 KNOWN = {
     "title": "In villages: remote heart checks",
     "summary": "A nurse with a tablet, and a cardiologist on call.",
@@ -35,7 +35,7 @@ def people(slack, convenor):
 
 
 def save_half_and_come_back(slack, author):
-    """Begin, save, and go on from the list of one's own."""
+    """Start a practice, save it, and reopen it from `/practice mine`."""
     open_form(slack, author, channel=CHANNEL)
     author.fill(STEP_1)
     author.fill({"title": "Half a title"})
@@ -51,7 +51,7 @@ def save_half_and_come_back(slack, author):
 
 
 def send_it_as_new(slack, author):
-    """Finish it, see what it looks like, and say that it is another one."""
+    """Finish the form, and confirm that it is no duplicate."""
     author.fill({"title": STEP_1["title"]})
     assert author.submit().errors == {}
     author.fill(STEP_2)
@@ -64,7 +64,7 @@ def send_it_as_new(slack, author):
 
 
 def resubmit(slack, author, evidence):
-    """Open the form at the field that was asked about, and send the new text."""
+    """Open the form at the field with the reviewer's comment, and resubmit."""
     author.press(told(author, "have requested changes")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
     field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
@@ -82,11 +82,11 @@ def edit(slack, author, evidence):
 
 
 def compare(slack, person):
-    """Return what the comparison shows of the two last versions."""
+    """Return the comparison of the last two versions."""
     open_form(slack, person, channel=CHANNEL, text="compare P-2")
-    shown = str(person.view["blocks"])
+    blocks = str(person.view["blocks"])
     person.close_view()
-    return shown
+    return blocks
 
 
 def withdraw(slack, author):
@@ -96,14 +96,14 @@ def withdraw(slack, author):
     slack.wait_until(lambda: seen(author, CHANNEL, "*P-2* has been withdrawn"))
 
 
-def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, people):
+def test_practice_lifecycle_from_draft_to_withdrawal(slack, convenor, people):
     chair, author, denmark, portugal = people
     share(slack, portugal, channel=CHANNEL, step_1=STEP_1 | KNOWN)
     slack.wait_until(lambda: seen(portugal, CHANNEL, "has been sent", "P-1"))
 
     save_half_and_come_back(slack, author)
     send_it_as_new(slack, author)
-    # Denmark was asked about P-1 already.
+    # Denmark has already been asked to review P-1.
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers: Portugal, Denmark."))
     assert stored(convenor, 2).status is PracticeStatus.SUBMITTED
 
@@ -112,7 +112,7 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     )
     slack.wait_until(lambda: told(author, "have requested changes"))
     assert stored(convenor, 2).status is PracticeStatus.CHANGES_REQUESTED
-    assert not told(author, "Denmark")  # who reviewed is not said
+    assert not told(author, "Denmark")  # reviewers are anonymous
 
     resubmit(slack, author, "412 checks in 2025, since January 2024.")
     assert stored(convenor, 2).status is PracticeStatus.SUBMITTED
@@ -134,9 +134,9 @@ def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, pe
     assert "412 checks in 2025, since" in printed(convenor)
     assert "500 checks" not in printed(convenor)
 
-    changed = compare(slack, chair)
-    assert "500 " in changed
-    assert "412 " in changed
+    diff = compare(slack, chair)
+    assert "500 " in diff
+    assert "412 " in diff
 
     withdraw(slack, author)
     assert stored(convenor, 2).status is PracticeStatus.WITHDRAWN

@@ -20,15 +20,15 @@ PINGS = ("<!channel", "<!here", "<!everyone", "<!subteam", "<@U123", "<javascrip
 
 
 def typed_in_the_form(entry):
-    """Return the sets of fields that this entry types into a practice's form."""
+    """Return the practice form values that an entry contains."""
     forms = []
-    for each in entry["inputs"]:
-        kind, _, name = each["target"].partition(".")
-        if kind == "practice" and each["source"] == "modal":
+    for item in entry["inputs"]:
+        kind, _, name = item["target"].partition(".")
+        if kind == "practice" and item["source"] == "modal":
             if not forms or name in forms[-1]:
                 forms.append({})
-            # Slack's client keeps no line break in an input of one line.
-            lines = each["value"] if name == "description" else each["value"].split()
+            # Slack's client drops line breaks in single-line inputs.
+            lines = item["value"] if name == "description" else item["value"].split()
             forms[-1][name] = lines if isinstance(lines, str) else " ".join(lines)
     return forms
 
@@ -41,15 +41,15 @@ HOSTILE = [
 
 
 @pytest.mark.parametrize(("entry", "form"), HOSTILE)
-def test_hostile_text_reaches_nobody_as_markup(slack, convenor, entry, form):
+def test_hostile_text_is_never_rendered_as_markup(slack, convenor, entry, form):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    refused = set()
+    too_long = set()
     for name, value in form.items():
         if len(value) > 1500 or (name == "organisation" and len(value) > 150):
-            refused.add(name)
-    accepted = {name: value for name, value in form.items() if name not in refused}
+            too_long.add(name)
+    accepted = {name: value for name, value in form.items() if name not in too_long}
     open_form(slack, member, channel=CHANNEL)
-    for name in refused:
+    for name in too_long:
         with pytest.raises(ClientRefusalError):
             member.fill({name: form[name]})
     member.fill(STEP_1 | accepted)
@@ -61,16 +61,16 @@ def test_hostile_text_reaches_nobody_as_markup(slack, convenor, entry, form):
     chair.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "waiting for approval"))
 
-    shown = "\n".join(
+    output = "\n".join(
         text
         for published in slack.workspace.published
         if published.kind in {"message", "ephemeral"}
         for text in mrkdwn_texts(published.body)
     )
     for pattern in entry["checks"].get("slack_must_not_match", ()):
-        assert not re.search(pattern, shown)
-    assert not any(ping in shown for ping in PINGS)
-    assert max(map(len, shown.split("\n"))) <= 3000 + 200
+        assert not re.search(pattern, output)
+    assert not any(ping in output for ping in PINGS)
+    assert max(map(len, output.split("\n"))) <= 3000 + 200
 
 
 def mrkdwn_texts(value):
@@ -87,7 +87,7 @@ def mrkdwn_texts(value):
             yield from mrkdwn_texts(part)
 
 
-def test_characters_that_databases_refuse_are_dropped(slack, convenor):
+def test_control_characters_are_dropped_from_title(slack, convenor):
     member = slack.person("UMEMBER")
     odd = "A\u0000B\u202eC\u200b\ufeff end"
 
@@ -96,7 +96,7 @@ def test_characters_that_databases_refuse_are_dropped(slack, convenor):
 
 
 @pytest.mark.parametrize("value", ["", " ", "\u200b\t", "\u00ad"])
-def test_a_title_of_nothing_is_asked_for_again(slack, convenor, value):
+def test_blank_title_is_rejected(slack, convenor, value):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"title": value})
@@ -109,7 +109,7 @@ def read_only(connection, _):
 
 
 def full(connection, _):
-    """Fill every page of the file and allow no further one."""
+    """Fill the database file and stop it from growing."""
     pages = connection.execute("PRAGMA page_count").fetchone()[0]
     connection.execute(f"PRAGMA max_page_count = {pages + 8}")
     connection.execute("CREATE TABLE IF NOT EXISTS filler (blob)")
@@ -126,11 +126,11 @@ def full(connection, _):
         pytest.param(full, "disk is full", id="full"),
     ],
 )
-def test_a_database_that_refuses_keeps_the_form_open(
+def test_database_write_error_keeps_form_open(
     slack, convenor, settings, spoil, sentence
 ):
     member = slack.person("UMEMBER")
-    long_text = "€" * 1500  # more bytes than a page of the file holds
+    long_text = "€" * 1500  # larger than a database page
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"description": long_text})
     engine = convenor.deps.db._engine
@@ -143,9 +143,9 @@ def test_a_database_that_refuses_keeps_the_form_open(
         engine.dispose()
         empty_again(settings)
 
-    (said,) = outcome.errors.values()
-    assert said.startswith("Nothing was saved:")
-    assert sentence in said
+    (message,) = outcome.errors.values()
+    assert message.startswith("Nothing was saved:")
+    assert sentence in message
     assert typed_in(member.view, "description") == long_text
     assert member.submit().errors == {}
 
@@ -157,34 +157,34 @@ def empty_again(settings):
         connection.commit()
 
 
-def test_a_locked_database_is_said_before_slack_gives_up(slack, convenor, settings):
+def test_locked_database_is_reported_before_slack_timeout(slack, convenor, settings):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
     path = settings.database_url.removeprefix("sqlite:///")
-    holding = sqlite3.connect(path, isolation_level=None)
-    holding.execute("BEGIN IMMEDIATE")
+    blocker = sqlite3.connect(path, isolation_level=None)
+    blocker.execute("BEGIN IMMEDIATE")
 
     outcome = member.submit()
-    holding.execute("ROLLBACK")
-    holding.close()
+    blocker.execute("ROLLBACK")
+    blocker.close()
 
-    (said,) = outcome.errors.values()
-    assert said.startswith("Nothing was saved: the database is busy.")
+    (message,) = outcome.errors.values()
+    assert message.startswith("Nothing was saved: the database is busy.")
     assert member.submit().errors == {}
 
 
-def test_a_problem_with_a_button_is_shown_in_the_form(slack, convenor, settings):
+def test_button_error_is_shown_in_form(slack, convenor, settings):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Typed with care"})
     path = settings.database_url.removeprefix("sqlite:///")
-    with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as holding:
-        holding.execute("BEGIN IMMEDIATE")
+    with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as blocker:
+        blocker.execute("BEGIN IMMEDIATE")
         member.press(member.view, "Save and finish later")
         slack.wait_until(lambda: "Nothing was saved" in str(member.view))
 
-    typed = member.view["state"]["values"]["title"]["value"]["value"]
-    assert typed == "Typed with care"
+    title = member.view["state"]["values"]["title"]["value"]["value"]
+    assert title == "Typed with care"
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "has been saved" in str(member.view))

@@ -11,7 +11,7 @@ from support.scenarios_forms import STEP_1, open_form, seen, share
 CHANNEL = "CSIG"
 
 
-def test_a_guest_is_told_whom_to_ask(slack, convenor):
+def test_guest_is_told_to_ask_for_invitation(slack, convenor):
     guest = slack.person("UGUEST")
 
     guest.command("/practice", channel=CHANNEL)
@@ -21,7 +21,7 @@ def test_a_guest_is_told_whom_to_ask(slack, convenor):
     assert seen(slack.person("UMEMBER"), CHANNEL, "Guests") == []
 
 
-def test_a_stranger_presses_every_button_and_nothing_changes(slack, convenor):
+def test_outsider_clicks_change_nothing(slack, convenor):
     stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
     share(slack, slack.person("UMEMBER"), channel=CHANNEL)
     slack.wait_until(lambda: seen(stranger, CHANNEL, "has been submitted"))
@@ -38,7 +38,7 @@ def test_a_stranger_presses_every_button_and_nothing_changes(slack, convenor):
     slack.wait_until(lambda: slack.said("waiting for approval"))
 
 
-def test_a_member_cannot_accept(slack, convenor):
+def test_member_cannot_accept_practice(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
@@ -47,7 +47,7 @@ def test_a_member_cannot_accept(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "editors can accept a practice"))
 
 
-def test_a_double_click_on_accept_is_answered_the_same_twice(slack, convenor):
+def test_double_click_on_accept_notifies_author_once(slack, convenor):
     chair = slack.person("UCHAIR")
     share(slack, slack.person("UMEMBER"), channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
@@ -63,7 +63,7 @@ def test_a_double_click_on_accept_is_answered_the_same_twice(slack, convenor):
     assert len(slack.person("UMEMBER").direct_messages()) == 1
 
 
-def test_a_practice_for_members_only_is_not_named_in_the_channel(slack, convenor):
+def test_members_only_practice_is_not_named_in_channel(slack, convenor):
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -82,7 +82,7 @@ def test_a_practice_for_members_only_is_not_named_in_the_channel(slack, convenor
     assert STEP_1["title"] not in str(guest.messages(CHANNEL))
 
 
-def test_a_channel_of_no_group_says_how_to_set_one_up(slack, convenor):
+def test_channel_without_group_suggests_setup(slack, convenor):
     member = slack.person("UNEW")
 
     member.command("/practice", channel="CELSE")
@@ -91,7 +91,7 @@ def test_a_channel_of_no_group_says_how_to_set_one_up(slack, convenor):
     assert "/sig setup" in seen(member, "CELSE", "set up")[0].text
 
 
-def test_elsewhere_a_member_reaches_the_only_group_they_are_in(slack, convenor):
+def test_other_channel_falls_back_to_only_group(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "No one has shared a practice yet"))
@@ -102,7 +102,7 @@ def test_elsewhere_a_member_reaches_the_only_group_they_are_in(slack, convenor):
 
 
 @pytest.mark.parametrize("error", ["internal_error", "missing_scope", "ratelimited"])
-def test_while_slack_does_not_say_who_it_is_nobody_is_let_in(slack, convenor, error):
+def test_failed_profile_lookup_denies_access(slack, convenor, error):
     guest = slack.person("UGUEST")
     slack.faults.refuse(error, method="users.info")
 
@@ -114,7 +114,7 @@ def test_while_slack_does_not_say_who_it_is_nobody_is_let_in(slack, convenor, er
     assert guest.view is None
 
 
-def test_a_form_that_is_still_open_lets_nobody_back_in(slack, convenor):
+def test_removed_member_cannot_submit_open_form(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -128,7 +128,7 @@ def test_a_form_that_is_still_open_lets_nobody_back_in(slack, convenor):
     assert "no longer in this group" in " ".join(outcome.errors.values())
 
 
-def test_the_first_submission_after_a_start_does_not_wait_for_slack(slack, start):
+def test_submission_after_restart_does_not_wait_for_auth_test(slack, start):
     member = slack.person("UMEMBER")
     convenor = start()
     open_form(slack, member, channel=CHANNEL)
@@ -143,7 +143,7 @@ def test_the_first_submission_after_a_start_does_not_wait_for_slack(slack, start
 @pytest.mark.parametrize(
     "method", ["users.info", "chat.postEphemeral", "chat.update", "views.update"]
 )
-def test_a_slack_without_a_method_still_serves(slack, convenor, method):
+def test_practice_flow_works_without_optional_slack_method(slack, convenor, method):
     slack.installation.methods_off.add(method)
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
@@ -153,7 +153,7 @@ def test_a_slack_without_a_method_still_serves(slack, convenor, method):
     slack.wait_until(lambda: "has been accepted" in str(member.direct_messages()))
 
 
-def test_variables_of_oauth_do_not_take_the_token_away(slack, settings, monkeypatch):
+def test_oauth_environment_variables_do_not_enable_oauth(slack, settings, monkeypatch):
     monkeypatch.setenv("SLACK_CLIENT_ID", "1.2")
     monkeypatch.setenv("SLACK_CLIENT_SECRET", "hush")
 
@@ -165,7 +165,7 @@ def test_variables_of_oauth_do_not_take_the_token_away(slack, settings, monkeypa
     convenor.close()
 
 
-def test_nothing_starts_before_start(slack, settings):
+def test_build_makes_no_slack_calls(slack, settings):
     convenor = composition.build(settings)
 
     assert slack.calls == []

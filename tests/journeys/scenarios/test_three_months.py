@@ -22,8 +22,8 @@ START = datetime(2027, 1, 4, 9, tzinfo=UTC)
 DAYS = 91
 HOURS = (9, 16)
 MOST_A_MONTH = 8
-# Outbox keys of the invitation and of what is assigned to somebody: their actions,
-# and a chair's decisions, minutes and overdue actions.
+# Outbox keys that the weekly limit exempts: the invitation and assigned work (actions,
+# and a chair's decisions, minutes and overdue actions).
 ASKED = re.compile(r"welcome:|action:|proposal:|meeting:\d+:(notes|carried):")
 JANUARY = """Monthly call, 12 January 2027
 Present: Anna, Bruno, Clara
@@ -55,7 +55,7 @@ class Months:
 
     def __init__(self, stage, clock):
         self.stage, self.slack, self.clock = stage, stage.slack, clock
-        self.people = [stage.person(each.user_id) for each in first_day.PEOPLE[:5]]
+        self.people = [stage.person(c.user_id) for c in first_day.PEOPLE[:5]]
         self.chair, self.bruno, self.clara, self.david, self.eva = self.people
 
     def submit(self, person, callback_id, values):
@@ -75,24 +75,26 @@ class Months:
         while chair.view is not None:
             assert chair.submit().errors == {}
         chair.press(checklist, "Invite")
-        for person, who in zip(self.people[1:4], first_day.PEOPLE[1:], strict=False):
+        for person, character in zip(
+            self.people[1:4], first_day.PEOPLE[1:], strict=False
+        ):
             person.press(self.told(person, "Welcome to"), "Start")
             self.submit(person, "members_welcome", {"cluster": "unlisted"})
-            cluster = {"name": who.cluster, "country": who.country}
+            cluster = {"name": character.cluster, "country": character.country}
             self.submit(person, "members_not_listed", cluster)
-            asked = self.told(chair, "has joined", who.cluster)
-            chair.press(asked, "Confirm cluster")
+            request = self.told(chair, "has joined", character.cluster)
+            chair.press(request, "Confirm cluster")
             self.slack.wait_until(lambda: not self.unconfirmed())
 
     def unconfirmed(self):
         return [
-            e
-            for e in self.chair.direct_messages()
-            if "has joined" in e.text and "Confirm cluster" in str(e.blocks)
+            m
+            for m in self.chair.direct_messages()
+            if "has joined" in m.text and "Confirm cluster" in str(m.blocks)
         ]
 
     def remind(self):
-        """The chair has those who have not replied reminded, within the same limit."""
+        """Send the chair's RSVP reminder, which counts towards the same limit."""
         before = len(self.chair.messages(CHANNEL))
         self.chair.command("/meeting", "remind", channel=CHANNEL)
         self.slack.wait_until(lambda: len(self.chair.messages(CHANNEL)) > before)
@@ -101,7 +103,7 @@ class Months:
         return self.stage.newest(person.direct_messages, *parts)
 
     def until(self, day):
-        """Let the bot work twice a day, up to the evening of a day."""
+        """Run the bot's jobs twice a day, up to the end of ``day``."""
         end = datetime.fromisoformat(day).replace(hour=23, tzinfo=UTC)
         for days in range(DAYS):
             for hour in HOURS:
@@ -111,7 +113,7 @@ class Months:
                     self.stage.tick()
 
     def send_notes(self, text, ref):
-        """One paste into the bot's question, and one press."""
+        """Paste notes in reply to the bot's request, and save them."""
         self.told(self.chair, "Do you have notes from", ref)
         self.chair.say(self.slack.workspace.direct_channel(self.chair.id).id, text)
         preview = self.told(self.chair, "Check the minutes", ref)
@@ -128,19 +130,19 @@ def months(tmp_path):
 
 
 def received(person):
-    """Return the week, outbox key and buttons of what the bot sent on its own."""
+    """Return (week, outbox key, has buttons) for each message from the outbox."""
     return [
         (
-            datetime.fromtimestamp(float(each.ts), UTC).isocalendar().week,
-            each.metadata["event_payload"]["key"],
-            '"button"' in json.dumps(each.blocks),
+            datetime.fromtimestamp(float(m.ts), UTC).isocalendar().week,
+            m.metadata["event_payload"]["key"],
+            '"button"' in json.dumps(m.blocks),
         )
-        for each in person.direct_messages()
-        if each.metadata and "key" in each.metadata["event_payload"]
+        for m in person.direct_messages()
+        if m.metadata and "key" in m.metadata["event_payload"]
     ]
 
 
-def test_nobody_is_flooded_in_three_months(months):
+def test_direct_messages_stay_within_limits_for_three_months(months):
     months.set_up()
     months.until("2027-01-06")
     months.remind()
@@ -159,8 +161,8 @@ def test_nobody_is_flooded_in_three_months(months):
         messages = received(person)
         kinds = Counter(key.partition(":")[0] for _, key, _ in messages)
         print(person.user.real_name, len(messages), dict(kinds))  # noqa: T201
-        unasked = Counter(week for week, key, _ in messages if not ASKED.match(key))
-        assert max(unasked.values(), default=0) <= 1
+        unsolicited = Counter(week for week, key, _ in messages if not ASKED.match(key))
+        assert max(unsolicited.values(), default=0) <= 1
         assert all(buttons or ASKED.match(key) for _, key, buttons in messages)
         assert len(messages) <= 3 * MOST_A_MONTH
 

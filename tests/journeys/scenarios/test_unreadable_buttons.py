@@ -13,34 +13,34 @@ UNREADABLE = (ValueError, OverflowError, IndexError)
 
 
 @pytest.fixture
-def floor(slack, convenor):
+def harness(slack, convenor):
     share(slack, slack.person("UMEMBER"), channel=CHANNEL)
     slack.wait_until(lambda: slack.person("UCHAIR").messages(CHANNEL))
     return Floor(slack, convenor, scene=None)
 
 
 @pytest.mark.parametrize("value", VALUES)
-def test_no_button_fails_because_of_what_it_says(floor, convenor, caplog, value):
-    chair = floor.slack.person("UCHAIR")
-    for action_id in sorted(floor.bound.actions):
-        floor.forge_press(chair, action_id, Pressed(value, FORM))
+def test_malformed_button_value_raises_no_parse_error(harness, convenor, caplog, value):
+    chair = harness.slack.person("UCHAIR")
+    for action_id in sorted(harness.bound.actions):
+        harness.forge_press(chair, action_id, Pressed(value, FORM))
 
     convenor.close()
 
     errors = [record for record in caplog.records if record.name == "bot.slack.replies"]
     failed = [
-        each.exc_info[1]
-        for each in errors
-        if each.levelname == "ERROR" and each.exc_info
+        record.exc_info[1]
+        for record in errors
+        if record.levelname == "ERROR" and record.exc_info
     ]
-    assert [each for each in failed if isinstance(each, UNREADABLE)] == []
+    assert [error for error in failed if isinstance(error, UNREADABLE)] == []
 
 
-def test_a_button_that_is_not_understood_says_so(floor):
-    chair = floor.slack.person("UCHAIR")
+def test_malformed_button_says_it_no_longer_works(harness):
+    chair = harness.slack.person("UCHAIR")
 
-    (said, *_) = floor.told(
-        chair, lambda: floor.forge_press(chair, "practice_compare", Pressed("x"))
+    (reply, *_) = harness.told(
+        chair, lambda: harness.forge_press(chair, "practice_compare", Pressed("x"))
     )
 
-    assert "This button no longer works" in said
+    assert "This button no longer works" in reply

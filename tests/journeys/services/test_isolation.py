@@ -1,8 +1,7 @@
 """No row of one group is ever visible to another one, or changed by it.
 
-Two groups are in one workspace; a third has the name of the first in another one. Every
-use case of the table in ``who_may`` is called, so a new one is covered by its line
-there.
+Two groups share a workspace; a third, in another workspace, has the same name as the
+first. Every use case in the ``who_may`` table is called, so adding one there covers it.
 """
 
 import shutil
@@ -41,7 +40,7 @@ CALLED = [
     if not isinstance(case.asks, Helper | Step)
 ]
 ROLES = ("chair", "external")
-# Lists of codes and ids, in which there are no words to look for.
+# Columns with lists of codes and ids, which cannot hold a marker word.
 CODES = {
     "comment_window.sections",
     "former_member.place",
@@ -68,47 +67,47 @@ def stage(migrated_sqlite, tmp_path_factory):
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
     scenes = three_groups.three(database)
-    made = walking.Stage(scenes[0], path)
-    made.scenes = scenes
+    stage = walking.Stage(scenes[0], path)
+    stage.scenes = scenes
     with database.read() as session:
-        made.ledger = three_groups.Ledger(session.connection())
-    yield made
-    made.close()
+        stage.ledger = three_groups.Ledger(session.connection())
+    yield stage
+    stage.close()
 
 
 @pytest.fixture
 def scenes(stage):
-    """The three groups, as they were built."""
+    """The three groups, reset to their initial state."""
     stage.set()
     return stage.scenes
 
 
-def assert_only_of(scene, scenes, shown):
-    """Let pass what has words of this group and of no other one."""
+def assert_only_of(scene, scenes, text):
+    """Assert that the text has no other group's marker word."""
     for other in scenes:
         if other is not scene:
-            assert other.word not in shown
+            assert other.word not in text
 
 
-def test_every_column_for_words_has_some_of_each_group(scenes):
+def test_every_text_column_has_marker_of_each_group(scenes):
     for scene in scenes:
         assert three_groups.unmarked(scene.database, scene) - CODES == set()
 
 
 @pytest.mark.parametrize(("name", "case"), CALLED)
-def test_a_use_case_shows_nothing_of_another_group(stage, scenes, name, case):
+def test_use_case_does_not_leak_or_change_other_group(stage, scenes, name, case):
     scene = scenes[0]
     for role in ROLES:
-        found, refused = walking.outcome(USE_CASES[name], case, scene, role)
+        result, error = walking.outcome(USE_CASES[name], case, scene, role)
 
-        assert_only_of(scene, scenes, f"{found!r} {refused}")
+        assert_only_of(scene, scenes, f"{result!r} {error}")
         if stage.is_touched():
             assert touched(stage) <= {scene.sig.id}
             stage.set()
 
 
 def touched(stage):
-    """Return the groups whose rows are not as they were built."""
+    """Return the ids of the groups whose rows have changed."""
     with stage.scene.database.read() as session:
         return stage.ledger.touched(session.connection())
 
@@ -130,26 +129,26 @@ def touched(stage):
         """,
     ],
 )
-def test_a_row_that_changes_goes_or_comes_is_of_its_group(stage, scenes, change):
-    for theirs in scenes:
-        with theirs.database.begin() as session:
-            about = {"practice": theirs.ids.accepted}
-            session.connection().execute(sa.text(change), about)
+def test_ledger_attributes_changed_row_to_its_group(stage, scenes, change):
+    for scene in scenes:
+        with scene.database.begin() as session:
+            params = {"practice": scene.ids.accepted}
+            session.connection().execute(sa.text(change), params)
 
-        assert touched(stage) == {theirs.sig.id}
+        assert touched(stage) == {scene.sig.id}
         stage.set()
 
 
 @pytest.mark.parametrize(("name", "case"), CALLED)
-def test_ids_of_another_group_lead_nowhere(stage, scenes, name, case):
+def test_ids_of_other_group_are_refused(stage, scenes, name, case):
     if case.shared:
         return
-    for theirs in scenes[1:]:
-        assert trespass(USE_CASES[name], case, scenes[0], theirs) is None
+    for other in scenes[1:]:
+        assert trespass(USE_CASES[name], case, scenes[0], other) is None
         assert stage.changes() == []
 
 
-def test_a_use_case_that_forgets_the_group_is_noticed(scenes):
+def test_use_case_without_group_filter_is_detected(scenes):
     def read_any(db, clock, *, caller, practice_id):
         with db.read() as session:
             return practice_rows.by_id(session, practice_id)
@@ -164,82 +163,82 @@ def test_a_use_case_that_forgets_the_group_is_noticed(scenes):
 
     assert trespass(read_any, case, *scenes[:2]) == "found what is somebody else's"
     assert trespass(touch_any, case, *scenes[:2]) == "was not refused"
-    found, _ = walking.outcome(read_any, case, scenes[1], "chair")
+    result, _ = walking.outcome(read_any, case, scenes[1], "chair")
     with pytest.raises(AssertionError):
-        assert_only_of(scenes[0], scenes, repr(found))
+        assert_only_of(scenes[0], scenes, repr(result))
 
 
-def trespass(function, case, mine, theirs):
-    """Return what is wrong when a group is sent arguments of another one."""
-    who, known = mine.callers["chair"], theirs.callers["chair"]
-    arguments = case.arguments(theirs, known)
-    if not names_rows(arguments, case.arguments(mine, who)):
+def trespass(function, case, scene, other):
+    """Call a use case with another group's arguments; describe any leak."""
+    caller, other_caller = scene.callers["chair"], other.callers["chair"]
+    arguments = case.arguments(other, other_caller)
+    if not names_rows(arguments, case.arguments(scene, caller)):
         return None
     try:
-        result = walking.call(function, mine, who, arguments)
+        result = walking.call(function, scene, caller, arguments)
     except ConvenorError as error:
-        return "names them in a refusal" if theirs.word in str(error) else None
+        return "names them in a refusal" if other.word in str(error) else None
     if result:
         return "found what is somebody else's"
-    # A form of theirs is none here; nothing else may end well.
+    # Another group's form nonce is simply unknown here; all else must be refused.
     return None if result is not None or "nonce" in arguments else "was not refused"
 
 
-def names_rows(theirs, mine):
-    """Whether arguments speak of what another group has, by an id or as a value."""
+def names_rows(foreign, local):
+    """Whether the arguments refer to another group's rows, by id or by value."""
     return any(
-        theirs[name] != mine[name]
-        for name in theirs
+        foreign[name] != local[name]
+        for name in foreign
         if name.endswith("_id") or name in {"practice", "plan", "nonce"}
     )
 
 
-@pytest.mark.parametrize("place", range(3))
-def test_exports_and_papers_have_one_group_in_them(scenes, tmp_path, place):
-    scene = scenes[place]
+@pytest.mark.parametrize("index", range(3))
+def test_exports_and_papers_contain_one_group(scenes, tmp_path, index):
+    scene = scenes[index]
     exchange.export(scene.database, scene.sig.id, tmp_path)
     snapshot = whitepaper.snapshot_for_operator(scene.database, scene.sig.id)
     draft = documents.build_draft(snapshot, as_of=clock().date())
     report = reports.read_for(scene.database, clock, sig=scene.sig, year="2021")
     chair = scene.callers["chair"]
     status = walking.call(USE_CASES["overview.status.read"], scene, chair, {})
-    shown = [
+    outputs = [
         *(path.read_text("utf-8") for path in tmp_path.iterdir()),
         draft.markdown,
         f"{report!r} {report_views.summary(report).content()!r}",
         repr(status_views.screen(status).content()),
     ]
 
-    for text in shown:
+    for text in outputs:
         assert_only_of(scene, scenes, text)
-    assert scene.word in shown[0]
+    assert scene.word in outputs[0]
     assert scene.word in draft.markdown
 
 
-@pytest.mark.parametrize("place", range(3))
-def test_every_message_speaks_of_one_group(stage, scenes, place):
-    scene = scenes[place]
-    known = set()
+@pytest.mark.parametrize("index", range(3))
+def test_messages_contain_one_group(stage, scenes, index):
+    scene = scenes[index]
+    kinds = set()
     for message, post in every_message.posts(scene):
         assert_only_of(scene, scenes, repr(post.content()))
-        known.add(message.kind)
+        kinds.add(message.kind)
 
-    assert known == set(MessageKind) - CARRIER_KINDS
+    assert kinds == set(MessageKind) - CARRIER_KINDS
 
 
-def test_whoever_comes_in_sees_the_clusters_of_that_group(scenes):
+def test_newcomer_sees_only_own_groups_clusters(scenes):
     for scene in scenes:
         origin = Origin(
             team_id=scene.team, user_id="UNEWCOMER", channel_id=scene.channel
         )
         arrival = members.arrival(scene.database, origin)
-        found = members.search_clusters(scene.database, origin, "cluster")
+        clusters = members.search_clusters(scene.database, origin, "cluster")
 
-        assert_only_of(scene, scenes, f"{arrival!r} {found!r}")
-        assert scene.word in repr(found)
+        assert_only_of(scene, scenes, f"{arrival!r} {clusters!r}")
+        assert scene.word in repr(clusters)
 
 
-def test_an_account_of_the_same_id_is_a_person_of_each_workspace(scenes):
+def test_same_user_id_is_separate_person_per_workspace(scenes):
     first, _, elsewhere = scenes
     assert first.account("chair") == elsewhere.account("chair")
 
@@ -249,13 +248,13 @@ def test_an_account_of_the_same_id_is_a_person_of_each_workspace(scenes):
             user_id=scene.account("chair"),
             channel_id=scene.channel,
         )
-        found = members.find(scene.database, origin)
+        caller = members.find(scene.database, origin)
 
-        assert found.sig.id == scene.sig.id
-        assert scene.word in found.person.display_name
+        assert caller.sig.id == scene.sig.id
+        assert scene.word in caller.person.display_name
 
 
-def test_an_admin_is_offered_groups_of_their_workspace_only(scenes):
+def test_admin_can_move_only_own_workspaces_groups(scenes):
     admin = setup.Founder(team_id="TTHIRD", user_id="UADMIN", is_admin=True)
 
     assert setup.movable_groups(scenes[0].database, clock, founder=admin) == ()
@@ -270,7 +269,7 @@ def test_an_admin_is_offered_groups_of_their_workspace_only(scenes):
             )
 
 
-def test_a_channel_that_two_workspaces_share_moves_in_one_of_them(stage, scenes):
+def test_shared_channel_id_change_affects_one_workspace(stage, scenes):
     first, _, elsewhere = scenes
     assert first.channel == elsewhere.channel
 
@@ -285,7 +284,7 @@ def test_a_channel_that_two_workspaces_share_moves_in_one_of_them(stage, scenes)
     assert members.find(first.database, origin).sig.id == first.sig.id
 
 
-def test_a_group_that_moves_takes_nothing_of_another_workspace_along(stage, scenes):
+def test_moving_group_leaves_other_workspace_untouched(stage, scenes):
     first, *_ = scenes
     with first.database.begin() as session:
         lost = replace(sig_rows.get(session, first.sig.id), state=SigState.ARCHIVED)

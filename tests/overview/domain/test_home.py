@@ -20,7 +20,7 @@ MET = AttendanceForecast(coming=frozenset("abc"), silent=frozenset("d"), needed=
 
 
 @given(st.sampled_from(list(SIZES)), st.integers(), st.integers(0, 10_000))
-def test_a_page_begins_at_an_entry_that_is_there(part, offset, total):
+def test_page_start_is_aligned_and_in_range(part, offset, total):
     start = page_start(part, offset, total)
 
     assert start % SIZES[part] == 0
@@ -28,7 +28,7 @@ def test_a_page_begins_at_an_entry_that_is_there(part, offset, total):
 
 
 @given(st.sampled_from(list(SIZES)), st.integers(0, 500))
-def test_turning_pages_shows_every_entry_once(part, total):
+def test_paging_shows_every_entry_once(part, total):
     seen, offset = [], 0
     while offset is not None:
         start = page_start(part, offset, total)
@@ -39,7 +39,7 @@ def test_turning_pages_shows_every_entry_once(part, total):
 
 
 @pytest.mark.parametrize(
-    ("forecast", "days", "is_in_danger"),
+    ("forecast", "days", "at_risk"),
     [
         pytest.param(WEAK, 3, True, id="near and not enough"),
         pytest.param(WEAK, 10, False, id="there is time"),
@@ -49,10 +49,10 @@ def test_turning_pages_shows_every_entry_once(part, total):
         pytest.param(AttendanceForecast(), 1, False, id="no clusters"),
     ],
 )
-def test_when_a_quorum_is_in_danger(forecast, days, is_in_danger):
+def test_quorum_at_risk(forecast, days, at_risk):
     meeting = a_meeting(NOW + timedelta(days=days))
     vote = AgendaItem(position=1, kind="decision", title="Licence", minutes=10)
-    coming = NextMeeting(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
+    upcoming = NextMeeting(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
 
-    assert coming.is_in_danger(NOW) is is_in_danger
+    assert upcoming.is_in_danger(NOW) is at_risk
     assert not NextMeeting(meeting=meeting, forecast=forecast).is_in_danger(NOW)

@@ -85,7 +85,7 @@ def of(report, name):
     return next(row for row in report.clusters if row.name == name).figures
 
 
-def test_only_meetings_that_were_held_count():
+def test_only_held_meetings_count():
     planned = a_meeting(2, status=MeetingStatus.SCHEDULED)
     present = {1: {1}, 2: {1, 2}}
 
@@ -99,7 +99,7 @@ def test_only_meetings_that_were_held_count():
 @pytest.mark.parametrize(
     ("zone", "year"), [("Europe/Brussels", 2022), ("UTC", 2021), ("Asia/Tokyo", 2022)]
 )
-def test_a_year_ends_when_it_ends_in_the_groups_home_zone(zone, year):
+def test_year_boundary_uses_group_time_zone(zone, year):
     late = datetime(2021, 12, 31, 23, 30, tzinfo=UTC)
 
     report = counted(
@@ -113,7 +113,7 @@ def test_a_year_ends_when_it_ends_in_the_groups_home_zone(zone, year):
     assert (report.total.submitted, report.total.accepted) == (1, 1)
 
 
-def test_a_practice_may_be_accepted_in_a_later_year_than_submitted():
+def test_submission_and_acceptance_count_in_own_years():
     accepted_at = datetime(2022, 1, 5, tzinfo=UTC)
     practices = (shared(accepted_at=accepted_at),)
 
@@ -124,7 +124,7 @@ def test_a_practice_may_be_accepted_in_a_later_year_than_submitted():
     assert of(second, "C1") == Figures(accepted=1)
 
 
-def test_where_no_moment_is_recorded_the_authors_word_gives_the_year():
+def test_consent_date_replaces_missing_timestamp():
     given_on = date(2021, 2, 1)
     accepted = shared(
         1, submitted_at=None, given_on=given_on, status=PracticeStatus.ACCEPTED
@@ -146,7 +146,7 @@ def test_where_no_moment_is_recorded_the_authors_word_gives_the_year():
         ),
     ],
 )
-def test_an_anonymous_practice_is_never_traced_to_its_cluster(anonymous):
+def test_anonymous_practice_is_not_attributed_to_cluster(anonymous):
     report = counted(
         practices=(shared(7, **anonymous),),
         meetings=(a_meeting(),),
@@ -169,22 +169,22 @@ def test_an_anonymous_practice_is_never_traced_to_its_cluster(anonymous):
         (None, date(2021, 5, 1), Figures()),
     ],
 )
-def test_an_action_counts_in_the_year_in_which_it_was_closed(done_on, due_on, figures):
+def test_action_counts_in_year_of_completion(done_on, due_on, figures):
     action = ClosedAction(done_on=done_on, due_on=due_on, cluster_id=1)
 
     assert of(counted(actions=(action,)), "C1") == figures
 
 
-def test_what_is_of_no_cluster_belongs_to_the_others():
+def test_items_without_cluster_count_as_others():
     action = ClosedAction(done_on=date(2021, 5, 1))
-    gone = ClosedAction(done_on=date(2021, 5, 1), cluster_id=99)
+    orphan = ClosedAction(done_on=date(2021, 5, 1), cluster_id=99)
 
-    report = counted(actions=(action, gone), practices=(shared(cluster_id=None),))
+    report = counted(actions=(action, orphan), practices=(shared(cluster_id=None),))
 
     assert report.others == Figures(submitted=1, closed_in_time=2)
 
 
-def test_a_recommendation_counts_once_for_each_cluster_and_once_in_total():
+def test_recommendation_counts_once_per_cluster_and_in_total():
     report = counted(
         practices=(shared(1), shared(2), shared(3, cluster_id=2)),
         meetings=(a_meeting(),),
@@ -218,7 +218,7 @@ def test_only_recommendations_adopted_that_year_count(changes):
     assert report.undated == (changes == {"decision": None})
 
 
-def test_a_former_cluster_keeps_its_name_where_it_did_something():
+def test_former_cluster_is_listed_only_with_activity():
     old = a_cluster(1, name="Old", status=OrganisationStatus.MERGED)
     idle = a_cluster(2, name="Idle", status=OrganisationStatus.MERGED)
     new = a_cluster(3, name="New")
@@ -234,7 +234,7 @@ def test_a_former_cluster_keeps_its_name_where_it_did_something():
     assert of(report, "Old") == Figures(submitted=1)
 
 
-def test_only_the_present_year_goes_on():
+def test_only_current_year_has_cutoff_date():
     assert counted(2026).until == TODAY
     assert counted(2025).until is None
 
@@ -249,7 +249,7 @@ def test_only_the_present_year_goes_on():
         )
     )
 )
-def test_every_action_stands_in_one_row_of_one_year(actions):
+def test_each_action_is_counted_exactly_once(actions):
     reports = [counted(year, actions=tuple(actions)) for year in range(2020, 2024)]
 
     rows = [row.figures for report in reports for row in report.clusters]
@@ -257,19 +257,19 @@ def test_every_action_stands_in_one_row_of_one_year(actions):
     totals = [report.total for report in reports]
     for figures in (rows, totals):
         assert len(actions) == sum(
-            each.closed_in_time + each.closed_late for each in figures
+            row.closed_in_time + row.closed_late for row in figures
         )
 
 
 @pytest.mark.parametrize(
-    ("typed", "year"), [("", 2026), ("  ", 2026), ("2026", 2026), (" 2021 ", 2021)]
+    ("text", "year"), [("", 2026), ("  ", 2026), ("2026", 2026), (" 2021 ", 2021)]
 )
-def test_a_year_is_read(typed, year):
-    assert read_year(typed, TODAY) == year
+def test_year_is_parsed(text, year):
+    assert read_year(text, TODAY) == year
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("text", "message"),
     [
         ("2027", "2027 hasn't started yet. The latest report is for 2026."),
         ("1999", "Reports aren't available for years before 2000."),
@@ -283,9 +283,9 @@ def test_a_year_is_read(typed, year):
         ("9" * 400, "four-digit year"),
     ],
 )
-def test_what_is_no_year_gets_a_clear_answer(typed, said):
-    if said is None:
-        assert read_year(typed, TODAY) == 2021
+def test_invalid_year_is_rejected_with_explanation(text, message):
+    if message is None:
+        assert read_year(text, TODAY) == 2021
         return
-    with pytest.raises(InvalidInputError, match=said):
-        read_year(typed, TODAY)
+    with pytest.raises(InvalidInputError, match=message):
+        read_year(text, TODAY)

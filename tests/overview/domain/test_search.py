@@ -26,22 +26,24 @@ from support.factories import a_content, a_practice
 from support.search_pages import LABELS, hit_of, record_of
 
 
-def test_accents_capitals_scripts_and_punctuation_do_not_matter():
+def test_words_ignore_accents_case_script_and_punctuation():
     assert words_of("Śląskie, ÜLERIIGILINE!") == ["slaskie", "uleriigiline"]
     assert words_of("Ηλεκτρονική") == words_of("ilektroniki")
     assert words_of("рецепта") == words_of("retsepta")
     assert words_of("Cafe\u0301") == words_of("café") == ["cafe"]
 
 
-@pytest.mark.parametrize("typed", ["e-prescription", "ePrescription", "E–Prescription"])
-def test_a_letter_with_a_hyphen_is_found_in_one_word_or_two(typed):
-    assert parse_query(typed).words == ("eprescription",)
+@pytest.mark.parametrize(
+    "search", ["e-prescription", "ePrescription", "E–Prescription"]
+)
+def test_hyphenated_prefix_matches_joined_or_split(search):
+    assert parse_query(search).words == ("eprescription",)
     assert set(words_of("An e-prescription")) >= {"prescription", "eprescription"}
     assert parse_query("P-7").words == ("p7",)
 
 
 @given(st.text(max_size=MAX_QUERY))
-def test_every_text_is_found_by_its_own_words(text):
+def test_query_words_are_words_of_its_text(text):
     if is_query(text):
         query = parse_query(text)
 
@@ -49,7 +51,7 @@ def test_every_text_is_found_by_its_own_words(text):
 
 
 @given(st.text("eE-– xéh1'"), st.text("eE-– xéh1'", min_size=1, max_size=20))
-def test_the_quick_test_for_words_misses_no_passage(text, typed):
+def test_substring_prefilter_misses_no_passage(text, typed):
     if is_query(typed) and set(parse_query(typed).words) & set(words_of(text)):
         content = PracticeContent(title="Title", summary="Summary", evidence=text)
 
@@ -57,18 +59,18 @@ def test_the_quick_test_for_words_misses_no_passage(text, typed):
 
 
 @given(st.text())
-def test_what_is_stored_and_asked_is_ascii_letters_and_digits(text):
+def test_words_are_short_ascii_alphanumerics(text):
     assert all(word.isascii() and word.isalnum() for word in words_of(text))
     assert all(len(word) <= 60 for word in words_of(text))
 
 
-def test_a_word_of_three_thousand_letters_is_found_by_its_beginning():
+def test_long_word_is_truncated_to_sixty_letters():
     assert words_of("x" * 3000) == ["x" * 60]
     assert words_of("x-" + "y" * 3000)[-1] == parse_query("x-" + "y" * 100).words[0]
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("search", "message"),
     [
         pytest.param("", "Enter a few words", id="nothing"),
         pytest.param("?!*", "Enter a few words", id="punctuation"),
@@ -77,19 +79,19 @@ def test_a_word_of_three_thousand_letters_is_found_by_its_beginning():
         pytest.param("\u0301" * 150, "Enter a few words", id="accents alone"),
     ],
 )
-def test_what_cannot_be_searched_is_answered_with_what_to_do(typed, said):
-    with pytest.raises(InvalidInputError, match=re.escape(said)):
-        parse_query(typed)
+def test_invalid_query_is_rejected_with_advice(search, message):
+    with pytest.raises(InvalidInputError, match=re.escape(message)):
+        parse_query(search)
 
 
-def test_the_last_word_may_be_a_beginning_when_it_says_something():
+def test_last_word_is_prefix_unless_short_or_reference():
     assert parse_query("digital presc").prefix
     assert not parse_query("vitamin d3").prefix
     assert not parse_query("P-123").prefix
     assert MAX_WORDS == 12
 
 
-def test_each_word_counts_in_its_most_significant_zone():
+def test_word_counts_in_most_significant_zone():
     content = a_content(networks=("net",), evidence="Voucher, voucher, VOUCHER.")
     zones = record_of(a_practice(content=content, cluster_name="Cluster Alpha")).zones()
 
@@ -103,7 +105,7 @@ def test_each_word_counts_in_its_most_significant_zone():
         assert {zones[word] for word in words.split()} == {zone}
 
 
-# What is chosen from a list has `/practice list`; the author is not what it is about.
+# `/practice list` filters the choice fields; the author is not the subject.
 NOT_SEARCHED = {
     *("language", "nuts", "nuts_version", "scope", "type", "stage", "start", "end"),
     *("target_groups", "evidence_level", "transfer_readiness", "trl", "twinning_role"),
@@ -112,7 +114,7 @@ NOT_SEARCHED = {
 }
 
 
-def test_every_field_is_searched_or_is_no_text():
+def test_every_text_field_is_searched():
     names = {field.name for field in fields(PracticeContent)}
     content = a_content(
         **{name: f"Word of {name}" for name in names - NOT_SEARCHED}
@@ -129,7 +131,7 @@ def test_every_field_is_searched_or_is_no_text():
     assert set(searched) - names == {"cluster"}
 
 
-def test_formatting_is_no_part_of_a_word():
+def test_markdown_is_stripped_before_matching():
     content = a_content(
         evidence="An **e\\-prescription** a [day](https://x.example)",
         formatted=("evidence",),
@@ -140,7 +142,7 @@ def test_formatting_is_no_part_of_a_word():
     assert next(text for text, is_hit in hit.passage if is_hit) == "e-prescription"
 
 
-def test_what_only_describes_the_author_is_not_searched():
+def test_author_details_are_not_searched():
     content = a_content(submitter_role="Beekeeper")
     words = (
         record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
@@ -149,7 +151,7 @@ def test_what_only_describes_the_author_is_not_searched():
     assert not words & {"beekeeper", "somebody"}
 
 
-def test_the_passage_with_most_of_the_words_is_shown():
+def test_hit_shows_passage_with_most_words():
     practice = a_practice(
         content=a_content(
             summary="About paper.", evidence="Since 2019 the paper has gone."
@@ -162,13 +164,13 @@ def test_the_passage_with_most_of_the_words_is_shown():
     assert [text for text, is_hit in hit.passage if is_hit] == ["paper", "gone."]
 
 
-def test_a_hit_in_the_title_alone_shows_the_summary():
+def test_title_only_hit_shows_summary():
     hit = hit_of(a_practice(), "pharmacies digital")
 
     assert hit.field == "summary"
 
 
-def test_an_excerpt_shows_what_stands_around_the_hit():
+def test_excerpt_shows_context_of_match():
     text = f"{'before ' * 40}the Élan {'after ' * 40}"
 
     parts = excerpt(text, {"elan"})
@@ -180,24 +182,24 @@ def test_an_excerpt_shows_what_stands_around_the_hit():
 
 
 @given(st.text(min_size=1), st.text(min_size=1, max_size=MAX_QUERY))
-def test_an_excerpt_says_nothing_that_is_not_in_the_text(text, typed):
+def test_excerpt_contains_only_words_of_text(text, typed):
     if is_query(typed):
-        shown = [
+        words = [
             word
             for part, _ in excerpt(text, set(parse_query(typed).words))
             for word in part.split()
         ]
 
-        assert {*shown} <= {*text.split(), "…"}
+        assert {*words} <= {*text.split(), "…"}
 
 
-def test_a_question_is_searched_by_its_content_words():
+def test_question_is_searched_by_content_words():
     assert parse_query("When did we talk about vouchers?").words == ("vouchers",)
     assert parse_query("IT and AI in care").words == ("it", "ai", "care")
     assert parse_query("to be").words == ("to", "be")
 
 
-def test_kinds_are_selected_anywhere_in_the_text():
+def test_kind_filters_are_read_anywhere_in_text():
     kinds, rest = split_kinds("IN:Decision licence in:minutes log-in:failed")
 
     assert kinds == {RecordKind.DECISION, RecordKind.MINUTES}
@@ -218,24 +220,27 @@ def test_kinds_are_selected_anywhere_in_the_text():
         "telemedizinplattform platform",
     ],
 )
-def test_similar_words_share_a_fragment_and_outrank_unrelated_ones(words):
-    typed, word = words.split()
+def test_similar_words_share_fragment_and_outrank_unrelated(words):
+    needle, word = words.split()
 
-    assert fragments(typed) & fragments(word)
-    assert similarity(typed, word) > 0.5 > similarity(typed, "meeting")
+    assert fragments(needle) & fragments(word)
+    assert similarity(needle, word) > 0.5 > similarity(needle, "meeting")
 
 
 def test_numbers_are_never_similar():
     assert similarity("2026", "2027") == similarity("p12", "p13") == 0
 
 
-def test_a_compound_is_related_to_each_of_its_parts():
-    assert [each[0] for each in related_words("gesundheitsdaten")] == ["health", "data"]
+def test_compound_is_related_to_each_part():
+    assert [group[0] for group in related_words("gesundheitsdaten")] == [
+        "health",
+        "data",
+    ]
     assert "sme" in related_words("companies")[0]
     assert related_words("beehive") == ()
 
 
-def test_an_anonymous_practice_is_not_found_by_its_cluster_as_its_organisation():
+def test_anonymous_practice_is_not_found_by_cluster_name():
     content = a_content(organisation="Quayside", attribution=Attribution.ANONYMOUS)
 
     record = record_of(a_practice(content=content, cluster_name="Quayside"))

@@ -1,4 +1,4 @@
-"""The status of a group: what counts as missing, quiet, silent or ending."""
+"""Group status rules: contributions, network contacts, expiry and the next meeting."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -54,11 +54,11 @@ def given_by(cluster_id, status=PracticeStatus.ACCEPTED):
 
 
 def names(clusters):
-    return [each.name for each in clusters]
+    return [cluster.name for cluster in clusters]
 
 
 @pytest.mark.parametrize(
-    ("last_contact", "ended", "is_quiet"),
+    ("last_contact", "ended", "is_due"),
     [
         pytest.param(None, None, True, id="never"),
         pytest.param(TODAY - timedelta(days=91), None, True, id="91 days ago"),
@@ -67,18 +67,18 @@ def names(clusters):
         pytest.param(None, TODAY + timedelta(days=1), True, id="ends tomorrow"),
     ],
 )
-def test_a_network_without_contact_for_90_days_is_quiet(last_contact, ended, is_quiet):
+def test_network_is_due_for_contact_after_90_days(last_contact, ended, is_due):
     network = a_network(last_contact_on=last_contact, ended_on=ended)
 
-    assert bool(due_for_contact([network], TODAY)) is is_quiet
+    assert bool(due_for_contact([network], TODAY)) is is_due
 
 
-def test_the_network_that_waits_longest_comes_first():
+def test_longest_uncontacted_network_comes_first():
     old = a_network("old", last_contact_on=date(2020, 1, 1))
     never = a_network("never")
     older = a_network("older", last_contact_on=date(2019, 1, 1))
 
-    assert [each.slug for each in due_for_contact([old, never, older], TODAY)] == [
+    assert [n.slug for n in due_for_contact([old, never, older], TODAY)] == [
         "never",
         "older",
         "old",
@@ -92,43 +92,47 @@ def test_the_network_that_waits_longest_comes_first():
         for status in PracticeStatus
     ],
 )
-def test_what_was_withdrawn_or_not_accepted_is_no_contribution(status, counts):
-    found = without_contributions([a_cluster(1)], [given_by(1, status)], heirs={})
+def test_draft_withdrawn_or_rejected_is_no_contribution(status, counts):
+    clusters_without = without_contributions(
+        [a_cluster(1)], [given_by(1, status)], heirs={}
+    )
 
-    assert (found == ()) is counts
+    assert (clusters_without == ()) is counts
 
 
-def test_what_predecessors_gave_counts_for_their_successor():
+def test_predecessor_contributions_count_for_successor():
     old = a_cluster(1, status=OrganisationStatus.MERGED)
     middle = a_cluster(2, status=OrganisationStatus.MERGED)
     new, other = a_cluster(3), a_cluster(4)
     heirs = {1: {2}, 2: {3}}
 
-    found = without_contributions([old, middle, new, other], [given_by(1)], heirs=heirs)
+    clusters_without = without_contributions(
+        [old, middle, new, other], [given_by(1)], heirs=heirs
+    )
 
-    assert names(found) == ["C4"]
+    assert names(clusters_without) == ["C4"]
 
 
 @given(
     st.dictionaries(st.integers(1, 6), st.sets(st.integers(1, 6))),
     st.lists(st.integers(1, 6)),
 )
-def test_circles_of_successors_come_to_an_end(heirs, givers):
+def test_successor_cycles_terminate(heirs, contributors):
     clusters = [a_cluster(number) for number in range(1, 7)]
 
-    found = without_contributions(
-        clusters, [given_by(each) for each in givers], heirs=heirs
+    clusters_without = without_contributions(
+        clusters, [given_by(key) for key in contributors], heirs=heirs
     )
 
-    assert not {each.id for each in found} & set(givers)
+    assert not {c.id for c in clusters_without} & set(contributors)
 
 
-def test_clusters_that_went_up_in_others_are_not_counted():
-    gone = a_cluster(1, status=OrganisationStatus.MERGED)
+def test_active_clusters_exclude_merged_and_dissolved():
+    merged = a_cluster(1, status=OrganisationStatus.MERGED)
     closed = a_cluster(2, status=OrganisationStatus.DISSOLVED)
     late, early = a_cluster(3, name="b"), a_cluster(4, name="A")
 
-    assert names(active([gone, closed, late, early])) == ["A", "b"]
+    assert names(active([merged, closed, late, early])) == ["A", "b"]
 
 
 @pytest.mark.parametrize(
@@ -141,22 +145,22 @@ def test_clusters_that_went_up_in_others_are_not_counted():
         pytest.param(date(2021, 12, 16), False, id="later"),
     ],
 )
-def test_access_that_ends_within_a_month(expires_on, ends_soon):
+def test_access_expires_soon_within_one_month(expires_on, ends_soon):
     assert expires_soon(expires_on, TODAY) is ends_soon
 
 
-def test_the_next_meeting_is_the_one_that_goes_on_else_the_first_to_come():
+def test_next_meeting_is_running_or_earliest_upcoming():
     over = a_meeting(1, hours=-2)
-    now = a_meeting(2, hours=-1, status=MeetingStatus.IN_PROGRESS)
-    called_off = a_meeting(3, hours=1, status=MeetingStatus.CANCELLED)
+    running = a_meeting(2, hours=-1, status=MeetingStatus.IN_PROGRESS)
+    cancelled = a_meeting(3, hours=1, status=MeetingStatus.CANCELLED)
     soon, later = a_meeting(4, hours=2), a_meeting(5, hours=3)
 
-    assert next_meeting([over, later, now, soon, called_off], NOW) == now
-    assert next_meeting([over, later, soon, called_off], NOW) == soon
-    assert next_meeting([over, called_off], NOW) is None
+    assert next_meeting([over, later, running, soon, cancelled], NOW) == running
+    assert next_meeting([over, later, soon, cancelled], NOW) == soon
+    assert next_meeting([over, cancelled], NOW) is None
 
 
-@pytest.mark.parametrize("trouble", ["late", "missed", "failed", "waiting"])
-def test_delivery_is_well_only_without_any_trouble(trouble):
+@pytest.mark.parametrize("problem", ["late", "missed", "failed", "waiting"])
+def test_any_delivery_problem_is_unhealthy(problem):
     assert DeliveryStats().is_healthy
-    assert not DeliveryStats(**{trouble: 1}).is_healthy
+    assert not DeliveryStats(**{problem: 1}).is_healthy

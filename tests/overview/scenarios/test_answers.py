@@ -8,13 +8,13 @@ CHANNEL = "CSIG"
 
 
 class Forgotten(dict):
-    """Addresses for answers that are over as soon as they are given."""
+    """Response URLs that expire immediately."""
 
     def get(self, *_):
         return None
 
 
-def test_when_the_three_seconds_are_over_one_is_asked_to_try_again(slack, convenor):
+def test_expired_trigger_asks_to_try_again(slack, convenor):
     slack.site.triggers.lifetime = 0
     member = slack.person("UMEMBER")
 
@@ -24,9 +24,7 @@ def test_when_the_three_seconds_are_over_one_is_asked_to_try_again(slack, conven
     assert member.view is None
 
 
-def test_a_click_that_is_delivered_twice_opens_one_modal_and_no_complaint(
-    slack, convenor
-):
+def test_duplicate_click_opens_one_modal_without_error(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
@@ -41,7 +39,7 @@ def test_a_click_that_is_delivered_twice_opens_one_modal_and_no_complaint(
 
 
 @pytest.mark.parametrize("refused", [(), ("chat.postEphemeral",)])
-def test_when_its_address_is_over_an_answer_comes_another_way(slack, convenor, refused):
+def test_expired_response_url_falls_back_to_other_delivery(slack, convenor, refused):
     slack.site.response_urls = Forgotten()
     slack.installation.methods_off.update(refused)
     member = slack.person("UMEMBER")
@@ -58,7 +56,7 @@ def test_when_its_address_is_over_an_answer_comes_another_way(slack, convenor, r
     assert all(message.ephemeral for message in member.messages(CHANNEL))
 
 
-def test_a_list_turns_its_pages_in_place(slack, convenor):
+def test_list_pages_are_replaced_in_place(slack, convenor):
     member = slack.person("UMEMBER")
     for _ in range(16):
         share(slack, member, channel=CHANNEL)
@@ -71,7 +69,7 @@ def test_a_list_turns_its_pages_in_place(slack, convenor):
     assert seen(member, CHANNEL, "1 to 10") == []
 
 
-def test_a_long_practice_is_read_to_its_last_word(slack, convenor):
+def test_long_practice_is_readable_in_full(slack, convenor):
     member = slack.person("UMEMBER")
     long = {"description": "&" * 1490 + " finally"}
     share(slack, member, channel=CHANNEL)

@@ -27,15 +27,15 @@ def clock():
     return Clock()
 
 
-def answer(slack, person, words, do):
+def answer(slack, person, words, act):
     before = len(seen(person, CHANNEL, words))
-    do()
+    act()
     slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
     return seen(person, CHANNEL, words)[-1]
 
 
 def right(slack, person, label, words=None):
-    """Press a button below the notice; return its answer, or wait for its form."""
+    """Click a button below the notice; return its reply, or wait for its form."""
     ask = lambda: person.command("/sig", "privacy", channel=CHANNEL)  # noqa: E731
     notice = answer(slack, person, "Your rights", ask)
     if words:
@@ -46,8 +46,8 @@ def right(slack, person, label, words=None):
 
 def do(convenor, user, use_case, **arguments):
     origin = members.Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
-    who = members.find(convenor.deps.db, origin)
-    return use_case(*convenor.deps.given, who, **arguments)
+    caller = members.find(convenor.deps.db, origin)
+    return use_case(*convenor.deps.given, caller, **arguments)
 
 
 def give_action(convenor, owner, title="Write to the ministry"):
@@ -61,7 +61,7 @@ def in_channel(slack):
     return str([(m.text, m.blocks) for m in slack.person("UOTHER").messages(CHANNEL)])
 
 
-def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
+def test_former_member_can_view_and_download_data(slack, convenor):
     member = slack.person("UMEMBER")
     give_action(convenor, "UMEMBER")
     give_action(convenor, "UOTHER", "Book the room")
@@ -72,7 +72,7 @@ def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
         "privacy_send",
     )
 
-    slack.wait_until(lambda: any(each.files for each in member.direct_messages()))
+    slack.wait_until(lambda: any(m.files for m in member.direct_messages()))
     text, data = (member.download(f) for m in member.direct_messages() for f in m.files)
     assert (
         json.loads(data)["data"]["action items"][0]["title"] == "Write to the ministry"
@@ -81,7 +81,7 @@ def test_who_has_left_still_sees_and_takes_their_data(slack, convenor):
     assert b"UOTHER" not in data
 
 
-def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
+def test_reminders_stop_after_opting_out(slack, convenor, clock):
     member = slack.person("UMEMBER")
     right(slack, member, "Name and consent")
     member.fill({"consents": []})
@@ -92,13 +92,13 @@ def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
     tick(convenor)
 
     def reminders(person):
-        return [e for e in person.direct_messages() if "a new action" not in e.text]
+        return [m for m in person.direct_messages() if "a new action" not in m.text]
 
     slack.wait_until(lambda: reminders(slack.person("UOTHER")))
     assert not reminders(member)
 
 
-def test_deleting_oneself_twice_with_a_form_open(slack, convenor):
+def test_erasing_oneself_twice_with_open_form(slack, convenor):
     member = slack.person("UMEMBER")
     give_action(convenor, "UMEMBER")
     assert "UMEMBER" in in_channel(slack)
@@ -122,65 +122,67 @@ def test_deleting_oneself_twice_with_a_form_open(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_chair_deletes_somebody_and_a_restart_finishes_it(slack, start):
+def test_erasure_by_chair_is_finished_after_restart(slack, start):
     convenor, chair = start(), slack.person("UCHAIR")
     give_action(convenor, "UOTHER", "Call Island Officer")
     slack.faults.refuse("service_unavailable", 100, method="conversations.history")
     right(slack, chair, "Delete someone's data")
     assert [*chair.submit().errors] == ["account"]
     chair.fill({"account": "UMEMBER", "names": "Island Officer, Call"})
-    shown = answer(slack, chair, "What will be deleted", chair.submit)
-    answer(slack, chair, "has been deleted", lambda: chair.press(shown, "Delete"))
+    preview = answer(slack, chair, "What will be deleted", chair.submit)
+    answer(slack, chair, "has been deleted", lambda: chair.press(preview, "Delete"))
     tick(convenor)
     convenor.close()
     assert "Island Officer" in in_channel(slack)
 
     slack.faults.clear()
-    again = start()
-    wait_for(lambda: again.tick() or not dump(again.deps.db)["erasure"])
+    restarted = start()
+    wait_for(lambda: restarted.tick() or not dump(restarted.deps.db)["erasure"])
 
     assert "Call […]" in in_channel(slack)
-    assert "Island Officer" not in in_channel(slack) + str(dump(again.deps.db))
+    assert "Island Officer" not in in_channel(slack) + str(dump(restarted.deps.db))
 
 
 @pytest.mark.parametrize(
     ("user", "words"),
     [("UCHAIR", "chair"), ("UNEW", "hasn't stored any data")],
 )
-def test_the_last_chair_and_strangers_are_told_why_not(slack, convenor, user, words):
+def test_last_chair_and_stranger_cannot_erase(slack, convenor, user, words):
     assert (
         "What will be deleted"
         not in right(slack, slack.person(user), "Delete my data", words).text
     )
 
 
-def test_somebody_of_another_workspace_asks_with_a_mention(slack, convenor):
+def test_external_user_requests_erasure_by_mention(slack, convenor):
     db, stranger = convenor.deps.db, slack.person("USTRANGER")
     with db.begin() as session:
         new = Person(
             team_id="TOTHER", user_id=stranger.id, notice_version=NOTICE_VERSION
         )
-        place = Membership(
+        membership = Membership(
             sig_id=1, person_id=add_person(session, new).id, role=Role.EXTERNAL
         )
-        set_membership(session, place)
+        set_membership(session, membership)
     words = "@convenor please delete my data"
 
     notice = answer(
         slack, stranger, "Your rights", lambda: stranger.say(CHANNEL, words)
     )
-    shown = answer(
+    preview = answer(
         slack,
         stranger,
         "What will be deleted",
         lambda: stranger.press(notice, "Delete my data"),
     )
-    answer(slack, stranger, "has been deleted", lambda: stranger.press(shown, "Delete"))
+    answer(
+        slack, stranger, "has been deleted", lambda: stranger.press(preview, "Delete")
+    )
 
     assert "TOTHER" not in str(dump(db)["person"])
 
 
-def test_it_is_on_home_too(slack, convenor):
+def test_erasure_is_available_from_home(slack, convenor):
     member = slack.person("UMEMBER")
     member.open_home()
     slack.wait_until(lambda: member.home)

@@ -1,4 +1,4 @@
-"""`/sig report`: text at once, files in the direct message, also when things fail."""
+"""`/sig report`: an immediate summary, files by direct message, and failures."""
 
 import csv
 import io
@@ -33,7 +33,7 @@ def ask(
     return seen(person, CHANNEL, answer)[-1]
 
 
-def test_a_member_gets_the_text_at_once_and_the_files_alone(slack, convenor):
+def test_member_gets_summary_and_private_files(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     message = ask(slack, member)
@@ -71,7 +71,7 @@ def test_progress_and_result_are_one_message(slack, convenor):
         ("report 2019", "No meetings, practices or action items were recorded in 2019"),
     ],
 )
-def test_a_bad_year_gets_a_clear_answer_and_no_files(slack, convenor, text, answer):
+def test_invalid_year_gets_explanation_and_no_files(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
     ask(slack, member, text, answer=answer)
@@ -79,7 +79,7 @@ def test_a_bad_year_gets_a_clear_answer_and_no_files(slack, convenor, text, answ
     assert member.direct_messages() == []
 
 
-def test_the_scope_for_opening_direct_messages_is_not_needed(slack, convenor):
+def test_report_needs_no_im_scopes(slack, convenor):
     slack.installation.scopes -= {"im:write", "im:history"}
     member = slack.person("UMEMBER")
 
@@ -88,7 +88,7 @@ def test_the_scope_for_opening_direct_messages_is_not_needed(slack, convenor):
     slack.wait_until(lambda: len(files(member)) == 2)
 
 
-def test_without_file_uploads_the_message_says_how_to_get_them(slack, convenor):
+def test_missing_upload_scope_suggests_cli(slack, convenor):
     slack.installation.scopes.discard("files:write")
     member = slack.person("UMEMBER")
 
@@ -98,9 +98,7 @@ def test_without_file_uploads_the_message_says_how_to_get_them(slack, convenor):
     assert direct(member, "`convenor report --year 2021`")
 
 
-def test_without_direct_messages_the_text_stands_and_the_way_to_the_files(
-    slack, convenor
-):
+def test_failed_direct_message_is_explained_after_summary(slack, convenor):
     slack.installation.methods_off.add("chat.postMessage")
     member = slack.person("UMEMBER")
 
@@ -110,7 +108,7 @@ def test_without_direct_messages_the_text_stands_and_the_way_to_the_files(
     assert member.direct_messages() == []
 
 
-def test_an_upload_that_slack_does_not_confirm_is_told_as_that(slack, convenor):
+def test_unconfirmed_upload_is_reported(slack, convenor):
     slack.faults.lose_answer(method="files.completeUploadExternal")
     member = slack.person("UMEMBER")
 
@@ -119,7 +117,7 @@ def test_an_upload_that_slack_does_not_confirm_is_told_as_that(slack, convenor):
     slack.wait_until(lambda: direct(member, "Slack didn't confirm the upload"))
 
 
-def test_without_changing_messages_the_files_still_come(slack, convenor):
+def test_files_arrive_without_chat_update(slack, convenor):
     slack.installation.methods_off.add("chat.update")
     member = slack.person("UMEMBER")
 

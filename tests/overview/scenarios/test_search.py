@@ -1,4 +1,4 @@
-"""Search as its users meet it, over a real WebSocket, on both databases."""
+"""Search through Slack, over a real WebSocket, on both databases."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ CHANNEL = "CSIG"
 
 @pytest.fixture
 def sample(convenor):
-    """The sample group's practices, in the group of the channel."""
+    """Import the sample group's practices into the channel's group."""
     exchange.import_file(convenor.deps.db, lambda: NOW, CORPUS)
 
 
@@ -60,7 +60,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
     assert slack.complaints == []
 
 
-def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
+def test_new_practice_is_found_immediately(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
@@ -72,7 +72,7 @@ def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "expected"),
     [
         ("search", "Enter a few words"),
         ("search ?!", "Enter a few words"),
@@ -81,11 +81,11 @@ def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
         ('search "NEAR(" OR *', "No results for"),
     ],
 )
-def test_what_cannot_be_found_is_answered_with_what_to_try(slack, convenor, text, said):
-    assert said in ask(slack, slack.person("UMEMBER"), text).text
+def test_empty_or_fruitless_search_gives_advice(slack, convenor, text, expected):
+    assert expected in ask(slack, slack.person("UMEMBER"), text).text
 
 
-def test_free_text_becomes_the_beginning_of_a_practice(slack, convenor):
+def test_free_text_prefills_practice_form(slack, convenor):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "Remote heart check & more")
 
@@ -97,7 +97,7 @@ def test_free_text_becomes_the_beginning_of_a_practice(slack, convenor):
     assert slack.complaints == []
 
 
-def test_free_text_is_looked_for(slack, sample):
+def test_free_text_can_be_searched(slack, sample):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "Paperless prescription")
 
@@ -107,7 +107,7 @@ def test_free_text_is_looked_for(slack, sample):
     assert names(answers(member)[-1])[0] == "P-23"
 
 
-def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, convenor):
+def test_draft_is_found_and_continued_only_by_author(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     answer = ask(slack, member, "Beehives on hospital roofs")
     member.press(answer, "Share as a practice")
@@ -118,12 +118,12 @@ def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, conv
     member.close_view()
 
     assert "No results" in ask(slack, other, "search beehives").text
-    found = ask(slack, member, "search beehives")
-    member.press(found, "Continue")
+    results = ask(slack, member, "search beehives")
+    member.press(results, "Continue")
     slack.wait_until(lambda: member.view is not None)
 
-    typed = member.view["state"]["values"]["title"]["value"]["value"]
-    assert typed == "Beehives on hospital roofs"
+    title = member.view["state"]["values"]["title"]["value"]["value"]
+    assert title == "Beehives on hospital roofs"
 
 
 @pytest.mark.parametrize("role", ["UMEMBER", "UCHAIR"])
@@ -141,7 +141,7 @@ def test_every_kind_of_hit_opens(slack, sample, role):
     assert slack.complaints == []
 
 
-def test_the_field_on_home_shows_hits_that_open(slack, sample):
+def test_home_search_field_shows_hits_that_open(slack, sample):
     member = slack.person("UMEMBER")
     ask(slack, member, "list")
     member.open_home()
@@ -156,7 +156,7 @@ def test_the_field_on_home_shows_hits_that_open(slack, sample):
     assert slack.complaints == []
 
 
-def test_the_bare_command_offers_a_field_even_in_an_empty_group(slack, convenor):
+def test_bare_search_command_offers_field(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.choose(ask(slack, member, "search", "/sig"), "Search", "vouchers")
@@ -165,7 +165,7 @@ def test_the_bare_command_offers_a_field_even_in_an_empty_group(slack, convenor)
     assert slack.complaints == []
 
 
-def test_a_narrowed_search_can_be_widened_and_labels_nearest_matches(slack, sample):
+def test_narrowed_search_can_be_widened_and_labels_nearest_matches(slack, sample):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "search dornes")
     assert "No exact matches for “dornes” in practices. *Nearest" in answer.text

@@ -17,12 +17,12 @@ def convenor(start, database_url):
     return start()
 
 
-def an_external(convenor, user, **place):
-    """Let somebody be an invited external who has seen the notice."""
+def an_external(convenor, user, **membership):
+    """Add an invited guest who has seen the privacy notice."""
     onboard(convenor.deps.db, CHANNEL, user)
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-    a_caller(convenor.deps.db, sig, Role.EXTERNAL, user, **place)
+    a_caller(convenor.deps.db, sig, Role.EXTERNAL, user, **membership)
 
 
 def ask(slack, person, text, *, answer, command="/sig"):
@@ -37,7 +37,7 @@ def every_command(slack, person, *, answer):
     return seen(person, CHANNEL, answer)[-1].text
 
 
-def test_a_member_sees_the_group_but_nothing_about_single_people(slack, convenor):
+def test_member_status_hides_personal_details(slack, convenor):
     member = slack.person("UMEMBER")
 
     message = ask(slack, member, "status", answer="*Practices:* 24; 21 accepted")
@@ -49,7 +49,7 @@ def test_a_member_sees_the_group_but_nothing_about_single_people(slack, convenor
     assert slack.complaints == []
 
 
-def test_the_chair_sees_people_and_delivery_too(slack, convenor):
+def test_chair_status_includes_people_and_delivery(slack, convenor):
     chair = slack.person("UCHAIR")
 
     text = ask(
@@ -60,14 +60,14 @@ def test_the_chair_sees_people_and_delivery_too(slack, convenor):
     assert "Without a cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
 
 
-def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, convenor):
+def test_guest_and_outsider_cannot_see_status(slack, convenor):
     an_external(convenor, "UGUEST")
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
 
     for text in ("status", "report 2021"):
-        said = ask(slack, guest, text, answer="Only members of the group can see this")
-        assert said.ephemeral
-    # Slack offers no commands of an app to people of another workspace.
+        reply = ask(slack, guest, text, answer="Only members of the group can see this")
+        assert reply.ephemeral
+    # Slack does not offer an app's commands to users of other workspaces.
     assert not stranger.command("/sig", "status", channel=CHANNEL).ok
 
     for person in (guest, stranger):
@@ -75,7 +75,7 @@ def test_externals_and_strangers_get_a_polite_no_and_nothing_else(slack, conveno
         assert person.direct_messages() == []
 
 
-def test_help_shows_each_what_they_can_do(slack, convenor):
+def test_help_depends_on_role(slack, convenor):
     an_external(convenor, "UGUEST")
     chair, member, guest = map(slack.person, ("UCHAIR", "UMEMBER", "UGUEST"))
 
@@ -91,7 +91,7 @@ def test_help_shows_each_what_they_can_do(slack, convenor):
     assert "`/sig status` —" not in for_guest
 
 
-def test_somebody_unknown_gets_the_general_help_without_being_asked_in(slack, convenor):
+def test_unknown_user_gets_member_help_without_onboarding(slack, convenor):
     newcomer = slack.person("UNEW")
 
     text = ask(slack, newcomer, "help", answer="`/practice list`", command="/practice")

@@ -63,11 +63,11 @@ def the_caller(database, sig, user_id):
 
 
 def week(database, since=START, until=None, **step):
-    """Return what a week brings to people: who, and every word of it."""
+    """Run a week and return (time, recipient, text) for each message."""
     end = until or since + timedelta(days=6, hours=18)
     return [
-        (day, who, text_of(post))
-        for day, who, post in pass_by(database, since, end, **step)
+        (day, user, text_of(post))
+        for day, user, post in pass_by(database, since, end, **step)
     ]
 
 
@@ -76,11 +76,11 @@ def schedule(database, sig, day):
         return meetings.add(session, sig.id, a_meeting(day))
 
 
-def test_a_summary_names_everything_that_waits_for_a_person(database):
-    board = Board(database)
-    clock, denmark = Clock(START), board.people["denmark"]
-    board.moment = START
-    board.submit(title="Shared records")
+def test_digest_lists_all_pending_items(database):
+    group = Board(database)
+    clock, denmark = Clock(START), group.people["denmark"]
+    group.moment = START
+    group.submit(title="Shared records")
     form = {
         "title": "Kick-off",
         "minutes": "60",
@@ -93,9 +93,9 @@ def test_a_summary_names_everything_that_waits_for_a_person(database):
         "day_2": "2026-12-08",
         "time_2": "14:00",
     }
-    chair = board.people["chair"]
+    chair = group.people["chair"]
     polls.open_poll(database, clock, caller=chair, nonce="n", values=form)
-    schedule(database, board.sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
+    schedule(database, group.sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
     with database.begin() as session:
         section = Section(
             key="outlook",
@@ -105,30 +105,30 @@ def test_a_summary_names_everything_that_waits_for_a_person(database):
             owner="cl-dk",
             due_on=LATE,
         )
-        papers.add_paper(session, board.sig.id, Paper(title="P", sections=(section,)))
-    act(database, board.sig, "cl-dk", LATE, title="Ask the ministry")
-    act(database, board.sig, "cl-pt", LATE, title="Not theirs")
+        papers.add_paper(session, group.sig.id, Paper(title="P", sections=(section,)))
+    act(database, group.sig, "cl-dk", LATE, title="Ask the ministry")
+    act(database, group.sig, "cl-pt", LATE, title="Not theirs")
     action_jobs.plan_all(database, clock)
 
-    told = deliver(database, MONDAY)
+    sent = deliver(database, MONDAY)
 
     (post,) = [
-        each
-        for who, each in told
-        if who == denmark.person.user_id and "This week" in each.text
+        post
+        for user, post in sent
+        if user == denmark.person.user_id and "This week" in post.text
     ]
-    said = text_of(post)
-    assert "Ask the ministry" in said
-    assert "Not theirs" not in said
-    assert "Please review *P-1* Shared records" in said
-    assert "Your cluster hasn't voted" in said
-    assert "Kick-off" in said
-    assert "Are you attending *M-1* Monthly meeting on 4 December 2026?" in said
-    assert "still needs writing: *Outlook*, was due 2 November 2026" in said
+    text = text_of(post)
+    assert "Ask the ministry" in text
+    assert "Not theirs" not in text
+    assert "Please review *P-1* Shared records" in text
+    assert "Your cluster hasn't voted" in text
+    assert "Kick-off" in text
+    assert "Are you attending *M-1* Monthly meeting on 4 December 2026?" in text
+    assert "still needs writing: *Outlook*, was due 2 November 2026" in text
     assert post.text.endswith("1 action, 1 review, 1 poll, 1 invitation, 1 section.")
 
 
-def test_there_is_no_message_where_there_is_nothing_to_say(database, sig, owner):
+def test_empty_digest_is_not_sent(database, sig, owner):
     action = act(database, sig, owner, LATE)
     change(database, sig, action, status=ActionStatus.DONE, done_on=LATE)
 
@@ -136,26 +136,26 @@ def test_there_is_no_message_where_there_is_nothing_to_say(database, sig, owner)
     assert "digest" in str(everything(database))
 
 
-def test_what_came_up_since_it_was_planned_is_in_it(database, sig, owner):
+def test_digest_includes_items_added_after_planning(database, sig, owner):
     action_jobs.plan_all(database, lambda: START)
 
     act(database, sig, owner, LATE, now=MONDAY - timedelta(minutes=1))
 
-    ((who, post),) = deliver(database, MONDAY)
-    assert who == "UOWNER"
+    ((user, post),) = deliver(database, MONDAY)
+    assert user == "UOWNER"
     assert "Send the figures" in text_of(post)
 
 
-def test_it_comes_once_a_week_on_monday_at_nine_where_people_live(database, sig, owner):
+def test_digest_is_due_monday_at_nine_local_time(database, sig, owner):
     act(database, sig, owner, LATE)
     act(database, sig, join(database, sig, "UEAST", zone="Asia/Kolkata"), LATE)
 
     action_jobs.plan_all(database, lambda: START)
     due = planned(database, "digest")
-    told = week(database, until=START + timedelta(days=13))
+    sent = week(database, until=START + timedelta(days=13))
 
     assert due == [("UOWNER", "2026-11-23 08:00"), ("UEAST", "2026-11-23 03:30")]
-    assert sorted((day, who) for day, who, _ in told) == [
+    assert sorted((day, user) for day, user, _ in sent) == [
         ("2026-11-23 12:00", "UEAST"),
         ("2026-11-23 12:00", "UOWNER"),
         ("2026-11-30 12:00", "UEAST"),
@@ -163,66 +163,66 @@ def test_it_comes_once_a_week_on_monday_at_nine_where_people_live(database, sig,
     ]
 
 
-def test_a_traveller_gets_it_once(database, sig, owner):
+def test_time_zone_changes_do_not_repeat_digest(database, sig, owner):
     act(database, sig, owner, LATE)
-    told = week(database, until=MONDAY)
+    sent = week(database, until=MONDAY)
 
     for zone in ("Pacific/Honolulu", "Pacific/Kiritimati", "America/New_York"):
         move(database, "UOWNER", zone=zone)
-        told += week(database, MONDAY, MONDAY + timedelta(days=2))
+        sent += week(database, MONDAY, MONDAY + timedelta(days=2))
 
-    assert len(told) == 1
+    assert len(sent) == 1
 
 
 @pytest.mark.parametrize(
-    ("back", "comes", "first"),
+    ("restart", "expected_day", "first"),
     [
         ("2026-11-23T10:00", "2026-11-23", "plan"),
-        # Not in the night, but the next morning; whatever the bot does first.
+        # Not at night but the next morning, whichever job runs first.
         ("2026-11-23T21:30", "2026-11-24", "plan"),
         ("2026-11-23T21:30", "2026-11-24", "deliver"),
         ("2026-11-24T15:00", "2026-11-24", "deliver"),
         ("2026-11-24T19:30", "2026-11-30", "plan"),
     ],
 )
-def test_after_an_outage_it_comes_late_or_the_next_week(
-    database, sig, back, *, comes, first
+def test_digest_after_outage_is_late_or_skipped(
+    database, sig, restart, *, expected_day, first
 ):
     act(database, sig, join(database, sig, "UOWNER"), LATE)
     action_jobs.plan_all(database, lambda: START)
-    now = datetime.fromisoformat(back).replace(tzinfo=UTC)
+    now = datetime.fromisoformat(restart).replace(tzinfo=UTC)
 
-    told = deliver(database, now) if first == "deliver" else []
-    days = [f"{now:%F %R}" for _ in told]
+    sent = deliver(database, now) if first == "deliver" else []
+    days = [f"{now:%F %R}" for _ in sent]
     days += [day for day, *_ in week(database, now, step=timedelta(hours=4))]
 
-    assert days[0][:10] == comes
+    assert days[0][:10] == expected_day
     assert len(days) == len({day[:10] for day in days}) <= 2
     assert all("07:" < day[11:] < "19:01" for day in days)
 
 
-def test_somebody_in_two_groups_gets_one_from_each(database, sig, owner):
+def test_member_of_two_groups_gets_two_digests(database, sig, owner):
     second = a_group(database, "Second", "COTHER")
     key = join(database, second, "UOWNER")
     act(database, sig, owner, LATE)
     act(database, second, key, LATE)
 
-    told = week(database)
+    sent = week(database)
 
-    assert sorted(text.splitlines()[0] for _, _, text in told) == [
+    assert sorted(text.splitlines()[0] for _, _, text in sent) == [
         ":calendar: *This week in Group*",
         ":calendar: *This week in Second*",
     ]
 
 
-def test_of_two_hundred_actions_ten_are_shown(database, sig, owner):
+def test_digest_shows_ten_of_two_hundred_actions(database, sig, owner):
     with database.begin() as session:
         actions.save(
             session,
             sig.id,
             (
-                ActionItem(number=each, title=f"Do {each}", owner=owner, due_on=LATE)
-                for each in range(1, 201)
+                ActionItem(number=n, title=f"Do {n}", owner=owner, due_on=LATE)
+                for n in range(1, 201)
             ),
         )
     action_jobs.plan_all(database, lambda: START)
@@ -234,7 +234,7 @@ def test_of_two_hundred_actions_ten_are_shown(database, sig, owner):
     assert "200 actions." in post.text
 
 
-def test_it_is_paused_for_four_weeks_and_comes_back(database, sig, owner):
+def test_pause_ends_after_four_weeks(database, sig, owner):
     act(database, sig, owner, LATE)
     clock = Clock(START)
     action_jobs.plan_all(database, clock)
@@ -244,11 +244,11 @@ def test_it_is_paused_for_four_weeks_and_comes_back(database, sig, owner):
 
     until = START.date() + timedelta(days=28)
     assert paused == DigestSetting(sig=sig, is_paused=True, until=until)
-    told = week(database, until=START + timedelta(days=40))
-    assert [day[:10] for day, *_ in told] == ["2026-12-21", "2026-12-28"]
+    sent = week(database, until=START + timedelta(days=40))
+    assert [day[:10] for day, *_ in sent] == ["2026-12-21", "2026-12-28"]
 
 
-def test_it_is_stopped_and_wanted_again(database, sig, owner):
+def test_digest_can_be_turned_off_and_on(database, sig, owner):
     act(database, sig, owner, LATE)
     clock, caller = Clock(START), the_caller(database, sig, "UOWNER")
 
@@ -260,16 +260,16 @@ def test_it_is_stopped_and_wanted_again(database, sig, owner):
     )
 
     clock.moment = START + timedelta(days=60)
-    again = digests.resume(database, clock, caller=caller)
+    resumed = digests.resume(database, clock, caller=caller)
     assert (
-        again
+        resumed
         == digests.setting(database, clock, caller=caller)
         == DigestSetting(sig=sig)
     )
     assert len(week(database, clock.moment)) == 1
 
 
-def test_who_paused_just_before_it_came_does_not_get_it(database, sig, owner):
+def test_pause_just_before_delivery_suppresses_digest(database, sig, owner):
     act(database, sig, owner, LATE)
     action_jobs.plan_all(database, lambda: START)
     caller = the_caller(database, sig, "UOWNER")
@@ -279,22 +279,22 @@ def test_who_paused_just_before_it_came_does_not_get_it(database, sig, owner):
     assert deliver(database, MONDAY) == []
 
 
-@pytest.mark.parametrize("gone", ["left", "deactivated", "over"])
-def test_whoever_is_not_there_any_more_gets_none(database, sig, gone):
-    role = Role.EXTERNAL if gone == "over" else Role.MEMBER
+@pytest.mark.parametrize("reason", ["left", "deactivated", "over"])
+def test_former_member_gets_no_digest(database, sig, reason):
+    role = Role.EXTERNAL if reason == "over" else Role.MEMBER
     key = join(database, sig, "UOWNER", role, expires_on=date(2026, 11, 22))
     act(database, sig, key, LATE)
     with database.begin() as session:
         person = members.find_person(session, sig.team_id, "UOWNER")
-        if gone == "left":
+        if reason == "left":
             remove_membership(session, sig.id, person.id)
-        elif gone == "deactivated":
+        elif reason == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
 
     assert week(database) == []
 
 
-def test_a_summary_that_was_read_loses_what_is_done(database, sig, owner):
+def test_sent_digest_drops_completed_actions(database, sig, owner):
     first = act(database, sig, owner, LATE, title="The first")
     second = act(database, sig, owner, LATE, title="The second")
     action_jobs.plan_all(database, lambda: START)
@@ -311,25 +311,25 @@ def test_a_summary_that_was_read_loses_what_is_done(database, sig, owner):
     assert empty.text == "*Group:* nothing is due at the moment."
 
 
-def test_who_has_answered_is_not_asked_for_the_meeting_again(database, sig, owner):
+def test_digest_omits_meeting_after_rsvp(database, sig, owner):
     meeting = schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
     join(database, sig, "USILENT")
     caller = the_caller(database, sig, "UOWNER")
-    said = {"caller": caller, "meeting_id": meeting.id, "said": "yes"}
-    rsvps.answer(database, lambda: START, **said)
+    arguments = {"caller": caller, "meeting_id": meeting.id, "said": "yes"}
+    rsvps.answer(database, lambda: START, **arguments)
 
-    assert [who for _, who, _ in week(database)] == ["USILENT"]
+    assert [user for _, user, _ in week(database)] == ["USILENT"]
 
 
-def test_guests_are_asked_only_for_meetings_they_are_invited_to(database, sig):
+def test_guest_is_asked_only_about_invited_meetings(database, sig):
     schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
     join(database, sig, "UINVITED", Role.EXTERNAL, meetings=(1,))
     join(database, sig, "UELSE", Role.EXTERNAL, meetings=(2,))
 
-    assert [who for _, who, _ in week(database)] == ["UINVITED"]
+    assert [user for _, user, _ in week(database)] == ["UINVITED"]
 
 
-def test_the_channel_reads_what_is_open_without_a_name(database, sig, owner):
+def test_channel_summary_lists_open_actions_without_owners(database, sig, owner):
     act(database, sig, owner, LATE, title="Send the figures")
     act(database, sig, None, None, title="Find a speaker")
     done = {"status": ActionStatus.DONE, "done_on": LATE}
@@ -356,7 +356,7 @@ def test_the_channel_reads_what_is_open_without_a_name(database, sig, owner):
     ]
 
 
-def test_where_nothing_is_open_the_channel_reads_nothing_of_it(database, sig):
+def test_channel_summary_is_omitted_without_open_actions(database, sig):
     message = OutboxMessage(
         key="k",
         kind=MessageKind.MEETING_REMINDER,
@@ -372,7 +372,7 @@ def test_where_nothing_is_open_the_channel_reads_nothing_of_it(database, sig):
     assert action_views.with_open_work(before, work) == before
 
 
-def test_a_bot_that_died_while_sending_sends_no_second_one(database, sig, owner):
+def test_crash_while_sending_does_not_duplicate_digest(database, sig, owner):
     act(database, sig, owner, LATE)
     action_jobs.plan_all(database, lambda: START)
 

@@ -39,7 +39,7 @@ def chair(database, sig):
 
 
 def put(database, sig, key, *, due, sent=None, ended=None, recipient="C1"):
-    """Store a message that was sent, or ended otherwise with a reason, or waits."""
+    """Store a message that is sent, pending, or ended with a (state, reason)."""
     kind = MessageKind.MEETING_REMINDER
     kind = kind if ":reminder:" in key else MessageKind.PRACTICE_SUBMITTED
     message = OutboxMessage(
@@ -60,11 +60,11 @@ def put(database, sig, key, *, due, sent=None, ended=None, recipient="C1"):
 
 
 def log(database, caller):
-    found, lines = status.delivery_log(database, clock, caller=caller)
-    return status_views.log(found, lines)
+    stats, lines = status.delivery_log(database, clock, caller=caller)
+    return status_views.log(stats, lines)
 
 
-def test_it_says_of_each_message_what_became_of_it(database, sig, chair):
+def test_log_shows_outcome_of_each_message(database, sig, chair):
     with database.begin() as session:
         meeting = meetings.add(session, sig.id, a_meeting())
     key = reminder_key(meeting.id, 15, meeting.starts_at)
@@ -81,17 +81,19 @@ def test_it_says_of_each_message_what_became_of_it(database, sig, chair):
 
     first, *lines = text.partition("*Latest 5, newest first*\n")[::2]
     assert "2 sent, 1 of them late, 1 missed, 1 failed, 1 pending." in first
-    waits, fails, misses, lates, in_time = lines[0].splitlines()
-    assert waits.endswith("*pending*")
-    assert fails.startswith("• Practice submitted to one person, due ")
-    assert fails.endswith("*failed*: is archived")
-    assert misses.startswith("• Reminder for M-1 (15 minutes before) to the channel")
-    assert misses.endswith("*missed*: it would have arrived too late to be useful")
-    assert "*sent late*" in lates
+    pending_line, failed_line, missed_line, late_line, in_time = lines[0].splitlines()
+    assert pending_line.endswith("*pending*")
+    assert failed_line.startswith("• Practice submitted to one person, due ")
+    assert failed_line.endswith("*failed*: is archived")
+    assert missed_line.startswith(
+        "• Reminder for M-1 (15 minutes before) to the channel"
+    )
+    assert missed_line.endswith("*missed*: it would have arrived too late to be useful")
+    assert "*sent late*" in late_line
     assert "late" not in in_time
 
 
-def test_it_shows_the_last_ten_and_nothing_of_another_group(database, sig, chair):
+def test_log_shows_latest_ten_of_own_group(database, sig, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
     for number in range(12):
@@ -105,9 +107,9 @@ def test_it_shows_the_last_ten_and_nothing_of_another_group(database, sig, chair
     assert post.text.count("• ") == 10
 
 
-def test_what_was_called_off_and_what_is_old_is_not_in_it(database, sig, chair):
-    called_off = (MessageState.CANCELLED, "its reason is gone")
-    put(database, sig, "called off", due=NOW - DAY, ended=called_off)
+def test_log_omits_cancelled_old_and_future_messages(database, sig, chair):
+    cancelled = (MessageState.CANCELLED, "its reason is gone")
+    put(database, sig, "called off", due=NOW - DAY, ended=cancelled)
     put(database, sig, "old", due=NOW - 31 * DAY, sent=NOW - 31 * DAY)
     put(database, sig, "to come", due=NOW + DAY)
 
@@ -115,22 +117,22 @@ def test_what_was_called_off_and_what_is_old_is_not_in_it(database, sig, chair):
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.EDITOR, Role.EXTERNAL])
-def test_it_is_for_those_who_lead(database, sig, role):
-    who = a_caller(database, sig, role)
+def test_log_requires_chair_or_secretariat(database, sig, role):
+    caller = a_caller(database, sig, role)
 
     with pytest.raises(NotAllowedError):
-        log(database, who)
+        log(database, caller)
 
 
-def test_the_status_names_the_latest_that_went_wrong(database, sig, chair):
+def test_status_lists_three_latest_problems(database, sig, chair):
     for number in range(5):
         due = NOW - timedelta(hours=number + 1)
         missed = (MessageState.MISSED, "too late to be useful")
         put(database, sig, f"key-{number}", due=due, ended=missed)
 
-    found = status.read(database, clock, caller=chair).leaders.delivery
+    stats = status.read(database, clock, caller=chair).leaders.delivery
 
-    assert found.missed == 5
-    assert [each.due_at for each in found.troubles] == [
+    assert stats.missed == 5
+    assert [entry.due_at for entry in stats.troubles] == [
         NOW - timedelta(hours=number) for number in (1, 2, 3)
     ]

@@ -1,6 +1,7 @@
 """The Home tab's content and the cost of loading it."""
 
 import json
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,22 +9,23 @@ import sqlalchemy as sa
 from sqlmodel import select
 
 from bot.domain.common.permissions import Role
-from bot.domain.group.models import Sig
+from bot.domain.group.models import PersonState, Sig
 from bot.domain.meetings import AgendaItem, AgendaState, MeetingStatus, Rsvp
 from bot.domain.overview.home import ActionInvolvement, HomeList
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.services import recommendations
+from bot.services.group.members import arrival
 from bot.services.meetings import rsvps
 from bot.services.overview import home
 from bot.services.recommendations import rounds
 from storage.common import audit
-from storage.group import sigs
+from storage.group import members, sigs
 from storage.meetings import agendas
 from storage.tables import RecommendationRoundRow
 from templates import recommendations as cards
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, a_caller, a_cluster
 from support.home_group import clock, fill, origin, screen, shown, somebody
 from support.meeting_group import plan
 
@@ -37,7 +39,7 @@ def sig(database):
 
 
 def statements(database, work):
-    """Return how many statements the work sends."""
+    """Return how many SQL statements ``work`` executes."""
     sent = []
 
     def note(*args):
@@ -52,34 +54,34 @@ def statements(database, work):
     return len(sent)
 
 
-def test_the_home_of_a_chair_with_very_much_to_do(database, sig):
+def test_busy_home_needs_constant_number_of_queries(database, sig):
     chair = somebody(database, sig, Role.CHAIR, country="EE")
     plan(database, sig.id)
-    counted = []
-    for first, many in ((1, 5), (6, 495)):
+    counts = []
+    for first, size in ((1, 5), (6, 495)):
         with database.begin() as session:
             fill(
                 session,
                 chair,
-                actions=many,
-                practices=many * 2 // 5,
-                polls=many // 5,
-                rounds=many // 5,
+                actions=size,
+                practices=size * 2 // 5,
+                polls=size // 5,
+                rounds=size // 5,
                 first=first,
             )
-        counted.append(statements(database, lambda: screen(database)))
+        counts.append(statements(database, lambda: screen(database)))
         shown(screen(database), notice="x" * 5000)
 
-    found = screen(database).home
-    assert len(set(counted)) == 1, counted
-    assert (found.actions.total, found.practices.total) == (400, 200)
-    assert (found.reviews.total, found.polls.total) == (51, 100)
-    assert (found.rounds.total, len(found.rounds.items)) == (100, 5)
-    assert len(found.holes.without_owner) == 100
-    assert [len(page.items) for page in (found.actions, found.practices)] == [10, 10]
+    data = screen(database).home
+    assert len(set(counts)) == 1, counts
+    assert (data.actions.total, data.practices.total) == (400, 200)
+    assert (data.reviews.total, data.polls.total) == (51, 100)
+    assert (data.rounds.total, len(data.rounds.items)) == (100, 5)
+    assert len(data.holes.without_owner) == 100
+    assert [len(page.items) for page in (data.actions, data.practices)] == [10, 10]
 
 
-def test_only_those_who_lead_see_the_holes(database, sig):
+def test_only_chair_and_secretariat_see_alerts(database, sig):
     chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
     somebody(database, sig, Role.SECRETARIAT, "USECRETARIAT")
     somebody(database, sig, Role.MEMBER, country="DK")
@@ -90,17 +92,17 @@ def test_only_those_who_lead_see_the_holes(database, sig):
         minutes=5,
         state=AgendaState.ACCEPTED,
     )
-    coming = plan(database, sig.id, days=3)
+    upcoming = plan(database, sig.id, days=3)
     plan(database, sig.id, days=-5, status=MeetingStatus.HELD)
     with database.begin() as session:
         fill(session, chair, actions=5)
-        agendas.add(session, sig.id, coming, item=vote)
+        agendas.add(session, sig.id, upcoming, item=vote)
 
     for user in ("UCHAIR", "USECRETARIAT"):
-        found = screen(database, user).home
-        assert found.holes.without_owner == (5,)
-        assert found.holes.without_minutes == (2,)
-        assert found.next.is_in_danger(NOW)
+        data = screen(database, user).home
+        assert data.holes.without_owner == (5,)
+        assert data.holes.without_minutes == (2,)
+        assert data.next.is_in_danger(NOW)
     assert screen(database).home.holes is None
     texts = json.dumps(shown(screen(database, "UCHAIR")))
     assert "*M-1* The vote on the agenda needs a quorum of 1: 1 more needed." in texts
@@ -109,57 +111,59 @@ def test_only_those_who_lead_see_the_holes(database, sig):
     assert "quorum" not in json.dumps(shown(screen(database))["blocks"][-1])
 
 
-def test_nobody_sees_what_is_somebody_elses(database, sig):
+def test_home_omits_other_peoples_items(database, sig):
     other = somebody(database, sig, Role.MEMBER, "UOTHER", "EE")
     somebody(database, sig, Role.MEMBER, country="DK")
     with database.begin() as session:
         fill(session, other, actions=4, practices=4)
 
-    found = screen(database).home
+    data = screen(database).home
 
-    lists = (found.actions, found.practices, found.reviews, found.sections)
+    lists = (data.actions, data.practices, data.reviews, data.sections)
     assert [page.total for page in lists] == [0, 0, 0, 0]
 
 
-def test_what_the_own_cluster_does_is_theirs_too(database, sig):
-    who = somebody(database, sig, Role.MEMBER, country="EE")
+def test_home_includes_own_clusters_actions(database, sig):
+    caller = somebody(database, sig, Role.MEMBER, country="EE")
     with database.begin() as session:
-        fill(session, who, actions=1)
+        fill(session, caller, actions=1)
         session.connection().execute(
             sa.text(
                 "UPDATE action_item SET owner_person_id = NULL, owner_cluster_id = :c"
             ),
-            {"c": who.actor.cluster_id},
+            {"c": caller.actor.cluster_id},
         )
 
-    (to_do,) = screen(database).home.actions.items
-    assert to_do.share == ActionInvolvement.CLUSTER
+    (action,) = screen(database).home.actions.items
+    assert action.share == ActionInvolvement.CLUSTER
     assert "assigned to your cluster" in json.dumps(shown(screen(database)))
 
 
 def ask(database, sig, chair, nonce="n"):
-    """Let a chair ask the clusters about a recommendation; return its number."""
-    who = {"caller": chair}
-    typed = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
-    made = recommendations.propose(
-        database, clock, nonce=nonce, typed=typed, **who
+    """Open a consultation on a new recommendation and return its number."""
+    as_chair = {"caller": chair}
+    values = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
+    record = recommendations.propose(
+        database, clock, nonce=nonce, typed=values, **as_chair
     ).proposed
     day = (NOW + timedelta(days=7)).date().isoformat()
-    number = made.recommendation.number
-    asked = {"number": number, "version": made.version, "typed": {"closes_on": day}}
-    rounds.open_round(database, clock, **asked, **who)
+    number = record.recommendation.number
+    arguments = {
+        "number": number,
+        "version": record.version,
+        "typed": {"closes_on": day},
+    }
+    rounds.open_round(database, clock, **arguments, **as_chair)
     return number
 
 
 def asked(database, user="UCALLER", now=NOW):
-    found = screen(database, user, now).home.rounds
-    assert found.total == len(found.items)
-    return [each.recommendation.number for each in found.items]
+    page = screen(database, user, now).home.rounds
+    assert page.total == len(page.items)
+    return [record.recommendation.number for record in page.items]
 
 
-def test_a_round_waits_on_the_home_of_each_voice_until_its_cluster_has_spoken(
-    database, sig
-):
+def test_round_is_listed_for_voters_until_cluster_replies(database, sig):
     chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
     colleague = somebody(database, sig, Role.ALTERNATE, "UCOLLEAGUE", "EE")
     somebody(database, sig, Role.MEMBER, country="DK")
@@ -167,10 +171,10 @@ def test_a_round_waits_on_the_home_of_each_voice_until_its_cluster_has_spoken(
         somebody(database, sig, role, f"U{role.upper()}")
     somebody(database, sig, Role.MEMBER, "UNOCLUSTER")
     number = ask(database, sig, chair)
-    voices = ("UCHAIR", "UCOLLEAGUE", "UCALLER")
+    voters = ("UCHAIR", "UCOLLEAGUE", "UCALLER")
     others = ("UOBSERVER", "UEXTERNAL", "USECRETARIAT", "UNOCLUSTER")
 
-    assert [asked(database, user) for user in voices] == [[number]] * 3
+    assert [asked(database, user) for user in voters] == [[number]] * 3
     assert [asked(database, user) for user in others] == [[]] * 4
     text = json.dumps(shown(screen(database)))
     assert "Silence counts as agreement." in text
@@ -178,17 +182,17 @@ def test_a_round_waits_on_the_home_of_each_voice_until_its_cluster_has_spoken(
     answer = RoundReply(stance=Stance.SUPPORT)
     rounds.record_reply(database, clock, caller=colleague, number=number, answer=answer)
 
-    assert [asked(database, user) for user in voices] == [[], [], [number]]
+    assert [asked(database, user) for user in voters] == [[], [], [number]]
     assert asked(database, now=NOW + timedelta(days=9)) == []
 
 
-def test_rounds_that_end_first_come_first_and_another_groups_never(database, sig):
+def test_rounds_are_ordered_by_deadline_within_own_group(database, sig):
     chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
     somebody(database, sig, Role.MEMBER, country="DK")
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
-    theirs = somebody(database, second, Role.CHAIR, "UTHEIRS", "DK")
-    ask(database, second, theirs, "theirs")
+    other_chair = somebody(database, second, Role.CHAIR, "UTHEIRS", "DK")
+    ask(database, second, other_chair, "theirs")
     last = ask(database, sig, chair, "one")
     with database.begin() as session:
         fill(session, chair, rounds=1, first=7)
@@ -202,7 +206,7 @@ def test_rounds_that_end_first_come_first_and_another_groups_never(database, sig
     assert asked(database) == [7, last]
 
 
-def test_an_external_sees_the_meetings_they_are_invited_to(database, sig):
+def test_guest_sees_only_invited_meetings(database, sig):
     somebody(database, sig, Role.EXTERNAL, meetings=(2,))
     plan(database, sig.id, days=1)
     plan(database, sig.id, days=2)
@@ -210,42 +214,42 @@ def test_an_external_sees_the_meetings_they_are_invited_to(database, sig):
     assert screen(database).home.next.meeting.ref == "M-2"
 
 
-def test_an_external_whose_last_day_is_over_is_told_so(database, sig):
+def test_expired_guest_is_told_access_has_ended(database, sig):
     last = (NOW - timedelta(days=2)).date()
     somebody(database, sig, Role.EXTERNAL, expires_on=last)
 
-    found = screen(database)
+    state = screen(database)
 
-    assert found.home is None
-    assert "ended on 19 November 2026" in json.dumps(shown(found))
+    assert state.home is None
+    assert "ended on 19 November 2026" in json.dumps(shown(state))
 
 
-def test_whoever_has_to_come_in_first_is_asked_to(database, sig):
+def test_newcomer_sees_start_button(database, sig):
     a_caller(database, sig, Role.MEMBER)
 
-    found = screen(database)
+    state = screen(database)
 
-    assert (found.sig.id, found.home) == (sig.id, None)
-    assert shown(found)["blocks"][-1]["elements"][0]["action_id"] == "home_start"
+    assert (state.sig.id, state.home) == (sig.id, None)
+    assert shown(state)["blocks"][-1]["elements"][0]["action_id"] == "home_start"
     nobody = shown(screen(database, "UNOBODY"))
     assert "You're not in a group yet" in json.dumps(nobody)
 
 
-def test_the_own_answer_and_who_comes(database, sig):
-    who = somebody(database, sig, Role.MEMBER, country="EE")
+def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
+    caller = somebody(database, sig, Role.MEMBER, country="EE")
     meeting = plan(database, sig.id)
-    rsvps.answer(database, clock, caller=who, meeting_id=meeting.id, said=Rsvp.MAYBE)
+    rsvps.answer(database, clock, caller=caller, meeting_id=meeting.id, said=Rsvp.MAYBE)
 
-    found = screen(database).home.next
+    upcoming = screen(database).home.next
 
-    assert found.own is Rsvp.MAYBE
-    assert len(found.forecast.maybe) == 1
+    assert upcoming.own is Rsvp.MAYBE
+    assert len(upcoming.forecast.maybe) == 1
 
 
-def test_a_list_keeps_its_page_and_survives_that_it_shrinks(database, sig):
-    who = somebody(database, sig)
+def test_page_offset_is_kept_and_clamped_when_list_shrinks(database, sig):
+    caller = somebody(database, sig)
     with database.begin() as session:
-        fill(session, who, actions=30)
+        fill(session, caller, actions=30)
     db, turn = database, {"origin": origin(), "part": HomeList.ACTIONS}
     home.record_opened(db, clock, origin=origin())
 
@@ -258,11 +262,11 @@ def test_a_list_keeps_its_page_and_survives_that_it_shrinks(database, sig):
             sa.text("DELETE FROM action_item WHERE number > 6")
         )
 
-    found = screen(database).home.actions
-    assert (found.offset, len(found.items), found.after) == (0, 5, None)
+    page = screen(database).home.actions
+    assert (page.offset, len(page.items), page.after) == (0, 5, None)
 
 
-def test_the_chosen_group_is_remembered_and_must_be_ones_own(database, sig):
+def test_selected_group_is_remembered_and_requires_membership(database, sig):
     somebody(database, sig)
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
@@ -276,12 +280,12 @@ def test_the_chosen_group_is_remembered_and_must_be_ones_own(database, sig):
         database, clock, origin=origin("UNOBODY"), sig_id=sig.id
     )
 
-    found = screen(database)
-    assert found.home.sig.id == second.id
-    assert "home_groups" in [block.get("block_id") for block in shown(found)["blocks"]]
+    state = screen(database)
+    assert state.home.sig.id == second.id
+    assert "home_groups" in [block.get("block_id") for block in shown(state)["blocks"]]
 
 
-def test_a_choice_counts_that_was_made_while_home_was_being_shown(database, sig):
+def test_group_selected_during_publish_is_kept(database, sig):
     somebody(database, sig)
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
@@ -297,14 +301,14 @@ def test_a_choice_counts_that_was_made_while_home_was_being_shown(database, sig)
 
 
 def due(database, now):
-    found = home.stale_tabs(database, lambda: now)
-    return [each.user_id for each in found]
+    origins = home.stale_tabs(database, lambda: now)
+    return [tab.user_id for tab in origins]
 
 
 def show(database, now, user="UCALLER"):
-    found = screen(database, user, now)
+    state = screen(database, user, now)
     home.record_published(
-        database, lambda: now, screen=found, shown_hash="1.a", mark="something"
+        database, lambda: now, screen=state, shown_hash="1.a", mark="something"
     )
 
 
@@ -321,11 +325,11 @@ def happens(database, sig, now=NOW):
         )
 
 
-def test_a_home_is_due_after_an_event_of_its_group_and_only_then(database, sig):
+def test_tab_is_stale_after_event_in_its_group(database, sig):
     somebody(database, sig)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other", team_id=TEAM))
-    assert due(database, NOW) == []  # nobody has opened theirs
+    assert due(database, NOW) == []  # no one has opened Home
     home.record_opened(database, clock, origin=origin())
     assert due(database, NOW) == ["UCALLER"]
     show(database, NOW)
@@ -335,7 +339,7 @@ def test_a_home_is_due_after_an_event_of_its_group_and_only_then(database, sig):
     happens(database, other)
     assert due(database, soon) == []
     happens(database, sig)
-    assert due(database, NOW + timedelta(seconds=1)) == []  # many changes are one
+    assert due(database, NOW + timedelta(seconds=1)) == []  # changes are batched
     assert due(database, soon) == ["UCALLER"]
 
     home.record_unchanged(database, lambda: soon, screens=[screen(database, now=soon)])
@@ -344,8 +348,77 @@ def test_a_home_is_due_after_an_event_of_its_group_and_only_then(database, sig):
     assert due(database, soon + timedelta(days=31)) == []
 
 
-def test_nothing_is_kept_of_somebody_in_no_group(database, sig):
+def test_no_tab_is_stored_for_user_without_group(database, sig):
     home.record_opened(database, clock, origin=origin("UNOBODY"))
     show(database, NOW, "UNOBODY")
 
     assert due(database, NOW) == []
+
+
+@pytest.mark.parametrize(
+    ("role", "country", "asks_cluster"),
+    [
+        (Role.MEMBER, None, True),
+        (Role.MEMBER, "EE", False),
+        (Role.CHAIR, "EE", False),
+        (Role.SECRETARIAT, None, False),
+        (Role.OBSERVER, None, False),
+        (Role.EXTERNAL, None, False),
+    ],
+)
+def test_newcomer_home_mentions_cluster_only_if_asked(
+    database, sig, role, country, asks_cluster
+):
+    cluster_id = a_cluster(database, sig.id, country) if country else None
+    a_caller(database, sig, role, cluster_id=cluster_id)
+
+    state = screen(database)
+    text = json.dumps(shown(state))
+    entry = arrival(database, replace(origin(), sig_id=sig.id))
+
+    assert state.asks_cluster is asks_cluster
+    assert entry.asks_cluster is asks_cluster  # the form agrees
+    assert "Select *Start*" in text
+    assert ("which cluster" in text) is asks_cluster
+
+
+def test_returning_member_is_not_asked_for_cluster(database, sig):
+    caller = somebody(database, sig)
+    with database.begin() as session:
+        left = replace(
+            members.person(session, caller.person.id), state=PersonState.LEFT
+        )
+        members.save_person(session, left)
+
+    state = screen(database)
+
+    assert state.home is None
+    assert not state.asks_cluster
+
+
+def test_has_finished_counts_only_own_actions(database, sig):
+    worker = somebody(database, sig, country="EE")
+    somebody(database, sig, user="UCOLLEAGUE", country="EE")
+    somebody(database, sig, Role.EXTERNAL, "UEXT")
+    with database.begin() as session:
+        fill(session, worker, actions=2)
+        session.connection().execute(sa.text("UPDATE action_item SET status = 'done'"))
+
+    praised = {
+        user: screen(database, user).home.has_finished
+        for user in ("UCALLER", "UCOLLEAGUE", "UEXT")
+    }
+
+    assert praised == {"UCALLER": True, "UCOLLEAGUE": False, "UEXT": False}
+
+
+@pytest.mark.parametrize("status", ["cancelled", "open"])
+def test_unfinished_action_does_not_set_has_finished(database, sig, status):
+    caller = somebody(database, sig)
+    with database.begin() as session:
+        fill(session, caller, actions=1)
+        session.connection().execute(
+            sa.text("UPDATE action_item SET status = :status"), {"status": status}
+        )
+
+    assert not screen(database).home.has_finished

@@ -23,17 +23,17 @@ def clock():
     return NOW
 
 
-def found(database, channel, **typed):
+def found(database, channel, **values):
     return setup.create_group(
         database,
         clock,
         founder=ADMIN,
         channel_id=channel,
-        typed=form_values(Sig(name="First")) | typed,
+        typed=form_values(Sig(name="First")) | values,
     )
 
 
-def test_a_group_does_not_begin_where_others_lead_theirs(database):
+def test_group_cannot_be_created_in_chairs_channel(database):
     found(database, "CSIG", chairs_channel_id="GLEAD")
 
     with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
@@ -46,7 +46,7 @@ def test_a_group_does_not_begin_where_others_lead_theirs(database):
     setup.require_free(database, team_id="T2", channel_id="GLEAD")
 
 
-def test_a_group_does_not_move_into_the_channel_of_those_who_lead_it(database):
+def test_group_cannot_move_into_chairs_channel(database):
     sig = found(database, "CSIG", chairs_channel_id="GLEAD").sig
     with database.begin() as session:
         sig_rows.save(session, replace(sig, state=SigState.ARCHIVED))
@@ -58,12 +58,14 @@ def test_a_group_does_not_move_into_the_channel_of_those_who_lead_it(database):
         assert sig_rows.get(session, sig.id).channel_id == "CSIG"
 
 
-def test_an_imported_group_of_another_workspaces_people_is_not_moved(database):
+def test_imported_group_of_other_workspace_cannot_be_moved(database):
     with database.begin() as session:
         imported = sig_rows.add(session, Sig(name="Imported"))
         person = members.add_person(session, Person(team_id="T2", user_id="UTHEIRS"))
-        place = Membership(sig_id=imported.id, person_id=person.id, role=Role.MEMBER)
-        members.set_membership(session, place)
+        membership = Membership(
+            sig_id=imported.id, person_id=person.id, role=Role.MEMBER
+        )
+        members.set_membership(session, membership)
 
     with pytest.raises(NotFoundError):
         setup.move(

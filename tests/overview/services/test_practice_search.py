@@ -1,4 +1,4 @@
-"""Practices found by words: the sample group's, by every reader, on both databases."""
+"""Searching the sample group's practices, for every role and on both databases."""
 
 import re
 from dataclasses import replace
@@ -51,7 +51,7 @@ def search(database, clock, *, caller, words, offset=0):
 
 
 def found(database, caller, words):
-    """Return the names of everything that is found, over all pages."""
+    """Return the references of all exact matches, over all pages."""
     names, page = [], search(database, clock, caller=caller, words=words)
     while len(names) < page.total:
         page = search(database, clock, caller=caller, words=words, offset=len(names))
@@ -60,7 +60,7 @@ def found(database, caller, words):
 
 
 def long_words(text):
-    """Return the three longest words, as they are written."""
+    """Return the three longest words, unchanged."""
     words = re.findall(r"[^\W_]{4,}", text)
     return " ".join(sorted(dict.fromkeys(words), key=len)[-3:])
 
@@ -76,52 +76,50 @@ EXPECTED = {
 }
 
 
-def test_both_databases_find_the_same_in_the_same_order(database, chair):
+def test_both_databases_give_same_order(database, chair):
     names = {words: " ".join(found(database, chair, words)) for words in EXPECTED}
 
     assert names == EXPECTED
 
 
-def test_eprescription_practices_are_found_by_words_of_any_field(database, chair):
-    listed = practices.listed(database, clock, caller=chair)
-    about = [each for each in listed if "eprescription" in each.content.themes]
+def test_practice_is_found_by_words_of_any_field(database, chair):
+    all_practices = practices.listed(database, clock, caller=chair)
+    themed = [p for p in all_practices if "eprescription" in p.content.themes]
 
-    assert len(about) == 5
-    for practice in about:
+    assert len(themed) == 5
+    for practice in themed:
         with database.read() as session:
             (record,) = records.load(session, RecordKind.PRACTICE, [practice.id])
-        texts = [record.title, *(e.text for e in record.passages if words_of(e.text))]
+        texts = [record.title, *(p.text for p in record.passages if words_of(p.text))]
         assert len(texts) > 12
         for words in (long_words(text) or text for text in texts):
             assert practice.ref in found(database, chair, words)
             assert practice.ref in found(database, chair, fold(words))
 
 
-def test_practices_are_found_in_twelve_languages_with_and_without_accents(
-    database, chair
-):
-    listed = practices.listed(database, clock, caller=chair)
-    original = [each for each in listed if each.content.title_original]
+def test_twelve_languages_match_with_and_without_accents(database, chair):
+    all_practices = practices.listed(database, clock, caller=chair)
+    original = [p for p in all_practices if p.content.title_original]
 
-    assert {each.content.language for each in original} == LANGUAGES
+    assert {p.content.language for p in original} == LANGUAGES
     for practice in original:
         words = long_words(practice.content.title_original)
         assert practice.ref in found(database, chair, words)
         assert practice.ref in found(database, chair, fold(words).upper())
 
 
-def test_words_in_the_title_go_before_words_anywhere(database, chair):
+def test_title_matches_rank_first(database, chair):
     names = found(database, chair, "national")
 
-    listed = {
-        each.ref: each for each in practices.listed(database, clock, caller=chair)
-    }
-    in_title = ["national" in words_of(listed[name].content.title) for name in names]
+    all_practices = {p.ref: p for p in practices.listed(database, clock, caller=chair)}
+    in_title = [
+        "national" in words_of(all_practices[name].content.title) for name in names
+    ]
     assert in_title == sorted(in_title, reverse=True)
     assert 0 < sum(in_title) < len(in_title)
 
 
-def test_everybody_finds_exactly_what_they_may_read(database, sig):
+def test_each_role_finds_exactly_what_it_may_read(database, sig):
     author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
     draft(database, author, "draft")
     submitted(database, author, "waits")
@@ -130,8 +128,8 @@ def test_everybody_finds_exactly_what_they_may_read(database, sig):
     counts = {}
     for role in Role:
         reader = a_caller(database, sig, role, f"U{role}")
-        listed = practices.listed(database, clock, caller=reader)
-        readable = [each.ref for each in listed if "and" in all_words(each)]
+        all_practices = practices.listed(database, clock, caller=reader)
+        readable = [p.ref for p in all_practices if "and" in all_words(p)]
         assert sorted(found(database, reader, "and")) == sorted(readable)
         counts[role] = len(readable)
     assert counts[Role.CHAIR] > counts[Role.OBSERVER] > counts[Role.EXTERNAL] > 15
@@ -178,7 +176,7 @@ def edited(database, caller, practice, **content):
     ).practice
 
 
-def test_the_index_follows_a_practice_through_its_life(database, sig, chair):
+def test_index_follows_practice_lifecycle(database, sig, chair):
     author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
     other = a_caller(database, sig, Role.OBSERVER, "UOTHER")
 
@@ -199,9 +197,7 @@ def test_the_index_follows_a_practice_through_its_life(database, sig, chair):
     assert found(database, author, "apiary") == [practice.ref]
 
 
-def test_an_accepted_practice_that_is_edited_is_found_as_each_reader_sees_it(
-    database, sig, chair
-):
+def test_edited_practice_is_found_by_version_each_reader_sees(database, sig, chair):
     author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
     external = a_caller(database, sig, Role.EXTERNAL, "UEXTERNAL")
     practice = submitted(database, author, "n", title="Beehive journal")
@@ -219,18 +215,22 @@ def test_an_accepted_practice_that_is_edited_is_found_as_each_reader_sees_it(
     assert hit.record.practice.content.title == "Beehive journal"
 
 
-def test_what_is_gone_comes_after_everything_else(database, sig, chair):
+def test_withdrawn_practice_ranks_last(database, sig, chair):
     author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
-    there = submitted(database, author, "1", title="A beehive")
-    gone = submitted(database, author, "2", title="Another beehive")
-    practices.withdraw(database, clock, caller=author, practice_id=gone.id)
+    in_title = submitted(database, author, "1", title="A beehive")
+    withdrawn = submitted(database, author, "2", title="Another beehive")
+    practices.withdraw(database, clock, caller=author, practice_id=withdrawn.id)
 
-    there_too = submitted(database, author, "3", title="Bees", summary="No beehive.")
+    in_summary = submitted(database, author, "3", title="Bees", summary="No beehive.")
 
-    assert found(database, chair, "beehive") == [there.ref, there_too.ref, gone.ref]
+    assert found(database, chair, "beehive") == [
+        in_title.ref,
+        in_summary.ref,
+        withdrawn.ref,
+    ]
 
 
-def test_other_groups_find_nothing_of_it(database, sig, chair):
+def test_other_group_finds_nothing(database, sig, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
     stranger = a_caller(database, other, Role.CHAIR, "USTRANGER")
@@ -238,21 +238,21 @@ def test_other_groups_find_nothing_of_it(database, sig, chair):
     assert found(database, stranger, "prescription") == []
 
 
-def test_the_index_follows_the_themes(database, sig, chair):
+def test_index_follows_theme_merge_and_undo(database, sig, chair):
     with database.begin() as session:
         theme_id = theme_rows.ids_by_slug(session, sig.id)["eprescription"]
     before = found(database, chair, "robotics eprescription")
 
-    who = {"caller": chair, "record_id": theme_id}
-    themes.merge(database, clock, **who, into="robotics_iot")
+    arguments = {"caller": chair, "record_id": theme_id}
+    themes.merge(database, clock, **arguments, into="robotics_iot")
     merged = found(database, chair, "robotics eprescription")
-    themes.undo_merge(database, clock, **who)
+    themes.undo_merge(database, clock, **arguments)
 
     assert before == found(database, chair, "robotics eprescription") == []
-    assert len(merged) == 3  # the other two of five say it in no other place
+    assert len(merged) == 3  # the other two had the word only as their theme
 
 
-def test_the_cluster_is_found_by_its_name(database, sig):
+def test_practice_is_found_by_cluster_name(database, sig):
     with database.read() as session:
         cluster = clusters.clusters(session, sig.id)[0]
     author = a_caller(database, sig, Role.MEMBER, "UAUTHOR", cluster_id=cluster.id)
@@ -282,7 +282,7 @@ HOSTILE = [
 ]
 
 
-def test_signs_of_query_languages_are_harmless(database, chair):
+def test_query_syntax_characters_are_ignored(database, chair):
     for words in HOSTILE:
         plain = " ".join(re.findall(r"\w+", words))
         if plain:
@@ -297,13 +297,13 @@ def test_signs_of_query_languages_are_harmless(database, chair):
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(words=st.text(max_size=60))
-def test_whatever_is_typed_is_answered(database, chair, words):
+def test_any_valid_query_returns_page(database, chair, words):
     if is_query(words):
         page = search(database, clock, caller=chair, words=words)
         assert len(page.hits) == min(page.total, 10)
 
 
-def test_pages_do_not_repeat_and_one_beyond_the_last_is_the_last(database, chair):
+def test_pages_do_not_overlap_and_offset_is_clamped(database, chair):
     names = found(database, chair, "health")
     assert len(names) == len(set(names)) == 23
 
@@ -314,7 +314,7 @@ def test_pages_do_not_repeat_and_one_beyond_the_last_is_the_last(database, chair
     assert (nothing.total, nothing.offset, nothing.hits) == (0, 0, ())
 
 
-def test_where_counting_stops_all_are_found_page_by_page(database, chair, monkeypatch):
+def test_paging_continues_beyond_count_limit(database, chair, monkeypatch):
     every = found(database, chair, "health")
     monkeypatch.setattr(service, "MAX_COUNT", 4)
 

@@ -1,4 +1,4 @@
-"""The report of a year, read from both databases."""
+"""The annual report, on both databases."""
 
 import json
 from datetime import UTC, date, datetime
@@ -35,68 +35,68 @@ def report(database):
 
 
 def by_key(report):
-    keys = {each["name"]: each["id"] for each in SAMPLE["clusters"]}
+    keys = {cluster["name"]: cluster["id"] for cluster in SAMPLE["clusters"]}
     return {keys[row.name]: row.figures for row in report.clusters}
 
 
-def test_attendance_is_as_the_file_expects(report):
+def test_attendance_matches_sample(report):
     rates = {key: row.attended / report.held for key, row in by_key(report).items()}
 
     assert report.held == len(EXPECTED["meetings_held"])
     assert rates == EXPECTED["attendance_rate_by_cluster"]
 
 
-def test_practices_are_as_the_file_expects(report):
+def test_practice_counts_match_sample(report):
     accepted = EXPECTED["practices_by_status"]["accepted"]
 
     assert report.total.submitted == EXPECTED["practices_total"]
     assert report.total.accepted == accepted
     rows = [row.figures for row in report.clusters] + [report.others]
-    assert sum(each.submitted for each in rows) == EXPECTED["practices_total"]
-    assert sum(each.accepted for each in rows) == accepted
+    assert sum(row.submitted for row in rows) == EXPECTED["practices_total"]
+    assert sum(row.accepted for row in rows) == accepted
 
 
-def test_closed_actions_are_as_the_file_expects(report):
+def test_closed_actions_match_sample(report):
     late = len(EXPECTED["actions_done_late"])
 
     assert report.total.closed_late == late
     assert report.total.closed_in_time == EXPECTED["actions_by_status"]["done"] - late
 
 
-def test_recommendations_are_as_the_file_expects(report):
+def test_recommendations_match_sample(report):
     adopted = EXPECTED["recommendations_by_status"]["adopted"]
-    named = {each["id"]: each for each in SAMPLE["practices"]}
-    rests = [
+    by_id = {p["id"]: p for p in SAMPLE["practices"]}
+    supporters = [
         {
-            named[key]["cluster"]
-            for key in each["evidence_practices"]
-            if named[key]["consent"]["attribution"] != "anonymous"
+            by_id[key]["cluster"]
+            for key in item["evidence_practices"]
+            if by_id[key]["consent"]["attribution"] != "anonymous"
         }
-        for each in SAMPLE["recommendations"]
-        if each["status"] == "adopted"
+        for item in SAMPLE["recommendations"]
+        if item["status"] == "adopted"
     ]
 
     assert report.total.recommendations == adopted
     for key, figures in by_key(report).items():
-        assert figures.recommendations == sum(key in each for each in rests)
+        assert figures.recommendations == sum(key in keys for keys in supporters)
 
 
-def test_without_a_year_it_is_the_present_one(database):
+def test_year_defaults_to_current(database):
     caller = a_caller(database, the_sample_group(database), Role.OBSERVER)
 
-    found = reports.read(database, clock, caller=caller)
+    result = reports.read(database, clock, caller=caller)
 
-    assert (found.year, found.until) == (2021, date(2021, 11, 15))
+    assert (result.year, result.until) == (2021, date(2021, 11, 15))
 
 
-def test_a_year_of_which_nothing_is_known_is_empty(database):
+def test_year_without_data_is_empty(database):
     caller = a_caller(database, the_sample_group(database), Role.CHAIR)
 
     assert reports.read(database, clock, caller=caller, year="2019").is_empty
 
 
 @pytest.mark.parametrize("role", list(Role))
-def test_who_may_read_the_figures(database, role):
+def test_report_requires_read_status_permission(database, role):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
     caller = a_caller(database, sig, role)
@@ -108,7 +108,7 @@ def test_who_may_read_the_figures(database, role):
             reports.read(database, clock, caller=caller)
 
 
-def test_who_may_not_read_them_does_not_hear_about_years_either(database):
+def test_permission_is_checked_before_year(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
     external = a_caller(database, sig, Role.EXTERNAL)
@@ -119,7 +119,7 @@ def test_who_may_not_read_them_does_not_hear_about_years_either(database):
         reports.read_for(database, clock, sig=sig, year="no year")
 
 
-def test_an_action_of_a_person_counts_for_the_persons_cluster(database):
+def test_personal_action_counts_for_owners_cluster(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
         cluster = clusters.add_cluster(
@@ -135,27 +135,27 @@ def test_an_action_of_a_person_counts_for_the_persons_cluster(database):
                 ActionItem(
                     number=number,
                     title="Do it",
-                    owner=f"{who.person.team_id}.{who.person.user_id}",
+                    owner=f"{owner.person.team_id}.{owner.person.user_id}",
                     status=ActionStatus.DONE,
                     done_on=date(2021, 5, 1),
                 )
-                for number, who in enumerate((member, chair), start=1)
+                for number, owner in enumerate((member, chair), start=1)
             ],
         )
 
-    found = reports.read(database, clock, caller=chair)
+    result = reports.read(database, clock, caller=chair)
 
-    assert found.clusters[0].figures == Figures(closed_in_time=1)
-    assert found.others == Figures(closed_in_time=1)
+    assert result.clusters[0].figures == Figures(closed_in_time=1)
+    assert result.others == Figures(closed_in_time=1)
 
 
-def test_nothing_of_another_group_is_counted(database):
+def test_other_group_is_not_counted(database):
     the_sample_group(database)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
     caller = a_caller(database, other, Role.CHAIR)
 
-    found = reports.read(database, clock, caller=caller)
+    result = reports.read(database, clock, caller=caller)
 
-    assert found.is_empty
-    assert found.clusters == ()
+    assert result.is_empty
+    assert result.clusters == ()

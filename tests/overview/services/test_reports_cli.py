@@ -13,7 +13,7 @@ def run(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
     def call(*arguments):
-        words = [str(each) for each in arguments]
+        words = [str(argument) for argument in arguments]
         return CliRunner().invoke(app, [*words, "--database-url", url])
 
     return call
@@ -24,19 +24,19 @@ def sample(sample_sqlite, tmp_path):
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
 
 
-def test_a_report_is_printed_and_written(run, sample, tmp_path):
+def test_report_is_printed_and_saved(run, sample, tmp_path):
     folder = tmp_path / "new" / "folder"
 
     result = run("report", "--year", "2021", "--output", folder)
 
     assert result.exit_code == 0
     assert "Special interest group in 2021\n11 meetings" in result.stdout
-    written = sorted(path.name for path in folder.iterdir())
-    assert written == ["report-2021.csv", "report-2021.png"]
-    assert all(str(folder / name) in result.stdout for name in written)
+    names = sorted(path.name for path in folder.iterdir())
+    assert names == ["report-2021.csv", "report-2021.png"]
+    assert all(str(folder / name) in result.stdout for name in names)
 
 
-def test_a_year_of_which_nothing_is_known_writes_no_files(run, sample, tmp_path):
+def test_empty_year_writes_no_files(run, sample, tmp_path):
     result = run("report", "--year", "2019", "--output", tmp_path / "out")
 
     assert (
@@ -45,7 +45,7 @@ def test_a_year_of_which_nothing_is_known_writes_no_files(run, sample, tmp_path)
     assert not (tmp_path / "out").exists()
 
 
-def test_what_cannot_be_done_is_said_in_a_sentence(run, sample_sqlite, tmp_path):
+def test_errors_are_printed_as_sentences(run, sample_sqlite, tmp_path):
     assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
     assert (

@@ -25,15 +25,18 @@ from who_may.scene import EXPIRED, Scene, clock
 QUERIES = DATA / "search_queries.tsv"
 # The use case behind each kind's "Open" button.
 OPENERS = {
-    RecordKind.MINUTES: lambda e: (live.get_record, {"text": e.ref}),
-    RecordKind.DECISION: lambda e: (decisions.get_decision, {"number": int(e.ref[2:])}),
-    RecordKind.ACTION: lambda e: (action_queries.show, {"named": e.ref}),
-    RecordKind.RECOMMENDATION: lambda e: (
-        recommendations.get_recommendation,
-        {"text": e.ref},
+    RecordKind.MINUTES: lambda hit: (live.get_record, {"text": hit.ref}),
+    RecordKind.DECISION: lambda hit: (
+        decisions.get_decision,
+        {"number": int(hit.ref[2:])},
     ),
-    RecordKind.SURVEY: lambda e: (surveys.get_survey, {"call_id": e.id}),
-    RecordKind.SECTION: lambda e: (sections.history, {"name": e.key}),
+    RecordKind.ACTION: lambda hit: (action_queries.show, {"named": hit.ref}),
+    RecordKind.RECOMMENDATION: lambda hit: (
+        recommendations.get_recommendation,
+        {"text": hit.ref},
+    ),
+    RecordKind.SURVEY: lambda hit: (surveys.get_survey, {"call_id": hit.id}),
+    RecordKind.SECTION: lambda hit: (sections.history, {"name": hit.key}),
 }
 
 
@@ -47,39 +50,39 @@ def member(database):
     return a_caller(database, the_sample_group(database), Role.MEMBER)
 
 
-def exact(scene, who, words):
+def exact(scene, role, words):
     hits, total = [], 1
     while len(hits) < total:
-        page = scene.do(search, who, words=words, offset=len(hits))
+        page = scene.do(search, role, words=words, offset=len(hits))
         hits, total = hits + [hit for hit in page.hits if hit.is_exact], page.total
     return hits
 
 
-def can_open(scene, who, record):
+def can_open(scene, role, record):
     use_case, arguments = OPENERS[record.kind](record)
     with suppress(NotAllowedError, NotFoundError):
-        return bool(scene.do(use_case, who, **arguments))
+        return bool(scene.do(use_case, role, **arguments))
     return False
 
 
-def test_everyone_finds_exactly_the_records_that_they_can_open(scene):
+def test_each_role_finds_exactly_records_it_can_open(scene):
     for kind in OPENERS:
         with scene.database.read() as session:
             stored = records.load(session, kind, range(1, 100))
-        wanted = [each for each in stored if scene.word in each.zones()]
-        assert wanted, kind
-        for who in ("chair", "member", "observer", "external"):
-            readable = {each.id for each in wanted if can_open(scene, who, each)}
-            hits = exact(scene, who, f"in:{kind} {scene.word}")
-            nearest = scene.do(search, who, words=f"in:{kind} {scene.word}s").hits
+        matching = [r for r in stored if scene.word in r.zones()]
+        assert matching, kind
+        for role in ("chair", "member", "observer", "external"):
+            readable = {r.id for r in matching if can_open(scene, role, r)}
+            hits = exact(scene, role, f"in:{kind} {scene.word}")
+            nearest = scene.do(search, role, words=f"in:{kind} {scene.word}s").hits
 
-            assert {hit.record.id for hit in hits} == readable, (kind, who)
-            assert all(can_open(scene, who, hit.record) for hit in nearest)
+            assert {hit.record.id for hit in hits} == readable, (kind, role)
+            assert all(can_open(scene, role, hit.record) for hit in nearest)
     with pytest.raises(NotAllowedError):
         scene.do(search, EXPIRED, words=scene.word)
 
 
-def test_an_answer_is_found_at_once_but_not_by_who_gave_it(scene):
+def test_survey_answer_is_indexed_without_its_author(scene):
     assert exact(scene, "member", "in:surveys money")
     values = {"text": "Beehives", "name": []}
     scene.do(surveys.answer, "author", call_id=scene.ids.call_open, values=values)
@@ -92,7 +95,7 @@ def test_an_answer_is_found_at_once_but_not_by_who_gave_it(scene):
     assert set(hit.record.zones()) == {"what", "is", "open", "scene", "beehives"}
 
 
-def test_deleting_a_person_empties_the_index_without_waiting_for_a_search(scene):
+def test_erasure_updates_index_immediately(scene):
     def indexed_words():
         with scene.database.read() as session:
             assert not indexing.is_pending(session)
@@ -118,7 +121,7 @@ def test_deleting_a_person_empties_the_index_without_waiting_for_a_search(scene)
     assert {"quayle", "wasps", "bees"} & indexed_words() == {"bees"}
 
 
-def test_exact_matches_come_first_and_inflections_follow(database, member):
+def test_exact_matches_precede_inflections(database, member):
     page = search(database, clock, member, words="in:practices hospitals")
 
     flags = [hit.is_exact for hit in page.hits]
@@ -130,7 +133,7 @@ def test_exact_matches_come_first_and_inflections_follow(database, member):
         assert re.search("hospital|clinic", str(marked).lower())
 
 
-def test_the_filters_of_the_list_narrow_a_search(database, member):
+def test_list_filters_narrow_search(database, member):
     page = search(database, clock, member, words="prescription country:Portugal")
 
     assert [hit.record.ref for hit in page.hits] == ["P-23"]
@@ -141,6 +144,6 @@ def test_nonsense_finds_nothing(database, member):
         assert search(database, clock, member, words=words).hits == ()
 
 
-def test_other_words_mistakes_and_languages_find_the_right_practice(database, member):
+def test_synonyms_typos_and_other_languages_find_practice(database, member):
     # Model-written queries that were used while developing the ranking.
     assert len(misses(database, member, QUERIES)) <= 3

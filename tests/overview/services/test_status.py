@@ -1,4 +1,4 @@
-"""The status of a group, read from both databases by different roles."""
+"""The group status, for each role and on both databases."""
 
 import json
 from copy import deepcopy
@@ -67,7 +67,7 @@ def put_message(database, sig, key, *, due, sent=None, state=MessageState.PENDIN
 
 
 def statements(database, work):
-    """Return how many statements the work sends."""
+    """Return how many SQL statements ``work`` executes."""
     sent = []
 
     def note(*args):
@@ -83,7 +83,7 @@ def statements(database, work):
 
 
 def grown(times):
-    """Return the sample group with several times as much of everything."""
+    """Return the sample group with its practices and actions multiplied."""
     group = deepcopy(SAMPLE)
     for name, prefix in (("practices", "P-"), ("action_items", "A-2021-")):
         group[name] = [
@@ -93,14 +93,14 @@ def grown(times):
     return json.dumps(group).encode()
 
 
-def test_the_sample_group_is_counted_as_its_file_expects(database):
+def test_counts_match_sample(database):
     sig = the_sample_group(database)
 
-    found = read(database, a_caller(database, sig, Role.MEMBER))
+    result = read(database, a_caller(database, sig, Role.MEMBER))
 
-    counted = {state.value: number for state, number in found.by_status}
-    assert counted == EXPECTED["practices_by_status"]
-    assert found.actions == ActionCounts(
+    counts = {state.value: number for state, number in result.by_status}
+    assert counts == EXPECTED["practices_by_status"]
+    assert result.actions == ActionCounts(
         open=sum(
             EXPECTED["actions_by_status"][state]
             for state in ("open", "in_progress", "blocked")
@@ -109,30 +109,30 @@ def test_the_sample_group_is_counted_as_its_file_expects(database):
         blocked=EXPECTED["actions_by_status"]["blocked"],
         without_owner=len(EXPECTED["actions_without_owner"]),
     )
-    assert found.meeting.key == "M-2021-12"
-    assert len(found.clusters) == EXPECTED["clusters_total"]
-    assert found.silent == ()
+    assert result.meeting.key == "M-2021-12"
+    assert len(result.clusters) == EXPECTED["clusters_total"]
+    assert result.silent == ()
 
 
-def test_the_holes_are_those_of_the_paper_itself(database):
+def test_gaps_match_those_of_full_paper(database):
     sig = the_sample_group(database)
 
-    found = read(database, a_caller(database, sig, Role.CHAIR))
+    result = read(database, a_caller(database, sig, Role.CHAIR))
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, sig.id)
-    assert found.missing == assemble(snapshot, as_of=NOW.date()).missing
-    assert len(found.missing) > 3
+    assert result.missing == assemble(snapshot, as_of=NOW.date()).missing
+    assert len(result.missing) > 3
 
 
-def test_an_outline_says_of_a_practice_what_the_whole_one_says(database):
+def test_outline_agrees_with_full_practice(database):
     sig = the_sample_group(database)
 
     with database.read() as session:
-        found = [each.practice for each in outlines(session, sig.id)]
-        whole = whitepaper.snapshot(session, sig.id).practices
+        outlined = [row.practice for row in outlines(session, sig.id)]
+        full = whitepaper.snapshot(session, sig.id).practices
 
-    def told(practice):
+    def key_fields(practice):
         content = practice.content
         return (
             *(practice.id, practice.number, practice.status, practice.revision),
@@ -141,26 +141,24 @@ def test_an_outline_says_of_a_practice_what_the_whole_one_says(database):
             *(content.attribution, content.visibility),
         )
 
-    assert [told(each) for each in found] == [told(each) for each in whole]
+    assert [key_fields(p) for p in outlined] == [key_fields(p) for p in full]
 
 
-def test_a_group_of_any_size_costs_the_same_number_of_statements(
-    sqlite_database, second_database
-):
-    counted = []
+def test_query_count_is_independent_of_group_size(sqlite_database, second_database):
+    counts = []
     for database, times in ((sqlite_database, 1), (second_database, 9)):
         sig = exchange.import_file(database, clock, grown(times)).sig
         chair = a_caller(database, sig, Role.CHAIR)
         for number in range(20 * times):
             put_message(database, sig, f"m{number}", due=NOW - timedelta(days=1))
-        counted.append(statements(database, lambda: read(database, chair)))  # noqa: B023 - called at once
+        counts.append(statements(database, lambda: read(database, chair)))  # noqa: B023 - called at once
 
     assert len(read(second_database, chair).practices) == 216
-    assert counted[0] == counted[1]
+    assert counts[0] == counts[1]
 
 
 @pytest.mark.parametrize("role", list(Role))
-def test_who_sees_the_status_and_who_sees_people_in_it(database, sig, role):
+def test_status_and_leader_details_depend_on_role(database, sig, role):
     caller = a_caller(database, sig, role)
 
     if role not in TABLE[Permission.READ_STATUS]:
@@ -171,15 +169,19 @@ def test_who_sees_the_status_and_who_sees_people_in_it(database, sig, role):
         assert (read(database, caller).leaders is not None) is leads
 
 
-def test_an_empty_group_has_a_status(database, sig, chair):
-    found = read(database, chair)
+def test_empty_group_has_status(database, sig, chair):
+    result = read(database, chair)
 
-    assert (found.practices, found.actions, found.meeting) == ((), ActionCounts(), None)
-    assert found.edition is None
-    assert found.leaders.delivery.is_healthy
+    assert (result.practices, result.actions, result.meeting) == (
+        (),
+        ActionCounts(),
+        None,
+    )
+    assert result.edition is None
+    assert result.leaders.delivery.is_healthy
 
 
-def test_messages_that_came_late_or_never_are_counted_for_30_days(database, sig, chair):
+def test_delivery_problems_are_counted_for_30_days(database, sig, chair):
     due, long_ago = NOW - timedelta(days=2), NOW - timedelta(days=31)
     sent = MessageState.SENT
     put_message(database, sig, "in time", due=due, sent=due, state=sent)
@@ -196,15 +198,15 @@ def test_messages_that_came_late_or_never_are_counted_for_30_days(database, sig,
     put_message(database, sig, "waiting", due=long_ago)
     put_message(database, sig, "later", due=NOW + timedelta(hours=1))
 
-    found = read(database, chair).leaders.delivery
+    stats = read(database, chair).leaders.delivery
 
-    assert (found.late, found.missed, found.failed, found.waiting) == (1, 1, 2, 2)
-    assert found.waiting_since == long_ago
-    assert found.reasons == (("failed", 2),)
+    assert (stats.late, stats.missed, stats.failed, stats.waiting) == (1, 1, 2, 2)
+    assert stats.waiting_since == long_ago
+    assert stats.reasons == (("failed", 2),)
 
 
-def test_people_without_cluster_and_guests_who_leave_soon(database, sig, chair):
-    def place(user, role, **more):
+def test_members_without_cluster_and_expiring_guests_are_listed(database, sig, chair):
+    def add_member(user, role, **more):
         return a_caller(database, sig, role, user, **more)
 
     with database.begin() as session:
@@ -213,21 +215,21 @@ def test_people_without_cluster_and_guests_who_leave_soon(database, sig, chair):
             session,
             Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER),
         )
-    place("UOBSERVER", Role.OBSERVER)
-    place("USECRETARIAT", Role.SECRETARIAT)
-    place("UMEMBER", Role.MEMBER)
-    place("USOON", Role.EXTERNAL, expires_on=date(2021, 12, 1))
-    place("ULATER", Role.EXTERNAL, expires_on=date(2022, 12, 1))
-    place("UGONE", Role.EXTERNAL, expires_on=date(2021, 11, 1))
+    add_member("UOBSERVER", Role.OBSERVER)
+    add_member("USECRETARIAT", Role.SECRETARIAT)
+    add_member("UMEMBER", Role.MEMBER)
+    add_member("USOON", Role.EXTERNAL, expires_on=date(2021, 12, 1))
+    add_member("ULATER", Role.EXTERNAL, expires_on=date(2022, 12, 1))
+    add_member("UGONE", Role.EXTERNAL, expires_on=date(2021, 11, 1))
 
-    found = read(database, chair).leaders
+    leaders = read(database, chair).leaders
 
-    assert [each.user_id for each in found.without_cluster] == ["UCALLER", "UMEMBER"]
-    assert [each.user_id for each in found.leaving] == ["USOON"]
-    assert found.leaving[0].expires_on == date(2021, 12, 1)
+    assert [p.user_id for p in leaders.without_cluster] == ["UCALLER", "UMEMBER"]
+    assert [p.user_id for p in leaders.leaving] == ["USOON"]
+    assert leaders.leaving[0].expires_on == date(2021, 12, 1)
 
 
-def test_open_proposals_are_named_and_decided_ones_are_not(database, sig, chair):
+def test_only_open_cluster_proposals_are_listed(database, sig, chair):
     with database.begin() as session:
         for number, state in enumerate(("open", "accepted", "declined")):
             name = f"U{number}"
@@ -245,17 +247,21 @@ def test_open_proposals_are_named_and_decided_ones_are_not(database, sig, chair)
     assert read(database, chair).leaders.proposals == ("Cluster open",)
 
 
-def test_nothing_of_another_group_is_counted(database):
+def test_other_group_is_not_counted(database):
     the_sample_group(database)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
-        networks_there = networks.networks(session, other.id)
+        other_networks = networks.networks(session, other.id)
     put_message(database, other, "failed", due=NOW, state=MessageState.FAILED)
     empty = a_caller(database, other, Role.CHAIR)
 
-    found = read(database, empty)
+    result = read(database, empty)
 
-    assert networks_there == ()
-    assert (found.practices, found.clusters, found.networks) == ((), (), 0)
-    assert (found.actions, found.meeting, found.edition) == (ActionCounts(), None, None)
-    assert found.leaders.delivery.failed == 1
+    assert other_networks == ()
+    assert (result.practices, result.clusters, result.networks) == ((), (), 0)
+    assert (result.actions, result.meeting, result.edition) == (
+        ActionCounts(),
+        None,
+        None,
+    )
+    assert result.leaders.delivery.failed == 1

@@ -68,16 +68,16 @@ def url(request, built, tmp_path):
     if getattr(request, "param", "sqlite") == "sqlite":
         yield f"sqlite:///{shutil.copy(built[1] / 'group.db', tmp_path)}"
         return
-    with postgres.new_database(request.getfixturevalue("postgresql_server")) as made:
-        archives.load(made, built[1] / "backup.zip")
-        yield made
+    with postgres.new_database(request.getfixturevalue("postgresql_server")) as new_url:
+        archives.load(new_url, built[1] / "backup.zip")
+        yield new_url
 
 
 @pytest.fixture
 def scene(built, url):
-    opened = open_database(url, clock=clock)
-    yield replace(built[0], database=opened)
-    opened.close()
+    database = open_database(url, clock=clock)
+    yield replace(built[0], database=database)
+    database.close()
 
 
 on_both = pytest.mark.parametrize("url", ["sqlite", "postgresql"], indirect=True)
@@ -90,7 +90,7 @@ def paper(scene):
 
 
 def raw_bytes(database):
-    """Return the files in which the database has its tables and indexes."""
+    """Return the raw contents of the database's table and index files."""
     if database.is_sqlite:
         file = Path(sa.make_url(database.url).database)
         return b"".join(map(Path.read_bytes, file.parent.glob(f"{file.name}*")))
@@ -106,13 +106,13 @@ def raw_bytes(database):
 
 def finish(database):
     with database.begin() as session:
-        for each in erasure.unfinished(session):
-            erasure.save_progress(session, each.id, {})
+        for pending in erasure.unfinished(session):
+            erasure.save_progress(session, pending.id, {})
     assert database.compact()
 
 
 @pytest.mark.parametrize("table", metadata.sorted_tables, ids=str)
-def test_every_column_says_what_it_may_hold(table):
+def test_every_column_declares_its_data_class(table):
     assert personal_data.retention_policy(table).use
     plain = (
         sa.Enum | sa.Integer | sa.Float | sa.Boolean | sa.Date | sa.DateTime | sa.Time
@@ -120,27 +120,27 @@ def test_every_column_says_what_it_may_hold(table):
     for column in table.columns:
         if not isinstance(getattr(column.type, "impl", column.type), plain):
             assert {*DataClass} & {
-                e
-                for e in personal_data.annotations_of(column)
-                if isinstance(e, DataClass)
+                a
+                for a in personal_data.annotations_of(column)
+                if isinstance(a, DataClass)
             }, column
-    if any(each.column.table is table for each in personal_data.person_references()):
+    if any(link.column.table is table for link in personal_data.person_references()):
         assert personal_data.retention_policy(table).what
 
 
 @on_both
-def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog):
+def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
     caplog.set_level(logging.DEBUG)
-    database, who, months = scene.database, scene.callers["author"], Clock()
+    database, caller, months = scene.database, scene.callers["author"], Clock()
     scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
-    with database.begin() as session:  # others write about them, wherever one can
+    with database.begin() as session:  # mention them in every free-text column
         session.connection().exec_driver_sql("UPDATE edition SET state = 'draft'")
         for table in personal_data.tables():
             for column in personal_data.columns_holding(table, DataClass.SAID):
                 if column.name in {"text", "body", "description", "detail", "comment"}:
-                    said = column + f" Ask {NAME}, <@UAUTHOR>, {ADDRESS}."
+                    mention = column + f" Ask {NAME}, <@UAUTHOR>, {ADDRESS}."
                     session.connection().execute(
-                        sa.update(table).values({column: said})
+                        sa.update(table).values({column: mention})
                     )
     before = paper(scene)
     scene.do(whitepaper.save_edition, "chair", edition=before.edition)
@@ -149,39 +149,41 @@ def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog)
         PeriodicJobs(database, months).run()
     traces = (b"uauthor", b"quartermaster", ADDRESS.encode())
     assert f"**Contributed by:** {NAME}" in before.markdown
-    assert all(each in raw_bytes(database).lower() for each in traces)
+    assert all(trace in raw_bytes(database).lower() for trace in traces)
 
-    shown = scene.do(privacy.preview, "author", person_id=who.person.id)
-    privacy.erase(database, months, who, person_id=who.person.id)
+    preview = scene.do(privacy.preview, "author", person_id=caller.person.id)
+    privacy.erase(database, months, caller, person_id=caller.person.id)
     finish(database)
 
     files = exchange.export(database, None, tmp_path / "export")
     after = paper(scene)
-    left = b"".join([raw_bytes(database), *map(Path.read_bytes, files)])
-    left += f"{dump(database)}{after.markdown}{caplog.text}".encode()
-    assert [each for each in traces if each in left.lower()] == []
-    assert shown.names == [NAME, ADDRESS]
-    assert {"answers to polls", "comments"} <= shown.goes.keys()
+    remains = b"".join([raw_bytes(database), *map(Path.read_bytes, files)])
+    remains += f"{dump(database)}{after.markdown}{caplog.text}".encode()
+    assert [trace for trace in traces if trace in remains.lower()] == []
+    assert preview.names == [NAME, ADDRESS]
+    assert {"answers to polls", "comments"} <= preview.goes.keys()
     assert after.counts.practices == before.counts.practices
 
 
 @on_both
-def test_a_deletion_is_not_finished_while_an_earlier_reader_can_see_it(scene):
-    database, who = scene.database, scene.callers["author"]
+def test_compaction_waits_for_earlier_reader(scene):
+    database, caller = scene.database, scene.callers["author"]
     with database.read() as backup:
         backup.connection().exec_driver_sql("SELECT * FROM alembic_version").all()
-        privacy.erase(database, clock, who, person_id=who.person.id)
+        privacy.erase(database, clock, caller, person_id=caller.person.id)
         assert not database.compact()
 
     finish(database)
     assert ADDRESS.encode() not in raw_bytes(database)
 
 
-def test_the_group_works_on_whoever_is_deleted(scene, tmp_path, second_database):
+def test_group_still_works_after_erasing_all_but_chair(
+    scene, tmp_path, second_database
+):
     chair = scene.callers["chair"].person
-    for each in scene.do(privacy.people, "chair"):
-        if each != chair:
-            scene.do(privacy.erase, "chair", person_id=each.id)
+    for person in scene.do(privacy.people, "chair"):
+        if person != chair:
+            scene.do(privacy.erase, "chair", person_id=person.id)
 
     PeriodicJobs(scene.database, clock).run()
     file, *_ = exchange.export(scene.database, None, tmp_path / "export")
@@ -190,22 +192,22 @@ def test_the_group_works_on_whoever_is_deleted(scene, tmp_path, second_database)
     assert paper(scene).counts.practices > 20
 
 
-def test_a_published_edition_keeps_the_name_as_the_preview_says(scene):
-    who = {"person_id": scene.callers["author"].person.id}
+def test_published_edition_keeps_name_as_previewed(scene):
+    author = {"person_id": scene.callers["author"].person.id}
     scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
     edition = scene.do(whitepaper.save_edition, "chair", edition=paper(scene).edition)
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
 
-    assert edition.version in scene.do(privacy.preview, "author", **who).published
-    scene.do(privacy.erase, "author", **who)
+    assert edition.version in scene.do(privacy.preview, "author", **author).published
+    scene.do(privacy.erase, "author", **author)
 
     assert scene.do(whitepaper.list_editions, "chair")[0].markdown == edition.markdown
     assert NAME not in paper(scene).markdown
 
 
 @pytest.mark.parametrize("consent", [Consent.PRINT, Consent.NAME])
-def test_a_consent_is_taken_back_and_given_in_the_same_way(scene, consent):
+def test_consent_can_be_withdrawn_and_restored(scene, consent):
     scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
     for is_given in (False, True):
         scene.do(privacy.choose, "author", name=NAME, said={consent: is_given})
@@ -215,8 +217,8 @@ def test_a_consent_is_taken_back_and_given_in_the_same_way(scene, consent):
 
 
 @on_both
-def test_a_copy_has_no_secret_and_nothing_of_others(scene):
-    own, chairs = (str(scene.do(privacy.copy, each)) for each in ("author", "chair"))
+def test_data_copy_has_no_secrets_or_other_peoples_data(scene):
+    own, chairs = (str(scene.do(privacy.copy, role)) for role in ("author", "chair"))
     secret = scene.do(subscriptions.subscriptions, "author").own.secret
 
     assert ADDRESS in own
@@ -226,12 +228,12 @@ def test_a_copy_has_no_secret_and_nothing_of_others(scene):
 
 
 @on_both
-def test_another_group_keeps_its_own_when_a_person_or_a_group_goes(scene):
+def test_erasure_leaves_other_group_intact(scene):
     person = scene.callers["author"].person
     with scene.database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
-        place = Membership(sig_id=other.id, person_id=person.id, role=Role.MEMBER)
-        members.set_membership(session, place)
+        membership = Membership(sig_id=other.id, person_id=person.id, role=Role.MEMBER)
+        members.set_membership(session, membership)
     assert scene.do(privacy.preview, "chair", person_id=person.id).is_elsewhere
 
     scene.do(privacy.erase, "chair", person_id=person.id)
@@ -251,7 +253,7 @@ def test_another_group_keeps_its_own_when_a_person_or_a_group_goes(scene):
 
 
 @on_both
-def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
+def test_expired_data_is_deleted_and_reported_once(scene):
     later, before = Clock(clock() + timedelta(500)), paper(scene).counts.practices
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
@@ -261,15 +263,15 @@ def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
     for_ever = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 0))
     assert privacy.delete_expired(scene.database, later, for_ever) == {scene.sig: {}}
 
-    counted = privacy.count_expired(scene.database, later, YEAR)
-    assert all(counted[scene.sig].values())
-    assert privacy.delete_expired(scene.database, later, YEAR) == counted
+    counts = privacy.count_expired(scene.database, later, YEAR)
+    assert all(counts[scene.sig].values())
+    assert privacy.delete_expired(scene.database, later, YEAR) == counts
 
     assert not any(
         privacy.delete_expired(scene.database, later, YEAR)[scene.sig].values()
     )
     rows = dump(scene.database)
-    assert [e.recipient for e in rows["outbox"] if e.kind == "retention"] == [
+    assert [row.recipient for row in rows["outbox"] if row.kind == "retention"] == [
         "USECRETARIAT"
     ]
     assert "UGONE" not in str(rows["person"])
@@ -277,7 +279,7 @@ def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
 
 
 @on_both
-def test_everything_is_exported_and_imported_without_loss(scene, tmp_path):
+def test_export_and_import_are_lossless(scene, tmp_path):
     first, second, empty = tmp_path / "1.zip", tmp_path / "2.zip", tmp_path / "empty.db"
     backups.write(scene.database, clock, first, sig_id=scene.sig.id)
     archives.load(f"sqlite:///{empty}", first)
@@ -286,18 +288,18 @@ def test_everything_is_exported_and_imported_without_loss(scene, tmp_path):
 
     assert first.read_bytes() == second.read_bytes()
     assert paper(moved).markdown == paper(scene).markdown
-    there, here = (
-        {n: len(e) for n, e in dump(s.database).items()} for s in (moved, scene)
+    imported, original = (
+        {n: len(rows) for n, rows in dump(s.database).items()} for s in (moved, scene)
     )
     moved.database.close()
-    assert there == here | {"inbound": 0}
+    assert imported == original | {"inbound": 0}
     with zipfile.ZipFile(first) as archive:
         assert {"poll.csv", "practice_review.csv"} < {*archive.namelist()}
         assert b"secret" not in archive.read("mailbox.jsonl")
 
 
 @on_both
-def test_a_damaged_backup_changes_nothing(scene, url, built, tmp_path):
+def test_damaged_backup_changes_nothing(scene, url, built, tmp_path):
     before, damaged = dump(scene.database), tmp_path / "damaged.zip"
     with (
         zipfile.ZipFile(built[1] / "backup.zip") as old,
@@ -312,17 +314,17 @@ def test_a_damaged_backup_changes_nothing(scene, url, built, tmp_path):
     assert dump(scene.database) == before
 
 
-@pytest.mark.parametrize("written", [str, str.upper, markdown_inline, mrkdwn])
+@pytest.mark.parametrize("escape", [str, str.upper, markdown_inline, mrkdwn])
 @pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
-def test_a_name_is_found_however_it_was_written(name, written):
+def test_name_is_redacted_in_any_case_or_escaping(name, escape):
     assert (
-        PersonIdentifiers(names=[name]).taken_out(f"_{written(name)}_, too")
+        PersonIdentifiers(names=[name]).taken_out(f"_{escape(name)}_, too")
         == "_[…]_, too"
     )
 
 
 @pytest.mark.parametrize(
-    ("text", "left"),
+    ("text", "expected"),
     [
         (normalize("NFD", "Ask Zoë Müller, café"), "Ask […], café"),
         (normalize("NFD", "Zoë_Müller_comments.docx"), "[…]_comments.docx"),
@@ -336,9 +338,10 @@ def test_a_name_is_found_however_it_was_written(name, written):
     ],
 )
 @pytest.mark.parametrize("form", ["NFC", "NFD"])
-def test_a_name_is_found_in_old_texts_and_file_names(form, text, left):
+def test_name_is_redacted_in_unnormalised_text_and_file_names(form, text, expected):
     assert (
-        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).taken_out(text) == left
+        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).taken_out(text)
+        == expected
     )
 
 
@@ -346,13 +349,17 @@ def test_a_name_is_found_in_old_texts_and_file_names(form, text, left):
     "text",
     ["Zoë Müllerová", "Paul Müller, Zoë Berg", "the market", normalize("NFD", "café")],
 )
-def test_other_people_and_words_stay_as_they_are(text):
+def test_other_names_and_words_are_not_redacted(text):
     assert PersonIdentifiers(names=["Zoë Müller", "Mark Et"]).taken_out(text) == text
 
 
 @on_both
-def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, url):
-    database, who, other = scene.database, scene.callers["author"], open_database(url)
+def test_texts_written_during_erasure_are_redacted(scene, url):
+    database, caller, other = (
+        scene.database,
+        scene.callers["author"],
+        open_database(url),
+    )
     scene.do(privacy.choose, "author", name="Zoë Müller", said={Consent.NAME: True})
     old, edition = normalize("NFD", "Ask Zoë Müller."), paper(scene).edition
     with database.begin() as session:
@@ -367,11 +374,14 @@ def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, 
         with other.begin() as session:
             run = session.connection().exec_driver_sql
             texts = run("SELECT markdown FROM edition").scalars()
-            drafts_left.append(sum(old in each for each in texts))
+            drafts_left.append(sum(old in text for text in texts))
             update_rows(session, SigRow, {"objectives": old}, id=scene.sig.id)
 
     privacy.erase(
-        Watched(database, count_drafts_and_write), clock, who, person_id=who.person.id
+        Watched(database, count_drafts_and_write),
+        clock,
+        caller,
+        person_id=caller.person.id,
     )
     other.close()
     finish(database)
@@ -393,28 +403,30 @@ class Watched:
         return self._database.begin()
 
 
-def test_externals_do_not_learn_the_cluster_of_an_anonymous_practice(scene):
-    known = next(e for e in scene.do(practices.listed, "external") if e.is_printable)
+def test_guest_cannot_see_cluster_of_anonymous_practice(scene):
+    practice = next(p for p in scene.do(practices.listed, "external") if p.is_printable)
     with scene.database.begin() as session:
         run = session.connection().execute
         run(sa.update(TEXTS).values(attribution="anonymous", organisation="A clinic"))
         run(sa.text("UPDATE organisation SET name = 'Quayside ' || id"))
 
-    def seen_by(who):
-        found = (
-            scene.do(practices.find, who, number=known.number),
-            *scene.do(practices.chosen, who, filters="").practices,
-            *scene.do(practices.export, who).practices,
+    def seen_by(role):
+        visible = (
+            scene.do(practices.find, role, number=practice.number),
+            *scene.do(practices.chosen, role, filters="").practices,
+            *scene.do(practices.export, role).practices,
         )
-        own = scene.callers[who].person.id
-        return {(e.cluster_key, e.cluster_name) for e in found if e.author_id != own}
+        own_id = scene.callers[role].person.id
+        return {
+            (p.cluster_key, p.cluster_name) for p in visible if p.author_id != own_id
+        }
 
     assert seen_by("external") == {(None, None)}
     assert "Quayside" in str(seen_by("member"))
     assert not scene.do(search, "external", words="Quayside").hits
 
 
-def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():
+def test_roles_and_partial_words_are_not_redacted():
     names = ["Chair", "Hospital pharmacist", "Digital Health", NAME]
 
     assert full_names(names, common=["Digital health records"]) == [NAME]

@@ -54,9 +54,7 @@ def contents(database):
         ]
 
 
-def test_an_import_is_found_at_once_and_a_changed_text_by_its_new_words(
-    database, sig, chair
-):
+def test_imported_text_is_found_immediately(database, sig, chair):
     corpus = the_corpus()
     corpus["practices"][0]["title"] = "Beehives on hospital roofs"
 
@@ -66,7 +64,7 @@ def test_an_import_is_found_at_once_and_a_changed_text_by_its_new_words(
     assert found(database, chair, "digital prescriptions 97 beehives") == ["P-1"]
 
 
-def test_a_practice_keeps_its_place_when_its_text_changes(database, sig, chair):
+def test_edited_practice_keeps_its_rank(database, sig, chair):
     before = found(database, chair, "eprescription")
     run(database, "UPDATE practice_revision SET evidence = 'New' WHERE practice_id = 1")
 
@@ -74,7 +72,7 @@ def test_a_practice_keeps_its_place_when_its_text_changes(database, sig, chair):
     assert found(database, chair, "eprescription") == before
 
 
-def test_an_import_of_names_alone_is_found_too(database, sig, chair):
+def test_imported_theme_label_is_found(database, sig, chair):
     corpus = the_corpus()
     corpus["themes"][0]["label"] = "Beekeeping"
 
@@ -83,15 +81,15 @@ def test_an_import_of_names_alone_is_found_too(database, sig, chair):
     assert len(found(database, chair, "beekeeping")) == 5
 
 
-def test_a_renamed_theme_is_found_by_its_new_name(database, sig, chair):
+def test_renamed_theme_is_found_by_new_name(database, sig, chair):
     refresh_index(database)
     run(database, "UPDATE theme SET label = 'Beekeeping' WHERE slug = 'eprescription'")
 
     assert len(found(database, chair, "beekeeping")) == 5
-    assert len(found(database, chair, "eprescription")) == 5  # by its short name
+    assert len(found(database, chair, "eprescription")) == 5  # by its slug
 
 
-def test_words_go_with_their_practice(database, sig):
+def test_deleted_practice_leaves_no_words(database, sig):
     assert "digiretsept" in str(contents(database))
 
     run(database, "DELETE FROM practice WHERE number = 1")
@@ -117,7 +115,7 @@ CHANGES = (
 )
 
 
-def test_after_changes_in_plain_sql_the_index_equals_a_rebuilt_one(database, sig):
+def test_index_equals_rebuild_after_raw_sql_changes(database, sig):
     updated = contents(database)
     for change in CHANGES:
         before = updated
@@ -136,13 +134,13 @@ def test_concurrent_searches_index_each_change_once(database, sig, chair):
     with ThreadPoolExecutor(3) as pool:
         pages = pool.map(lambda _: found(database, chair, "prescription"), range(3))
 
-    assert [len(each) for each in pages] == [5, 5, 5]
+    assert [len(page) for page in pages] == [5, 5, 5]
     assert (sig.id, "digiretsept", 1) in [row[:3] for row in contents(database)[1]]
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def older_url(request, tmp_path):
-    """The address of a database of a release that had no search."""
+    """The URL of an empty database, to migrate from a release without search."""
     if request.param == "sqlite":
         yield f"sqlite:///{tmp_path / 'older.db'}"
         return
@@ -153,7 +151,7 @@ def older_url(request, tmp_path):
         yield url
 
 
-def test_practices_of_a_release_without_search_are_found_after_the_upgrade(older_url):
+def test_existing_practices_are_found_after_upgrade(older_url):
     migrate.upgrade(older_url)
     database = open_database(older_url)
     chair = a_caller(database, the_sample_group(database), Role.CHAIR)

@@ -13,7 +13,7 @@ def allowed(role):
 
 @pytest.mark.parametrize("role", list(Role))
 @pytest.mark.parametrize("command", sorted(helps.COMMANDS))
-def test_everybody_sees_exactly_what_they_may_do(command, role):
+def test_help_lists_exactly_permitted_commands(command, role):
     text = helps.show(command, allowed(role)).text
 
     for line in helps.COMMANDS[command]:
@@ -21,7 +21,7 @@ def test_everybody_sees_exactly_what_they_may_do(command, role):
         assert (f"`{line.example}` —" in text) is may
 
 
-def test_help_about_one_word_lists_what_follows_it():
+def test_help_for_word_lists_its_subcommands():
     text = helps.show("/sig", allowed(Role.MEMBER), word="clusters").text
 
     assert [line.split("`")[1] for line in text.splitlines()] == [
@@ -31,17 +31,17 @@ def test_help_about_one_word_lists_what_follows_it():
     ]
 
 
-def test_help_about_a_word_of_other_roles_lists_everything():
+def test_help_for_forbidden_word_lists_everything():
     everything = helps.show("/practice", allowed(Role.OBSERVER))
 
     assert helps.show("/practice", allowed(Role.OBSERVER), word="accept") == everything
 
 
-def test_somebody_unknown_sees_what_members_can_do():
+def test_unknown_user_sees_member_help():
     assert helps.show("/practice") == helps.show("/practice", allowed(Role.MEMBER))
 
 
-def test_what_other_roles_can_do_is_named_and_no_more():
+def test_other_roles_subcommands_are_only_named():
     text = helps.show("/practice", allowed(Role.MEMBER)).text
 
     assert text.splitlines()[-1] == (
@@ -51,13 +51,13 @@ def test_what_other_roles_can_do_is_named_and_no_more():
 
 
 @pytest.mark.parametrize("command", sorted(helps.COMMANDS))
-def test_the_blocks_say_what_the_text_says(command):
+def test_blocks_match_fallback_text(command):
     post = helps.show(command, set(Permission))
 
     assert "\n".join(block.text.text for block in post.blocks) == post.text
 
 
-def test_long_help_goes_into_several_sections_and_loses_nothing(monkeypatch):
+def test_long_help_is_split_without_loss(monkeypatch):
     lines = [helps.HelpLine(f"/sig word{number}", "x" * 90) for number in range(200)]
     monkeypatch.setitem(helps.COMMANDS, "/sig", lines)
 
@@ -70,16 +70,16 @@ def test_long_help_goes_into_several_sections_and_loses_nothing(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("typed", "near"),
+    ("word", "suggestion"),
     [
         pytest.param("stauts", "Did you mean `/sig status`?", id="a slip"),
         pytest.param("REPORTS", "Did you mean `/sig report`?", id="capitals"),
         pytest.param("zzzz", "`/sig help` lists", id="nothing like it"),
     ],
 )
-def test_an_unknown_word_leads_on(typed, near):
-    assert near in helps.unknown("/sig", typed).text
+def test_unknown_word_gets_suggestion(word, suggestion):
+    assert suggestion in helps.unknown("/sig", word).text
 
 
-def test_an_unknown_word_is_shown_as_text_only():
+def test_unknown_word_is_escaped():
     assert "<!channel>" not in helps.unknown("/sig", "<!channel>").text

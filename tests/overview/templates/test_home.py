@@ -67,7 +67,7 @@ def a_home(**changes):
 
 
 def shown(home, **changes):
-    """Return Home as text, once Slack would take it."""
+    """Validate Home against Slack's rules and return it as JSON."""
     screen = HomeScreen(groups=(SIG,), sig=SIG, home=home, **changes)
     view = page.view(screen, notice=EVIL).to_dict()
     playground_validation.check_view(view, kind="home")
@@ -75,7 +75,7 @@ def shown(home, **changes):
 
 
 @pytest.mark.parametrize("status", list(ActionStatus))
-def test_an_action_in_every_state(status):
+def test_action_renders_in_every_status(status):
     late = OpenAction(number=1, title=EVIL, status=status, due_on=date(2026, 11, 1))
     later = replace(late, number=2, due_on=None, snoozed_until=date(2026, 12, 1))
     today = replace(late, number=3, due_on=TODAY, reason=EVIL)
@@ -88,7 +88,7 @@ def test_an_action_in_every_state(status):
 
 
 @pytest.mark.parametrize("status", list(PracticeStatus))
-def test_a_practice_in_every_state(status):
+def test_practice_renders_in_every_status(status):
     practice = a_practice(
         status=status, content=a_content(title=EVIL), label=PracticeLabel.PROMISING
     )
@@ -99,15 +99,15 @@ def test_a_practice_in_every_state(status):
     assert "<!channel>" not in text.split('"home_notice"')[1].partition("divider")[2]
 
 
-def test_a_round_that_waits_opens_with_a_button_and_its_title_stays_text():
-    asked = RecommendationRecord(
+def test_pending_round_has_button_and_escaped_title():
+    record = RecommendationRecord(
         id=1,
         sig_id=3,
         recommendation=a_recommendation(4, title=EVIL),
         round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
     )
 
-    text = shown(a_home(rounds=filled(HomeList.ROUNDS, asked)))
+    text = shown(a_home(rounds=filled(HomeList.ROUNDS, record)))
 
     _, _, part = text.partition("Waiting for your cluster's response")
     assert "recommendation_open" in part
@@ -115,7 +115,7 @@ def test_a_round_that_waits_opens_with_a_button_and_its_title_stays_text():
     assert "<!channel>" not in part
 
 
-def test_only_who_has_finished_something_is_praised():
+def test_praise_requires_finished_action():
     newcomer, worker = shown(a_home()), shown(a_home(has_finished=True))
 
     assert "Well done" not in newcomer
@@ -124,50 +124,50 @@ def test_only_who_has_finished_something_is_praised():
 
 
 @pytest.mark.parametrize("asks_cluster", [True, False])
-def test_whoever_comes_in_is_told_what_they_will_be_asked_and_no_more(asks_cluster):
+def test_join_prompt_mentions_cluster_only_if_asked(asks_cluster):
     on_home = shown(None, asks_cluster=asks_cluster)
-    alone = conversation.join_prompt(SIG, asks_cluster=asks_cluster).text
+    in_message = conversation.join_prompt(SIG, asks_cluster=asks_cluster).text
 
-    for text in (on_home, alone):
+    for text in (on_home, in_message):
         assert "Select *Start*" in text
         assert ("which cluster" in text) is asks_cluster
         assert "Welcome to" not in text
 
 
 @pytest.mark.parametrize("answer", [None, *Rsvp])
-def test_the_next_meeting_with_every_answer(answer):
+def test_next_meeting_renders_with_every_rsvp(answer):
     forecast = AttendanceForecast(silent=frozenset("ab"), needed=1)
-    coming = NextMeeting(meeting=a_meeting(), forecast=forecast, own=answer)
+    upcoming = NextMeeting(meeting=a_meeting(), forecast=forecast, own=answer)
 
-    text = shown(a_home(next=coming, may_submit=True, may_record=True))
+    text = shown(a_home(next=upcoming, may_submit=True, may_record=True))
 
     assert "rsvp_yes" in text
 
 
-def test_home_begins_with_the_short_screen_and_more_unfolds_the_rest():
-    coming = NextMeeting(
+def test_home_starts_with_summary_and_expands():
+    upcoming = NextMeeting(
         meeting=a_meeting(),
         forecast=AttendanceForecast(needed=1, silent=frozenset("a")),
     )
-    home = a_home(next=coming, may_submit=True, is_unfolded=False)
-    same = summary.screen(home).content()["blocks"]
+    home = a_home(next=upcoming, may_submit=True, is_unfolded=False)
+    message = summary.screen(home).content()["blocks"]
 
-    folded, unfolded = (
-        page.view(HomeScreen(groups=(SIG,), sig=SIG, home=each)).to_dict()["blocks"]
-        for each in (home, replace(home, is_unfolded=True))
+    collapsed, expanded = (
+        page.view(HomeScreen(groups=(SIG,), sig=SIG, home=data)).to_dict()["blocks"]
+        for data in (home, replace(home, is_unfolded=True))
     )
 
-    assert folded[1:-2] == same[1:-1]
-    assert unfolded[: len(folded) - 2] == folded[:-2]
-    ways = [
-        [each["text"]["text"] for each in blocks[len(folded) - 2]["elements"]]
-        for blocks in (same, folded, unfolded)
+    assert collapsed[1:-2] == message[1:-1]
+    assert expanded[: len(collapsed) - 2] == collapsed[:-2]
+    labels = [
+        [element["text"]["text"] for element in blocks[len(collapsed) - 2]["elements"]]
+        for blocks in (message, collapsed, expanded)
     ]
-    assert ways == [["Share a practice", "More"]] * 2 + [["Share a practice", "Less"]]
+    assert labels == [["Share a practice", "More"]] * 2 + [["Share a practice", "Less"]]
 
 
-def test_a_page_full_of_everything_fits():
-    to_do = OpenAction(
+def test_full_home_fits_slack_limits():
+    action = OpenAction(
         number=1, title="x" * 9000, status=ActionStatus.BLOCKED, reason="y"
     )
     practice = a_practice(content=a_content(title="x" * 9000))
@@ -180,13 +180,13 @@ def test_a_page_full_of_everything_fits():
         mode="online",
         deadline_at=NOW,
     )
-    asked = RecommendationRecord(
+    record = RecommendationRecord(
         id=1,
         sig_id=3,
         recommendation=a_recommendation(title="x" * 9000),
         round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
     )
-    own = OwnSection(
+    section = OwnSection(
         title="x" * 9000, state=SectionState.EMPTY, due_on=date(2026, 1, 1)
     )
 
@@ -204,12 +204,12 @@ def test_a_page_full_of_everything_fits():
             meeting=a_meeting(title="x" * 9000, place="y" * 900),
             forecast=AttendanceForecast(declined=frozenset("abc"), needed=2),
         ),
-        actions=many(HomeList.ACTIONS, to_do),
+        actions=many(HomeList.ACTIONS, action),
         practices=many(HomeList.PRACTICES, practice),
         reviews=many(HomeList.REVIEWS, ReviewTask(practice=practice, asked_at=NOW)),
         polls=many(HomeList.POLLS, poll),
-        rounds=many(HomeList.ROUNDS, asked),
-        sections=many(HomeList.SECTIONS, own),
+        rounds=many(HomeList.ROUNDS, record),
+        sections=many(HomeList.SECTIONS, section),
         edition=LastEdition(version=EVIL, as_of=TODAY),
         holes=ChairAlerts(
             without_owner=tuple(range(1, 500)),
@@ -232,7 +232,7 @@ def test_a_page_full_of_everything_fits():
     assert len(json.dumps(view)) < 100_000
 
 
-def test_answers_are_messages_that_slack_takes():
+def test_conversation_replies_are_valid_messages():
     groups = [replace(SIG, id=at, name="x" * 200) for at in range(1, 40)]
     for post in (
         conversation.hello(SIG),
@@ -243,7 +243,7 @@ def test_answers_are_messages_that_slack_takes():
         conversation.group_question(groups, "x" * 5000),
     ):
         playground_validation.check_blocks(post.content()["blocks"])
-        shown_alone = messages.as_view(post, "{}").to_dict()
-        playground_validation.check_view(shown_alone, kind="modal")
-    asks = conversation.which_group(groups, callback_id="next_meeting").to_dict()
-    playground_validation.check_view(asks, kind="modal")
+        modal = messages.as_view(post, "{}").to_dict()
+        playground_validation.check_view(modal, kind="modal")
+    question = conversation.which_group(groups, callback_id="next_meeting").to_dict()
+    playground_validation.check_view(question, kind="modal")

@@ -62,7 +62,7 @@ COMMANDS = {
         ("/meeting help", "/meeting", "help"),
     ],
 )
-def test_what_is_understood(text, command, rest):
+def test_request_is_recognised(text, command, rest):
     (wish,) = wanted(text, COMMANDS)
 
     assert wish[:2] == (command, rest)
@@ -84,7 +84,7 @@ def test_what_is_understood(text, command, rest):
         "\0\u202e",
     ],
 )
-def test_what_is_answered_by_the_greeting(text):
+def test_small_talk_and_noise_give_no_command(text):
     assert wanted(text, COMMANDS) == ()
 
 
@@ -96,30 +96,32 @@ def meant(command):
     for search, listing in LISTS_BY_TOPIC.items():
         if command.startswith(search):
             return listing
-    start = next((each for each in WITH_SLOTS if command.startswith(each)), command)
+    start = next(
+        (prefix for prefix in WITH_SLOTS if command.startswith(prefix)), command
+    )
     return command if command in {"/meeting poll list", "/sig offer list"} else start
 
 
 @pytest.mark.parametrize("cannot", ["can't", "can’t", "cannot", "can not", "Can not"])
-def test_who_cannot_come_is_understood_however_it_is_spelled(cannot):
+def test_cannot_attend_is_recognised_in_any_spelling(cannot):
     (wish,) = wanted(f"I {cannot} come on Monday", EVERY)
 
     assert wish[:2] == ("/meeting", "rsvp")
 
 
-def test_the_first_regression_set():
+def test_first_regression_set_accuracy():
     right = offered = wrong = 0
     for request in REQUESTS:
         wishes = wanted(request["said"], EVERY)
-        found = [meant(f"{each.command} {each.about}".strip()) for each in wishes]
+        lines = [meant(f"{w.command} {w.about}".strip()) for w in wishes]
         right += any(
-            meant(each) in (found or ["start"])[:1] for each in request["wants"]
+            meant(label) in (lines or ["start"])[:1] for label in request["wants"]
         )
         is_offered = any(
-            meant(each) in (found or ["start"]) for each in request["wants"]
+            meant(label) in (lines or ["start"]) for label in request["wants"]
         )
         offered += is_offered
-        # Nothing is asked before it is shown, so it has to be right.
+        # This runs without confirmation, so it has to be right.
         is_shown = len(wishes) == 1 and not wishes[0].asks_first
         wrong += is_shown and not is_offered
 
@@ -129,7 +131,7 @@ def test_the_first_regression_set():
 
 
 @pytest.mark.parametrize(
-    ("said", "asked"),
+    ("text", "expected"),
     [
         ("I can't come on Tuesday", "/meeting rsvp"),
         ("move the call to Thursday 10:00", "/meeting move to Thursday 10:00"),
@@ -145,25 +147,25 @@ def test_the_first_regression_set():
         ("frag alle Cluster: wer kommt?", "/sig ask wer kommt"),
     ],
 )
-def test_what_changes_something_is_asked_first(said, asked):
-    wish, *_ = wanted(said, EVERY)
+def test_change_request_needs_confirmation(text, expected):
+    wish, *_ = wanted(text, EVERY)
 
-    assert f"{wish.command} {wish.about}".strip() == asked
-    assert wish.asks_first or asked == "/meeting rsvp"
+    assert f"{wish.command} {wish.about}".strip() == expected
+    assert wish.asks_first or expected == "/meeting rsvp"
 
 
 @pytest.mark.parametrize(
-    ("said", "asked"),
+    ("text", "expected"),
     [
         ("send me the paper as PDF", ("/whitepaper", "export pdf")),
         ("what do you store about me?", ("/sig", "privacy")),
     ],
 )
-def test_what_changes_nothing_comes_at_once(said, asked):
-    assert wanted(said, EVERY)[0] == (*asked, False)
+def test_read_only_request_needs_no_confirmation(text, expected):
+    assert wanted(text, EVERY)[0] == (*expected, False)
 
 
-def test_the_model_was_trained_on_the_current_sentences():
+def test_model_is_trained_on_current_sentences():
     assert classifier.model().source == classifier.source_hash(), "run `make intents`"
 
 
@@ -232,7 +234,7 @@ def outcome(text):
         ("flytta mötet till fredag", "other language"),
     ],
 )
-def test_slots_are_filled_from_the_request_and_the_context(text, expected):
+def test_slots_are_filled_from_request_and_context(text, expected):
     assert outcome(text) == expected
 
 
@@ -240,19 +242,19 @@ def test_slots_are_filled_from_the_request_and_the_context(text, expected):
     "text",
     ["don't cancel the meeting", "no not that one", "delete it", "is M-5 cancelled?"],
 )
-def test_nothing_destructive_is_guessed(text):
-    assert not [each for each in wanted(text, EVERY) if "cancel" in each.about]
+def test_destructive_intent_is_never_guessed(text):
+    assert not [wish for wish in wanted(text, EVERY) if "cancel" in wish.about]
 
 
 @pytest.mark.parametrize(
     "text", ["meeting end", "action done A-13", "whitepaper publish"]
 )
-def test_a_change_typed_without_its_slash_is_confirmed(text):
-    assert all(each.asks_first for each in wanted(text, EVERY))
+def test_change_without_slash_needs_confirmation(text):
+    assert all(wish.asks_first for wish in wanted(text, EVERY))
 
 
 @pytest.mark.parametrize(("name", "least_right"), [("a", 149), ("b", 135)])
-def test_the_regression_sets_with_details(name, least_right):
+def test_regression_sets_with_slots_accuracy(name, least_right):
     path = DATA / f"requests_{name}.tsv"
     rows = [line.split("\t") for line in path.read_text("utf-8").splitlines()[1:]]
 
@@ -265,7 +267,7 @@ def test_the_regression_sets_with_details(name, least_right):
     assert len(rows) - len(misses) >= least_right, misses
 
 
-def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():
+def test_trained_intents_are_in_catalogue_with_commands():
     commands = {name for name in classifier.model().intents if name.startswith("/")}
 
     assert commands <= set(INTENTS)
@@ -274,7 +276,7 @@ def test_every_trained_intent_is_in_the_catalogue_and_has_a_command():
         assert word in EVERY[command] or word == "{text}", intent
 
 
-def test_every_subcommand_has_an_intent():
+def test_every_subcommand_has_intent():
     covered = {tuple(name.split()[:2]) for name in classifier.model().intents}
     words = {(name, word) for name in EVERY for word in helps.subcommands(name)}
 

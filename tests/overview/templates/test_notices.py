@@ -23,14 +23,14 @@ def a_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
     )
 
 
-def said(reason, *about, more=()):
-    post = notices.delivery_failed(a_message(*about), *more, reason=reason)
+def said(reason, *args, more=()):
+    post = notices.delivery_failed(a_message(*args), *more, reason=reason)
     playground_validation.check_message(post.arguments())
     return post.text
 
 
 @pytest.mark.parametrize("code", CODES)
-def test_no_code_of_slack_and_no_name_of_the_program_is_shown(code):
+def test_notice_shows_no_internal_codes(code):
     for kind in MessageKind:
         text = said(code, kind)
 
@@ -39,7 +39,7 @@ def test_no_code_of_slack_and_no_name_of_the_program_is_shown(code):
         assert re.search(r"couldn't be delivered: [^.]+\. [A-Z][^.]+", text)
 
 
-def test_it_says_what_it_was_about_why_and_what_helps():
+def test_notice_gives_subject_reason_and_remedy():
     assert said("not_in_channel") == (
         "A message about a practice to the channel couldn't be delivered: I'm not "
         "in the channel. Type /invite @Convenor in that channel."
@@ -53,7 +53,7 @@ def test_it_says_what_it_was_about_why_and_what_helps():
     )
 
 
-def test_many_are_counted_by_what_they_were_about():
+def test_several_failures_are_counted_by_subject():
     more = [
         a_message(MessageKind.MEETING_MOVED),
         a_message(MessageKind.MEETING_FILE, "file:CSIG"),
@@ -67,7 +67,7 @@ def test_many_are_counted_by_what_they_were_about():
     )
 
 
-def test_of_very_many_kinds_only_some_are_named():
+def test_long_list_of_subjects_is_truncated():
     more = [a_message(kind) for kind in MessageKind]
 
     text = said("not_in_channel", more=more)

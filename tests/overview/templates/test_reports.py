@@ -1,4 +1,4 @@
-"""The report of a year as text, as a table and as a picture."""
+"""The annual report as text, CSV and chart."""
 
 import csv
 import io
@@ -56,15 +56,15 @@ def read_table(report):
 
 
 def size_of(png):
-    """Return width and height, as the header of the format has them."""
+    """Return the width and height from a PNG header."""
     assert png.startswith(b"\x89PNG\r\n\x1a\n")
     return struct.unpack(">II", png[16:24])
 
 
-def test_the_report_of_the_sample_group_is_as_it_was_approved(sample):
+def test_sample_report_matches_golden_files(sample):
     forms = {
         "report.txt": report_views.summary(sample).text + "\n",
-        # Its line ends are tested below; a checkout may change those of a file.
+        # Line endings are tested below; git may change those of a golden file.
         "report.csv": report_views.table(sample)
         .decode("utf-8-sig")
         .replace("\r\n", "\n"),
@@ -76,14 +76,14 @@ def test_the_report_of_the_sample_group_is_as_it_was_approved(sample):
         assert content == path.read_text(encoding="utf-8")
 
 
-def test_a_terminal_gets_the_same_without_signs_of_slack(sample):
+def test_plain_text_has_no_slack_markup(sample):
     plain = report_views.plain_text(sample)
 
     assert "*" not in plain
     assert "Connected-health cluster, Estonia\nMeetings 10" in plain
 
 
-def test_an_empty_year_says_so():
+def test_empty_year_says_so():
     report = a_report(held=0, total=Figures())
 
     assert report_views.summary(report).text == (
@@ -91,7 +91,7 @@ def test_an_empty_year_says_so():
     )
 
 
-def test_many_clusters_fit_into_one_message_and_none_is_lost_in_the_table():
+def test_many_clusters_fit_message_and_all_are_in_csv():
     rows = [a_row(f"{number} " + "<&*" * 300) for number in range(100)]
 
     post = report_views.summary(a_report(*rows, others=SOME, undated=2))
@@ -105,7 +105,7 @@ def test_many_clusters_fit_into_one_message_and_none_is_lost_in_the_table():
     assert len(read_table(a_report(*rows))) == 1 + 100 + 2
 
 
-def test_a_former_cluster_says_where_it_went():
+def test_former_cluster_names_successor():
     merged = a_row("Old", is_former=True, now_part_of=("New",))
     closed = a_row("Closed", is_former=True)
 
@@ -115,30 +115,30 @@ def test_a_former_cluster_says_where_it_went():
     assert "*Closed (no longer active)*" in text
 
 
-def test_the_table_follows_its_standard_and_opens_in_a_spreadsheet():
-    written = report_views.table(a_report(a_row('Health, "North"')))
+def test_csv_has_bom_quoting_and_crlf():
+    content = report_views.table(a_report(a_row('Health, "North"')))
 
-    assert written.startswith(b"\xef\xbb\xbfYear,")
-    assert b'2021,"Health, ""North""",Estonia,3,4,2,1,0,1,1\r\n' in written
-    assert written.count(b"\n") == written.count(b"\r\n") == 4
+    assert content.startswith(b"\xef\xbb\xbfYear,")
+    assert b'2021,"Health, ""North""",Estonia,3,4,2,1,0,1,1\r\n' in content
+    assert content.count(b"\n") == content.count(b"\r\n") == 4
 
 
 @pytest.mark.parametrize("sign", ["=", "+", "-", "@", "\t=", " =", "\uff1d"])
-def test_a_name_is_never_taken_for_a_formula(sign):
+def test_csv_escapes_formulas(sign):
     cell = read_table(a_report(a_row(f"{sign}HYPERLINK()")))[1][1]
 
     assert cell.lstrip().startswith("'")
 
 
 @given(st.lists(st.text(st.characters(exclude_categories=("Cs",))), max_size=5))
-def test_every_name_survives_the_table(names):
+def test_csv_survives_any_name(names):
     rows = read_table(a_report(*map(a_row, names)))
 
     assert all(len(row) == 10 for row in rows)
     assert len(rows) == len(names or ["Cluster"]) + 3
 
 
-def test_the_picture_is_the_same_for_the_same_figures(sample):
+def test_chart_is_deterministic(sample):
     assert report_views.chart(sample) == report_views.chart(sample)
 
 
@@ -151,14 +151,14 @@ def test_the_picture_is_the_same_for_the_same_figures(sample):
         pytest.param([f"Cluster {number}" for number in range(100)], id="many"),
     ],
 )
-def test_a_picture_can_be_drawn_of_any_names(names):
+def test_chart_renders_any_names(names):
     width, height = size_of(report_views.chart(a_report(*map(a_row, names))))
 
     assert width == 1400
     assert 400 < height < 2**13
 
 
-def test_a_picture_can_be_drawn_of_nothing_but_zeros():
+def test_chart_renders_all_zeros():
     row = a_row(figures=Figures())
 
     assert size_of(
@@ -166,14 +166,14 @@ def test_a_picture_can_be_drawn_of_nothing_but_zeros():
     )
 
 
-def test_without_clusters_there_is_a_table_and_no_picture():
+def test_no_chart_without_clusters():
     files = report_views.files(a_report(clusters=()))
 
-    assert [each.name for each in files.made] == ["report-2021.csv"]
+    assert [file.name for file in files.made] == ["report-2021.csv"]
     assert "no clusters yet" in files.trouble
 
 
-def test_what_the_picture_shows_is_said_in_words_within_slacks_limit(sample):
+def test_alt_text_describes_chart_within_limit(sample):
     text = report_views.alternative_text(sample)
 
     assert "8 clusters" in text
@@ -182,12 +182,12 @@ def test_what_the_picture_shows_is_said_in_words_within_slacks_limit(sample):
     assert len(report_views.alternative_text(long)) <= 1000
 
 
-def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatch):
+def test_missing_typesetter_gives_csv_and_advice(monkeypatch):
     monkeypatch.setitem(sys.modules, "typst", None)
 
     files = report_views.files(a_report())
 
-    assert [each.name for each in files.made] == ["report-2021.csv"]
+    assert [file.name for file in files.made] == ["report-2021.csv"]
     assert "convenor doctor shows how" in files.trouble
     text = (
         report_views.sending(a_report())
@@ -197,7 +197,7 @@ def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatc
     assert "convenor doctor" in text
 
 
-def test_the_year_that_goes_on_says_until_when():
+def test_current_year_shows_cutoff_date():
     report = a_report(until=date(2021, 11, 15))
 
     assert (

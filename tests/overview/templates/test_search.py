@@ -1,4 +1,4 @@
-"""What a search shows: escaped, marked, in pages; and what free text is offered."""
+"""Search results (escaping, highlighting, paging) and the reply to free text."""
 
 import json
 
@@ -29,7 +29,7 @@ def buttons(post):
     }
 
 
-def test_a_hit_is_marked_beside_the_name_of_its_field():
+def test_hit_is_highlighted_with_field_name():
     practice = a_practice(content=a_content(evidence="Now (2019) *all* drugs, mostly."))
 
     (row,) = rows(search.results(a_page("drugs", practice)))
@@ -40,19 +40,19 @@ def test_a_hit_is_marked_beside_the_name_of_its_field():
     assert row.accessory.text.text == "Read"
 
 
-def test_what_somebody_wrote_pings_nobody():
+def test_user_text_cannot_ping():
     nasty = "<!channel> & `@here` *bold* <https://evil.example|click>"
     practice = a_practice(content=a_content(title=nasty, summary=f"{nasty} drugs"))
 
     post = search.results(a_page("drugs", practice))
 
-    shown = post.text + str([block.to_dict() for block in post.blocks])
-    assert "<!channel>" not in shown
-    assert "<https" not in shown
-    assert "@here" not in shown
+    output = post.text + str([block.to_dict() for block in post.blocks])
+    assert "<!channel>" not in output
+    assert "<https" not in output
+    assert "@here" not in output
 
 
-def test_a_draft_goes_on_and_a_practice_without_a_title_says_so():
+def test_untitled_draft_has_continue_button():
     content = a_content(title="")
     (row,) = rows(
         search.results(
@@ -67,7 +67,7 @@ def test_a_draft_goes_on_and_a_practice_without_a_title_says_so():
     assert row.accessory.text.text == "Continue"
 
 
-def test_the_buttons_keep_the_words_and_the_place():
+def test_paging_buttons_keep_query_and_offset():
     practice = a_practice()
     post = search.results(a_page("päper “x”", *[practice] * 10, total=35, offset=10))
 
@@ -78,7 +78,7 @@ def test_the_buttons_keep_the_words_and_the_place():
     assert earlier.action_id != later.action_id
 
 
-def test_the_first_page_has_no_earlier_and_the_last_no_later():
+def test_first_and_last_page_omit_one_button():
     practice = a_practice()
 
     assert set(
@@ -90,7 +90,7 @@ def test_the_first_page_has_no_earlier_and_the_last_no_later():
     assert buttons(search.results(a_page("paper", practice))) == {}
 
 
-def test_of_very_many_nobody_is_told_how_many():
+def test_total_above_limit_is_not_exact():
     practice = a_practice()
     post = search.results(
         a_page("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490)
@@ -100,7 +100,7 @@ def test_of_very_many_nobody_is_told_how_many():
     assert set(buttons(post)) == {"Previous", "Next"}
 
 
-def test_nothing_found_says_what_to_try():
+def test_no_results_suggests_other_words():
     post = search.results(a_page("bees & <honey>"))
 
     assert "No results for “bees &amp; &lt;honey&gt;”" in post.text
@@ -109,7 +109,7 @@ def test_nothing_found_says_what_to_try():
 
 @settings(max_examples=50)
 @given(st.lists(st.text(), min_size=5, max_size=5), st.text(max_size=200))
-def test_slack_takes_every_page(texts, more):
+def test_every_page_is_valid_message(texts, more):
     title, summary, problem, evidence, organisation = texts
     content = a_content(
         title=title + "word",
@@ -128,35 +128,35 @@ def as_slack_gets_it(post):
     return json.loads(json.dumps(post.arguments()))
 
 
-def test_free_text_is_offered_as_a_title_and_as_a_search():
+def test_free_text_is_offered_as_title_and_search():
     post = practice_views.offer("Remote heart check in <villages>")
 
     assert "recognise `/practice Remote heart check in &lt;villages&gt;`" in post.text
-    begin, look = buttons(post).values()
+    share, find = buttons(post).values()
     assert (
-        practice_views.read_beginning(begin.value).title
+        practice_views.read_beginning(share.value).title
         == "Remote heart check in <villages>"
     )
-    assert search.read_button(look.value) == (
+    assert search.read_button(find.value) == (
         None,
         "Remote heart check in <villages>",
         0,
     )
 
 
-def test_what_is_no_question_is_only_offered_as_a_title():
+def test_invalid_query_is_offered_only_as_title():
     assert set(buttons(practice_views.offer("!?"))) == {"Share as a practice"}
     assert set(buttons(practice_views.offer("word " * 60))) == {"Share as a practice"}
 
 
-def test_a_slip_is_offered_as_the_command_that_was_meant():
+def test_typo_suggests_command():
     assert (
         "Did you mean `/practice search`?" in practice_views.offer("serach bees").text
     )
 
 
 @pytest.mark.parametrize("text", ["short", "word " * 60, "x" * 400])
-def test_a_text_that_is_no_title_is_kept_whole(text):
+def test_long_text_is_kept_whole(text):
     content = practice_views.read_beginning(
         buttons(practice_views.offer(text))["Share as a practice"].value
     )

@@ -59,31 +59,31 @@ def said(status):
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.CHAIR])
-def test_the_status_of_the_sample_group_is_as_it_was_approved(sqlite_database, role):
+def test_sample_status_matches_golden_file(sqlite_database, role):
     sig = the_sample_group(sqlite_database)
     caller = a_caller(sqlite_database, sig, role)
 
-    found = services.read(sqlite_database, lambda: NOW, caller=caller)
+    status = services.read(sqlite_database, lambda: NOW, caller=caller)
 
     path = GOLDEN / f"status_{role}.txt"
-    text = said(found) + "\n"
+    text = said(status) + "\n"
     if os.environ.get("UPDATE_GOLDEN"):
         path.write_text(text, encoding="utf-8")
     assert text == path.read_text(encoding="utf-8")
 
 
-def test_an_empty_group_hears_what_to_do_first():
+def test_empty_group_gets_first_steps():
     status = a_status(leaders=LeaderStatus(delivery=DeliveryStats()))
     text = said(status)
 
     assert text.count(status_views._ADVICE_PREFIX) == 2
-    shown = str(status_views.screen(status).content())
-    assert "Schedule a meeting" in shown
-    assert "Share a practice" in shown
+    content = str(status_views.screen(status).content())
+    assert "Schedule a meeting" in content
+    assert "Share a practice" in content
     assert "All messages in the last 30 days were delivered on time." in text
 
 
-def test_the_worst_group_still_fits_into_one_message():
+def test_worst_case_fits_one_message():
     everybody = tuple(
         PersonRef(user_id=f"U{number}", expires_on=date(2021, 12, 1))
         for number in range(200)
@@ -121,7 +121,7 @@ def test_the_worst_group_still_fits_into_one_message():
     assert "and 42 more" in post.text
 
 
-def test_an_archived_channel_is_said_first():
+def test_archived_channel_warning_comes_first():
     text = said(a_status(sig=Sig(name="Group", state=SigState.ARCHIVED)))
 
     assert "archived or deleted, or I'm no longer in it" in text.splitlines()[1]
@@ -137,8 +137,8 @@ def test_an_archived_channel_is_said_first():
         (11, "That's more than expected. You can change the range with `/sig setup`."),
     ],
 )
-def test_the_number_of_clusters_is_compared_with_what_is_expected(number, advice):
-    clusters = tuple(a_cluster(each) for each in range(number))
+def test_cluster_count_is_compared_with_range(number, advice):
+    clusters = tuple(a_cluster(n) for n in range(number))
 
     text = said(a_status(clusters=clusters))
 
@@ -150,7 +150,7 @@ def test_the_number_of_clusters_is_compared_with_what_is_expected(number, advice
         assert advice in text
 
 
-def test_a_failure_names_its_reasons_and_who_can_help():
+def test_delivery_failure_shows_reasons_and_remedy():
     delivery = DeliveryStats(failed=3, reasons=(("is_archived", 2), ("", 1)))
 
     text = said(a_status(leaders=LeaderStatus(delivery=delivery)))
@@ -160,7 +160,7 @@ def test_a_failure_names_its_reasons_and_who_can_help():
 
 
 @pytest.mark.parametrize("kind", list(GapKind))
-def test_every_kind_of_hole_says_what_to_do(kind):
+def test_every_gap_kind_has_advice(kind):
     detail = "in_review" if kind is GapKind.WITHHELD else ""
     gap = Gap(kind=kind, subject="Introduction", detail=detail, count=2)
 
@@ -169,7 +169,7 @@ def test_every_kind_of_hole_says_what_to_do(kind):
     assert paper.count(f"\n{status_views._ADVICE_PREFIX} ") == 1
 
 
-def test_times_are_told_in_the_readers_zone_and_in_that_of_the_meeting():
+def test_times_show_reader_and_meeting_zones():
     moment = datetime(2021, 12, 14, 13, tzinfo=UTC)
 
     assert status_views.zoned_time(moment, "America/Argentina/Buenos_Aires") == (
@@ -180,9 +180,9 @@ def test_times_are_told_in_the_readers_zone_and_in_that_of_the_meeting():
     )
 
 
-def test_a_person_without_account_is_told_by_the_role():
-    someone = PersonRef(words="patient <adviser>", expires_on=date(2021, 12, 1))
-    leaders = LeaderStatus(delivery=DeliveryStats(), leaving=(someone,))
+def test_person_without_account_is_named_by_role():
+    person = PersonRef(words="patient <adviser>", expires_on=date(2021, 12, 1))
+    leaders = LeaderStatus(delivery=DeliveryStats(), leaving=(person,))
 
     text = said(replace(a_status(), leaders=leaders))
 

@@ -185,11 +185,11 @@ def split_kinds(text: str) -> tuple[frozenset[RecordKind], str]:
     Raises:
         InvalidInputError: A filter names no kind.
     """
-    names = [each.lower().removesuffix("s") for each in _KIND_FILTER.findall(text)]
+    names = [name.lower().removesuffix("s") for name in _KIND_FILTER.findall(text)]
     if not _KIND_NAMES.keys() >= set(names):
         choices = ", ".join(f"in:{kind}" for kind in RecordKind)
         raise InvalidInputError({"search": f"You can narrow a search with {choices}."})
-    return frozenset(_KIND_NAMES[each] for each in names), _KIND_FILTER.sub("", text)
+    return frozenset(_KIND_NAMES[name] for name in names), _KIND_FILTER.sub("", text)
 
 
 def hit_for(
@@ -202,31 +202,33 @@ def hit_for(
     For a nearest match, ``similar`` has the words that count for each term.
     """
     terms = similar or [{word} for word in query.words]
-    wanted = frozenset[str]().union(*terms)
+    targets = frozenset[str]().union(*terms)
     prefix = "" if similar else query.prefix
 
     def matched(words: Iterable[str]) -> set[str]:
-        return {e for e in words if e in wanted or (prefix and e.startswith(prefix))}
+        return {w for w in words if w in targets or (prefix and w.startswith(prefix))}
 
     def count(words: Collection[str]) -> int:
-        stems = {*words, *(prefix for e in words if e.startswith(prefix))}
+        stems = {*words, *(prefix for w in words if w.startswith(prefix))}
         return len(terms) - sum(map(stems.isdisjoint, terms))
 
-    best, most = next(iter(record.passages), Passage("", "")), 0
+    best, best_score = next(iter(record.passages), Passage("", "")), 0
     for passage in record.passages:
         # Most passages have none of the words, and a substring test is much cheaper.
         folded = fold(passage.text).replace("-", "")
-        present = [word for word in wanted if word in folded]
-        if present and count(present) > most:
-            found = count(matched(words_of(passage.text)))
-            best, most = (passage, found) if found > most else (best, most)
-        if most == len(terms):
+        present = [word for word in targets if word in folded]
+        if present and count(present) > best_score:
+            score = count(matched(words_of(passage.text)))
+            best, best_score = (
+                (passage, score) if score > best_score else (best, best_score)
+            )
+        if best_score == len(terms):
             break
-    marked = matched(words_of(f"{record.title} {best.text}"))
+    highlights = matched(words_of(f"{record.title} {best.text}"))
     return Hit(
         record=record,
         is_exact=similar is None,
-        title=excerpt(record.title, marked),
+        title=excerpt(record.title, highlights),
         field=best.field,
-        passage=excerpt(best.text, marked),
+        passage=excerpt(best.text, highlights),
     )

@@ -192,5 +192,5 @@ def related_words(word: str) -> tuple[tuple[str, ...], ...]:
         or (len(stem) >= _MIN_INFIX and stem in word)
     }
     # Where one stem contains another, only the longer one is meant.
-    longest = (e for e in matches if not any(e in other for other in {*matches} - {e}))
+    longest = (s for s in matches if not any(s in other for other in {*matches} - {s}))
     return tuple(dict.fromkeys(matches[stem] for stem in longest))

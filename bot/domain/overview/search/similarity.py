@@ -79,17 +79,17 @@ def _forms(word: str) -> Iterator[str]:
         yield f"{word[:-1]}ies"
 
 
-def similarity(typed: str, word: str) -> float:
+def similarity(needle: str, word: str) -> float:
     """Rate from 0 to 1 how likely it is that the two words mean the same."""
     from rapidfuzz.distance import OSA, Prefix  # noqa: PLC0415 - slow to import
 
-    if typed == word:
+    if needle == word:
         return 1
-    if not (typed.isalpha() and word.isalpha()):
+    if not (needle.isalpha() and word.isalpha()):
         return 0
-    if _ENDING.sub("", typed) == _ENDING.sub("", word):
+    if _ENDING.sub("", needle) == _ENDING.sub("", word):
         return 0.95
-    first, second = _skeleton(typed), _skeleton(word)
+    first, second = _skeleton(needle), _skeleton(word)
     shorter, longer = sorted((first, second), key=len)
     if len(shorter) < _MIN_STEM:
         return 0
@@ -97,7 +97,7 @@ def similarity(typed: str, word: str) -> float:
     stem = Prefix.similarity(first, second)
     if stem >= max(_MIN_STEM, min(_MIN_PART, len(shorter) - 1)):
         ratings.append(0.15 + 0.8 * 2 * stem / (len(first) + len(second)))
-    close = max(map(OSA.normalized_similarity, (typed, first), (word, second)))
+    close = max(map(OSA.normalized_similarity, (needle, first), (word, second)))
     if close >= _MIN_TYPO_SIMILARITY:
         # People rarely mistype the first letter.
         ratings.append(close * (0.95 if first[0] == second[0] else 0.7))
@@ -119,15 +119,15 @@ def variants(
     words = sorted(vocabulary)
     skeletons = list(map(_skeleton, words))
     terms: list[dict[str, float]] = []
-    for typed in query.words:
+    for needle in query.words:
         close = process.extract_iter(
-            _skeleton(typed),
+            _skeleton(needle),
             skeletons,
             scorer=fuzz.partial_ratio,
             score_cutoff=_MIN_OVERLAP,
         )
-        ratings = {words[at]: similarity(typed, words[at]) for _, _, at in close}
-        for group in related_words(typed) or [()]:
+        ratings = {words[at]: similarity(needle, words[at]) for _, _, at in close}
+        for group in related_words(needle) or [()]:
             for form in (form for word in group for form in _forms(word)):
                 if form in vocabulary:
                     ratings[form] = max(ratings.get(form, 0), _RELATED_SIMILARITY)
@@ -138,7 +138,7 @@ def variants(
         for term, ratings in enumerate(terms)
         for variant in _weighted(term, ratings, vocabulary, documents)
     )
-    return sorted(weighted, key=lambda each: (-each.weight, each.word))
+    return sorted(weighted, key=lambda variant: (-variant.weight, variant.word))
 
 
 def _weighted(
@@ -161,5 +161,5 @@ def _weighted(
 
 def by_term(matches: Sequence[Variant]) -> list[set[str]]:
     """Return the words of each search term."""
-    terms = dict.fromkeys(each.term for each in matches)
-    return [{each.word for each in matches if each.term == term} for term in terms]
+    terms = dict.fromkeys(v.term for v in matches)
+    return [{v.word for v in matches if v.term == term} for term in terms]

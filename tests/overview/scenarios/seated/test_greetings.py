@@ -19,23 +19,23 @@ def bot(slack):
 
 
 def directly(slack, person, words):
-    """Return what the bot said to somebody alone, once these words are in it."""
+    """Wait for the bot's direct message that contains these words."""
     slack.wait_until(lambda: _of_bot(slack, person, words))
     return _of_bot(slack, person, words)[-1]
 
 
 def _of_bot(slack, person, words=""):
-    mine = slack.workspace.bot.id
-    said = person.direct_messages()
-    return [m for m in said if m.user == mine and words in m.text]
+    bot_id = slack.workspace.bot.id
+    messages = person.direct_messages()
+    return [m for m in messages if m.user == bot_id and words in m.text]
 
 
 def write(slack, person, text):
-    """Write to the bot alone."""
+    """Send the bot a direct message."""
     return person.say(slack.workspace.direct_channel(person.id).id, text)
 
 
-def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, meeting):
+def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
     member = slack.person("UMEMBER")
     member.say(CHANNEL, f"{bot} hello there")
 
@@ -52,7 +52,7 @@ def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, me
     assert slack.complaints == []
 
 
-def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
+def test_direct_messages_get_expected_replies(slack, sig, meeting):
     member = slack.person("UMEMBER")
     expected = (
         ("next meeting", "M-1: Monthly meeting"),
@@ -77,7 +77,7 @@ def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
     assert slack.complaints == []
 
 
-def test_an_answer_in_a_thread_stays_there(slack, bot, sig, meeting):
+def test_reply_to_thread_stays_in_thread(slack, bot, sig, meeting):
     member = slack.person("UMEMBER")
     head = member.say(CHANNEL, "When do we meet?")
     member.say(CHANNEL, f"{bot} next meeting", thread_ts=head.ts)
@@ -88,7 +88,7 @@ def test_an_answer_in_a_thread_stays_there(slack, bot, sig, meeting):
     assert (answer.ephemeral, answer.thread_ts) == (True, head.ts)
 
 
-def test_an_event_that_slack_repeats_is_answered_once(slack, sig):
+def test_duplicate_event_is_answered_once(slack, sig):
     slack.faults.duplicate_next(2)
     member = slack.person("UMEMBER")
 
@@ -100,7 +100,7 @@ def test_an_event_that_slack_repeats_is_answered_once(slack, sig):
     assert len(_of_bot(slack, member, "your attention")) == 1
 
 
-def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
+def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
     member = slack.person("UMEMBER")
     channel = slack.workspace.direct_channel("UMEMBER").id
     event = {"type": "message", "channel": channel, "channel_type": "im"}
@@ -115,19 +115,19 @@ def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
             {"user": None},
         )
     ):
-        told = event | {"ts": f"170000000{number}.000100"} | changes
-        delivery = slack.site.emit({k: v for k, v in told.items() if v})
+        payload = event | {"ts": f"170000000{number}.000100"} | changes
+        delivery = slack.site.emit({k: v for k, v in payload.items() if v})
         delivery.wait()
 
-    alone = slack.workspace.direct_channel(member.id).id
-    member.upload(alone, "form.txt", b"nothing", comment="hello")
+    direct = slack.workspace.direct_channel(member.id).id
+    member.upload(direct, "form.txt", b"nothing", comment="hello")
 
     write(slack, member, "next meeting")
     directly(slack, member, "meeting")
     assert not _of_bot(slack, member, "your attention")
 
 
-def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
+def test_guest_and_outsider_get_polite_refusal(slack, bot, sig):
     for user in ("UGUEST", "USTRANGER"):
         person = slack.person(user)
         person.say(CHANNEL, f"{bot} next meeting")
@@ -135,7 +135,7 @@ def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
         assert seen(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
 
 
-def test_an_external_is_told_what_is_theirs(slack, convenor, sig, meeting):
+def test_guest_cannot_view_uninvited_meeting(slack, convenor, sig, meeting):
     guest(convenor.deps.db, CHANNEL, "UEXT", meetings=(9,))
     person = slack.person("UEXT")
 
@@ -144,7 +144,7 @@ def test_an_external_is_told_what_is_theirs(slack, convenor, sig, meeting):
     assert directly(slack, person, "invited to")
 
 
-def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
+def test_newcomer_joins_from_reply(slack, bot, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.say(CHANNEL, f"{bot} hi")
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
@@ -158,7 +158,7 @@ def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
 
 
-def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meeting):
+def test_newcomer_question_is_answered_after_joining(slack, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
@@ -171,7 +171,7 @@ def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meetin
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "M-1: Monthly meeting"))
 
 
-def test_what_somebody_new_would_change_is_not_done_unasked(
+def test_newcomer_change_request_is_not_run_after_joining(
     slack, convenor, sig, meeting
 ):
     newcomer = slack.person("UNEW")
@@ -186,7 +186,7 @@ def test_what_somebody_new_would_change_is_not_done_unasked(
     assert not seen(newcomer, CHANNEL, "data protection")
 
 
-def test_outside_of_a_groups_channel(slack, bot, sig, meeting):
+def test_messages_outside_group_channel(slack, bot, sig, meeting):
     newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
     write(slack, newcomer, "hello")
     assert directly(slack, newcomer, "You're not in a group yet")
@@ -198,7 +198,7 @@ def test_outside_of_a_groups_channel(slack, bot, sig, meeting):
     slack.wait_until(lambda: seen(member, "CELSE", "M-1: Monthly meeting"))
 
 
-def test_somebody_in_several_groups_is_asked_which(slack, convenor, sig, meeting):
+def test_member_of_several_groups_is_asked_which(slack, convenor, sig, meeting):
     db = convenor.deps.db
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
@@ -217,7 +217,7 @@ def test_somebody_in_several_groups_is_asked_which(slack, convenor, sig, meeting
     assert slack.complaints == []
 
 
-def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
+def test_reply_buttons_keep_their_group(slack, convenor, sig):
     db = convenor.deps.db
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
@@ -242,7 +242,7 @@ def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
     )
 
 
-def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
+def test_request_needing_form_opens_it_with_one_click(slack, sig):
     member = slack.person("UMEMBER")
     write(slack, member, "I would like to share a practice of our hospital")
     question = directly(slack, member, "Share a practice")
@@ -254,7 +254,7 @@ def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
     assert slack.complaints == []
 
 
-def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
+def test_ambiguous_request_offers_choices(slack, sig, meeting):
     member = slack.person("UMEMBER")
     write(slack, member, "progress")
     question = directly(slack, member, "Is it one of these?")
@@ -264,7 +264,7 @@ def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
     assert directly(slack, member, "There are no editions yet")
 
 
-def test_a_question_behind_a_command(slack, sig, meeting):
+def test_question_after_slash_command_is_answered(slack, sig, meeting):
     member = slack.person("UMEMBER")
 
     member.command("/meeting", "when is the next call?", channel=CHANNEL)

@@ -33,13 +33,13 @@ def caller(convenor, user):
     return members.find(convenor.deps.db, origin)
 
 
-def give(convenor, user, **things):
+def give(convenor, user, **counts):
     with convenor.deps.db.begin() as session:
-        fill(session, caller(convenor, user), **things)
+        fill(session, caller(convenor, user), **counts)
 
 
 def opened(slack, user):
-    """Open Home and wait until it is there."""
+    """Open Home and wait until it is published."""
     person = slack.person(user)
     before = person.home["hash"] if person.home else None
     assert person.open_home().ok
@@ -48,7 +48,7 @@ def opened(slack, user):
 
 
 def unfolded(slack, user):
-    """Open Home, and press *More*."""
+    """Open Home and click *More*."""
     person = opened(slack, user)
     assert person.press(person.home, "More").ok
     shows(slack, person, "Less")
@@ -56,21 +56,21 @@ def unfolded(slack, user):
 
 
 def said(view):
-    """Return every text of a view, in one."""
-    found = []
+    """Return all the text of a view."""
+    texts = []
 
     def walk(node):
         if isinstance(node, dict):
             if isinstance(node.get("text"), str):
-                found.append(node["text"])
-            for each in node.values():
-                walk(each)
+                texts.append(node["text"])
+            for child in node.values():
+                walk(child)
         elif isinstance(node, list):
-            for each in node:
-                walk(each)
+            for child in node:
+                walk(child)
 
     walk(view["blocks"])
-    return "\n".join(found)
+    return "\n".join(texts)
 
 
 def shows(slack, person, words):
@@ -78,19 +78,19 @@ def shows(slack, person, words):
 
 
 def notice(view):
-    """Return what the last press came to, as it stands on top."""
+    """Return the notice at the top of Home, if any."""
     first = view["blocks"][0]
     return first["text"]["text"] if first["block_id"] == page.NOTICE else ""
 
 
 def homes(slack, user):
-    """Return how often somebody's Home was published."""
+    """Return how many times a user's Home was published."""
     return sum(
-        each.kind == "home" and each.to == user for each in slack.workspace.published
+        item.kind == "home" and item.to == user for item in slack.workspace.published
     )
 
 
-def test_the_answer_to_an_invitation_is_given_on_home(slack, sig, meeting):
+def test_rsvp_from_home(slack, sig, meeting):
     member = opened(slack, "UMEMBER")
     assert "M-1: Monthly meeting" in said(member.home)
     assert "You haven't replied yet." in said(member.home)
@@ -111,7 +111,7 @@ def test_the_answer_to_an_invitation_is_given_on_home(slack, sig, meeting):
     assert slack.complaints == []
 
 
-def test_an_action_is_done_and_put_off_on_home(slack, convenor, sig):
+def test_action_is_completed_from_home(slack, convenor, sig):
     give(convenor, "UMEMBER", actions=3)
     member = unfolded(slack, "UMEMBER")
     assert "*Your actions* (3)" in said(member.home)
@@ -124,7 +124,7 @@ def test_an_action_is_done_and_put_off_on_home(slack, convenor, sig):
     assert slack.complaints == []
 
 
-def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
+def test_cards_and_forms_open_from_home(slack, sig, meeting):
     member = unfolded(slack, "UMEMBER")
     assert member.press(member.home, "Next meeting").ok
     slack.wait_until(lambda: member.view is not None)
@@ -146,13 +146,13 @@ def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
     member.fill({"title": "Send the voucher figures"})
     assert member.submit().errors == {}
 
-    # What the form came to is said where it was opened.
+    # The form's result is shown where it was opened.
     slack.wait_until(lambda: "A-1" in said(member.home) or member.view)
     assert member.direct_messages() == []
     assert slack.complaints == []
 
 
-def test_home_follows_what_others_do(slack, convenor, clock, sig, meeting):
+def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, meeting):
     member = opened(slack, "UMEMBER")
     other, watcher = unfolded(slack, "UOTHER"), unfolded(slack, "UWATCH")
     before = homes(slack, "UWATCH")
@@ -168,7 +168,7 @@ def test_home_follows_what_others_do(slack, convenor, clock, sig, meeting):
     assert "Thank you." in notice(member.home)
 
 
-def test_slack_is_not_asked_for_nothing(slack, convenor, clock, sig, meeting):
+def test_unchanged_home_is_not_republished(slack, convenor, clock, sig, meeting):
     other = slack.person("UOTHER")
     assert other.open_messages_tab().ok
     opened(slack, "UMEMBER")
@@ -181,17 +181,17 @@ def test_slack_is_not_asked_for_nothing(slack, convenor, clock, sig, meeting):
     assert other.home is None
 
 
-def test_a_change_that_nobody_told_before_a_crash_is_shown_after_it(
-    slack, start, clock
-):
+def test_change_before_crash_is_shown_after_restart(slack, start, clock):
     first = start()
     sig = seated(first.deps.db, CHANNEL)
     meeting = plan(first.deps.db, sig.id, now=clock())
     member = opened(slack, "UMEMBER")
-    who = caller(first, "UMEMBER")
+    member_caller = caller(first, "UMEMBER")
     first.close()
     second = composition.build(first._settings, clock=clock)
-    rsvps.answer(second.deps.db, clock, caller=who, meeting_id=meeting.id, said=Rsvp.NO)
+    rsvps.answer(
+        second.deps.db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.NO
+    )
     second.close()
     clock.later(seconds=10)
 
@@ -200,7 +200,7 @@ def test_a_change_that_nobody_told_before_a_crash_is_shown_after_it(
     shows(slack, member, "You're not attending.")
 
 
-def test_a_late_home_never_takes_the_place_of_a_newer_one(
+def test_stale_publish_does_not_overwrite_newer_home(
     slack, convenor, clock, sig, meeting
 ):
     member = opened(slack, "UMEMBER")
@@ -209,8 +209,8 @@ def test_a_late_home_never_takes_the_place_of_a_newer_one(
     tabs = HomeTabs(db=db, clock=clock, client=client)
     slack.wait_until(lambda: home.screen(db, clock, origin=origin).tab.shown_hash)
     old = home.screen(db, clock, origin=origin)
-    who = caller(convenor, "UMEMBER")
-    rsvps.answer(db, clock, caller=who, meeting_id=meeting.id, said=Rsvp.YES)
+    member_caller = caller(convenor, "UMEMBER")
+    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.YES)
     assert tabs.show(origin)
 
     tabs._publish(origin, old, old.tab.shown_hash)
@@ -219,24 +219,26 @@ def test_a_late_home_never_takes_the_place_of_a_newer_one(
     assert "hash_conflict" in [call.error for call in slack.calls]
 
 
-def test_what_slack_shows_and_nobody_noted_is_replaced(
-    slack, convenor, clock, sig, meeting
-):
+def test_unrecorded_published_view_is_replaced(slack, convenor, clock, sig, meeting):
     member = opened(slack, "UMEMBER")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     lost = {"type": "home", "blocks": [{"type": "divider"}]}
-    client.views_publish(user_id="UMEMBER", view=lost)  # and then it was killed
+    client.views_publish(
+        user_id="UMEMBER", view=lost
+    )  # as if killed before recording it
     clock.later(seconds=10)
-    who = caller(convenor, "UMEMBER")
+    member_caller = caller(convenor, "UMEMBER")
     db = convenor.deps.db
-    rsvps.answer(db, clock, caller=who, meeting_id=meeting.id, said=Rsvp.YES)
+    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.YES)
 
     convenor.tick()
 
     shows(slack, member, "You're attending.")
 
 
-def test_slack_may_be_busy(slack, convenor, clock, sig, meeting):
+def test_rate_limited_publish_falls_back_to_direct_message(
+    slack, convenor, clock, sig, meeting
+):
     member = opened(slack, "UMEMBER")
     slack.faults.rate_limit(99, method="views.publish")
     clock.later(seconds=10)
@@ -245,7 +247,7 @@ def test_slack_may_be_busy(slack, convenor, clock, sig, meeting):
     assert "You might attend" in member.direct_messages()[-1].text
 
 
-def test_long_lists_have_pages_that_stay(slack, convenor, clock, sig):
+def test_long_list_keeps_its_page(slack, convenor, clock, sig):
     give(convenor, "UMEMBER", actions=30)
     member = unfolded(slack, "UMEMBER")
     assert "*Your actions*, 1 to 10 of 24" in said(member.home)
@@ -260,7 +262,7 @@ def test_long_lists_have_pages_that_stay(slack, convenor, clock, sig):
     shows(slack, member, "*Your actions*, 1 to 10 of 24")
 
 
-def test_somebody_in_several_groups_chooses(slack, convenor, sig, meeting):
+def test_member_of_several_groups_switches_group(slack, convenor, sig, meeting):
     db = convenor.deps.db
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
@@ -279,7 +281,7 @@ def test_somebody_in_several_groups_chooses(slack, convenor, sig, meeting):
     assert slack.complaints == []
 
 
-def test_a_newcomer_comes_in_from_home(slack, convenor, sig, meeting):
+def test_newcomer_joins_from_home(slack, convenor, sig, meeting):
     newcomer = opened(slack, "UNEW")
     assert "You're not in a group yet" in said(newcomer.home)
     seat(convenor.deps.db, CHANNEL, "UGUEST", Role.MEMBER)

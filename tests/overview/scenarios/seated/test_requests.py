@@ -26,10 +26,10 @@ class Chat:
         ]
 
     def _after(self, step):
-        before = {each[:2] for each in self.answers()}
+        before = {a[:2] for a in self.answers()}
         step()
-        self.slack.wait_until(lambda: {e[:2] for e in self.answers()} - before)
-        return next(e[2] for e in self.answers() if e[:2] not in before)
+        self.slack.wait_until(lambda: {a[:2] for a in self.answers()} - before)
+        return next(a[2] for a in self.answers() if a[:2] not in before)
 
     def say(self, text):
         channel = self.slack.workspace.direct_channel(self.person.id).id
@@ -66,14 +66,14 @@ def long(day):
     return f"{day.day} {day:%B %Y}"
 
 
-def test_a_reminder_is_confirmed_and_sent(chair, meeting):
+def test_reminder_is_confirmed_and_sent(chair, meeting):
     question = chair.say("Can you remind everybody that the meeting is tomorrow?")
 
     assert "Send a reminder about M-1" in question.text
     assert "I'll remind" in chair.press(question, "Yes").text
 
 
-def test_too_many_notifications(member):
+def test_notification_complaint_offers_turn_off_and_pause(member):
     offer = member.say("Too many notifications. Stop.")
     turned_off = member.press(offer, "Turn off")
     assert "are turned off" in turned_off.text
@@ -83,7 +83,7 @@ def test_too_many_notifications(member):
     assert "up to and including" in member.press(resumed, "Pause for 2 weeks").text
 
 
-def test_a_pause_suppresses_reminders_through_its_last_day(convenor, member, sig):
+def test_pause_suppresses_reminders_through_last_day(convenor, member, sig):
     now = convenor.deps.clock().replace(hour=12)
     last = now + timedelta(days=40)
 
@@ -113,19 +113,19 @@ def test_a_pause_suppresses_reminders_through_its_last_day(convenor, member, sig
     ("text", "problem"),
     [("whenever", "couldn't read that date"), ("until 1 May 2040", "within the next")],
 )
-def test_a_pause_needs_a_sensible_day(slack, member, text, problem):
+def test_pause_rejects_invalid_day(slack, member, text, problem):
     member.person.command("/sig", f"pause {text}", channel=CHANNEL)
 
     slack.wait_until(lambda: seen(member.person, CHANNEL, problem))
 
 
-def test_an_agenda_item_keeps_its_topic_and_duration(member, meeting):
+def test_agenda_request_keeps_topic_and_duration(member, meeting):
     form = member.form("I want to present our project in next meeting, 10 minutes")
 
     assert (form["title"], form["minutes"]) == ("our project", "10")
 
 
-def test_a_survey_keeps_its_question_and_deadline(convenor, chair):
+def test_survey_request_keeps_question_and_deadline(convenor, chair):
     form = chair.form("ask everyone to send their logo until end of next month")
 
     assert "send their logo" in form.values()
@@ -133,14 +133,14 @@ def test_a_survey_keeps_its_question_and_deadline(convenor, chair):
     assert form["until"] == f"{month.replace(day=1) - timedelta(days=1):%Y-%m-%d}"
 
 
-def test_rescheduling_by_a_week(chair, meeting):
+def test_reschedule_request_shifts_by_one_week(chair, meeting):
     form = chair.form("move our next call one week later please")
 
     later = meeting.starts_local + timedelta(weeks=1)
     assert (form["day"], form["time"]) == (f"{later:%Y-%m-%d}", f"{later:%H:%M}")
 
 
-def test_scheduling_keeps_topic_date_time_and_duration(convenor, chair):
+def test_schedule_request_keeps_topic_date_time_and_duration(convenor, chair):
     day = convenor.deps.clock() + timedelta(days=30)
 
     form = chair.form(
@@ -152,7 +152,7 @@ def test_scheduling_keeps_topic_date_time_and_duration(convenor, chair):
     assert "45" in str(chair.person.view)
 
 
-def test_a_poll_suggests_days_in_the_month_that_was_named(convenor, chair):
+def test_poll_request_suggests_days_in_named_month(convenor, chair):
     month = convenor.deps.clock() + timedelta(days=100)
 
     chair.form(f"find a date in {month:%B} that suits everyone")
@@ -160,7 +160,7 @@ def test_a_poll_suggests_days_in_the_month_that_was_named(convenor, chair):
     assert f"{month:%Y-%m}-0" in str(chair.person.view)
 
 
-def test_cancelling_selects_the_meeting_and_keeps_the_reason(convenor, chair, meeting):
+def test_cancel_request_selects_meeting_and_keeps_reason(convenor, chair, meeting):
     later = plan(convenor.deps.db, 1, now=convenor.deps.clock(), days=75)
 
     form = chair.form(f"cancel the {later.starts_local:%B} meeting, the speaker is ill")
@@ -169,7 +169,7 @@ def test_cancelling_selects_the_meeting_and_keeps_the_reason(convenor, chair, me
     assert form["reason"] == "the speaker is ill"
 
 
-def test_no_other_meeting_is_offered_for_cancelling(chair, meeting):
+def test_cancel_request_never_offers_other_meeting(chair, meeting):
     month = meeting.starts_local + timedelta(days=100)
 
     answer = chair.say(f"cancel the {month:%B} meeting")
@@ -177,14 +177,14 @@ def test_no_other_meeting_is_offered_for_cancelling(chair, meeting):
     assert answer.text.endswith(f"for “{month:%B}”. Show upcoming meetings?")
 
 
-def test_a_reply_is_saved_after_one_press(member, meeting):
+def test_rsvp_request_is_saved_after_one_click(member, meeting):
     question = member.say("non ci sarò alla riunione")
 
     assert "not attending M-1" in question.text
     assert "not attending" in member.press(question, "Yes").text
 
 
-def test_a_decision_is_found_by_its_topic(slack, chair, meeting):
+def test_decision_is_found_by_topic(slack, chair, meeting):
     chair.form("we agreed that the paper appears under an open licence")
     assert chair.person.submit().errors == {}
     slack.wait_until(lambda: seen(chair.person, CHANNEL, "D-1"))
@@ -195,7 +195,7 @@ def test_a_decision_is_found_by_its_topic(slack, chair, meeting):
     assert "D-1" in chair.say("licence").text
 
 
-def test_the_join_link(convenor, chair, sig, meeting):
+def test_join_link_request(convenor, chair, sig, meeting):
     missing = chair.say("where is the link for the meeting?")
     assert "no join link yet" in missing.text
     change(convenor.deps.db, sig.id, meeting, join_url="https://meet.example.org/a")
@@ -203,7 +203,7 @@ def test_the_join_link(convenor, chair, sig, meeting):
     assert "https://meet.example.org/a" in chair.say("link do spotkania").text
 
 
-def test_who_has_not_answered_covers_whatever_is_open(slack, chair, meeting):
+def test_who_has_not_answered_covers_everything_open(slack, chair, meeting):
     assert "Invitation to *M-1" in chair.say("who has not answered yet").text
     chair.form("ask all clusters how many members they have")
     assert chair.person.submit().errors == {}
@@ -215,7 +215,7 @@ def test_who_has_not_answered_covers_whatever_is_open(slack, chair, meeting):
 
 
 @pytest.mark.parametrize(
-    ("text", "answer", "button", "then"),
+    ("text", "answer", "button", "next_answer"),
     [
         ("what is this bot", "I'm Convenor", "My actions", "action"),
         ("what did I miss?", "No meetings, decisions or new", "More", "I look after"),
@@ -226,14 +226,14 @@ def test_who_has_not_answered_covers_whatever_is_open(slack, chair, meeting):
         ("millal on järgmine koosolek?", "in English", "Next meeting", "meeting"),
     ],
 )
-def test_an_empty_group_has_no_dead_ends(chair, text, answer, button, then):
+def test_empty_group_has_no_dead_ends(chair, text, answer, button, next_answer):
     message = chair.say(text)
 
     assert answer in message.text
-    assert then in chair.press(message, button).text
+    assert next_answer in chair.press(message, button).text
 
 
-def test_an_answer_that_is_a_form_for_the_chair_gets_a_button(convenor, chair, sig):
+def test_query_that_opens_form_for_chair_asks_first(convenor, chair, sig):
     plan(convenor.deps.db, sig.id, now=convenor.deps.clock(), days=-3)
 
     chair.form("who was present last time?")
@@ -241,7 +241,7 @@ def test_an_answer_that_is_a_form_for_the_chair_gets_a_button(convenor, chair, s
     assert "M-1" in str(chair.person.view)
 
 
-def test_a_series_starts_on_its_first_date(chair):
+def test_series_starts_on_first_matching_date(chair):
     form = chair.form("schedule a meeting every second Tuesday of the month at 14h")
 
     first = date.fromisoformat(form["day"])
@@ -249,11 +249,11 @@ def test_a_series_starts_on_its_first_date(chair):
     assert (form["time"], form["repeats"]) == ("14:00", "weekday")
 
 
-def test_thanks(member):
+def test_thanks_gets_courtesy_reply(member):
     assert member.say("thanks!").text == "You're welcome!"
 
 
-def test_reminding_everyone_reaches_the_channel(slack, chair, member, meeting):
+def test_reminding_everyone_posts_in_channel(slack, chair, member, meeting):
     question = chair.say("remind everybody about the meeting")
     assert "to everyone" in question.text
 
@@ -270,14 +270,14 @@ def test_reminding_everyone_reaches_the_channel(slack, chair, member, meeting):
         ('rename the paper to "Care for All"', "Care for All"),
     ],
 )
-def test_a_new_name_goes_into_the_form(chair, text, name):
+def test_new_name_is_prefilled_in_form(chair, text, name):
     assert name in chair.form(text).values()
 
 
 @pytest.mark.parametrize(
     "text", ["remind me to call the printer", "I will call the printer by Friday"]
 )
-def test_an_action_for_oneself(member, text):
+def test_action_request_for_oneself(member, text):
     preview = member.press(member.say(text), "Yes")
 
     assert "<@UMEMBER>" in str(preview.blocks)
@@ -288,13 +288,13 @@ def test_an_action_for_oneself(member, text):
     "text",
     ["task for all: check your profile", "every cluster must send a logo by Friday"],
 )
-def test_an_action_for_all_clusters(chair, meeting, text):
+def test_action_request_for_all_clusters(chair, meeting, text):
     preview = chair.press(chair.say(text), "Yes")
 
     assert "*Owner:* every cluster" in str(preview.blocks)
 
 
-def test_a_time_with_its_zone(convenor, chair):
+def test_schedule_request_accepts_time_with_zone(convenor, chair):
     day = convenor.deps.clock() + timedelta(days=30)
 
     form = chair.form(f"organise a meeting on {day:%-d %B} at 10:00 CET, 90 minutes")

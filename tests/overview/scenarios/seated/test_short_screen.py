@@ -14,10 +14,10 @@ EVERYWHERE = ("/sig", "/meeting", "/whitepaper")
 
 
 def short(slack, person, command):
-    """Return the one screen that somebody gets for a command alone."""
+    """Type a bare command and return the summary."""
 
     def screens():
-        return [e for e in person.messages(CHANNEL) if "home_more" in str(e.blocks)]
+        return [m for m in person.messages(CHANNEL) if "home_more" in str(m.blocks)]
 
     before = len(screens())
     person.command(command, channel=CHANNEL)
@@ -26,24 +26,26 @@ def short(slack, person, command):
 
 
 def labels(message):
-    """Return the words on the buttons of a message."""
+    """Return the labels of a message's buttons."""
     return [
-        each["text"]["text"]
+        element["text"]["text"]
         for block in message.blocks
-        for each in (*block.get("elements", ()), block.get("accessory") or {})
-        if each.get("type") == "button"
+        for element in (*block.get("elements", ()), block.get("accessory") or {})
+        if element.get("type") == "button"
     ]
 
 
 @pytest.mark.parametrize("command", EVERYWHERE)
-def test_a_command_alone_shows_the_next_step(slack, convenor, sig, meeting, command):
+def test_bare_command_shows_summary_with_buttons(
+    slack, convenor, sig, meeting, command
+):
     member = slack.person("UMEMBER")
 
-    shown = short(slack, member, command)
+    message = short(slack, member, command)
 
-    assert shown.ephemeral
-    assert len(shown.text.splitlines()) <= 5
-    wanted = [
+    assert message.ephemeral
+    assert len(message.text.splitlines()) <= 5
+    expected = [
         "Attending",
         "Maybe",
         "Not attending",
@@ -51,38 +53,38 @@ def test_a_command_alone_shows_the_next_step(slack, convenor, sig, meeting, comm
         "Share a practice",
         "More",
     ]
-    assert labels(shown) == wanted
-    member.press(shown, "Attending")
+    assert labels(message) == expected
+    member.press(message, "Attending")
     slack.wait_until(lambda: seen(member, CHANNEL, "You're attending."))
 
 
-def test_what_waits_is_done_with_one_press(slack, convenor, sig):
+def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
     member = slack.person("UMEMBER")
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
-    who = members.find(convenor.deps.db, origin)
+    caller = members.find(convenor.deps.db, origin)
     with convenor.deps.db.begin() as session:
-        fill(session, who, actions=3)
+        fill(session, caller, actions=3)
 
-    shown = short(slack, member, "/sig")
+    message = short(slack, member, "/sig")
 
-    assert "(plus 2 other items under *More*)" in shown.text
-    member.press(shown, "Done")
+    assert "(plus 2 other items under *More*)" in message.text
+    member.press(message, "Done")
     slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is done"))
     assert "(plus 1 other item under *More*)" in short(slack, member, "/sig").text
 
 
-def test_who_leads_has_one_line_more(slack, convenor, sig, meeting):
+def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
-    who = members.find(convenor.deps.db, origin)
+    caller = members.find(convenor.deps.db, origin)
     with convenor.deps.db.begin() as session:
-        fill(session, who, actions=1, first=5)  # nobody's
+        fill(session, caller, actions=1, first=5)  # every fifth has no owner
 
     assert "without an owner" in short(slack, chair, "/meeting").text
     assert "without an owner" not in short(slack, member, "/meeting").text
 
 
-def test_somebody_new_is_asked_to_come_in(slack, convenor, sig):
+def test_newcomer_is_invited_to_join(slack, convenor, sig):
     newcomer = slack.person("UNEW")
 
     newcomer.command("/meeting", channel=CHANNEL)
