@@ -70,12 +70,14 @@ class Convenor:
     ) -> None:
         listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
         self.slack = bolt.create_app(settings, deps.workspaces, listeners)
-        hosted = (
+        oauth_workspaces = (
             deps.workspaces if isinstance(deps.workspaces, OAuthWorkspaces) else None
         )
-        self.routes = oauth.routes(hosted) if hosted else []
-        self._oauth = hosted
-        self._token_worker = BackgroundWorker(tuple, hosted.works if hosted else tuple)
+        self.routes = oauth.routes(oauth_workspaces) if oauth_workspaces else []
+        self._oauth = oauth_workspaces
+        self._token_worker = BackgroundWorker(
+            tuple, oauth_workspaces.works if oauth_workspaces else tuple
+        )
         self.deps = deps
         self._settings = settings
         self._delivery = delivery
@@ -136,12 +138,15 @@ class Convenor:
         """
         if self._is_set_up and self._is_identified:
             return
-        if isinstance(only := self.deps.workspaces, SingleWorkspace):
-            answer = only.client.auth_test()
-            only.team_id = str(answer["team_id"])
-            only.bot_id, only.bot_user_id = answer.get("bot_id"), answer["user_id"]
-            if self._check_channel(only.client):
-                self.set_up_in(only.team_id)
+        if isinstance(single := self.deps.workspaces, SingleWorkspace):
+            identity = single.client.auth_test()
+            single.team_id = str(identity["team_id"])
+            single.bot_id, single.bot_user_id = (
+                identity.get("bot_id"),
+                identity["user_id"],
+            )
+            if self._check_channel(single.client):
+                self.set_up_in(single.team_id)
         else:
             self._is_set_up = True  # no channel is configured
         self._is_identified = True
@@ -159,7 +164,7 @@ class Convenor:
             )
             return True
         try:
-            answer = slack.conversations_info(channel=channel)
+            response = slack.conversations_info(channel=channel)
         except SlackApiError as error:
             code = error.response.get("error")
             if code == "unknown_method":
@@ -171,7 +176,7 @@ class Convenor:
                 code,
             )
             return False
-        info = answer["channel"]
+        info = response["channel"]
         if info.get("is_archived"):
             logger.warning("Channel %s is archived; choose another one.", channel)
             return False
@@ -353,15 +358,15 @@ def build(
     db = db or open_database(settings.database_url, clock=clock)
     workspaces = _workspaces(settings, db, clock)
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")
-    delivery, mails = factory.create_workers(
+    slack_outbox, email_outbox = factory.create_workers(
         settings, db, clock, workspaces, lease=lease
     )
-    upkeep = PeriodicJobs(db, clock)
+    periodic_jobs = PeriodicJobs(db, clock)
     homes = HomeRefresher(db=db, clock=clock, workspaces=workspaces)
-    meter = Metrics()
-    first, then = meter.in_flight.yield_to_requests, homes.courier.wake
-    courier = BackgroundWorker(
-        delivery.deliver_due, upkeep.when_due, first=first, then=then
+    metrics = Metrics()
+    first, then = metrics.in_flight.yield_to_requests, homes.courier.wake
+    outbox_worker = BackgroundWorker(
+        slack_outbox.deliver_due, periodic_jobs.when_due, first=first, then=then
     )
     deps = Deps(
         workspaces=workspaces,
@@ -369,22 +374,22 @@ def build(
         clock=clock,
         slow=slow,
         jobs=JobLeases(db, clock, lease),
-        wake=courier.wake,
+        wake=outbox_worker.wake,
         reviews=settings.convenor_reviews,
         public_url=settings.convenor_url,
         has_mail=settings.mail_server is not None,
         custom=custom,
         keeping=settings.keeping,
-        meter=meter,
+        meter=metrics,
     )
     return Convenor(
         settings,
         deps=deps,
-        delivery=delivery,
+        delivery=slack_outbox,
         slow=slow,
-        courier=courier,
-        mails=mails,
-        upkeep=upkeep,
+        courier=outbox_worker,
+        mails=email_outbox,
+        upkeep=periodic_jobs,
         homes=homes,
     )
 
@@ -394,9 +399,9 @@ def _workspaces(
 ) -> SingleWorkspace | OAuthWorkspaces:
     if token := settings.slack_bot_token:
         return SingleWorkspace(client(settings, token.get_secret_value()))
-    hosted = OAuthWorkspaces(settings, db, clock)
-    hosted.reencrypt_tokens()
-    return hosted
+    workspaces = OAuthWorkspaces(settings, db, clock)
+    workspaces.reencrypt_tokens()
+    return workspaces
 
 
 def _set_up_with_first_command(convenor: Convenor) -> None:

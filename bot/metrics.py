@@ -85,7 +85,7 @@ class Metrics:
     @contextmanager
     def request(self, feature: str) -> Iterator[None]:
         """Time one request and record its outcome."""
-        began, outcome = time.perf_counter(), "failed"
+        started, outcome = time.perf_counter(), "failed"
         try:
             yield
             outcome = "done"
@@ -93,7 +93,7 @@ class Metrics:
             outcome = "failed" if isinstance(error, NotSavedError) else "refused"
             raise
         finally:
-            seconds = time.perf_counter() - began
+            seconds = time.perf_counter() - started
             line = "request=%s feature=%s ms=%.0f outcome=%s"
             logger.info(line, uuid.uuid4().hex[:8], feature, seconds * 1000, outcome)
             self._requests.labels(feature, outcome).observe(seconds)

@@ -61,11 +61,11 @@ class LimitExceededError(InvalidInputError):
     """Parsing took more time or memory than allowed."""
 
     def __init__(self) -> None:
-        sentence = (
+        message = (
             "This file is too large or too complex for me to read. Please send a "
             "smaller one with only the part you need."
         )
-        super().__init__({"file": sentence})
+        super().__init__({"file": message})
 
 
 class Sandbox:
@@ -98,11 +98,11 @@ class Sandbox:
         if not self._slots.acquire(timeout=4 * self._seconds):
             raise UnavailableError(_BUSY)
         try:
-            answer = self._ask(job)
+            response = self._ask(job)
         finally:
             self._slots.release()
         result: T
-        result, error = pickle.loads(answer)  # noqa: S301 - from our own child
+        result, error = pickle.loads(response)  # noqa: S301 - from our own child
         if isinstance(error, LimitExceededError):
             logger.warning("A file took too much memory to read.")
         if error is not None:
@@ -125,19 +125,19 @@ class Sandbox:
         child = child or _Child(self._seconds, self._megabytes)
         is_reusable = False
         try:
-            answer, is_reusable = child.ask(job)
+            response, is_reusable = child.ask(job)
         finally:
             if is_reusable:
                 self._idle.append(child)
             else:
                 child.close()
-        return answer
+        return response
 
 
 class _Child:
     def __init__(self, seconds: float, megabytes: int) -> None:
         program = f"from bot.sandbox import serve; serve({seconds}, {megabytes})"
-        path = os.pathsep.join(str(Path(each).absolute()) for each in sys.path)
+        path = os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)
         self._process = subprocess.Popen(  # noqa: S603 - our own program, no shell
             [sys.executable, "-P", "-c", program],
             stdin=subprocess.PIPE,
@@ -156,11 +156,11 @@ class _Child:
 
     def ask(self, job: bytes) -> tuple[bytes, bool]:
         """Return the pickled outcome, and whether the child can take another job."""
-        requests, answers = self._pipes
+        requests, responses = self._pipes
         try:
             pickle.dump(job, requests)
             requests.flush()
-            answer: tuple[bytes, bool] = pickle.load(answers)  # noqa: S301 - as above
+            response: tuple[bytes, bool] = pickle.load(responses)  # noqa: S301 - as above
         except (OSError, EOFError, pickle.UnpicklingError):
             code = self._process.wait()
             logger.warning("The process that read a file ended with %s.", code)
@@ -168,7 +168,7 @@ class _Child:
                 raise LimitExceededError from None
             raise UnavailableError(_INTERRUPTED) from None
         self._last_used = time.monotonic()
-        return answer
+        return response
 
     def close(self) -> None:
         """End it; an idle one is given a moment to exit by itself."""
@@ -240,7 +240,7 @@ def limited(file_bytes: int) -> Iterator[None]:
 def serve(seconds: float, megabytes: int) -> None:
     """Run in the child: do the jobs on standard input until it closes or idles."""
     _in_child.set()
-    answers = os.fdopen(os.dup(sys.stdout.fileno()), "wb")
+    responses = os.fdopen(os.dup(sys.stdout.fileno()), "wb")
     os.dup2(sys.stderr.fileno(), sys.stdout.fileno())
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     with suppress(ValueError, OSError):  # macOS has no such limit; ours may be lower
@@ -260,10 +260,12 @@ def serve(seconds: float, megabytes: int) -> None:
             return
         for timer, limit in timers.items():
             signal.setitimer(timer, limit)
-        answer = _outcome(job)
-        left = [signal.setitimer(timer, 0)[0] for timer in timers]
-        pickle.dump((answer, all(left) and _megabytes() < _USUAL_MEGABYTES), answers)
-        answers.flush()
+        response = _outcome(job)
+        remaining = [signal.setitimer(timer, 0)[0] for timer in timers]
+        pickle.dump(
+            (response, all(remaining) and _megabytes() < _USUAL_MEGABYTES), responses
+        )
+        responses.flush()
 
 
 def _megabytes(field: int = _RESIDENT) -> float:
@@ -277,9 +279,9 @@ def _megabytes(field: int = _RESIDENT) -> float:
 def _outcome(job: bytes) -> bytes:
     try:
         function, args, kwargs = pickle.loads(job)  # noqa: S301 - from our parent
-        answer = _pickled((function(*args, **kwargs), None))
-        if len(answer) <= _LARGEST_RESULT:
-            return answer
+        response = _pickled((function(*args, **kwargs), None))
+        if len(response) <= _LARGEST_RESULT:
+            return response
     except (MemoryError, RecursionError):
         pass  # answered below, once the traceback has let go of the memory
     except Exception as error:  # noqa: BLE001 - raised again in the parent

@@ -23,7 +23,9 @@ _KEY_LENGTH = 32
 _LAST_PORT = 65535
 _HERE = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
-_PERIODS = {each: f"convenor_keep_{each}_days" for each in RetentionCategory}
+_PERIODS = {
+    category: f"convenor_keep_{category}_days" for category in RetentionCategory
+}
 _DAYS = range(30, 3651)
 _PREFIXES = {
     "slack_bot_token": "xoxb-",
@@ -60,7 +62,7 @@ class DatabaseSettings(BaseSettings):
     def keeping(self) -> RetentionPeriods:
         """The retention policy."""
         return RetentionPeriods(
-            days={each: getattr(self, name) for each, name in _PERIODS.items()},
+            days={category: getattr(self, name) for category, name in _PERIODS.items()},
             backups=self.convenor_backup_days,
             is_nightly=self.backup_folder is not None,
         )
@@ -179,9 +181,13 @@ class Settings(DatabaseSettings):
         if value is None:
             return None
         parts = urlsplit(value)
-        is_here = parts.scheme == "http" and parts.hostname in _HERE
-        is_more = parts.query or parts.fragment or parts.username
-        if not (parts.scheme == "https" or is_here) or not parts.hostname or is_more:
+        is_local = parts.scheme == "http" and parts.hostname in _HERE
+        has_extras = parts.query or parts.fragment or parts.username
+        if (
+            not (parts.scheme == "https" or is_local)
+            or not parts.hostname
+            or has_extras
+        ):
             raise ValueError("must be a URL such as https://convenor.example.eu")
         return value.rstrip("/")
 
@@ -258,7 +264,7 @@ class Settings(DatabaseSettings):
     @property
     def keys(self) -> list[str]:
         """The current encryption key, followed by older ones that still decrypt."""
-        return [e.strip() for e in self.convenor_key.get_secret_value().split(",")]
+        return [key.strip() for key in self.convenor_key.get_secret_value().split(",")]
 
     @property
     def uses_socket(self) -> bool:

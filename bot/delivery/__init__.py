@@ -1,4 +1,4 @@
-"""The outbox's worker: claim, look up, send, confirm. Never twice, never lost."""
+"""Delivers outbox messages exactly once: claim, look up, send, confirm."""
 
 from bot.delivery.worker import LEASE, OutboxWorker, worker_name
 from bot.jobs.worker import BackgroundWorker

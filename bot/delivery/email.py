@@ -73,8 +73,8 @@ _REFUSED = "the mail server rejected this email ({})"
 class EmailSender:
     """Delivers emails over SMTP; does nothing if no server is configured.
 
-    ``resting`` holds the time until which an unresponsive server is not retried, so
-    that each email does not wait for its own timeout. ``url`` is the base URL for
+    ``paused_until`` holds the time before which an unresponsive server is not retried,
+    so that each email does not wait for its own timeout. ``url`` is the base URL for
     links.
     """
 
@@ -91,7 +91,7 @@ class EmailSender:
 
         Raises:
             NotSentError: It was definitely not sent, and can be retried.
-            RefusedError: It was permanently rejected, or the outcome is unknown.
+            UndeliverableError: It was permanently rejected, or the outcome is unknown.
         """
         if self.server is None or self.mail_from is None:
             return None
@@ -100,10 +100,10 @@ class EmailSender:
         now = self.clock()
         domain = self.mail_from.rpartition("@")[2]
         message_id = f"<{uuid.uuid5(_NAMESPACE, message.key)}@{domain}>"
-        head = EmailHeaders(
+        headers = EmailHeaders(
             to="", mail_from=self.mail_from, message_id=message_id, date=now
         )
-        email = self._written(message, head)
+        email = self._written(message, headers)
         if email is None:
             return None
         try:
@@ -114,20 +114,22 @@ class EmailSender:
         return message_id
 
     def _written(
-        self, message: OutboxMessage, head: EmailHeaders
+        self, message: OutboxMessage, headers: EmailHeaders
     ) -> EmailMessage | None:
-        box = email_notifications.mailbox_of(self.db, message)
-        links = EmailLinks(self.url, box) if self.url and box else None
+        mailbox = email_notifications.mailbox_of(self.db, message)
+        links = EmailLinks(self.url, mailbox) if self.url and mailbox else None
         if message.kind is MessageKind.LETTER:
             content = email_notifications.for_message(
-                self.db, message, now=head["date"]
+                self.db, message, now=headers["date"]
             )
             if content is None or links is None:
                 return None
-            return request_email(content, links, **head | {"to": links.box.address})
-        invitation = calendars.mail_for_message(self.db, message, now=head["date"])
+            return request_email(content, links, **headers | {"to": links.box.address})
+        invitation = calendars.mail_for_message(self.db, message, now=headers["date"])
         return (
-            invitation_email(invitation[0], links=links, **head | {"to": invitation[1]})
+            invitation_email(
+                invitation[0], links=links, **headers | {"to": invitation[1]}
+            )
             if invitation
             else None
         )
@@ -157,8 +159,8 @@ class EmailSender:
 
     def _address(self, smtp: smtplib.SMTP, address: str) -> None:
         try:
-            _require(smtp.mail(str(self.mail_from))[0], refused=_REFUSED)
-            _require(smtp.rcpt(address)[0], refused=_NO_ADDRESS)
+            _require(smtp.mail(str(self.mail_from))[0], rejection=_REFUSED)
+            _require(smtp.rcpt(address)[0], rejection=_NO_ADDRESS)
         except OSError as error:
             raise _not_sent(error) from None
 
@@ -224,7 +226,7 @@ def _send_body(smtp: smtplib.SMTP, data: bytes) -> None:
 
     Raises:
         NotSentError: The server reported a temporary error.
-        RefusedError: The error is permanent, or the connection dropped first.
+        UndeliverableError: The error is permanent, or the connection dropped first.
     """
     try:
         _wait_at_most(smtp, _DATA_TIMEOUT)
@@ -234,7 +236,7 @@ def _send_body(smtp: smtplib.SMTP, data: bytes) -> None:
     except OSError:
         logger.warning("No reply from the mail server; the email may have been sent.")
         raise UndeliverableError(_UNCONFIRMED) from None
-    _require(code, refused=_REFUSED)
+    _require(code, rejection=_REFUSED)
 
 
 def _retry_delay(message: OutboxMessage, *, now: datetime) -> timedelta:
@@ -243,21 +245,21 @@ def _retry_delay(message: OutboxMessage, *, now: datetime) -> timedelta:
     The last attempt is made shortly before the email expires.
 
     Raises:
-        RefusedError: There are no attempts left.
+        UndeliverableError: There are no attempts left.
     """
-    last = (message.first_tried_at or now) + _DAYS
-    last = min(last, message.not_after or last) - _LATER
-    if now >= last:
+    deadline = (message.first_tried_at or now) + _DAYS
+    deadline = min(deadline, message.not_after or deadline) - _LATER
+    if now >= deadline:
         raise UndeliverableError(_RETRIES_EXHAUSTED)
-    return min(_RETRY_DELAYS[: message.attempts][-1], last - now)
+    return min(_RETRY_DELAYS[: message.attempts][-1], deadline - now)
 
 
-def _require(code: int, *, refused: str) -> None:
+def _require(code: int, *, rejection: str) -> None:
     """Raise unless the SMTP reply code means success (RFC 5321, section 4.2.1)."""
     if code in {250, 251, 252}:
         return
     if code >= _PERMANENT_ERROR:
-        raise UndeliverableError(refused.format(code))
+        raise UndeliverableError(rejection.format(code))
     raise NotSentError(f"the mail server replied with code {code}", wait=_LATER)
 
 
@@ -265,5 +267,5 @@ def _not_sent(error: Exception) -> NotSentError:
     code = getattr(error, "smtp_code", "")
     if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
         return NotSentError(_MICROSOFT, wait=_LATER)
-    why = f"{type(error).__name__} {code}".strip()
-    return NotSentError(f"no connection to the mail server ({why})", wait=_LATER)
+    reason = f"{type(error).__name__} {code}".strip()
+    return NotSentError(f"no connection to the mail server ({reason})", wait=_LATER)

@@ -27,24 +27,26 @@ def create_workers(
     They are separate because an email can take minutes.
     """
     mail_from = settings.convenor_mail_from
-    files = FileUploader(db=db, clock=clock, workspaces=workspaces, mail_from=mail_from)
-    mails = EmailSender(
+    uploader = FileUploader(
+        db=db, clock=clock, workspaces=workspaces, mail_from=mail_from
+    )
+    email_sender = EmailSender(
         db=db,
         clock=clock,
         server=settings.mail_server,
         mail_from=mail_from,
         url=settings.convenor_url,
     )
-    delivery = OutboxWorker(
+    slack_worker = OutboxWorker(
         db=db,
         clock=clock,
         workspaces=workspaces,
         worker=worker_name(),
         blocked={},
         lease=lease,
-        carriers={calendars.FILE: files, calendars.MAIL: mails},
+        carriers={calendars.FILE: uploader, calendars.MAIL: email_sender},
         by_mail=False,
     )
-    return delivery, replace(
-        delivery, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True
+    return slack_worker, replace(
+        slack_worker, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True
     )

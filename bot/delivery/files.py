@@ -23,7 +23,7 @@ from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
 from templates.common.files import OutgoingFile
 from templates.meetings.invitations import ics_file
-from templates.surveys import files as call_files
+from templates.surveys import files as survey_files
 
 _DOUBTFUL = "Could not check whether the file was uploaded"
 
@@ -42,7 +42,7 @@ class FileUploader:
 
         Raises:
             SlackApiError: Slack rejected the upload.
-            RefusedError: An earlier attempt could not be verified.
+            UndeliverableError: An earlier attempt could not be verified.
             SlackClientError: The outcome is unknown.
         """
         files, thread = self._files(message), delivery.thread_of(self.db, message)
@@ -55,21 +55,21 @@ class FileUploader:
         is_below = message.kind is MessageKind.CALL_FILES or channel.startswith("D")
         thread_ts = None if is_below else notice_ts
         if message.is_uncertain:
-            posted = history(workspace.client, channel, thread_ts, notice_ts)
-            if file_id := _find(posted, files[0].name, workspace.bot_user_id):
+            messages = history(workspace.client, channel, thread_ts, notice_ts)
+            if file_id := _find(messages, files[0].name, workspace.bot_user_id):
                 return file_id
-        answer = workspace.client.files_upload_v2(
-            file_uploads=[each.upload for each in files],
+        response = workspace.client.files_upload_v2(
+            file_uploads=[file.upload for file in files],
             channel=channel,
             thread_ts=thread_ts,
         )
-        return str(answer["files"][0]["id"])
+        return str(response["files"][0]["id"])
 
     def _files(self, message: OutboxMessage) -> Sequence[OutgoingFile]:
         """Generate a message's files from current data."""
         if message.kind is MessageKind.CALL_FILES:
             answers = surveys.for_message(self.db, message)
-            return call_files.files(answers) if answers else ()
+            return survey_files.files(answers) if answers else ()
         invitation = calendars.file_for_message(self.db, message, now=self.clock())
         if invitation is None:
             return ()
@@ -78,10 +78,12 @@ class FileUploader:
         return (OutgoingFile(name=name, title=name, content=content, description=""),)
 
 
-def _find(there: Iterable[Mapping[str, Any]], name: str, bot: str | None) -> str | None:
+def _find(
+    messages: Iterable[Mapping[str, Any]], name: str, bot: str | None
+) -> str | None:
     """Return the id of the bot's file with this name, if it has been uploaded."""
     try:
-        for file in (file for entry in there for file in entry.get("files") or ()):
+        for file in (file for entry in messages for file in entry.get("files") or ()):
             if file.get("name") == name and bot in {None, file.get("user")}:
                 return str(file["id"])
     except SlackApiError as error:

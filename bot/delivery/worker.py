@@ -11,8 +11,7 @@ from slack_sdk.errors import SlackApiError
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import LATE, MessageKind, MessageState, OutboxMessage
 from bot.features import FALLBACKS, RENDERERS, UPDATES
-from bot.services.overview import delivery as outbox_cases
-from bot.services.overview import message_limits, privacy
+from bot.services.overview import delivery, message_limits, privacy
 from bot.slack import errors
 from bot.slack.errors import RetryPolicy, SlackFailure
 from bot.slack.posting import (
@@ -24,7 +23,7 @@ from bot.slack.posting import (
     UndeliverableError,
 )
 from bot.slack.workspaces import Workspaces
-from storage.common import outbox as outbox_rows
+from storage.common import outbox
 from storage.common.database import Database
 from templates.common import notices
 from templates.common.messages import Post
@@ -77,7 +76,7 @@ class OutboxWorker:
                 del self.blocked[recipient]
         with self.db.begin() as session:
             without = list(self.blocked)
-            return outbox_rows.claim(
+            return outbox.claim(
                 session,
                 now,
                 self.lease,
@@ -90,7 +89,7 @@ class OutboxWorker:
         scheme, _, address = message.recipient.partition(":")
         workspace = self.workspaces.of_message(message)
         if workspace is None:
-            self._retry_at(message, self.clock() + _LONGEST_PAUSE, is_try=False)
+            self._retry_at(message, self.clock() + _LONGEST_PAUSE, is_attempt=False)
         elif address:
             self._send_by_carrier(message, scheme)
         elif message.kind in UPDATES:
@@ -135,7 +134,9 @@ class OutboxWorker:
         if post is None or message.kind not in _SUMMARIES:
             return post
         deferred = message_limits.included_in_digest(self.db, message) or ()
-        return with_deferred(post, (RENDERERS[e.kind](self.db, e) for e in deferred))
+        return with_deferred(
+            post, (RENDERERS[entry.kind](self.db, entry) for entry in deferred)
+        )
 
     def _update(self, message: OutboxMessage, poster: Poster) -> None:
         """Re-render an earlier message in place, once it has been posted."""
@@ -150,9 +151,7 @@ class OutboxWorker:
             # It is being sent, perhaps with outdated content: retry later.
             with self.db.begin() as session:
                 later = now + self.lease
-                outbox_rows.release(
-                    session, message, worker=self.worker, retry_at=later
-                )
+                outbox.release(session, message, worker=self.worker, retry_at=later)
         else:
             self._change(message, earlier, post, poster)
 
@@ -162,11 +161,11 @@ class OutboxWorker:
         try:
             channel, ts = poster.change(earlier, post)
         except SlackApiError as error:
-            refusal = errors.classify(error)
-            if refusal.code == "message_not_found":
-                self._finish(message, MessageState.CANCELLED, refusal.code)
+            failure = errors.classify(error)
+            if failure.code == "message_not_found":
+                self._finish(message, MessageState.CANCELLED, failure.code)
             else:
-                self._handle_error(message, refusal)
+                self._handle_error(message, failure)
         except errors.CALL_ERRORS as error:
             self._retry_uncertain(message, type(error).__name__)
         else:
@@ -201,57 +200,59 @@ class OutboxWorker:
         """Return the destination; None for a reply whose parent was never posted."""
         if message.thread_key is None:
             return Destination(recipient=message.recipient, thread_ts=message.thread_ts)
-        thread = outbox_cases.thread_of(self.db, message)
+        thread = delivery.thread_of(self.db, message)
         return Destination(recipient=thread[0], thread_ts=thread[1]) if thread else None
 
     def _has_time(self, *, since: datetime) -> bool:
         """Whether enough of the lease is left; if not, the next claim looks it up."""
         return self.clock() - since <= self.lease - self.lease / _MARGIN
 
-    def _handle_error(self, message: OutboxMessage, refusal: SlackFailure) -> None:
+    def _handle_error(self, message: OutboxMessage, failure: SlackFailure) -> None:
         """Hold, retry or fail a message, depending on Slack's error."""
         now = self.clock()
-        if refusal.lost is not None and outbox_cases.channel_lost(
-            self.db, self.clock, message, refusal.lost
+        if failure.lost is not None and delivery.channel_lost(
+            self.db, self.clock, message, failure.lost
         ):
-            self._retry_at(message, None, is_try=False)
-        elif refusal.meaning is RetryPolicy.OFF:
+            self._retry_at(message, None, is_attempt=False)
+        elif failure.meaning is RetryPolicy.OFF:
             logger.warning(
                 "Message %s is on hold: Slack returned %s. Run: convenor doctor",
                 message.id,
-                refusal.code,
+                failure.code,
             )
-            self._retry_at(message, now + self.lease, is_try=False)
-        elif not refusal.passes or message.attempts >= _TRIES:
-            self._fail(message, self._reason(message, refusal))
+            self._retry_at(message, now + self.lease, is_attempt=False)
+        elif not failure.passes or message.attempts >= _TRIES:
+            self._fail(message, self._reason(message, failure))
         else:
-            logger.info("Message %s will be retried: %s", message.id, refusal.code)
-            delay = timedelta(seconds=refusal.wait) if refusal.wait else self.lease
-            if refusal.wait is not None:
+            logger.info("Message %s will be retried: %s", message.id, failure.code)
+            delay = timedelta(seconds=failure.wait) if failure.wait else self.lease
+            if failure.wait is not None:
                 self.blocked[message.recipient] = now + delay
             retry_at = now + max(delay, self._backoff(message))
-            self._retry_at(message, retry_at, is_doubtful=refusal.is_doubtful)
+            self._retry_at(message, retry_at, is_uncertain=failure.is_doubtful)
 
-    def _reason(self, message: OutboxMessage, refusal: SlackFailure) -> str:
+    def _reason(self, message: OutboxMessage, failure: SlackFailure) -> str:
         """Return Slack's error code, made more specific for direct messages."""
-        place = message.recipient
-        is_person = place[0] in "UW" and "," not in place
-        if refusal.code != "channel_not_found" or not is_person:
-            return refusal.code
+        recipient = message.recipient
+        is_person = recipient[0] in "UW" and "," not in recipient
+        if failure.code != "channel_not_found" or not is_person:
+            return failure.code
         workspace = self.workspaces.of_message(message)
-        is_gone = workspace and Poster(workspace.client).is_deactivated(place)
-        return "user_disabled" if is_gone else "user_not_found"
+        is_deactivated = workspace and Poster(workspace.client).is_deactivated(
+            recipient
+        )
+        return "user_disabled" if is_deactivated else "user_not_found"
 
     def _backoff(self, message: OutboxMessage) -> timedelta:
         """Return the exponential backoff for a message's next attempt."""
         doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
         return min(self.lease * doubled, _LONGEST_PAUSE)
 
-    def _retry_uncertain(self, message: OutboxMessage, why: str) -> None:
+    def _retry_uncertain(self, message: OutboxMessage, reason: str) -> None:
         """Retry after one lease, with a lookup first: Slack may have the message."""
-        logger.warning("Delivery of message %s is uncertain: %s", message.id, why)
+        logger.warning("Delivery of message %s is uncertain: %s", message.id, reason)
         retry_at = self.clock() + self.lease
-        self._retry_at(message, retry_at, is_doubtful=True, is_try=False)
+        self._retry_at(message, retry_at, is_uncertain=True, is_attempt=False)
 
     def _posted_at(self, ts: str, message: OutboxMessage) -> datetime:
         """Return when a message found in the history was posted.
@@ -266,7 +267,7 @@ class OutboxWorker:
         self, message: OutboxMessage, channel: str, ts: str, now: datetime | None = None
     ) -> None:
         with self.db.begin() as session:
-            outbox_rows.confirm(
+            outbox.confirm(
                 session,
                 message,
                 worker=self.worker,
@@ -280,43 +281,43 @@ class OutboxWorker:
         message: OutboxMessage,
         until: datetime | None,
         *,
-        is_doubtful: bool = False,
-        is_try: bool = True,
+        is_uncertain: bool = False,
+        is_attempt: bool = True,
     ) -> None:
         """Schedule a retry; an uncertain message is looked up before it is reposted."""
         with self.db.begin() as session:
-            if not (is_doubtful or message.is_uncertain):
-                outbox_rows.release(
+            if not (is_uncertain or message.is_uncertain):
+                outbox.release(
                     session,
                     message,
                     worker=self.worker,
                     retry_at=until,
-                    is_try=is_try,
+                    is_try=is_attempt,
                 )
             elif until is not None:
-                outbox_rows.hold(
-                    session, message, worker=self.worker, until=until, is_try=is_try
+                outbox.hold(
+                    session, message, worker=self.worker, until=until, is_try=is_attempt
                 )
 
     def _finish(self, message: OutboxMessage, state: MessageState, reason: str) -> None:
         with self.db.begin() as session:
-            outbox_rows.finish(
+            outbox.finish(
                 session, message, state=state, worker=self.worker, reason=reason
             )
 
     def _cancel(self, message: OutboxMessage) -> None:
         reason = "its reason is gone"
-        give_up = FALLBACKS.get(message.kind)
-        if give_up is None:
+        fallback = FALLBACKS.get(message.kind)
+        if fallback is None:
             self._finish(message, MessageState.CANCELLED, reason)
         else:
             now = self.clock()
-            give_up(self.db, message, worker=self.worker, reason=reason, now=now)
+            fallback(self.db, message, worker=self.worker, reason=reason, now=now)
 
     def _fail(self, message: OutboxMessage, reason: str) -> None:
         logger.warning("Message %s cannot be delivered: %s", message.id, reason)
-        give_up = FALLBACKS.get(message.kind, outbox_cases.fail)
-        give_up(self.db, message, worker=self.worker, reason=reason, now=self.clock())
+        fallback = FALLBACKS.get(message.kind, delivery.fail)
+        fallback(self.db, message, worker=self.worker, reason=reason, now=self.clock())
 
 
 def worker_name() -> str:

@@ -25,12 +25,12 @@ _PAGE = 200
 def finish(deps: Deps) -> None:
     """Continue all unfinished erasures, as far as Slack allows."""
     with deps.db.read() as session:
-        waiting = erasure_rows.unfinished(session)
-    done = [each for each in waiting if _redact_messages(deps, each)]
+        pending = erasure_rows.unfinished(session)
+    done = [erasure for erasure in pending if _redact_messages(deps, erasure)]
     if done and deps.db.compact():
         with deps.db.begin() as session:
-            for each in done:
-                erasure_rows.finish(session, each.id)
+            for erasure in done:
+                erasure_rows.finish(session, erasure.id)
 
 
 def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
@@ -39,16 +39,18 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
         return True  # the app is uninstalled, so no message can be edited
     if workspace.bot_user_id is None:
         return False
-    places = dict(erasure.places)
-    editor = _Redactor(workspace.client, workspace.bot_user_id, erasure.signs, places)
+    cursors = dict(erasure.places)
+    redactor = _Redactor(
+        workspace.client, workspace.bot_user_id, erasure.signs, cursors
+    )
     try:
         for channel in erasure.places:
-            editor.read(channel)
+            redactor.read(channel)
     except errors.CALL_ERRORS as error:
         logger.info("An erasure will continue later: %s", type(error).__name__)
     with deps.db.begin() as session:
-        erasure_rows.save_progress(session, erasure.id, places)
-    return not places
+        erasure_rows.save_progress(session, erasure.id, cursors)
+    return not cursors
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,12 +73,12 @@ class _Redactor:
             _skip_or_raise(error)
         del self.places[channel]
 
-    def _thread(self, channel: str, first: Mapping[str, Any]) -> None:
+    def _thread(self, channel: str, parent: Mapping[str, Any]) -> None:
         try:
-            self._edit(channel, first)
-            if first.get("reply_count"):
+            self._edit(channel, parent)
+            if parent.get("reply_count"):
                 for page in self.client.conversations_replies(
-                    channel=channel, ts=first["ts"], limit=_PAGE
+                    channel=channel, ts=parent["ts"], limit=_PAGE
                 ):
                     for message in page["messages"]:
                         self._edit(channel, message)
@@ -93,7 +95,7 @@ class _Redactor:
 
 def _skip_or_raise(error: SlackApiError) -> None:
     """Skip a permanent error; re-raise a temporary one to retry next time."""
-    refusal = errors.classify(error)
-    if refusal.passes or refusal.meaning is RetryPolicy.OFF:
+    failure = errors.classify(error)
+    if failure.passes or failure.meaning is RetryPolicy.OFF:
         raise error
-    logger.warning("Messages may still name a deleted person: %s", refusal.code)
+    logger.warning("Messages may still name a deleted person: %s", failure.code)

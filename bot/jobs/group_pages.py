@@ -26,19 +26,19 @@ def refresh(deps: Deps, sig: Sig) -> None:
         write(deps.db, workspace.client, *page_and_outlook)
 
 
-def write(db: Database, client: WebClient, page: GroupPage, found: Outlook) -> str:
+def write(db: Database, client: WebClient, page: GroupPage, data: Outlook) -> str:
     """Create or update the page; return the error code, or "" on success."""
-    text = outlook_views.page(found)
+    text = outlook_views.page(data)
     if digest(text) == page.fingerprint:
         return ""
     try:
         canvas_id = _save_canvas(client, page, {"type": "markdown", "markdown": text})
     except errors.CALL_ERRORS as error:
-        why = errors.error_code(error)
-        logger.info("The page of group %s could not be updated: %s", page.sig_id, why)
-        if why in _GONE or not page.canvas_id:
+        code = errors.error_code(error)
+        logger.info("The page of group %s could not be updated: %s", page.sig_id, code)
+        if code in _GONE or not page.canvas_id:
             outlook.save_page(db, replace(page, canvas_id=""))
-        return why
+        return code
     outlook.save_page(db, replace(page, canvas_id=canvas_id, fingerprint=digest(text)))
     return ""
 

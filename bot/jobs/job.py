@@ -38,7 +38,7 @@ def is_temporary(error: Exception) -> bool:
 
 @dataclass(slots=True)
 class Job:
-    """One attempt at a job. ``needs_retry``: Slack did not take its latest message."""
+    """One attempt at a job; ``needs_retry`` if its latest message was not posted."""
 
     record: JobRecord
     leases: JobLeases
@@ -63,10 +63,10 @@ class Job:
 
     def report(self, post: Post) -> bool:
         """Replace the progress message; False if none was posted."""
-        parcel = self.progress or JobFileUpload(self.client, "", job=self)
-        parcel.place = parcel.place or self.earlier_message
-        parcel.show(post)
-        return parcel.place is not None
+        upload = self.progress or JobFileUpload(self.client, "", job=self)
+        upload.place = upload.place or self.earlier_message
+        upload.show(post)
+        return upload.place is not None
 
     @property
     def earlier_message(self) -> MessageLocation | None:
@@ -93,16 +93,16 @@ class JobFileUpload(FileUpload):
             self.show(post)
         elif job.note():
             payload = {"key": job.record.key}
-            answer = self.client.chat_postMessage(
+            response = self.client.chat_postMessage(
                 channel=self.to,
                 metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
                 **post.arguments(),
             )
-            self.place = MessageLocation(str(answer["channel"]), str(answer["ts"]))
+            self.place = MessageLocation(str(response["channel"]), str(response["ts"]))
             self._note()
 
     def show(self, post: Post) -> None:
-        """Change the progress message."""
+        """Update the progress message."""
         if self.place is None or not self._note():
             return
         channel, ts = self.place
@@ -118,8 +118,8 @@ class JobFileUpload(FileUpload):
 
     def upload(self, files: Iterable[OutgoingFile], **options: Any) -> UploadOutcome:
         """Upload the files, unless an earlier attempt has."""
-        arrived = self._arrived() if self.job.record.is_uploading else ()
-        files = [each for each in files if each.title not in arrived]
+        uploaded = self._arrived() if self.job.record.is_uploading else ()
+        files = [file for file in files if file.title not in uploaded]
         if not self._note(is_uploading=True):
             return UploadOutcome.UNCERTAIN
         return FileUpload.upload(self, files, **options)
@@ -130,8 +130,8 @@ class JobFileUpload(FileUpload):
             return
         if self.job.is_resumed:
             channel, ts = self.place
-            head = next(self._history(channel, "0", thread=ts), {})
-            if head.get("files"):
+            parent = next(self._history(channel, "0", thread=ts), {})
+            if parent.get("files"):
                 return
         FileUpload.move_to(self, file_name)
         self._note()
@@ -168,7 +168,9 @@ class JobFileUpload(FileUpload):
             *self._history(channel, "0", thread=ts),
         ]
         return {
-            file.get("title") for each in messages for file in each.get("files", ())
+            file.get("title")
+            for message in messages
+            for file in message.get("files", ())
         }
 
     def _history(
@@ -177,7 +179,7 @@ class JobFileUpload(FileUpload):
         try:
             yield from posting.history(self.client, channel, thread, since)
         except SlackApiError as error:
-            # Without the permission to look, twice is better than never.
+            # Without the history scope, a duplicate is better than a lost result.
             logger.info(
                 "A job cannot check what it posted: %s", errors.error_code(error)
             )

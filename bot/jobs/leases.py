@@ -45,8 +45,8 @@ class JobLeases:
         """Take over the oldest job whose lease has run out."""
         now, held = self.clock(), set(self.held)
         with self.db.read() as session:
-            expired = [each.key for each in jobs.expired(session, now)]
-        for key in (each for each in expired if each not in held):
+            expired = [row.key for row in jobs.expired(session, now)]
+        for key in (key for key in expired if key not in held):
             with self.db.begin() as session:
                 until = now + self.lease
                 job = jobs.claim(session, key, self.worker, now=now, until=until)

@@ -26,7 +26,7 @@ class MaintenanceJobs(PeriodicJobs):
 
     def works(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
         context, retention = self._deps.given, self._deps.keeping
-        works: list[PeriodicTask] = [
+        tasks: list[PeriodicTask] = [
             partial(refresh_index, self._deps.db),
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
@@ -37,13 +37,13 @@ class MaintenanceJobs(PeriodicJobs):
                 partial(privacy.delete_expired, *context, retention),
             ),
         ]
-        for work in works:
-            yield partial(self._locked, work)
+        for task in tasks:
+            yield partial(self._locked, task)
 
-    def _locked(self, work: PeriodicTask) -> None:
+    def _locked(self, task: PeriodicTask) -> None:
         """Serialise ``run`` with the background thread."""
         with self._lock:
-            work()
+            task()
 
     def _back_up(self) -> None:
         """Back up once a day; after a failure, try again every hour."""
@@ -55,8 +55,8 @@ class MaintenanceJobs(PeriodicJobs):
             if backups.nightly(*self._deps.given, self._folder, days=days):
                 self._retry_backup_at = None
 
-    def _daily(self, name: str, work: PeriodicTask) -> None:
+    def _daily(self, name: str, task: PeriodicTask) -> None:
         today = self.clock().date()
         if self._started_on.get(name) != today:
             self._started_on[name] = today
-            work()
+            task()

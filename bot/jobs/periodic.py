@@ -18,7 +18,7 @@ GROUPS_PER_ROUND = 20
 
 @dataclass(slots=True)
 class PeriodicJobs:
-    """Yields the periodic jobs at most once per ``every``, however often it is polled.
+    """Yields the periodic jobs at most once per ``interval``, however often polled.
 
     Groups are processed in batches, so that a round never delays messages for long.
     """
@@ -59,5 +59,5 @@ class PeriodicJobs:
         """Run all jobs now, for all groups."""
         with self.db.read() as session:
             groups = sigs.all_sigs(session)
-        for work in self.works(groups):
-            work()
+        for task in self.works(groups):
+            task()

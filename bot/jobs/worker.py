@@ -14,8 +14,7 @@ class BackgroundWorker:
     """Runs ``deliver`` in its own thread whenever it is woken or ticked.
 
     On a tick, the jobs that ``prepare`` yields run first; a failing job blocks neither
-    the other jobs nor delivery. ``first`` and ``then`` are called before and after each
-    round.
+    the other jobs nor delivery. ``before`` and ``after`` are called around each round.
     """
 
     def __init__(
@@ -61,13 +60,13 @@ class BackgroundWorker:
         self._then()
 
     def _plan(self) -> None:
-        for work in self._prepare():
-            _guarded("Planning", work)
+        for task in self._prepare():
+            _guarded("Planning", task)
 
 
-def _guarded(name: str, work: Callable[[], object]) -> None:
+def _guarded(name: str, task: Callable[[], object]) -> None:
     try:
-        work()
+        task()
     except NotSavedError:
         logger.warning("The database is not writable; %s is postponed.", name.lower())
     except Exception:

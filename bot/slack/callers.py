@@ -123,7 +123,7 @@ def permissions_lookup(deps: Deps) -> Callable[[Args], frozenset[Permission] | N
     It returns None for a non-member or if there is no group: help must work then too.
     """
 
-    def of(args: Args) -> frozenset[Permission] | None:
+    def look_up(args: Args) -> frozenset[Permission] | None:
         try:
             member = members.find(deps.db, origin_of(args))
         except ConvenorError:
@@ -132,10 +132,12 @@ def permissions_lookup(deps: Deps) -> Callable[[Args], frozenset[Permission] | N
             return None
         day = members.today(deps.clock, member.sig)
         return frozenset(
-            each for each in Permission if may(member.actor, each, today=day)
+            permission
+            for permission in Permission
+            if may(member.actor, permission, today=day)
         )
 
-    return of
+    return look_up
 
 
 def origin_of(args: Args) -> Origin:

@@ -102,5 +102,5 @@ def _canvas_of(properties: dict[str, Any]) -> str | None:
         for tab in properties.get("tabs") or ()
         if tab.get("type") in {"canvas", "channel_canvas"}
     )
-    ids = (each.get("file_id") for each in (properties.get("canvas") or {}, *tabs))
+    ids = (entry.get("file_id") for entry in (properties.get("canvas") or {}, *tabs))
     return next(filter(None, ids), None)

@@ -58,8 +58,9 @@ class RetryPolicy(StrEnum):
 class SlackFailure:
     """A classified Slack error; ``code`` is Slack's error string.
 
-    ``wait`` is Retry-After in seconds, and ``lost`` the channel's new status. If
-    ``is_doubtful``, the call may have succeeded.
+    ``wait`` is Retry-After in seconds, and ``channel_status`` the channel's new status.
+    If ``is_uncertain``, the call may have succeeded. ``is_unavailable`` means that the
+    method or its scope is missing.
     """
 
     code: str

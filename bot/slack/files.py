@@ -82,8 +82,8 @@ class FileUpload:
 
     def start(self, post: Post) -> None:
         """Post the progress message, or raise ``SlackApiError``."""
-        answer = self.client.chat_postMessage(channel=self.to, **post.arguments())
-        self.place = MessageLocation(str(answer["channel"]), str(answer["ts"]))
+        response = self.client.chat_postMessage(channel=self.to, **post.arguments())
+        self.place = MessageLocation(str(response["channel"]), str(response["ts"]))
 
     def show(self, post: Post) -> None:
         """Update the progress message; a failure is only logged."""
@@ -116,7 +116,7 @@ class FileUpload:
                 channel=after.channel, oldest=after.ts, limit=20
             )
             for message in history["messages"]:
-                names = {each.get("name") for each in message.get("files") or ()}
+                names = {file.get("name") for file in message.get("files") or ()}
                 if file_name in names:
                     return str(message["ts"])
         return None
@@ -130,7 +130,7 @@ class FileUpload:
     ) -> UploadOutcome:
         """Upload the files, below the progress message or into its thread."""
         channel, ts = self.place or (None, None)
-        uploads = [each.upload for each in files]
+        uploads = [file.upload for file in files]
         try:
             for start in range(0, len(uploads), _FILES_PER_UPLOAD):
                 self.client.files_upload_v2(
@@ -149,9 +149,9 @@ class FileUpload:
 
 def upload_failure(error: SlackApiError) -> UploadOutcome:
     """Classify a rejected upload as a permanent failure or as uncertain."""
-    refusal = errors.classify(error)
-    logger.warning("Files cannot be uploaded here: %s.", refusal.code)
-    return UploadOutcome.UNCERTAIN if refusal.passes else UploadOutcome.REFUSED
+    failure = errors.classify(error)
+    logger.warning("Files cannot be uploaded here: %s.", failure.code)
+    return UploadOutcome.UNCERTAIN if failure.passes else UploadOutcome.REFUSED
 
 
 def name_of(client: WebClient, file_id: str) -> str:
@@ -186,12 +186,12 @@ def fetch(
     try:
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:
-        refusal = errors.classify(error)
-        logger.warning("A shared file could not be looked up: %s.", refusal.code)
-        if refusal.code in _GONE:
+        failure = errors.classify(error)
+        logger.warning("A shared file could not be looked up: %s.", failure.code)
+        if failure.code in _GONE:
             raise NotFoundError(_NOT_THERE) from None
         raise UnavailableError(
-            _DOWNLOAD_FAILED if refusal.passes else _NOT_PERMITTED
+            _DOWNLOAD_FAILED if failure.passes else _NOT_PERMITTED
         ) from None
     except (SlackClientError, OSError) as error:
         logger.warning(
@@ -199,28 +199,28 @@ def fetch(
         )
         raise UnavailableError(_DOWNLOAD_FAILED) from None
     require(int(file.get("size") or 0))
-    address = str(file.get("url_private_download") or file.get("url_private") or "")
-    data = _download(client, address, seconds)
+    url = str(file.get("url_private_download") or file.get("url_private") or "")
+    data = _download(client, url, seconds)
     require(len(data))
     name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
     return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
 
 
-def _download(client: WebClient, address: str, seconds: int) -> bytes:
+def _download(client: WebClient, url: str, seconds: int) -> bytes:
     """Download a file with the bot's token, which is only ever sent to Slack."""
-    if not _is_slack_url(client, address):
+    if not _is_slack_url(client, url):
         logger.warning("A shared file is hosted outside Slack.")
         raise UnavailableError(
             "This file is stored outside Slack, so I can't open it. Please upload it."
         )
     request = urllib.request.Request(  # noqa: S310 - checked above
-        address, headers={"Authorization": f"Bearer {client.token}"}
+        url, headers={"Authorization": f"Bearer {client.token}"}
     )
     opener = urllib.request.build_opener(_WithinSlack(client))
     try:
-        with opener.open(request, timeout=seconds) as answer:
-            kind = answer.headers.get_content_type()
-            data: bytes = answer.read(MAX_BYTES + 1)
+        with opener.open(request, timeout=seconds) as response:
+            kind = response.headers.get_content_type()
+            data: bytes = response.read(MAX_BYTES + 1)
     except urllib.error.HTTPError as error:
         code = error.code
         error.close()
@@ -242,18 +242,20 @@ def _download(client: WebClient, address: str, seconds: int) -> bytes:
     return data
 
 
-def _is_slack_url(client: WebClient, address: str) -> bool:
+def _is_slack_url(client: WebClient, url: str) -> bool:
     """Whether the token may be sent there: Slack's hosts or the configured API host."""
-    target, api = urlsplit(address), urlsplit(client.base_url)
+    target, api = urlsplit(url), urlsplit(client.base_url)
     if (target.scheme, target.netloc) == (api.scheme, api.netloc):
         return True
-    return _is_on(address, _HOSTS)
+    return _is_on(url, _HOSTS)
 
 
-def _is_on(address: str, domains: Iterable[str]) -> bool:
-    url = urlsplit(address)
-    host = f".{url.hostname}"
-    return url.scheme == "https" and any(host.endswith(f".{e}") for e in domains)
+def _is_on(url: str, domains: Iterable[str]) -> bool:
+    parts = urlsplit(url)
+    host = f".{parts.hostname}"
+    return parts.scheme == "https" and any(
+        host.endswith(f".{domain}") for domain in domains
+    )
 
 
 class _WithinSlack(urllib.request.HTTPRedirectHandler):
@@ -264,10 +266,10 @@ class _WithinSlack(urllib.request.HTTPRedirectHandler):
 
     def redirect_request(self, *args: Any) -> urllib.request.Request | None:
         """Return the next request, or None to stop."""
-        request, address = super().redirect_request(*args), args[-1]
-        if _is_slack_url(self._client, address):
+        request, url = super().redirect_request(*args), args[-1]
+        if _is_slack_url(self._client, url):
             return request
-        if request is None or not _is_on(address, _SIGNED_HOSTS):
+        if request is None or not _is_on(url, _SIGNED_HOSTS):
             return None
         request.remove_header("Authorization")
         return request

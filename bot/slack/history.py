@@ -1,6 +1,5 @@
 """Looks up an earlier message, and the members of a channel."""
 
-import logging
 from typing import Any
 
 from slack_sdk import WebClient
@@ -9,8 +8,8 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 from bot.domain.common import slack_input
 from bot.domain.common.content import ContentSource
 from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.slack.lookups import logger
 
-logger = logging.getLogger(__name__)
 _GONE = "I can't find that message any more. Please send it again."
 _NO_ANSWER = "Slack isn't responding. Please try again in a minute."
 _PAGE = 1000
@@ -23,23 +22,27 @@ def message(client: WebClient, source: ContentSource) -> dict[str, Any]:
         NotFoundError: it has been deleted.
         UnavailableError: Slack does not respond.
     """
-    only: dict[str, Any] = {"oldest": source.ts, "latest": source.ts, "inclusive": True}
+    window: dict[str, Any] = {
+        "oldest": source.ts,
+        "latest": source.ts,
+        "inclusive": True,
+    }
     try:
         if source.thread_ts:
-            answer = client.conversations_replies(
-                channel=source.channel, ts=source.thread_ts, **only
+            response = client.conversations_replies(
+                channel=source.channel, ts=source.thread_ts, **window
             )
         else:
-            answer = client.conversations_history(channel=source.channel, **only)
+            response = client.conversations_history(channel=source.channel, **window)
     except SlackApiError as error:
         logger.info("A message cannot be read: %s", error.response.get("error"))
         raise NotFoundError(_GONE) from None
     except (SlackClientError, OSError):
         raise UnavailableError(_NO_ANSWER) from None
-    for each in answer["messages"]:
-        if each["ts"] == source.ts:
-            slack_input.normalise_message(each)
-            return {**each, "channel": source.channel}
+    for entry in response["messages"]:
+        if entry["ts"] == source.ts:
+            slack_input.normalise_message(entry)
+            return {**entry, "channel": source.channel}
     raise NotFoundError(_GONE)
 
 

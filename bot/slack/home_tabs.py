@@ -85,7 +85,7 @@ class HomeTabs:
         for _ in range(_TRIES):
             view = _view(screen, notice)
             try:
-                answer = self.client.views_publish(
+                response = self.client.views_publish(
                     user_id=origin.user_id, view=view, hash=shown_hash
                 )
             except SlackApiError as error:
@@ -102,7 +102,7 @@ class HomeTabs:
                     return True  # the competing publish had the same content
             else:
                 fingerprint = _fingerprint(_view(screen))
-                self._record(screen, str(answer["view"]["hash"]), fingerprint)
+                self._record(screen, str(response["view"]["hash"]), fingerprint)
                 return True
         logger.warning("The Home tab was not published: every attempt conflicted.")
         return False
@@ -117,9 +117,11 @@ class HomeTabs:
             screen = home.screen(self.db, self.clock, origin=origin)
         return screen
 
-    def _record(self, screen: HomeScreen, shown_hash: str | None, mark: str) -> None:
+    def _record(
+        self, screen: HomeScreen, shown_hash: str | None, fingerprint: str
+    ) -> None:
         home.record_published(
-            self.db, self.clock, screen=screen, shown_hash=shown_hash, mark=mark
+            self.db, self.clock, screen=screen, shown_hash=shown_hash, mark=fingerprint
         )
 
     def _record_rejection(self, screen: HomeScreen, error: SlackApiError) -> None:
@@ -128,10 +130,10 @@ class HomeTabs:
         Raises:
             SlackApiError: the call was rate-limited.
         """
-        refusal = errors.classify(error)
-        if refusal.wait is not None:
+        failure = errors.classify(error)
+        if failure.wait is not None:
             raise error
-        logger.warning("The Home tab was not published: %s", refusal.code)
+        logger.warning("The Home tab was not published: %s", failure.code)
         self._record(screen, None, "")
 
 
@@ -166,9 +168,11 @@ class HomeRefresher:
         try:
             workspace = self.workspaces.of(origin.team_id)
             if workspace and (team := workspace.team_id):
-                here = replace(origin, team_id=team, user_team_id=origin.team_id)
+                local_origin = replace(
+                    origin, team_id=team, user_team_id=origin.team_id
+                )
                 tabs = HomeTabs(db=self.db, clock=self.clock, client=workspace.client)
-                return tabs.refresh(here)
+                return tabs.refresh(local_origin)
         except SlackApiError as error:
             wait = errors.classify(error).wait or 0
         except errors.CALL_ERRORS as error:
@@ -194,6 +198,5 @@ def _is_shown(screen: HomeScreen) -> bool:
 
 
 def _fingerprint(view: dict[str, Any]) -> str:
-    """Return a view's fingerprint."""
     serialised = json.dumps(view, sort_keys=True)
     return hashlib.sha256(serialised.encode()).hexdigest()

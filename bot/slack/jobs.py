@@ -57,15 +57,15 @@ def deliver_files(
     job: Job,
 ) -> None:
     """Create files and send them to a user, with one progress message."""
-    parcel = job.file_upload(user)
+    upload = job.file_upload(user)
 
     def send(_: Args) -> None:
         result = make()
         files = result if isinstance(result, FileBatch) else FileBatch(made=result)
-        parcel.show(texts.delivered(parcel.upload(files.made), trouble=files.trouble))
+        upload.show(texts.delivered(upload.upload(files.made), trouble=files.trouble))
 
-    if parcel.open(paragraph(texts.making)):
-        guarded(send, failed=lambda _, reason: parcel.show(texts.failed(reason)))(args)
+    if upload.open(paragraph(texts.making)):
+        guarded(send, failed=lambda _, reason: upload.show(texts.failed(reason)))(args)
     elif texts.nowhere:
         reply(args, paragraph(texts.nowhere))
 
@@ -144,8 +144,8 @@ def _rebuilt_args(record: JobRecord, workspace: Workspace) -> Args:
     request.context.set_authorize_result(authorized)
     # The Home tab was published long ago, so a reply has to be a message.
     request.context.update(client=workspace.client, home_shown=True)
-    built = build_required_kwargs(
+    kwargs = build_required_kwargs(
         logger=logger, required_arg_names=["args"], request=request, response=None
     )
-    args: Args = built["args"]
+    args: Args = kwargs["args"]
     return args

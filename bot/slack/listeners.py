@@ -26,7 +26,7 @@ from bot.slack.replies import (
     reply,
     with_origin,
 )
-from templates.common import help as helps
+from templates.common import help as help_views
 
 logger = logging.getLogger(__name__)
 # Gets the text after the sub-command: "P-7" for `/practice show P-7`.
@@ -64,9 +64,9 @@ def _asks_help(word: str, rest: str) -> bool:
     return rest.strip().lower() == "help" and word.lower() not in _TAKES_ANY_TEXT
 
 
-def _is_pasted(word: str, typed: str) -> bool:
+def _is_pasted(word: str, text: str) -> bool:
     """Whether it is a text such as "Review of medication…", not a typed command."""
-    return word.istitle() and is_content(typed) and not _NUMBER.search(typed[:_START])
+    return word.istitle() and is_content(text) and not _NUMBER.search(text[:_START])
 
 
 @dataclass(slots=True)
@@ -85,21 +85,21 @@ class SlashCommand:
 
     def __call__(self, args: Args) -> None:
         """Dispatch the sub-command; reply to an unknown one with help."""
-        typed = decode_slack(str(args.body.get("text") or "")).strip()
-        word, rest, *_ = (*typed.split(maxsplit=1), "", "")
-        about = word.lower() if _asks_help(word, rest) else None
-        if self.otherwise and self.takes_pasted_text and _is_pasted(word, typed):
-            self.otherwise(args, typed)
-        elif about in self.words:
-            reply(args, helps.show(self.name, self.rights(args), word=about))
+        text = decode_slack(str(args.body.get("text") or "")).strip()
+        word, rest, *_ = (*text.split(maxsplit=1), "", "")
+        help_topic = word.lower() if _asks_help(word, rest) else None
+        if self.otherwise and self.takes_pasted_text and _is_pasted(word, text):
+            self.otherwise(args, text)
+        elif help_topic in self.words:
+            reply(args, help_views.show(self.name, self.rights(args), word=help_topic))
         elif word.lower() in self.words:
             self.words[word.lower()](args, rest.strip())
         elif word.lower() in {"", "help"}:
-            reply(args, helps.short(self.name, self.rights(args)))
+            reply(args, help_views.short(self.name, self.rights(args)))
         elif self.otherwise is not None:
-            self.otherwise(args, typed)
+            self.otherwise(args, text)
         else:
-            reply(args, helps.unknown(self.name, word))
+            reply(args, help_views.unknown(self.name, word))
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,9 +115,10 @@ class FileKind:
 class Listeners:
     """The handlers of all features, by command, action id or callback id.
 
-    ``then`` runs in the pool after the acknowledgement; ``take`` runs before it,
-    commits and acknowledges. Bolt gets one listener of each type, which looks the
-    handler up by name; otherwise it would try hundreds of listeners on every request.
+    Handlers run in the pool after the acknowledgement, except for a modal's
+    ``on_submit``, which runs before it, commits and acknowledges. Bolt gets one
+    listener of each type, which looks the handler up by name; otherwise it would try
+    hundreds of listeners on every request.
     """
 
     app: App
@@ -157,22 +158,22 @@ class Listeners:
         app.shortcut(ANYTHING, _matcher(self.shortcuts))(
             ack=_acknowledge, lazy=[shortcut]
         )
-        take = _with_args(self._timed(_dispatcher(self.views)))
+        submit = _with_args(self._timed(_dispatcher(self.views)))
         app.view(ANYTHING, _matcher(self.views))(
-            ack=self._with_follow_up(take), lazy=[]
+            ack=self._with_follow_up(submit), lazy=[]
         )
         app.options(ANYTHING, _matcher(self.menus))(
             ack=_with_args(self._timed(_dispatcher(self.menus))), lazy=[]
         )
 
     def again(
-        self, args: Args, asked: Mapping[str, Any], *, channel: str | None = None
+        self, args: Args, request: Mapping[str, Any], *, channel: str | None = None
     ) -> None:
         """Replay a stored request with the current request's user and trigger id.
 
         ``channel`` overrides the current request's channel.
         """
-        body = dict(asked)
+        body = dict(request)
         for name in _FROM_CURRENT_REQUEST:
             body[name] = args.body.get(name)
         body["channel_id"] = channel or channel_of(args.body)
@@ -181,10 +182,10 @@ class Listeners:
         if command := self.commands.get(str(body.get("command"))):
             command(replayed)
         for action in body.get("actions") or ():
-            if work := self.actions.get(str(action.get("action_id"))):
-                work(replayed)
-        if work := self.shortcuts.get(str(body.get("callback_id"))):
-            work(replayed)
+            if handler := self.actions.get(str(action.get("action_id"))):
+                handler(replayed)
+        if handler := self.shortcuts.get(str(body.get("callback_id"))):
+            handler(replayed)
 
     def word(self, command: str, *words: str, then: SubcommandHandler) -> None:
         """Register sub-commands of a slash command; "" is the bare command."""
@@ -207,25 +208,25 @@ class Listeners:
             self.followed[callback_id] = self._with_home_refresh(guarded(then))
 
     def event(self, name: str, *, then: BoltHandler) -> None:
-        """Register an event; Slack may redeliver it, so ``then`` must be idempotent."""
+        """Register an event handler; it must be idempotent, as Slack may redeliver."""
         self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
 
     def kind_of(self, file: SharedFile) -> FileKind:
         """Return the kind of a file or pasted text."""
-        return next(each for each in self.files if each.is_it(file.data))
+        return next(kind for kind in self.files if kind.is_it(file.data))
 
     def command(self, name: str) -> SlashCommand:
         """Return a slash command, creating it on first use."""
         return self.commands.setdefault(name, SlashCommand(name, self.rights))
 
-    def _timed(self, work: BoltHandler, name: str = "") -> BoltHandler:
+    def _timed(self, handler: BoltHandler, name: str = "") -> BoltHandler:
         def run(args: Args) -> None:
             with self.meter.request(name or _name(args.body)):
-                work(args)
+                handler(args)
 
         return run
 
-    def _with_follow_up(self, take: BoltHandler) -> BoltHandler:
+    def _with_follow_up(self, handler: BoltHandler) -> BoltHandler:
         """Schedule a submission's follow-up; a lazy listener would copy the payload."""
         pool = self.app.listener_runner.listener_executor
 
@@ -235,7 +236,7 @@ class Listeners:
 
         def run(args: Args) -> None:
             try:
-                take(args)
+                handler(args)
             finally:
                 with suppress(
                     RuntimeError
@@ -244,11 +245,11 @@ class Listeners:
 
         return run
 
-    def _with_home_refresh(self, work: BoltHandler) -> BoltHandler:
+    def _with_home_refresh(self, handler: BoltHandler) -> BoltHandler:
         """Republish the Home tab with the result of a click or form started there."""
 
         def run(args: Args) -> None:
-            work(args)
+            handler(args)
             args.context["home_shown"] = True
             notice = str(args.context.get("home_notice") or "")
             if is_on_home(args.body) or notice:
@@ -257,12 +258,12 @@ class Listeners:
 
         return run
 
-    def _with_onboarding(self, work: BoltHandler) -> BoltHandler:
+    def _with_onboarding(self, handler: BoltHandler) -> BoltHandler:
         """Onboard a new user first if the handler needs to know the caller."""
 
         def run(args: Args) -> None:
             try:
-                work(args)
+                handler(args)
             except NewcomerError as newcomer:
                 for welcome in self.welcomes:
                     welcome(args, newcomer)
@@ -284,16 +285,16 @@ def _name(body: Mapping[str, Any]) -> str:
     return str(next(filter(None, names), None) or body["view"]["callback_id"])
 
 
-def _matcher(works: Mapping[str, BoltHandler]) -> list[Callable[..., bool]]:
-    return [lambda body: _name(body) in works]
+def _matcher(handlers: Mapping[str, BoltHandler]) -> list[Callable[..., bool]]:
+    return [lambda body: _name(body) in handlers]
 
 
-def _dispatcher(works: Mapping[str, BoltHandler]) -> BoltHandler:
+def _dispatcher(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
     """Return a handler that dispatches by name and ignores unknown names."""
 
     def run(args: Args) -> None:
-        if work := works.get(_name(args.body)):
-            work(args)
+        if handler := handlers.get(_name(args.body)):
+            handler(args)
 
     return run
 
@@ -302,30 +303,30 @@ def _acknowledge(args: Args) -> None:
     args.ack()
 
 
-def _with_args(take: BoltHandler) -> Callable[[Args], None]:
+def _with_args(handler: BoltHandler) -> Callable[[Args], None]:
     """Wrap a handler that acknowledges, so that the next modal keeps the thread."""
 
     def run(args: Args) -> None:
         ack = args.ack
 
-        def acknowledge(**answer: Any) -> BoltResponse:
-            if "view" in answer:
-                answer["view"] = with_origin(args.body, answer["view"])
-            return ack(**answer)
+        def acknowledge(**response: Any) -> BoltResponse:
+            if "view" in response:
+                response["view"] = with_origin(args.body, response["view"])
+            return ack(**response)
 
         args.ack = acknowledge  # type: ignore[assignment]  # called the same way
-        take(args)
+        handler(args)
 
     return run
 
 
-def _logged(work: BoltHandler) -> BoltHandler:
+def _logged(handler: BoltHandler) -> BoltHandler:
     """Wrap a background handler: failures are logged, without user text."""
 
     def run(args: Args) -> None:
         event: dict[str, Any] = args.body.get("event") or args.body
         try:
-            work(args)
+            handler(args)
         except ConvenorError as error:
             kind = type(error).__name__
             logger.info("Ignored %s: %s", event.get("type"), kind)

@@ -64,7 +64,7 @@ def permalink(client: WebClient, *, channel: str, ts: str) -> str:
         NotFoundError: the message has been deleted.
     """
     try:
-        answer = client.chat_getPermalink(channel=channel, message_ts=ts)
+        response = client.chat_getPermalink(channel=channel, message_ts=ts)
     except SlackApiError as error:
         code = error.response.get("error")
         if code in _GONE:
@@ -75,7 +75,7 @@ def permalink(client: WebClient, *, channel: str, ts: str) -> str:
     except (SlackClientError, OSError) as error:
         logger.info("A permalink could not be looked up: %s", type(error).__name__)
         return ""
-    return str(answer.get("permalink") or "")
+    return str(response.get("permalink") or "")
 
 
 def names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
@@ -103,4 +103,4 @@ def names_of(client: WebClient, user_id: str | None) -> list[str]:
         return []
     profile = user.get("profile") or {}
     fields = ("real_name", "real_name_normalized", "display_name")
-    return [profile[each] for each in fields if profile.get(each)]
+    return [profile[name] for name in fields if profile.get(name)]

@@ -62,10 +62,10 @@ class _GridMembers:
             self.known[home, account["id"]] = account["team_id"] == home
             return
         user_id = str(user.get("id") or account or "")
-        for place, key in ((user, "team_id"), (event, "user_team"), (event, "team")):
-            is_elsewhere = user_id and place.get(key) not in {None, home}
+        for holder, key in ((user, "team_id"), (event, "user_team"), (event, "team")):
+            is_elsewhere = user_id and holder.get(key) not in {None, home}
             if is_elsewhere and self._is_member(user_id, home, client):
-                place[key] = home
+                holder[key] = home
 
     def _is_member(self, user_id: str, home: str, client: WebClient) -> bool:
         # Non-members are checked again each time, so a new member gets in at once.

@@ -1,8 +1,8 @@
-"""Go on from a submitted modal to the next one.
+"""Chains a submitted modal to the next one.
 
-Slack does not reliably open a modal with the trigger of one that was just submitted:
-on phones the call succeeds and nothing appears. The next modal therefore has to be
-the answer to the submission (``response_action: update``).
+Slack does not reliably open a modal with the trigger of one that was just submitted: on
+phones the call succeeds and nothing appears. The next modal therefore has to be the
+response to the submission (``response_action: update``).
 """
 
 from collections.abc import Iterator

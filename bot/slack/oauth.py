@@ -63,8 +63,10 @@ class OAuthWorkspaces:
 
     def __init__(self, settings: Settings, db: Database, clock: Clock) -> None:
         self.settings, self._db, self._clock = settings, db, clock
-        digests = (hashlib.sha256(each.encode()).digest() for each in settings.keys)
-        self._keys = MultiFernet([Fernet(base64.urlsafe_b64encode(e)) for e in digests])
+        digests = (hashlib.sha256(key.encode()).digest() for key in settings.keys)
+        self._keys = MultiFernet(
+            [Fernet(base64.urlsafe_b64encode(digest)) for digest in digests]
+        )
 
     def of(self, team_id: str | None, /) -> Workspace | None:
         """Return a workspace, if the app is installed in it."""
@@ -95,27 +97,27 @@ class OAuthWorkspaces:
             NotAllowedError: the workspace is not on the allow list.
             SlackClientError: Slack rejects the code.
         """
-        answer = self._exchange(code=code, redirect_uri=redirect_uri)
-        team, allowed = answer.get("team"), self.settings.convenor_workspaces
+        response = self._exchange(code=code, redirect_uri=redirect_uri)
+        team, allowed = response.get("team"), self.settings.convenor_workspaces
         if not team:
             raise NotAllowedError(
                 "Please select a single workspace, not an organisation."
             )
         if allowed and team["id"] not in allowed:
-            advice = (
+            hint = (
                 f"Ask your Convenor administrator to allow {team['id']}, then try "
                 "again."
             )
             raise NotAllowedError(
-                f"This Convenor is restricted to certain workspaces. {advice}"
+                f"This Convenor is restricted to certain workspaces. {hint}"
             )
-        identity = client(self.settings, answer["access_token"]).auth_test()
+        identity = client(self.settings, response["access_token"]).auth_test()
         new = Installation(
             team_id=team["id"],
             name=team["name"],
             bot_id=identity["bot_id"],
             bot_user_id=identity["user_id"],
-            sealed=self._encrypt(answer),
+            sealed=self._encrypt(response),
             due_at=self._clock() + _REFRESH_INTERVAL,
         )
         with self._db.begin() as session:
@@ -129,14 +131,17 @@ class OAuthWorkspaces:
         Raises:
             SettingsError: no key decrypts them.
         """
-        for each in self.listed():
-            if self._workspace(each) and len(self.settings.keys) > 1:
+        for installation in self.listed():
+            if self._workspace(installation) and len(self.settings.keys) > 1:
                 # Skip one that is being refreshed: that re-encrypts it too.
                 is_renewed = (
-                    timedelta() < each.due_at - self._clock() <= _RETRY_INTERVAL
+                    timedelta() < installation.due_at - self._clock() <= _RETRY_INTERVAL
                 )
                 if not is_renewed:
-                    self._update(each, sealed=self._keys.rotate(each.sealed).decode())
+                    self._update(
+                        installation,
+                        sealed=self._keys.rotate(installation.sealed).decode(),
+                    )
 
     def doubt(self, team_id: str) -> None:
         """Verify an uninstall event, which may arrive after a reinstall."""
@@ -149,8 +154,10 @@ class OAuthWorkspaces:
         """Yield the due jobs: refresh tokens and erase workspaces that have left."""
         with self._db.read() as session:
             due = installation_rows.list_all(session, due=self._clock())
-        for each in due:
-            yield partial(self._erase if each.removed_at else self._refresh, each)
+        for installation in due:
+            yield partial(
+                self._erase if installation.removed_at else self._refresh, installation
+            )
 
     def _refresh(self, installation: Installation) -> None:
         """Refresh a token; claim the row first, as a refresh token works only once."""
@@ -165,11 +172,11 @@ class OAuthWorkspaces:
                     claimed, sealed=sealed, due_at=self._clock() + _REFRESH_INTERVAL
                 )
         except errors.CALL_ERRORS as error:
-            why = errors.error_code(error)
+            code = errors.error_code(error)
             logger.warning(
                 "The token of workspace %s could not be refreshed: %s",
                 installation.team_id,
-                why,
+                code,
             )
 
     def _is_installed(
@@ -199,23 +206,26 @@ class OAuthWorkspaces:
             is_changed = installation_rows.update(session, installation, **values)
         return replace(installation, **values) if is_changed else None
 
-    def _exchange(self, **asked: str) -> SlackResponse:
+    def _exchange(self, **grant: str) -> SlackResponse:
         return client(self.settings).oauth_v2_access(
             client_id=self.settings.slack_client_id,
             client_secret=self.settings.slack_client_secret.get_secret_value(),
-            **asked,
+            **grant,
         )
 
     def _workspace(self, installation: Installation | None) -> Workspace | None:
         if installation is None or installation.removed_at:
             return None
-        theirs = client(self.settings, self._tokens(installation).access)
+        web_client = client(self.settings, self._tokens(installation).access)
         return Workspace(
-            theirs, installation.team_id, installation.bot_id, installation.bot_user_id
+            web_client,
+            installation.team_id,
+            installation.bot_id,
+            installation.bot_user_id,
         )
 
-    def _encrypt(self, answer: SlackResponse) -> str:
-        tokens = _Tokens(answer["access_token"], answer.get("refresh_token"))
+    def _encrypt(self, response: SlackResponse) -> str:
+        tokens = _Tokens(response["access_token"], response.get("refresh_token"))
         return self._keys.encrypt(json.dumps(tokens).encode()).decode()
 
     def _tokens(self, installation: Installation) -> _Tokens:
@@ -232,16 +242,16 @@ _COOKIE = "__Host-convenor-install"
 _SECONDS = 600
 
 
-def routes(hosted: OAuthWorkspaces) -> list[Route]:
+def routes(workspaces: OAuthWorkspaces) -> list[Route]:
     """Return the routes that start and complete the OAuth flow."""
     return [
-        Route(_INSTALL_PATH, partial(_start_install, hosted)),
-        Route(_REDIRECT_PATH, partial(_finish_install, hosted)),
+        Route(_INSTALL_PATH, partial(_start_install, workspaces)),
+        Route(_REDIRECT_PATH, partial(_finish_install, workspaces)),
     ]
 
 
-def _start_install(hosted: OAuthWorkspaces, _: Request) -> Response:
-    settings, state = hosted.settings, secrets.token_urlsafe()
+def _start_install(workspaces: OAuthWorkspaces, _: Request) -> Response:
+    settings, state = workspaces.settings, secrets.token_urlsafe()
     parameters = {
         "client_id": settings.slack_client_id,
         "scope": ",".join([*scopes.REQUIRED, *scopes.OPTIONAL]),
@@ -249,20 +259,20 @@ def _start_install(hosted: OAuthWorkspaces, _: Request) -> Response:
         "state": state,
     }
     slack = urljoin(settings.slack_api_url, "../oauth/v2/authorize")
-    answer = RedirectResponse(f"{slack}?{urlencode(parameters)}", 302)
-    answer.set_cookie(_COOKIE, state, max_age=_SECONDS, secure=True, httponly=True)
-    return answer
+    response = RedirectResponse(f"{slack}?{urlencode(parameters)}", 302)
+    response.set_cookie(_COOKIE, state, max_age=_SECONDS, secure=True, httponly=True)
+    return response
 
 
-def _finish_install(hosted: OAuthWorkspaces, request: Request) -> Response:
-    page = _installed(hosted, request)
-    answer = HTMLResponse(page.html, page.status)
-    answer.delete_cookie(_COOKIE, secure=True)
-    return answer
+def _finish_install(workspaces: OAuthWorkspaces, request: Request) -> Response:
+    page = _installed(workspaces, request)
+    response = HTMLResponse(page.html, page.status)
+    response.delete_cookie(_COOKIE, secure=True)
+    return response
 
 
-def _installed(hosted: OAuthWorkspaces, request: Request) -> WebPage:
-    settings, parameters = hosted.settings, request.query_params
+def _installed(workspaces: OAuthWorkspaces, request: Request) -> WebPage:
+    settings, parameters = workspaces.settings, request.query_params
     failed = partial(
         link_pages.install_failed, again=f"{settings.convenor_url}{_INSTALL_PATH}"
     )
@@ -274,7 +284,7 @@ def _installed(hosted: OAuthWorkspaces, request: Request) -> WebPage:
     if not parameters.get("code"):
         return failed("Permission wasn't granted in Slack.")
     try:
-        name = hosted.install(
+        name = workspaces.install(
             parameters["code"], f"{settings.convenor_url}{_REDIRECT_PATH}"
         )
     except ConvenorError as error:

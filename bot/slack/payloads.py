@@ -18,12 +18,12 @@ def parse_metadata(meta: str | None) -> dict[str, Any]:
     return parsed if isinstance(parsed, dict) else {}
 
 
-def merge_metadata(meta: str | None, kept: dict[str, Any]) -> str:
+def merge_metadata(meta: str | None, entries: dict[str, Any]) -> str:
     """Add entries to ``private_metadata``; leave it unchanged if they do not fit."""
     existing = parse_metadata(meta)
     if meta and not existing:
         return meta
-    merged = json.dumps(existing | kept, separators=(",", ":"), ensure_ascii=False)
+    merged = json.dumps(existing | entries, separators=(",", ":"), ensure_ascii=False)
     return merged if utf16_length(merged) <= _LIMIT else str(meta)
 
 
@@ -35,9 +35,11 @@ def add_origin(
     if not meta or existing.get("c") not in {None, channel}:
         return meta
     before = meta_of(body)
-    place = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
+    origin = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
     new = {
-        name: value for name, value in place.items() if value and not existing.get(name)
+        name: value
+        for name, value in origin.items()
+        if value and not existing.get(name)
     }
     return merge_metadata(meta, new) if new else meta
 
@@ -51,8 +53,8 @@ def thread_of(body: Mapping[str, Any]) -> str | None:
     thread = container.get("thread_ts") or message.get("thread_ts")
     if thread is None:
         thread = meta_of(body).get("thread")
-    is_head = thread in {container.get("message_ts"), message.get("ts")}
-    return str(thread) if thread and not is_head else None
+    is_parent = thread in {container.get("message_ts"), message.get("ts")}
+    return str(thread) if thread and not is_parent else None
 
 
 def user_of(body: Mapping[str, Any]) -> str | None:

@@ -40,7 +40,7 @@ class Carrier(Protocol):
 
     Raises:
         NotSentError: definitely not sent; retry later.
-        RefusedError: it can never be delivered.
+        UndeliverableError: it can never be delivered.
     """
 
     def __call__(self, message: OutboxMessage) -> str | None:
@@ -75,26 +75,28 @@ class Poster:
     client: WebClient
 
     def post(
-        self, message: OutboxMessage, post: Post, place: Destination
+        self, message: OutboxMessage, post: Post, destination: Destination
     ) -> tuple[str, str]:
         """Post a message with its key; return its channel and timestamp.
 
         Raises:
             SlackApiError: Slack rejects it.
         """
-        is_shared = "," in place.recipient
+        is_group = "," in destination.recipient
         payload: dict[str, Any] = {"key": message.key}
         if message.kind is MessageKind.ACTION_DIGEST:
             # Not all of its buttons name their group, and a reader may be in several.
             payload["g"] = message.sig_id
-        answer = self.client.chat_postMessage(
-            channel=self._channel_of(place) if is_shared else place.recipient,
-            thread_ts=place.thread_ts,
+        response = self.client.chat_postMessage(
+            channel=self._channel_of(destination)
+            if is_group
+            else destination.recipient,
+            thread_ts=destination.thread_ts,
             metadata={"event_type": EVENT_TYPE, "event_payload": payload},
             client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key)),
             **post.arguments(),
         )
-        return str(answer["channel"]), str(answer["ts"])
+        return str(response["channel"]), str(response["ts"])
 
     def change(self, earlier: OutboxMessage, post: Post) -> tuple[str, str]:
         """Update an earlier message.
@@ -107,17 +109,17 @@ class Poster:
         return channel, ts
 
     def find(
-        self, message: OutboxMessage, place: Destination
+        self, message: OutboxMessage, destination: Destination
     ) -> tuple[str, str] | None:
         """Find a message by its key, in the channel or the thread.
 
         Raises:
-            DoubtfulError: the bot may not read the history.
+            DeliveryUnknownError: the bot may not read the history.
             SlackApiError: Slack rejects the call for another reason.
         """
         try:
-            channel = self._channel_of(place)
-            for entry in self._history(message, place, channel):
+            channel = self._channel_of(destination)
+            for entry in self._history(message, destination, channel):
                 payload = (entry.get("metadata") or {}).get("event_payload") or {}
                 if payload.get("key") == message.key:
                     return channel, str(entry["ts"])
@@ -136,24 +138,24 @@ class Poster:
         return bool(user.get("deleted"))
 
     def _history(
-        self, message: OutboxMessage, place: Destination, channel: str
+        self, message: OutboxMessage, destination: Destination, channel: str
     ) -> Iterator[Mapping[str, Any]]:
         """Yield the messages since the first attempt, newest pages first."""
         since = (message.first_tried_at or message.due_at) - _MAX_CLOCK_ERROR
         return history(
-            self.client, channel, place.thread_ts, f"{since.timestamp():.6f}"
+            self.client, channel, destination.thread_ts, f"{since.timestamp():.6f}"
         )
 
-    def _channel_of(self, place: Destination) -> str:
+    def _channel_of(self, destination: Destination) -> str:
         """Return the channel id, opening a direct message if necessary.
 
         Opening it again returns the existing conversation, so its history can be
         searched (https://docs.slack.dev/reference/methods/conversations.open).
         """
-        if place.recipient[0] not in "UW":
-            return place.recipient
-        opened = self.client.conversations_open(users=place.recipient)
-        return str(opened["channel"]["id"])
+        if destination.recipient[0] not in "UW":
+            return destination.recipient
+        response = self.client.conversations_open(users=destination.recipient)
+        return str(response["channel"]["id"])
 
 
 def history(

@@ -47,7 +47,7 @@ def register(app: App) -> None:
     """Handle errors raised before the acknowledgement."""
 
     @app.error
-    def answer(error: Exception, body: dict[str, Any]) -> BoltResponse:
+    def on_error(error: Exception, body: dict[str, Any]) -> BoltResponse:
         problems = _problems(error)
         payload: dict[str, Any] | None = None
         if body.get("type") == "block_suggestion":
@@ -64,7 +64,9 @@ def register(app: App) -> None:
         )
 
 
-def guarded(work: BoltHandler, *, failed: ErrorReporter | None = None) -> BoltHandler:
+def guarded(
+    handler: BoltHandler, *, failed: ErrorReporter | None = None
+) -> BoltHandler:
     """Wrap a handler so that its errors are reported to the user privately.
 
     ``failed`` overrides where they are reported.
@@ -73,7 +75,7 @@ def guarded(work: BoltHandler, *, failed: ErrorReporter | None = None) -> BoltHa
 
     def run(args: Args) -> None:
         try:
-            work(args)
+            handler(args)
         except ImportRejectedError as error:
             report(args, "\n• ".join([str(error), *error.problems]))
         except ConvenorError as error:
@@ -85,7 +87,7 @@ def guarded(work: BoltHandler, *, failed: ErrorReporter | None = None) -> BoltHa
     return run
 
 
-def guard_button_value(work: BoltHandler) -> BoltHandler:
+def guard_button_value(handler: BoltHandler) -> BoltHandler:
     """Wrap a button handler so that a malformed value gets a reply.
 
     Slack signs its requests, so such a value comes from an older release or from
@@ -94,7 +96,7 @@ def guard_button_value(work: BoltHandler) -> BoltHandler:
 
     def run(args: Args) -> None:
         try:
-            work(args)
+            handler(args)
         except (ValueError, OverflowError, IndexError) as error:
             actions = args.body.get("actions") or [{}]
             name = actions[0].get("action_id")
@@ -176,7 +178,7 @@ def open_view(args: Args, view: View) -> None:
 def in_same_modal(args: Args, work: Callable[[], None]) -> View | None:
     """Run work for a submitted form; return the modal it opened, to show in its place.
 
-    None closes the form. Errors are told privately, as the form is already saved.
+    None closes the form. Errors are reported privately, as the form is already saved.
     """
     with modals.collecting() as views:
         guarded(lambda _: work())(args)
@@ -214,10 +216,10 @@ def open_loading_view(args: Args, view: View) -> bool:
     """
     if modals.is_collecting():  # the submitted modal is still open
         return True
-    answer = _show_with_trigger(args, args.client.views_open, view)
-    if answer is not None:
-        args.body["waiting_view"] = str(answer["view"]["id"])
-    return answer is not None
+    response = _show_with_trigger(args, args.client.views_open, view)
+    if response is not None:
+        args.body["waiting_view"] = str(response["view"]["id"])
+    return response is not None
 
 
 def _replace_waiting(args: Args, view: View) -> None:
@@ -244,24 +246,24 @@ def update_view(args: Args, view: AnyView) -> bool:
     return True
 
 
-def _show_error(args: Args, sentence: str) -> None:
+def _show_error(args: Args, message: str) -> None:
     """Show an error in the current modal, or else in a private reply."""
     view = args.body.get("view") or {}
     is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
-    if not (is_modal and update_view(args, messages.with_error(view, sentence))):
-        reply(args, messages.sentence(sentence))
+    if not (is_modal and update_view(args, messages.with_error(view, message))):
+        reply(args, messages.sentence(message))
 
 
 def _try_response_url(args: Args, post: messages.Post, *, instead: bool) -> bool:
     try:
-        answer = args.respond(
+        response = args.respond(
             response_type="ephemeral", replace_original=instead, **post.arguments()
         )
     except OSError as error:
         logger.info("The response_url failed: %s", type(error).__name__)
         return False
     # It expires after five uses or thirty minutes; the caller then falls back.
-    return answer.status_code == HTTPStatus.OK
+    return response.status_code == HTTPStatus.OK
 
 
 def is_private(args: Args) -> bool:
@@ -349,8 +351,11 @@ def _try_modal(args: Args, post: messages.Post) -> bool:
 
 def _reply_in_conversation(args: Args, post: messages.Post) -> None:
     """Reply where the user wrote to the bot; ephemerally if that is a channel."""
-    place = args.body["answer_in"]
-    channel, thread = str(place.get("channel") or ""), place.get("thread_ts")
+    conversation = args.body["answer_in"]
+    channel, thread = (
+        str(conversation.get("channel") or ""),
+        conversation.get("thread_ts"),
+    )
     if channel.startswith("D"):
         _post(args, post, channel=channel, thread_ts=thread)
     elif not _try_ephemeral(args, channel, post, thread=thread):
@@ -392,11 +397,9 @@ def _field_errors(
         if block.get("type") == "input"
     ]
     by_block: dict[str, str] = {}
-    for name, sentence in problems.items():
+    for name, message in problems.items():
         block = name if name in inputs else next(iter(inputs), None)
         if block is not None:
-            combined = (
-                f"{by_block[block]} {sentence}" if block in by_block else sentence
-            )
+            combined = f"{by_block[block]} {message}" if block in by_block else message
             by_block[block] = truncate(combined, _ERROR_TEXT)
     return by_block

@@ -46,8 +46,8 @@ AfterAck = Callable[[], None]
 class Request:
     """One Slack request: a command, button click, form submission or event.
 
-    ``sig_id`` is the group, if a button names one; ``found`` is the caller, if already
-    looked up.
+    ``sig_id`` is the group, if a button names one; ``known_caller`` is the caller, if
+    already looked up.
     """
 
     args: Args
@@ -163,10 +163,10 @@ class Request:
         """Open a modal; an expandable one starts collapsed and offers any draft."""
         modal = expandable.collapse(view)
         if isinstance(view, expandable.ExpandableModal):
-            typed = self.read(
+            draft = self.read(
                 form_drafts.find, form=expandable.draft_key(view.to_dict())
             )
-            modal = expandable.with_draft_banner(modal, typed) if typed else modal
+            modal = expandable.with_draft_banner(modal, draft) if draft else modal
         open_view(self.args, modal)
 
     def update_modal(self, view: AnyView) -> bool:
@@ -190,13 +190,13 @@ class Request:
         self, work: AfterAck, failed: Callable[[str], None] | None = None
     ) -> None:
         """Run work and report its errors privately, or through ``failed``."""
-        report = None if failed is None else lambda _, sentence: failed(sentence)
+        report = None if failed is None else lambda _, message: failed(message)
         guarded(lambda _: work(), failed=report)(self.args)
 
     def run_in_background(
         self, work: AfterAck, failed: Callable[[str], None] | None = None
     ) -> None:
-        """Like ``attempt``, but in the slow pool, so that no other request waits."""
+        """Like ``run_guarded``, but in the slow pool, so no other request waits."""
         self.deps.slow.submit(self.run_guarded, work, failed)
 
     def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
@@ -255,9 +255,9 @@ class Router:
         )
 
     def _command_handler(
-        self, then: CommandHandler, *, anybody: bool
+        self, handler: CommandHandler, *, anybody: bool
     ) -> SubcommandHandler:
-        return lambda args, text: then(
+        return lambda args, text: handler(
             self.request(args, None if anybody else caller(args, self.deps)), text
         )
 
@@ -278,12 +278,12 @@ class Router:
     ) -> None:
         """Register a list's pagination buttons, whose value is the ``offset``."""
 
-        def turn(request: Request) -> None:
+        def show_page(request: Request) -> None:
             request.reply(
                 view(request.read(listed), offset=int(request.value)), instead=True
             )
 
-        self.action(*pagination.paging_action_ids(feature), handler=turn)
+        self.action(*pagination.paging_action_ids(feature), handler=show_page)
 
     def shortcut(self, callback_id: str, handler: RequestHandler) -> None:
         """Register a message shortcut or a global shortcut."""
@@ -302,8 +302,8 @@ class Router:
     ) -> None:
         """Register a handler for all files, or those that ``matches`` recognises."""
 
-        def run(args: Args, who: Caller, file: SharedFile) -> None:
-            handler(self.request(args, who), file)
+        def run(args: Args, sender: Caller, file: SharedFile) -> None:
+            handler(self.request(args, sender), file)
 
         if matches is None:
             self.listeners.files.append(FileKind(command, lambda _: True, run))
@@ -314,8 +314,8 @@ class Router:
         self, kind: ContentKind, handler: Callable[[Request, SharedFile, str], None]
     ) -> None:
         """Register a handler for a kind of content; it gets the file and its text."""
-        self.listeners.contents[kind] = lambda args, who, file, text: handler(
-            self.request(args, who), file, text
+        self.listeners.contents[kind] = lambda args, sender, file, text: handler(
+            self.request(args, sender), file, text
         )
 
     def options(
@@ -324,8 +324,8 @@ class Router:
         """Register the options loader of an external select."""
 
         def run(args: Args) -> None:
-            typed = str(args.body.get("value") or "")
-            args.ack(options=handler(self.request(args), typed))
+            query = str(args.body.get("value") or "")
+            args.ack(options=handler(self.request(args), query))
 
         self.listeners.menus[action_id] = run
 
@@ -341,9 +341,9 @@ class Router:
     ) -> None:
         """Register modals; ``on_submit`` saves a submission before it is acknowledged.
 
-        ``above`` pushes the resulting view on top of the modal; ``closes_all`` closes
-        the whole stack. ``whole`` returns an expandable modal with all its fields, for
-        *More options* and for errors in hidden fields. ``who`` adds the submitter to
+        ``push`` shows the resulting view on top of the modal; ``closes_all`` closes the
+        whole stack. ``expand`` returns an expandable modal with all its fields, for
+        *More options* and for errors in hidden fields. ``enrol`` adds the submitter to
         the group.
         """
         if whole is not None:
@@ -367,17 +367,19 @@ class Router:
             if isinstance(outcome, View | dict):
                 args.ack(**_view_response(outcome, request.callback_id, above=above))
                 return
-            then = (
+            after_ack = (
                 outcome
                 if callable(outcome)
                 else partial(_finish_submission, self.request(args), outcome)
             )
-            args.context["then"] = then
+            args.context["then"] = after_ack
             args.ack(response_action="clear" if closes_all else None)
 
         def follow(args: Args) -> None:
-            if then := args.context.get("then"):  # unset if the submission was rejected
-                then()
+            if after_ack := args.context.get(
+                "then"
+            ):  # unset if the submission was rejected
+                after_ack()
 
         for callback_id in callback_ids:
             self.listeners.view(callback_id, take=run, then=follow)
@@ -385,36 +387,39 @@ class Router:
     def _expandable(
         self,
         callback_ids: Iterable[str],
-        take: Callable[[Request], SubmitOutcome],
-        whole: Callable[[Request], View],
+        on_submit: Callable[[Request], SubmitOutcome],
+        full_view: Callable[[Request], View],
     ) -> Callable[[Request], SubmitOutcome]:
         """Expand the modal on request, or when a hidden field has an error."""
 
         def run(request: Request) -> SubmitOutcome:
             try:
-                return take(request)
+                return on_submit(request)
             except InvalidInputError as error:
                 if not expandable.needs_rerender(request.view, error.fields):
                     raise
-                return expandable.expand(whole(request), request.view, error.fields)
+                return expandable.expand(full_view(request), request.view, error.fields)
 
-        def unfold(request: Request) -> None:
-            request.update_modal(expandable.expand(whole(request), request.view))
+        def show_all(request: Request) -> None:
+            request.update_modal(expandable.expand(full_view(request), request.view))
 
-        def take_back(request: Request) -> None:
-            typed = request.read(
+        def restore(request: Request) -> None:
+            draft = request.read(
                 form_drafts.find, form=expandable.draft_key(request.view)
             )
-            save_form_draft(request, typed)
+            save_form_draft(request, draft)
             request.update_modal(
-                expandable.restore_draft(whole(request), request.view, typed)
+                expandable.restore_draft(full_view(request), request.view, draft)
             )
 
         self.action(
-            *(f"{expandable.MORE}:{each}" for each in callback_ids), handler=unfold
+            *(f"{expandable.MORE}:{callback_id}" for callback_id in callback_ids),
+            handler=show_all,
         )
-        again = (f"{expandable.RESTORE}:{each}" for each in callback_ids)
-        self.action(*again, handler=take_back)
+        restore_ids = (
+            f"{expandable.RESTORE}:{callback_id}" for callback_id in callback_ids
+        )
+        self.action(*restore_ids, handler=restore)
         return run
 
 

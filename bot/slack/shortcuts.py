@@ -35,17 +35,17 @@ def in_group(request: Request, sig_id: int) -> Request:
     Raises:
         InvalidInputError: They are no longer in that group.
     """
-    chosen = replace(request.origin, sig_id=sig_id)
-    is_theirs = sig_id in {sig.id for sig in groups_of(request)}
-    who = members.find(request.deps.db, chosen) if is_theirs else None
-    if who is None:
+    origin = replace(request.origin, sig_id=sig_id)
+    is_member = sig_id in {sig.id for sig in groups_of(request)}
+    member = members.find(request.deps.db, origin) if is_member else None
+    if member is None:
         raise InvalidInputError({GROUP: NOT_IN})
-    return replace(request, found=who)
+    return replace(request, found=member)
 
 
 def read(
     request: Request,
-    reads: Callable[..., T],
+    parse: Callable[..., T],
     mentioned: Callable[[Mapping[str, Any]], Iterable[str]],
 ) -> T:
     """Parse the selected message, with the names it mentions and its permalink.
@@ -60,8 +60,8 @@ def read(
         raise InvalidInputError({"message": _OWN})
     client, channel = request.args.client, str(request.channel)
     names = lookups.names(client, mentioned(message)).get
-    address = lookups.permalink(client, channel=channel, ts=str(message["ts"]))
-    return reads(message, names=names, permalink=address)
+    permalink = lookups.permalink(client, channel=channel, ts=str(message["ts"]))
+    return parse(message, names=names, permalink=permalink)
 
 
 def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) -> None:
@@ -70,7 +70,7 @@ def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) 
     Errors appear in the modal or, if it has been closed, in a private message.
     """
 
-    def say(sentence: str) -> None:
+    def show_error(sentence: str) -> None:
         if modals.collect(messages.warning_modal(title, sentence)):
             return
         request.args.body["view"] = {"id": request.args.body["waiting_view"]}
@@ -78,7 +78,7 @@ def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) 
             request.reply(messages.sentence(sentence))
 
     if open_loading_view(request.args, messages.info_modal(title, said)):
-        request.run_guarded(work, say)
+        request.run_guarded(work, show_error)
 
 
 _NOWHERE = "You're not in a group yet. Type /sig in your group's channel to join."
@@ -107,15 +107,17 @@ def _on_shortcut(request: Request) -> None:
 
 def _on_group_selected(request: Request) -> View | None:
     sig_id, callback_id = conversation.read_group(request.view)
-    mine = {sig.id: sig for sig in callers.groups_for(request.deps.db, request.origin)}
-    if sig_id not in mine or callback_id not in _COMMANDS:
+    groups = {
+        sig.id: sig for sig in callers.groups_for(request.deps.db, request.origin)
+    }
+    if sig_id not in groups or callback_id not in _COMMANDS:
         raise InvalidInputError({GROUP: NOT_IN})
     return in_same_modal(
-        request.args, partial(_run, request, callback_id, mine[sig_id])
+        request.args, partial(_run, request, callback_id, groups[sig_id])
     )
 
 
-def _run(ask: Request, callback_id: str, sig: Sig) -> None:
+def _run(request: Request, callback_id: str, sig: Sig) -> None:
     """Run the shortcut's command and show the answer in a modal."""
-    request = {**_COMMANDS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
-    ask.redispatch(request, channel=sig.channel_id)
+    command = {**_COMMANDS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
+    request.redispatch(command, channel=sig.channel_id)

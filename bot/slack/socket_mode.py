@@ -175,7 +175,7 @@ def _close(handler: SocketModeHandler) -> None:
     closing = threading.Thread(target=close, daemon=True)
     closing.start()
     # Do not let a hung SDK thread block shutdown.
-    ends = time.monotonic() + _CLOSING_SECONDS
-    while closing.is_alive() and time.monotonic() < ends:
+    deadline = time.monotonic() + _CLOSING_SECONDS
+    while closing.is_alive() and time.monotonic() < deadline:
         client.message_queue.put(None)  # wakes the SDK's consumer, which ignores it
         closing.join(0.02)

@@ -137,12 +137,12 @@ async def _page(service: BotService, request: Request) -> Response:
         return PlainTextResponse(
             "Your text is too long. Please go back and shorten it.", 413
         )
-    typed = dict(parse_qsl(body.decode(errors="replace")))
+    fields = dict(parse_qsl(body.decode(errors="replace")))
     # A mail program's unsubscribe button may post its field as multipart (RFC 8058).
     if request.headers.get("content-type", "").startswith("multipart/form-data"):
         is_one_click = b"List-Unsubscribe" in body and b"One-Click" in body
-        typed = {"List-Unsubscribe": "One-Click"} if is_one_click else {}
-    page = await run_in_threadpool(service.page, request.path_params["token"], typed)
+        fields = {"List-Unsubscribe": "One-Click"} if is_one_click else {}
+    page = await run_in_threadpool(service.page, request.path_params["token"], fields)
     if page.file:
         attachment = {"Content-Disposition": 'attachment; filename="my-data.json"'}
         return Response(page.file, media_type="application/json", headers=attachment)
@@ -170,7 +170,7 @@ def _calendar(service: BotService, request: Request) -> Response:
 
 def _matches_etag(if_none_match: str, etag: str) -> bool:
     """Whether the client has this version already (RFC 9110, 13.1.2)."""
-    etags = {each.strip().removeprefix("W/") for each in if_none_match.split(",")}
+    etags = {tag.strip().removeprefix("W/") for tag in if_none_match.split(",")}
     return etag in etags or etags == {"*"}
 
 

@@ -56,10 +56,12 @@ def write(
 ) -> None:
     """Write the whole database, or one group without secrets and as CSV too."""
     connection, counts = session.connection(), {}
-    of_groups = {each.name for each in (personal_data.PERSON, *personal_data.tables())}
+    group_tables = {
+        table.name for table in (personal_data.PERSON, *personal_data.tables())
+    }
     with ZipFile(file, "w") as archive:
-        for table in sorted(_tables(connection), key=lambda each: each.name):
-            if sig_id is None or table.name in of_groups:
+        for table in sorted(_tables(connection), key=lambda table: table.name):
+            if sig_id is None or table.name in group_tables:
                 rows = _rows(connection, table, sig_id)
                 counts[table.name] = _write_json(archive, table.name, rows)
                 if sig_id is not None and counts[table.name]:
@@ -139,16 +141,19 @@ def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
 def _rows(
     connection: sa.Connection, table: sa.Table, sig_id: int | None
 ) -> Iterator[dict[str, Any]]:
-    names, by_bytes = set(table.c.keys()), connection.dialect.name == "postgresql"
+    names, is_postgresql = set(table.c.keys()), connection.dialect.name == "postgresql"
     where: personal_data.Condition = sa.true()
     if sig_id is not None:
         names -= {
-            each.name for each in personal_data.columns_holding(table, DataClass.SECRET)
+            column.name
+            for column in personal_data.columns_holding(table, DataClass.SECRET)
         }
         where = personal_data.of_group(table, sig_id)
     order = (
-        each.collate("C") if by_bytes and isinstance(each.type, sa.String) else each
-        for each in table.primary_key
+        column.collate("C")
+        if is_postgresql and isinstance(column.type, sa.String)
+        else column
+        for column in table.primary_key
     )
     query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
     query = query.order_by(*order).execution_options(yield_per=_BATCH_SIZE)
@@ -194,16 +199,16 @@ def _fill(
     links = []
     while batch := list(islice(rows, _BATCH_SIZE)):
         links += [
-            (e["id"], {name: e[name]})
-            for e in batch
+            (row["id"], {name: row[name]})
+            for row in batch
             for name in self_references
-            if e[name]
+            if row[name]
         ]
         values = [
             {
-                e.name: _from_json(e, row)
-                for e in table.c
-                if e.name not in self_references
+                column.name: _from_json(column, row)
+                for column in table.c
+                if column.name not in self_references
             }
             for row in batch
         ]

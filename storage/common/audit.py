@@ -20,8 +20,10 @@ def record(
     now: datetime,
 ) -> None:
     """Add an audit event; ``actor_id`` is a person's id, or None for the system."""
-    what = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
-    insert_row(session, AuditEventRow, sig_id=sig_id, at=now, actor_id=actor_id, **what)
+    event = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
+    insert_row(
+        session, AuditEventRow, sig_id=sig_id, at=now, actor_id=actor_id, **event
+    )
 
 
 def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:

@@ -20,11 +20,11 @@ from storage.tables.practices import WORDS
 
 
 class FairLock:
-    """First come, first served.
+    """A lock that is granted in order of arrival.
 
     ``threading.Lock`` wakes any waiter, and SQLite's own busy handler sleeps for
-    growing, random times: with 50 people submitting at once some of them waited
-    longer than Slack's three seconds. Here nobody overtakes.
+    growing, random times: with 50 people submitting at once, some waited longer than
+    Slack's three seconds.
     """
 
     def __init__(self) -> None:
@@ -166,7 +166,10 @@ class Database:
         steps = [f'VACUUM (FULL, ANALYZE) "{name}"' for name in tables]
         if self._is_sqlite:
             indexes = (WORDS, *search.FTS_TABLES.values())
-            rebuilds = [f"INSERT INTO {e}({e}) VALUES ('rebuild')" for e in indexes]  # noqa: S608 - constants
+            rebuilds = [
+                f"INSERT INTO {index}({index}) VALUES ('rebuild')"  # noqa: S608 - constants
+                for index in indexes
+            ]
             steps = [*rebuilds, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
         with self._write_lock(), closing(self._engine.raw_connection()) as connection:
             raw: Any = connection.driver_connection
@@ -251,9 +254,9 @@ def _wait_for_transactions(connection: Any) -> bool:
     PostgreSQL copies deleted rows into the new files while a transaction can see them.
     """
     mark = connection.execute("SELECT pg_current_xact_id()::xid::text").fetchone()[0]
-    end = monotonic() + _LOCK_SECONDS
+    deadline = monotonic() + _LOCK_SECONDS
     while connection.execute(_EARLIER, [mark]).fetchone():
-        if monotonic() > end:
+        if monotonic() > deadline:
             return False
         sleep(0.05)
     return True
@@ -291,7 +294,7 @@ def _sentence(error: sa.exc.SQLAlchemyError) -> str | None:
     if "relation" in text and "does not exist" in text:
         return _SENTENCES["no such table"]
     return next(
-        (sentence for marker, sentence in _SENTENCES.items() if marker in text), None
+        (message for marker, message in _SENTENCES.items() if marker in text), None
     )
 
 

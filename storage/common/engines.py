@@ -78,10 +78,7 @@ def printable(url: URL) -> str:
 def make_engine(
     url: URL, *, clock: Clock, patience: int | None = None, **options: Any
 ) -> sa.Engine:
-    """Return an engine, which connects on first use.
-
-    ``patience`` is the lock timeout in milliseconds.
-    """
+    """Return an engine, which connects on first use."""
     engine = sa.create_engine(
         url,
         execution_options={"clock": clock},
@@ -98,13 +95,13 @@ def make_engine(
     return engine
 
 
-def _prepare_sqlite(patience: int | None) -> Callable[..., None]:
+def _prepare_sqlite(lock_timeout_ms: int | None) -> Callable[..., None]:
     def prepare(connection: sqlite3.Connection, _record: object) -> None:
         # The driver's implicit transactions start too late and lost 231 of 600 updates
         # in a test; None turns them off.
         connection.isolation_level = None
         run = connection.execute
-        milliseconds = patience or BUSY_MILLISECONDS
+        milliseconds = lock_timeout_ms or BUSY_MILLISECONDS
         run(f"PRAGMA busy_timeout = {milliseconds}")
         _switch_to_wal(connection, milliseconds)
         # FULL and not NORMAL: in WAL mode NORMAL may lose the last commits in a power
@@ -122,12 +119,12 @@ def _switch_to_wal(connection: sqlite3.Connection, milliseconds: int) -> None:
     While another process is switching a new file too, SQLite reports "busy" at once,
     whatever its busy_timeout (https://www.sqlite.org/wal.html).
     """
-    end = monotonic() + milliseconds / 1000
+    deadline = monotonic() + milliseconds / 1000
     while True:
         try:
             connection.execute("PRAGMA journal_mode = WAL")
         except sqlite3.OperationalError as error:
-            if not _is_busy(error) or monotonic() > end:
+            if not _is_busy(error) or monotonic() > deadline:
                 raise
             sleep(0.02)
         else:
@@ -138,21 +135,23 @@ def _is_busy(error: sqlite3.OperationalError) -> bool:
     return error.sqlite_errorcode & 0xFF == sqlite3.SQLITE_BUSY
 
 
-def _prepare_postgresql(patience: int | None) -> Callable[..., None]:
+def _prepare_postgresql(lock_timeout_ms: int | None) -> Callable[..., None]:
     def prepare(connection: Any, _record: object) -> None:
         connection.prepared_max = 500  # with 100, statements push each other out
-        connection.execute(f"SET lock_timeout = {patience or 3 * BUSY_MILLISECONDS}")
+        connection.execute(
+            f"SET lock_timeout = {lock_timeout_ms or 3 * BUSY_MILLISECONDS}"
+        )
         connection.commit()
 
     return prepare
 
 
-def _begin_sqlite(patience: int | None) -> Callable[[sa.Connection], None]:
+def _begin_sqlite(lock_timeout_ms: int | None) -> Callable[[sa.Connection], None]:
     def begin(connection: sa.Connection) -> None:
         if not connection.get_execution_options().get(WRITING, False):
             _raw(connection).execute("BEGIN")
             return
-        _wait_for_lock(connection, milliseconds=patience or BUSY_MILLISECONDS)
+        _wait_for_lock(connection, milliseconds=lock_timeout_ms or BUSY_MILLISECONDS)
         if not _raw(connection).in_transaction:
             connection.exec_driver_sql("BEGIN IMMEDIATE")
 
@@ -167,9 +166,9 @@ def _wait_for_lock(connection: sa.Connection, *, milliseconds: int) -> None:
     100 ms, so a busy writer could starve another process for seconds; polling every 20
     ms avoids that.
     """
-    raw, end = _raw(connection), monotonic() + milliseconds / 1000
+    raw, deadline = _raw(connection), monotonic() + milliseconds / 1000
     raw.execute("PRAGMA busy_timeout = 20")
-    while not raw.in_transaction and monotonic() < end:
+    while not raw.in_transaction and monotonic() < deadline:
         try:
             raw.execute("BEGIN IMMEDIATE")
         except sqlite3.OperationalError as error:

@@ -50,5 +50,5 @@ def late_and_missed(
     """Count the messages due in a period that were sent late, and those missed."""
     was_due = col(OutboxRow.due_at).between(since, until)
     rows = session.exec(select(OutboxRow).filter_by(sig_id=sig_id).where(was_due)).all()
-    late = sum(each.sent_at - each.due_at > LATE for each in rows if each.sent_at)
-    return late, sum(each.state is MessageState.MISSED for each in rows)
+    late = sum(row.sent_at - row.due_at > LATE for row in rows if row.sent_at)
+    return late, sum(row.state is MessageState.MISSED for row in rows)

@@ -55,10 +55,10 @@ def update(session: Session, before: Installation, **values: Any) -> bool:
 
 def delete(session: Session, before: Installation) -> bool:
     """Delete it and its greetings, unless the app has been reinstalled since."""
-    greeted = col(OutboxRow.key).startswith(f"greeting:{before.team_id}:")
-    if is_gone := bool(delete_rows(session, InstallationRow, **_same(before))):
-        session.exec(sa.delete(OutboxRow).where(greeted))
-    return is_gone
+    is_greeting = col(OutboxRow.key).startswith(f"greeting:{before.team_id}:")
+    if is_deleted := bool(delete_rows(session, InstallationRow, **_same(before))):
+        session.exec(sa.delete(OutboxRow).where(is_greeting))
+    return is_deleted
 
 
 def _same(before: Installation) -> dict[str, Any]:

@@ -41,25 +41,36 @@ class ColumnBinding(NamedTuple):
 @cache_by_type
 def column_bindings(record: type[Any], table: type[Any]) -> tuple[ColumnBinding, ...]:
     """Return how a record's fields map to a table or another record type."""
-    return tuple(filter(None, (_binding(each, table) for each in fields(record))))
+    return tuple(filter(None, (_binding(field, table) for field in fields(record))))
 
 
-def _binding(each: Field[Any], table: Any) -> ColumnBinding | None:
-    notes = annotations_of(each)
-    names = [note.name for note in notes if isinstance(note, DbColumn)]
-    kind = next((note for note in notes if not isinstance(note, DbColumn)), None)
-    names += [f"{each.name}_id"] if isinstance(kind, ReferenceField) else []
-    own = table.__table__.c if hasattr(table, "__table__") else None
-    if own is not None and each.name not in own and hasattr(table, "_fields"):
-        names.insert(0, each.name)  # the query may already have resolved the reference
-    column = next((n for n in (*names, each.name) if hasattr(table, n)), None)
+def _binding(field: Field[Any], table: Any) -> ColumnBinding | None:
+    annotations = annotations_of(field)
+    names = [
+        annotation.name
+        for annotation in annotations
+        if isinstance(annotation, DbColumn)
+    ]
+    kind = next(
+        (
+            annotation
+            for annotation in annotations
+            if not isinstance(annotation, DbColumn)
+        ),
+        None,
+    )
+    names += [f"{field.name}_id"] if isinstance(kind, ReferenceField) else []
+    columns = table.__table__.c if hasattr(table, "__table__") else None
+    if columns is not None and field.name not in columns and hasattr(table, "_fields"):
+        names.insert(0, field.name)  # the query may already have resolved the reference
+    column = next((n for n in (*names, field.name) if hasattr(table, n)), None)
     if column is None:
         return None
-    stored = None if own is None else own.get(column)
-    is_id = column != each.name or (stored is not None and bool(stored.foreign_keys))
+    stored = None if columns is None else columns.get(column)
+    is_id = column != field.name or (stored is not None and bool(stored.foreign_keys))
     is_json = stored is not None and isinstance(stored.type, JSON)
     return ColumnBinding(
-        each.name, column, kind, isinstance(kind, ReferenceField) and is_id, is_json
+        field.name, column, kind, isinstance(kind, ReferenceField) and is_id, is_json
     )
 
 
@@ -84,9 +95,13 @@ def values_of(
 ) -> dict[str, Any]:
     """Convert a record to column values, except for the fields in ``leave``."""
     return {
-        each.column: _stored(getattr(record, each.field))
-        for each in column_bindings(type(record), table)
-        if not (each.is_link or each.column in _MANAGED_COLUMNS or each.field in leave)
+        binding.column: _stored(getattr(record, binding.field))
+        for binding in column_bindings(type(record), table)
+        if not (
+            binding.is_link
+            or binding.column in _MANAGED_COLUMNS
+            or binding.field in leave
+        )
     }
 
 
@@ -94,12 +109,12 @@ def read(value: Any, kind: Any) -> Any:
     """Convert a JSON column's value to the record's field type."""
     if isinstance(value, list):
         is_plain = not isinstance(kind, NestedRecords)
-        return tuple(value if is_plain else (kind.of(**each) for each in value))
+        return tuple(value if is_plain else (kind.of(**item) for item in value))
     is_json = isinstance(kind, NestedRecord) and isinstance(value, dict)
     return kind.of(**value) if is_json else value
 
 
 def _stored(value: Any) -> Any:
     if isinstance(value, tuple):
-        return [_stored(each) for each in value]
+        return [_stored(item) for item in value]
     return asdict(value) if hasattr(value, "__dataclass_fields__") else value

@@ -139,8 +139,8 @@ def release(
 ) -> bool:
     """Requeue a message that was definitely not posted, for example after a 429.
 
-    Its due time is unchanged, so it can still count as late. Without ``is_try`` the
-    attempt is not counted, because the failure was not specific to this message.
+    Its due time is unchanged, so it can still count as late. ``is_attempt`` is False if
+    the failure was not specific to this message, and should not be counted.
 
     Returns:
         False if another worker has taken it over.
@@ -274,9 +274,9 @@ def readdress(session: Session, team_id: str, *, old: str, new: str) -> None:
     Only this workspace's groups are affected: another workspace that shares the channel
     may use the same id.
     """
-    ours = column(session, SigRow.id, team_id=team_id)
-    for place in ("recipient", "channel_id"):
-        update_rows(session, OutboxRow, {place: new}, sig_id=ours, **{place: old})
+    group_ids = column(session, SigRow.id, team_id=team_id)
+    for name in ("recipient", "channel_id"):
+        update_rows(session, OutboxRow, {name: new}, sig_id=group_ids, **{name: old})
 
 
 def redirect(session: Session, sig_id: int, *, old: str, new: str) -> None:
@@ -310,7 +310,7 @@ def failed_since(
     if since is not None:
         where["lease_until"] = After(since)
     failed = MESSAGES.all(session, sig_id=sig_id, reason=reason, **where)
-    return sorted(failed, key=lambda each: each.due_at)
+    return sorted(failed, key=lambda message: message.due_at)
 
 
 def by_key(session: Session, key: str) -> OutboxMessage | None:
@@ -359,9 +359,9 @@ def _waits_for_channel() -> sa.ColumnElement[bool]:
 def _waits_for_thread() -> sa.ColumnElement[bool]:
     """Whether it is a reply to a message that has not been posted yet."""
     parent = sa.inspect(OutboxRow).local_table.alias().c
-    is_it = parent.key == col(OutboxRow.thread_key), parent.state.in_(_UNSENT)
+    is_parent = parent.key == col(OutboxRow.thread_key), parent.state.in_(_UNSENT)
     # Not EXISTS, which makes PostgreSQL scan all unsent rows on each claim.
-    unsent = sa.select(parent.id).where(*is_it).correlate(OutboxRow)
+    unsent = sa.select(parent.id).where(*is_parent).correlate(OutboxRow)
     return unsent.scalar_subquery().is_not(None)
 
 

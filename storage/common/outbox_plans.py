@@ -21,7 +21,7 @@ _UNSENT = (MessageState.PENDING, MessageState.CANCELLED, MessageState.MISSED)
 class OutboxPlan:
     """The changes that make the pending messages match the wanted ones.
 
-    ``new`` are to be inserted, ``gone`` are the ids to cancel, and ``changes`` the
+    ``new`` are to be inserted, ``obsolete`` are the ids to cancel, and ``changes`` the
     updates by id.
     """
 
@@ -38,12 +38,12 @@ def pending_rows(
     session: Session,
     sig_id: int,
     kinds: Collection[MessageKind],
-    about: Collection[int] | None = None,
+    object_ids: Collection[int] | None = None,
 ) -> Sequence[OutboxRow]:
     """Return the pending rows of these kinds, optionally for certain objects only."""
     where = {"sig_id": sig_id, "state": MessageState.PENDING, "kind": kinds}
-    if about is not None:
-        where["object_id"] = about
+    if object_ids is not None:
+        where["object_id"] = object_ids
     return outbox.MESSAGES.rows(session, **where)
 
 
@@ -60,13 +60,13 @@ def diff(
     ``change`` returns the update for an existing row that is wanted. A new message that
     was due before ``now`` is skipped: its time has passed.
     """
-    missing = {each.key: each for each in wanted}
-    gone = tuple(row.id for row in planned if row.key not in missing)
+    missing = {message.key: message for message in wanted}
+    obsolete = tuple(row.id for row in planned if row.key not in missing)
     existing = outbox.MESSAGES.rows(session, key=[*missing])
     changes = {row.id: change(row, missing.pop(row.key), now) for row in existing}
-    new = tuple(each for each in missing.values() if each.due_at >= now)
+    new = tuple(message for message in missing.values() if message.due_at >= now)
     changed = {row_id: values for row_id, values in changes.items() if values}
-    return OutboxPlan(new=new, gone=gone, changes=changed)
+    return OutboxPlan(new=new, gone=obsolete, changes=changed)
 
 
 def changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str, Any]:
@@ -108,7 +108,7 @@ def reconcile(
 ) -> None:
     """Make exactly the wanted messages pending, even overdue or cancelled ones."""
     plan = diff(session, wanted, planned, change=_revive, now=now)
-    overdue = (each for each in wanted if each.due_at < now)
+    overdue = (message for message in wanted if message.due_at < now)
     apply_plan(session, replace(plan, new=(*overdue, *plan.new)))
 
 
@@ -125,6 +125,6 @@ def mark_due_as_uncertain(
     """Mark all due messages as uncertain, so that they are looked up before posting."""
     is_due = col(OutboxRow.due_at) <= now
     waiting = sa.update(OutboxRow).filter_by(state=MessageState.PENDING).where(is_due)
-    over = now - timedelta(seconds=1)
-    values = {"lease_until": over, "first_tried_at": since or OutboxRow.due_at}
+    expired = now - timedelta(seconds=1)
+    values = {"lease_until": expired, "first_tried_at": since or OutboxRow.due_at}
     session.connection().execute(waiting.values(state=MessageState.CLAIMED, **values))

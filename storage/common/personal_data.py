@@ -13,7 +13,7 @@ from storage.tables.personal import AuthoredBy, DataClass, RetentionPolicy
 Column = sa.Column[Any]
 Condition = sa.ColumnElement[bool]
 PERSON = metadata.tables["person"]
-_CLASSES = {str(each.__tablename__): each for each in Table.__subclasses__()}
+_CLASSES = {str(cls.__tablename__): cls for cls in Table.__subclasses__()}
 # These tables belong to the server as a whole, or hold derived data.
 _NO_GROUPS = {
     "person",
@@ -27,7 +27,7 @@ _NO_GROUPS = {
 
 
 class PersonReference(NamedTuple):
-    """A column that refers to a person; ``goes`` selects the rows erased with them."""
+    """A column that refers to a person; ``erased`` selects the rows to delete."""
 
     column: Column
     is_theirs: bool
@@ -48,15 +48,15 @@ def annotations_of(column: Column) -> Sequence[Any]:
     return _CLASSES[column.table.name].model_fields[column.name].metadata
 
 
-def columns_holding(table: sa.Table, what: DataClass) -> Sequence[Column]:
+def columns_holding(table: sa.Table, data_class: DataClass) -> Sequence[Column]:
     """Return the table's columns of one data class."""
-    return [each for each in table.columns if what in annotations_of(each)]
+    return [column for column in table.columns if data_class in annotations_of(column)]
 
 
 @cache
 def tables() -> Sequence[sa.Table]:
     """Return the tables whose rows belong to a group, parents first."""
-    return [each for each in metadata.sorted_tables if each.name not in _NO_GROUPS]
+    return [table for table in metadata.sorted_tables if table.name not in _NO_GROUPS]
 
 
 @cache
@@ -68,7 +68,11 @@ def person_references() -> Sequence[PersonReference]:
 def _links(table: sa.Table) -> Iterator[PersonReference]:
     for column in table.columns:
         ownership = next(
-            (each for each in annotations_of(column) if isinstance(each, AuthoredBy)),
+            (
+                annotation
+                for annotation in annotations_of(column)
+                if isinstance(annotation, AuthoredBy)
+            ),
             None,
         )
         if DataClass.PROOF in annotations_of(column):
@@ -77,20 +81,22 @@ def _links(table: sa.Table) -> Iterator[PersonReference]:
             continue
         elif _owner(column) is not None:
             ownership = AuthoredBy("true")
-        goes = sa.literal_column(f"({(ownership or AuthoredBy()).goes})", sa.Boolean)
-        yield PersonReference(column, ownership is not None, goes)
+        erased = sa.literal_column(f"({(ownership or AuthoredBy()).goes})", sa.Boolean)
+        yield PersonReference(column, ownership is not None, erased)
 
 
 def uses() -> Mapping[DataPurpose, Sequence[str]]:
     """Return the categories of personal data, by purpose."""
     policies = [
-        retention_policy(each)
-        for each in (PERSON, *tables())
-        if retention_policy(each).what
+        retention_policy(table)
+        for table in (PERSON, *tables())
+        if retention_policy(table).what
     ]
     return {
-        use: [*dict.fromkeys(e.what for e in policies if e.use is use)]
-        for use in DataPurpose
+        purpose: [
+            *dict.fromkeys(policy.what for policy in policies if policy.use is purpose)
+        ]
+        for purpose in DataPurpose
     }
 
 
@@ -99,9 +105,12 @@ def of_group(table: sa.Table, sig_id: int) -> Condition:
     if table.name == "sig":
         return table.c.id == sig_id
     if table.name == PERSON.name:
-        columns = (each.column for each in person_references())
-        named = (sa.select(e).where(of_group(e.table, sig_id)) for e in columns)
-        return table.c.id.in_(sa.union(*named))
+        columns = (reference.column for reference in person_references())
+        selects = (
+            sa.select(column).where(of_group(column.table, sig_id))
+            for column in columns
+        )
+        return table.c.id.in_(sa.union(*selects))
     if "sig_id" in table.c:
         return table.c.sig_id == sig_id
     for column in metadata.tables[table.name].columns:
@@ -112,5 +121,5 @@ def of_group(table: sa.Table, sig_id: int) -> Condition:
 
 
 def _owner(column: Column) -> sa.Table | None:
-    keys = (each for each in column.foreign_keys if each.ondelete == "CASCADE")
-    return next((each.column.table for each in keys), None)
+    keys = (key for key in column.foreign_keys if key.ondelete == "CASCADE")
+    return next((key.column.table for key in keys), None)

@@ -3,7 +3,7 @@
 Building a statement and ORM objects takes several times as long as the database needs
 to run it, so each statement is built once per combination of filters:
 
-    _POLLS = Query(Poll, PollRow, meeting=(PollRow.meeting_id, MeetingRow.number))
+    _POLLS = TableQuery(Poll, PollRow, meeting=(PollRow.meeting_id, MeetingRow.number))
     _POLLS.all(session, sig_id=1, state=[OPEN, CLOSED], meeting=Not(None))
 """
 
@@ -90,16 +90,16 @@ class TableQuery(Generic[R]):
     def _run(
         self, session: Session, where: Mapping[str, Any], *, is_first: bool
     ) -> Iterator[Row]:
-        own, *others = self._kinds
+        row_type, *others = self._kinds
         for values in _execute(
             session, partial(self._statement, is_first=is_first), where
         ):
-            end = len(own._fields) - len(others)
+            end = len(row_type._fields) - len(others)
             parts = [*values[:end]]
             for other in others:
                 start, end = end, end + len(other._fields)
                 parts.append(other._make(values[start:end]))
-            yield own._make(parts)
+            yield row_type._make(parts)
 
     @cached_property
     def _kinds(self) -> Sequence[Any]:
@@ -108,7 +108,7 @@ class TableQuery(Generic[R]):
         names = [*(name for name in ends if name not in tables), *tables]
         return [
             _row_type(self._table, names),
-            *(_row_type(e.__table__) for e in tables.values()),
+            *(_row_type(table.__table__) for table in tables.values()),
         ]
 
     def _make_statement(self, shape: FilterShape, *, is_first: bool) -> sa.Executable:
@@ -129,8 +129,8 @@ class TableQuery(Generic[R]):
                 columns[name] = reached[path].c[end.key]
         query = sa.select(*columns.values(), *row_columns).select_from(joined)
         order = [
-            columns[e[1:]].desc() if e[0] == "-" else columns[e]
-            for e in self._order.split()
+            columns[term[1:]].desc() if term[0] == "-" else columns[term]
+            for term in self._order.split()
         ]
         query = query.where(*conditions(columns, shape))
         return query.order_by(*order, *self._table.primary_key).limit(
@@ -184,9 +184,9 @@ def linked(link: Any, name: R) -> TableQuery[R]:
     return TableQuery(lambda row: row.to, link.class_, "position", **ends)
 
 
-def through(link: Any, *wanted: Any) -> dict[str, Any]:
+def through(link: Any, *targets: Any) -> dict[str, Any]:
     """Return ``also`` paths to columns of the row that a foreign key refers to."""
-    return {each.key: (link, each) for each in wanted}
+    return {target.key: (link, target) for target in targets}
 
 
 def first_or_raise(found: Sequence[R], missing: str) -> R:
@@ -204,12 +204,12 @@ def column(session: Session, of: R, /, **where: Any) -> list[R]:
 def pairs(session: Session, key: K | None, value: R, /, **where: Any) -> dict[K, R]:
     """Return one column keyed by another, skipping null keys."""
     rows = columns(session, key, value, **where)
-    return {one: other for one, other in rows if one is not None}
+    return {k: v for k, v in rows if k is not None}
 
 
 def columns(session: Session, *wanted: Any, **where: Any) -> Sequence[Row]:
     """Return some columns of the matching rows, in primary key order."""
-    names = tuple(each.key for each in wanted)
+    names = tuple(target.key for target in wanted)
     return _execute(
         session, partial(_columns, wanted[0].class_.__table__, names), where
     )
@@ -228,7 +228,7 @@ def _execute(
     statement: Callable[[FilterShape], sa.Executable],
     where: Mapping[str, Any],
 ) -> Sequence[Row]:
-    if any(each in ([], ()) for each in where.values()):
+    if any(value in ([], ()) for value in where.values()):
         return ()  # IN with an empty list matches nothing
     shape, values = split_filters(where)
     compiled = statement(shape)

@@ -180,6 +180,9 @@ def add_links(
     ids: Iterable[int],
 ) -> None:
     """Insert ordered link rows; ``name`` is the column for ``ids``."""
-    links = [{**owner, name: each, "position": at} for at, each in enumerate(ids)]
+    links = [
+        {**owner, name: target_id, "position": position}
+        for position, target_id in enumerate(ids)
+    ]
     if links:
         session.connection().execute(insert(session, table), links)

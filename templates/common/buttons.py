@@ -57,7 +57,7 @@ def button(
     about: str = "",
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button that runs a command with the argument ``about`` (``M-4``).
+    """Return a button that runs a command with an ``argument`` such as ``M-4``.
 
     The value includes the group, because Home has no channel to derive it from.
     """
@@ -65,9 +65,9 @@ def button(
     return messages.button(text, action_id, value, style=style)
 
 
-def start(sig_id: int, about: str = "") -> ButtonElement:
+def start(sig_id: int, argument: str = "") -> ButtonElement:
     """Return the button with which a new user joins the group."""
-    return button("Start", START, sig_id, about=about, style="primary")
+    return button("Start", START, sig_id, about=argument, style="primary")
 
 
 def read(value: str) -> tuple[int, str]:

@@ -60,9 +60,9 @@ class ExpandableModal(View):
                 if isinstance(block.element, PlainTextInputElement):
                     block.element.dispatch_action_config = _ON_KEYSTROKE
         self.asks = {
-            name: each
+            name: options
             for record in records
-            for name, each in form_options(record).items()
+            for name, options in form_options(record).items()
         }
 
 
@@ -87,16 +87,18 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
     return changed
 
 
-def with_draft_banner(view: View, typed: Mapping[str, Any]) -> View:
+def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
     """Add a banner that offers to restore an unsent draft."""
-    states = [next(iter(state.values())) for state in typed.values()]
+    states = [next(iter(state.values())) for state in draft.values()]
     values = [
         (state.get("selected_option") or {}).get("text", {}).get("text")
         or forms.read_state(state)
         for state in states
     ]
     summary = ", ".join(
-        mrkdwn(truncate(each, _VALUE_LIMIT)) for each in values if isinstance(each, str)
+        mrkdwn(truncate(value, _VALUE_LIMIT))
+        for value in values
+        if isinstance(value, str)
     )
     text = f"You have an unsaved draft: {truncate(summary, _SUMMARY_LIMIT)}"
     restore = button("Restore draft", f"{RESTORE}:{view.callback_id}")
@@ -113,8 +115,8 @@ def collapse(view: View) -> View:
     if not isinstance(view, ExpandableModal):
         return view
     blocks: list[dict[str, Any]] = view.to_dict()["blocks"]
-    hidden = [each for each in blocks if _can_hide(each, view.asks)]
-    filled = {each["block_id"]: _initial_value(each) for each in hidden}
+    hidden = [block for block in blocks if _can_hide(block, view.asks)]
+    filled = {block["block_id"]: _initial_value(block) for block in hidden}
     meta_values = forms.unpack_metadata({"private_metadata": view.private_metadata})
     meta_values[forms.FILLED] = filled
     meta = forms.pack_metadata(meta_values)
@@ -122,13 +124,13 @@ def collapse(view: View) -> View:
         return view
     summaries = [
         f"{prefix}: {', '.join(values)}."
-        for prefix, again in (("Details", True), ("Other settings", False))
-        if (values := [*_summaries(hidden, view.asks, again=again)])
+        for prefix, reused in (("Details", True), ("Other settings", False))
+        if (values := [*_summaries(hidden, view.asks, reused=reused)])
     ]
     collapsed = copy.copy(view)
     collapsed.private_metadata = meta
     pairs = zip(view.blocks or (), blocks, strict=True)
-    collapsed.blocks = [block for block, each in pairs if each not in hidden]
+    collapsed.blocks = [block for block, data in pairs if data not in hidden]
     collapsed.blocks += [forms.note(" ".join(summaries))] if summaries else []
     collapsed.blocks += row(button("More options", f"{MORE}:{view.callback_id}"))
     return collapsed
@@ -143,22 +145,22 @@ def expand(
     rendered as notes above their inputs. Blocks above the first input, such as text too
     long to prefill, are preserved.
     """
-    typed = (
+    values = (
         forms.unpack_metadata(before).get(forms.FILLED, {}) | before["state"]["values"]
     )
     errors, expanded = dict(problems or {}), view.to_dict()
     blocks: list[dict[str, Any]] = []
     for block in dropwhile(_is_no_input, expanded["blocks"]):
         name = str(block.get("block_id"))
-        if name in typed and not _is_no_input(block):
-            _set_initial(block["element"], typed[name])
+        if name in values and not _is_no_input(block):
+            _set_initial(block["element"], values[name])
         if name in errors:
             blocks.append(_error_block(name, errors.pop(name)))
         blocks.append(block)
     head = [
-        each
-        for each in takewhile(_is_no_input, before["blocks"])
-        if not str(each.get("block_id")).startswith(_TRANSIENT_PREFIX)
+        block
+        for block in takewhile(_is_no_input, before["blocks"])
+        if not str(block.get("block_id")).startswith(_TRANSIENT_PREFIX)
     ]
     return expanded | {
         "blocks": [*head, *starmap(_error_block, errors.items()), *blocks]
@@ -166,14 +168,14 @@ def expand(
 
 
 def restore_draft(
-    view: View, before: Mapping[str, Any], typed: Mapping[str, Any]
+    view: View, before: Mapping[str, Any], draft: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Return the expanded modal with a saved draft restored."""
-    values = {**before["state"]["values"], **typed}
+    values = {**before["state"]["values"], **draft}
     expanded = expand(view, {**before, "state": {"values": values}})
     for block in expanded["blocks"]:
         # Slack preserves an input's contents unless its ids change.
-        if block.get("block_id") in typed and _reports_changes(block["element"]):
+        if block.get("block_id") in draft and _reports_changes(block["element"]):
             block["element"]["action_id"] = RESTORED_VALUE
     return expanded
 
@@ -191,12 +193,12 @@ def carry_over_state(view: View, before: Mapping[str, Any]) -> View:
 
 def needs_rerender(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
     """Return whether showing these errors requires re-rendering the modal."""
-    names = {str(each.get("block_id")) for each in view["blocks"]}
-    is_small = forms.FILLED in forms.unpack_metadata(view)
+    names = {str(block.get("block_id")) for block in view["blocks"]}
+    is_collapsed = forms.FILLED in forms.unpack_metadata(view)
     has_older = any(
         name.startswith(_TRANSIENT_PREFIX) for name in names - {_DRAFT_BANNER}
     )
-    return has_older or (is_small and not problems.keys() <= names)
+    return has_older or (is_collapsed and not problems.keys() <= names)
 
 
 def _error_block(name: str, message: str) -> dict[str, Any]:
@@ -204,13 +206,13 @@ def _error_block(name: str, message: str) -> dict[str, Any]:
     return note.to_dict() | {"block_id": f"{_TRANSIENT_PREFIX}{name}"}
 
 
-def _can_hide(block: Mapping[str, Any], asks: Mapping[str, FormOptions]) -> bool:
+def _can_hide(block: Mapping[str, Any], form_opts: Mapping[str, FormOptions]) -> bool:
     """Return whether an input can be hidden under *More options*.
 
     Empty required inputs and filled multi-line inputs always stay visible.
     """
     name = str(block.get("block_id"))
-    if _is_no_input(block) or name not in asks or asks[name].first:
+    if _is_no_input(block) or name not in form_opts or form_opts[name].first:
         return False
     if _initial_value(block):
         return not block["element"].get("multiline")
@@ -218,32 +220,35 @@ def _can_hide(block: Mapping[str, Any], asks: Mapping[str, FormOptions]) -> bool
 
 
 def _initial_value(block: Mapping[str, Any]) -> Any:
-    """Return an input's initial value in the format of ``forms.read_typed``."""
+    """Return an input's initial value in the format of ``forms.read_values``."""
     element = block["element"]
     if element["type"] in _MULTI_VALUE_TYPES:
-        return [each["value"] for each in element.get("initial_options", ())]
+        return [option["value"] for option in element.get("initial_options", ())]
     if option := element.get("initial_option"):
         return option["value"]
     return element.get(_INITIAL.get(element["type"], "initial_value"))
 
 
 def _summaries(
-    later: Iterable[Mapping[str, Any]], asks: Mapping[str, FormOptions], *, again: bool
+    hidden: Iterable[Mapping[str, Any]],
+    form_opts: Mapping[str, FormOptions],
+    *,
+    reused: bool,
 ) -> Iterator[str]:
-    """Yield summaries of hidden values; ``again`` selects the reused ones."""
-    for block in later:
-        ask, element, value = (
-            asks[block["block_id"]],
+    """Yield summaries of hidden values; ``reused`` selects the prefilled ones."""
+    for block in hidden:
+        options, element, value = (
+            form_opts[block["block_id"]],
             block["element"],
             _initial_value(block),
         )
-        if not (ask.says and value and ask.again is again):
+        if not (options.says and value and options.again is reused):
             continue
-        chosen = element.get("initial_options") or [element.get("initial_option")]
-        words = ", ".join(each["text"]["text"] for each in chosen if each)
+        selected = element.get("initial_options") or [element.get("initial_option")]
+        labels = ", ".join(option["text"]["text"] for option in selected if option)
         if element["type"] == "datepicker":
-            words = long_date(date.fromisoformat(value))
-        yield ask.says.format(mrkdwn(truncate(words or str(value), _VALUE_LIMIT)))
+            labels = long_date(date.fromisoformat(value))
+        yield options.says.format(mrkdwn(truncate(labels or str(value), _VALUE_LIMIT)))
 
 
 def _reports_changes(element: Mapping[str, Any]) -> bool:
@@ -259,19 +264,19 @@ def _set_initial(element: dict[str, Any], value: Any) -> None:
     """Set an element's initial value, ignoring options that it does not offer."""
     state = next(iter(value.values())) if isinstance(value, dict) else {}
     if element["type"] == "external_select":
-        if chosen := state.get("selected_option"):
-            element["initial_option"] = chosen
+        if selected := state.get("selected_option"):
+            element["initial_option"] = selected
         return
     value = forms.read_state(state) if state else value
-    for name in [each for each in element if each.startswith("initial_")]:
+    for name in [key for key in element if key.startswith("initial_")]:
         del element[name]
     groups = element.get("option_groups") or [element]
-    offered = [each for group in groups for each in group.get("options") or ()]
+    offered = [option for group in groups for option in group.get("options") or ()]
     if not offered:
         if value:
             element[_INITIAL.get(element["type"], "initial_value")] = value
     elif isinstance(value, list):
-        if chosen := [each for each in offered if each["value"] in value]:
-            element["initial_options"] = chosen
-    elif chosen := [each for each in offered if each["value"] == value]:
-        element["initial_option"] = chosen[0]
+        if selected := [option for option in offered if option["value"] in value]:
+            element["initial_options"] = selected
+    elif selected := [option for option in offered if option["value"] == value]:
+        element["initial_option"] = selected[0]

@@ -41,9 +41,9 @@ def input_for(
     settings: InputOptions = {"hint": label.hint, "required": field.is_needed}
     settings |= more
     if choices := words or field.words:
-        chosen = None if value is None else str(value)
+        selected = None if value is None else str(value)
         return forms.menu(
-            name, prompt, choices, chosen, placeholder=placeholder, **settings
+            name, prompt, choices, selected, placeholder=placeholder, **settings
         )
     if isinstance(kind, Country):
         return forms.country(value, placeholder=placeholder, **settings)

@@ -39,7 +39,7 @@ class OutgoingFile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileBatch:
-    """A batch of files; ``trouble`` explains any that are missing."""
+    """A batch of files; ``warning`` explains any that are missing."""
 
     made: Iterable[OutgoingFile]
     trouble: str = ""
@@ -57,9 +57,9 @@ class UploadOutcome(StrEnum):
 class DeliveryMessages:
     """The messages that accompany a file delivery, as escaped mrkdwn.
 
-    ``coming`` is shown where the request was made, as is ``nowhere`` if no direct
-    message can be sent. The direct message first shows ``making``, then either the
-    upload's outcome or ``not_made`` with the reason.
+    ``started`` is shown where the request was made, as is ``unreachable`` if no direct
+    message can be sent. The direct message first shows ``progress``, then either the
+    upload's outcome or ``error_prefix`` with the reason.
     """
 
     coming: str = ""
@@ -79,9 +79,9 @@ class DeliveryMessages:
         }
         return paragraph(f"{messages[upload]}\n{mrkdwn(trouble)}".strip())
 
-    def failed(self, sentence: str) -> Post:
+    def failed(self, reason: str) -> Post:
         """Return the message that explains why the files could not be created."""
-        return paragraph(f"{self.not_made} {mrkdwn(sentence)}".lstrip())
+        return paragraph(f"{self.not_made} {mrkdwn(reason)}".lstrip())
 
 
 def to_csv(*rows: Iterable[Any], separator: str = ",") -> bytes:

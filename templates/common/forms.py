@@ -87,9 +87,9 @@ class ModalState:
     @classmethod
     def _letters(cls) -> dict[str, str]:
         return {
-            each.name: annotation.letter
-            for each in fields(cls)
-            for annotation in get_args(each.type)
+            state_field.name: annotation.letter
+            for state_field in fields(cls)
+            for annotation in get_args(state_field.type)
             if isinstance(annotation, StateKey)
         }
 
@@ -114,14 +114,14 @@ class RecordModalState(ModalState):
 
 def modal(
     callback_id: str,
-    about: ModalState | Mapping[str, Any],
+    state: ModalState | Mapping[str, Any],
     *content: Content,
     title: str,
     submit: str = "Save",
     close: str = "Cancel",
 ) -> View:
-    """Return a modal form that carries ``about`` in its metadata."""
-    meta = about.meta() if isinstance(about, ModalState) else about
+    """Return a modal form that carries ``state`` in its metadata."""
+    meta = state.meta() if isinstance(state, ModalState) else state
     return View(
         type="modal",
         callback_id=callback_id,
@@ -144,27 +144,27 @@ def unpack_metadata(view: Mapping[str, Any]) -> dict[str, Any]:
     return meta
 
 
-def to_short_keys(about: Any, letters: Mapping[str, str]) -> dict[str, Any]:
+def to_short_keys(state: Any, letters: Mapping[str, str]) -> dict[str, Any]:
     """Return an object's attributes under their short metadata keys."""
-    return {letter: getattr(about, name) for name, letter in letters.items()}
+    return {letter: getattr(state, name) for name, letter in letters.items()}
 
 
 def read_values(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the form's values by field name, including hidden prefilled ones."""
     values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    typed: dict[str, Any] = {
+    states: dict[str, Any] = {
         name: next(iter(state.values()), {}) for name, state in values.items()
     }
     filled: dict[str, Any] = unpack_metadata(view).get(FILLED) or {}
-    return filled | {name: read_state(state) for name, state in typed.items()}
+    return filled | {name: read_state(state) for name, state in states.items()}
 
 
 def read_selected_label(view: Mapping[str, Any], name: str) -> str:
     """Return the label of the option selected in a menu."""
     values: Mapping[str, Any] = view.get("state", {}).get("values", {})
     state: Mapping[str, Any] = next(iter(values.get(name, {}).values()), {})
-    chosen = state.get("selected_option")
-    return str(chosen["text"]["text"]) if chosen else ""
+    selected = state.get("selected_option")
+    return str(selected["text"]["text"]) if selected else ""
 
 
 def field(
@@ -204,19 +204,19 @@ def text(
 def menu(
     name: str,
     label: str,
-    words: OptionLabels | OptionGroups,
-    chosen: str | None,
+    labels: OptionLabels | OptionGroups,
+    selected: str | None,
     *,
     placeholder: str | None = SEARCH_PLACEHOLDER,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a select menu; the current value is offered even if it is unlisted."""
-    groups = grouped(words, [chosen] if chosen else [])
+    groups = grouped(labels, [selected] if selected else [])
     element = StaticSelectElement(
         action_id=VALUE,
         placeholder=placeholder,
         **option_arguments(groups),
-        initial_option=selected_option(groups, chosen),
+        initial_option=selected_option(groups, selected),
     )
     return field(name, label, element, **more)
 
@@ -224,19 +224,19 @@ def menu(
 def multi_select(
     name: str,
     label: str,
-    words: OptionLabels | OptionGroups,
-    chosen: Iterable[str],
+    labels: OptionLabels | OptionGroups,
+    selected: Iterable[str],
     *,
     placeholder: str | None = SEARCH_PLACEHOLDER,
     most: int | None = None,
     **more: Unpack[InputOptions],
 ) -> list[InputBlock]:
     """Return a multi-select menu, or no blocks if there are no options."""
-    chosen = tuple(chosen)
-    if not words and not chosen:
+    selected = tuple(selected)
+    if not labels and not selected:
         return []  # Slack rejects a menu without options
-    groups = grouped(words, chosen)
-    options = [selected_option(groups, each) for each in chosen]
+    groups = grouped(labels, selected)
+    options = [selected_option(groups, value) for value in selected]
     element = StaticMultiSelectElement(
         action_id=VALUE,
         placeholder=placeholder,
@@ -250,18 +250,18 @@ def multi_select(
 def radios(
     name: str,
     label: str,
-    words: OptionLabels,
-    chosen: str | None,
+    labels: OptionLabels,
+    selected: str | None,
     *,
     meaning: OptionLabels = NO_LABELS,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
-    """Return radio buttons, with descriptions from ``meaning``."""
-    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
+    """Return radio buttons, optionally with a description for each."""
+    options = {slug: option(slug, text, meaning) for slug, text in labels.items()}
     element = RadioButtonsElement(
         action_id=VALUE,
         options=list(options.values()),
-        initial_option=options.get(chosen or ""),
+        initial_option=options.get(selected or ""),
     )
     return field(name, label, element, **more)
 
@@ -269,18 +269,18 @@ def radios(
 def checkboxes(
     name: str,
     label: str,
-    words: OptionLabels,
+    labels: OptionLabels,
     ticked: Collection[str],
     *,
     meaning: OptionLabels = NO_LABELS,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a group of checkboxes."""
-    options = {slug: option(slug, text, meaning) for slug, text in words.items()}
+    options = {slug: option(slug, text, meaning) for slug, text in labels.items()}
     element = CheckboxesElement(
         action_id=VALUE,
         options=list(options.values()),
-        initial_options=[options[slug] for slug in words if slug in ticked] or None,
+        initial_options=[options[slug] for slug in labels if slug in ticked] or None,
     )
     return field(name, label, element, **more)
 
@@ -340,13 +340,13 @@ def user_select(
 def date_picker(
     name: str,
     label: str,
-    chosen: date | str | None,
+    value: date | str | None,
     *,
     action_id: str = VALUE,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a date picker."""
-    initial = str(chosen) if chosen else None
+    initial = str(value) if value else None
     element = DatePickerElement(action_id=action_id, initial_date=initial)
     return field(name, label, element, **more)
 
@@ -354,13 +354,13 @@ def date_picker(
 def time_picker(
     name: str,
     label: str,
-    chosen: str | None,
+    value: str | None,
     *,
     action_id: str = VALUE,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a time picker."""
-    element = TimePickerElement(action_id=action_id, initial_time=chosen or None)
+    element = TimePickerElement(action_id=action_id, initial_time=value or None)
     return field(name, label, element, **more)
 
 

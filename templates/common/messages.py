@@ -108,17 +108,14 @@ class Confirm(NamedTuple):
 def button(
     text: str,
     action_id: str,
-    *carried: object,
+    *parts: object,
     sure: Confirm | None = None,
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button whose value is ``carried`` joined with colons.
-
-    ``sure`` adds a confirmation dialog.
-    """
-    confirm, value = None, ":".join(map(str, carried)) or None
+    """Return a button whose value is ``parts`` joined with colons."""
+    dialog, value = None, ":".join(map(str, parts)) or None
     if sure is not None:
-        confirm = ConfirmObject(
+        dialog = ConfirmObject(
             title=sure.title,
             text=sure.text,
             confirm=sure.yes,
@@ -126,7 +123,7 @@ def button(
             style="danger" if sure.is_danger else None,
         )
     return ButtonElement(
-        text=text, action_id=action_id, value=value, confirm=confirm, style=style
+        text=text, action_id=action_id, value=value, confirm=dialog, style=style
     )
 
 
@@ -137,11 +134,11 @@ def row(*buttons: ButtonElement, block_id: str | None = None) -> list[Block]:
 
 
 def section(
-    text: str, beside: BlockElement | None = None, *, block_id: str | None = None
+    text: str, accessory: BlockElement | None = None, *, block_id: str | None = None
 ) -> SectionBlock:
     """Return a section in which Slack does not auto-detect links or mentions."""
     markdown = MarkdownTextObject(text=truncate(text, SECTION_LIMIT), verbatim=True)
-    return SectionBlock(block_id=block_id, text=markdown, accessory=beside)
+    return SectionBlock(block_id=block_id, text=markdown, accessory=accessory)
 
 
 def blocks_of(*content: Content) -> list[Block]:
@@ -151,21 +148,21 @@ def blocks_of(*content: Content) -> list[Block]:
     """
     blocks: list[Block] = []
     buttons: list[ButtonElement] = []
-    for each in _flatten(content):
-        if isinstance(each, ButtonElement):
-            buttons.append(each)
+    for item in _flatten(content):
+        if isinstance(item, ButtonElement):
+            buttons.append(item)
         else:
-            blocks += [*row(*buttons), section(each) if isinstance(each, str) else each]
+            blocks += [*row(*buttons), section(item) if isinstance(item, str) else item]
             buttons = []
     return blocks + row(*buttons)
 
 
 def _flatten(content: Iterable[Content]) -> Iterator[str | Block | ButtonElement]:
-    for each in content:
-        if isinstance(each, str | Block | ButtonElement):
-            yield from [each] if each else []
-        elif each is not None:
-            yield from _flatten(each)
+    for item in content:
+        if isinstance(item, str | Block | ButtonElement):
+            yield from [item] if item else []
+        elif item is not None:
+            yield from _flatten(item)
 
 
 def pack_lines(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
@@ -186,11 +183,11 @@ def fallback_text(*lines: str, limit: int = 3500) -> str:
 
 
 def truncate_list(
-    lines: Sequence[str], most: int, more: str = "and {} more"
+    lines: Sequence[str], limit: int, more: str = "and {} more"
 ) -> list[str]:
-    """Return the first ``most`` lines, followed by a count of the rest."""
-    remainder = [more.format(len(lines) - most)] if len(lines) > most else []
-    return [*lines[:most], *remainder]
+    """Return the first ``limit`` lines, followed by a count of the rest."""
+    remainder = [more.format(len(lines) - limit)] if len(lines) > limit else []
+    return [*lines[:limit], *remainder]
 
 
 def paragraph(text: str, *buttons: ButtonElement) -> Post:

@@ -114,36 +114,36 @@ _MOST_LINES = 5
 
 def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -> Post:
     """Notify the chair of undelivered messages, with the reason and a remedy."""
-    why, remedy = _explain(reason, to=_describe_recipient(message.recipient))
+    cause, remedy = _explain(reason, to=_describe_recipient(message.recipient))
     if not more:
         return sentence(
-            f"A {_describe_message(message)} couldn't be delivered: {why}. {remedy}"
+            f"A {_describe_message(message)} couldn't be delivered: {cause}. {remedy}"
         )
-    counted = Counter(_describe_message(each) for each in (message, *more))
+    counts = Counter(_describe_message(failed) for failed in (message, *more))
     lines = [
-        f"{count} {what.removeprefix('message ')}"
-        for what, count in counted.most_common(_MOST_LINES)
+        f"{count} {description.removeprefix('message ')}"
+        for description, count in counts.most_common(_MOST_LINES)
     ]
-    if len(counted) > _MOST_LINES:
+    if len(counts) > _MOST_LINES:
         lines.append("and others; /sig status lists the most recent")
-    summary = f"{len(more) + 1} messages couldn't be delivered: {why}. {remedy}"
+    summary = f"{len(more) + 1} messages couldn't be delivered: {cause}. {remedy}"
     return sentence("\n• ".join([summary, *lines]))
 
 
-def outage(away: Downtime) -> Post:
+def outage(downtime: Downtime) -> Post:
     """Notify a chair of an outage and its effect on messages."""
-    since, until = reader_time(away.since), reader_time(away.until)
+    since, until = reader_time(downtime.since), reader_time(downtime.until)
     lines = [
-        f"Sorry, I was unavailable to {mrkdwn(away.group)}",
+        f"Sorry, I was unavailable to {mrkdwn(downtime.group)}",
         (
             f"from {since} until {until}. Anyone who got an error during that time "
             "can try again now."
         ),
     ]
-    if away.late:
-        lines.append(f"I sent {count(away.late, 'message')} late.")
-    if away.missed:
-        lines.append(f"I skipped {count(away.missed, 'out-of-date message')}.")
+    if downtime.late:
+        lines.append(f"I sent {count(downtime.late, 'message')} late.")
+    if downtime.missed:
+        lines.append(f"I skipped {count(downtime.missed, 'out-of-date message')}.")
     lines.append("If this happens often, please tell your Convenor administrator.")
     return paragraph(" ".join(lines))
 
@@ -163,14 +163,14 @@ def backup_failed(last_good: datetime | None) -> Post:
 
 def paper_upload_failed(reason: str) -> str:
     """Explain why the paper could not be uploaded, and how to fix it."""
-    why, remedy = _explain(reason)
-    return f"I can't post the white paper in the group's channel: {why}. {remedy}"
+    cause, remedy = _explain(reason)
+    return f"I can't post the white paper in the group's channel: {cause}. {remedy}"
 
 
 def _describe_message(message: OutboxMessage) -> str:
     topic = _TOPICS.get(message.kind.partition("_")[0])
-    about = f"message {topic}" if topic else "message"
-    return f"{about} to {_describe_recipient(message.recipient)}"
+    subject = f"message {topic}" if topic else "message"
+    return f"{subject} to {_describe_recipient(message.recipient)}"
 
 
 def _explain(reason: str, *, to: str = "") -> tuple[str, str]:
@@ -185,10 +185,10 @@ def _explain(reason: str, *, to: str = "") -> tuple[str, str]:
 
 def _describe_recipient(recipient: str) -> str:
     """Describe a recipient; file and email recipients have a scheme prefix."""
-    scheme, _, place = recipient.rpartition(":")
+    scheme, _, address = recipient.rpartition(":")
     if scheme == "mail":
         return _BY_MAIL
-    return "the channel" if place[0] in "CG" else "a member"
+    return "the channel" if address[0] in "CG" else "a member"
 
 
 def marked_late(post: Post, *, late: bool) -> Post:

@@ -18,18 +18,18 @@ _LABEL_LIMIT = 75
 
 
 def europe_first(
-    words: OptionLabels, europe: Collection[str], what: str, *, is_coded: bool = False
+    names: OptionLabels, europe: Collection[str], noun: str, *, is_coded: bool = False
 ) -> OptionGroups:
     """Group codes into European ones and two halves of the rest."""
     labels = {
-        code: f"{code} {label}" if is_coded else label for code, label in words.items()
+        code: f"{code} {label}" if is_coded else label for code, label in names.items()
     }
     others = sorted(labels.keys() - set(europe), key=labels.__getitem__)
     middle = len(others) // 2
     parts = {
-        f"European {what.lower()}": europe,
-        f"Other {what.lower()}": others[:middle],
-        f"More {what.lower()}": others[middle:],
+        f"European {noun.lower()}": europe,
+        f"Other {noun.lower()}": others[:middle],
+        f"More {noun.lower()}": others[middle:],
     }
     return {name: {code: labels[code] for code in part} for name, part in parts.items()}
 
@@ -42,17 +42,17 @@ LANGUAGES_BY_REGION = europe_first(LANGUAGES, EUROPEAN, "Languages")
 
 
 def grouped(
-    words: OptionLabels | OptionGroups, chosen: Collection[str] = ()
+    labels: OptionLabels | OptionGroups, selected: Collection[str] = ()
 ) -> dict[str, OptionLabels]:
     """Split options into groups of at most 100, which is Slack's limit.
 
     Selected values are included even if unlisted. A group is unnamed only when it is
     the only group.
     """
-    named = {key: part for key, part in words.items() if not isinstance(part, str)}
-    flat = {key: label for key, label in words.items() if isinstance(label, str)}
-    listed = {slug for part in named.values() for slug in part} | flat.keys()
-    flat |= {each: each for each in chosen if each not in listed}
+    named = {key: part for key, part in labels.items() if not isinstance(part, str)}
+    flat = {key: label for key, label in labels.items() if isinstance(label, str)}
+    values = {slug for part in named.values() for slug in part} | flat.keys()
+    flat |= {value: value for value in selected if value not in values}
     groups: dict[str, OptionLabels] = {}
     for name, part in (*named.items(), ("", flat)):
         entries = list(part.items())
@@ -67,8 +67,8 @@ def grouped(
 def option_arguments(groups: OptionGroups) -> dict[str, Any]:
     """Return a menu's ``options``, or ``option_groups`` if the groups are named."""
     parts = {
-        name: [option(*entry) for entry in words.items()]
-        for name, words in groups.items()
+        name: [option(*entry) for entry in labels.items()]
+        for name, labels in groups.items()
     }
     if "" in parts:
         return {"options": parts[""]}
@@ -78,19 +78,19 @@ def option_arguments(groups: OptionGroups) -> dict[str, Any]:
     return {"option_groups": option_groups}
 
 
-def selected_option(groups: OptionGroups, chosen: str | None) -> Option | None:
+def selected_option(groups: OptionGroups, selected: str | None) -> Option | None:
     """Return the selected option, if any."""
-    for words in groups.values():
-        if chosen is not None and chosen in words:
-            return option(chosen, words[chosen])
+    for labels in groups.values():
+        if selected is not None and selected in labels:
+            return option(selected, labels[selected])
     return None
 
 
-def option(slug: str, word: str, meaning: OptionLabels = NO_LABELS) -> Option:
-    """Return an option, with its description from ``meaning`` if there is one."""
-    description = meaning.get(slug)
+def option(slug: str, label: str, descriptions: OptionLabels = NO_LABELS) -> Option:
+    """Return an option, with its description if there is one."""
+    description = descriptions.get(slug)
     return Option(
         value=str(slug),
-        label=plain(word, _LABEL_LIMIT),
+        label=plain(label, _LABEL_LIMIT),
         description=plain(description, _LABEL_LIMIT) if description else None,
     )

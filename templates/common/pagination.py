@@ -62,7 +62,7 @@ def paging_buttons(
         targets.append((names[0], before, max(0, first - size)))
     if first + size < total:
         targets.append((names[1], after, first + size))
-    return [button(text, action, value(at)) for text, action, at in targets]
+    return [button(text, action, value(offset)) for text, action, offset in targets]
 
 
 def paging_action_ids(feature: str) -> tuple[str, str]:

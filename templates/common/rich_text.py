@@ -50,7 +50,7 @@ def rich_blocks(text: str) -> list[RichTextBlock]:
     elements: list[dict[str, Any]] = []
     remaining = _BLOCK_LIMIT
     for element in rich_text.to_slack(from_markdown(text))["elements"]:
-        length = sum(len(each) for each in _texts(element))
+        length = sum(len(piece) for piece in _texts(element))
         if elements and length > remaining:
             blocks.append(RichTextBlock(elements=elements))
             elements, remaining = [], _BLOCK_LIMIT
@@ -64,8 +64,8 @@ def _texts(element: Any) -> Iterator[str]:
         yield str(element.get("text") or "")
         yield from _texts(element.get("elements"))
     elif isinstance(element, list):
-        for each in element:
-            yield from _texts(each)
+        for child in element:
+            yield from _texts(child)
 
 
 def _separators(document: RichDocument) -> Iterator[str]:
@@ -82,7 +82,9 @@ def _separators(document: RichDocument) -> Iterator[str]:
         )
         continues_list = sibling and (sibling.number is None) == (block.number is None)
         yield "\n" if opens_sublist or continues_list else "\n\n" if index else ""
-        above = {level: it for level, it in above.items() if level < block.level}
+        above = {
+            level: parent for level, parent in above.items() if level < block.level
+        }
         above[block.level] = block
 
 
@@ -129,8 +131,8 @@ def _span(span: TextSpan, *, is_apart: bool) -> str:
     head, _, tail = span.text.partition(core)
     rendered: str = markdown_inline(core)
     if span.url is not None:
-        address = safe_url(span.url)
-        rendered = f"[{rendered}](<{address}>)" if address else rendered
+        url = safe_url(span.url)
+        rendered = f"[{rendered}](<{url}>)" if url else rendered
     if is_apart and _WORD_EDGES.fullmatch(span.text):
         markers = "*" * (2 * span.bold + span.italic)
         rendered = f"{markers}{rendered}{markers}"

@@ -90,7 +90,9 @@ def truncate_bytes(text: str, limit: int) -> str:
         return text
     prefix = _safe_prefix(text, limit - len(ELLIPSIS.encode()), "utf-8")
     ends = range(len(prefix), max(0, len(prefix) - _LONGEST_WORD), -1)
-    word_ends = (at for at in ends if text[at].isspace() and _may_cut(text, at))
+    word_ends = (
+        index for index in ends if text[index].isspace() and _may_cut(text, index)
+    )
     return text[: next(word_ends, len(prefix))].rstrip() + ELLIPSIS
 
 
@@ -132,19 +134,19 @@ _ZERO_WIDTH_JOINER = "\u200d"
 _FLAG_LETTERS = re.compile("[\U0001f1e6-\U0001f1ff]*$")
 
 
-def _may_cut(text: str, at: int) -> bool:
-    after = text[at]
-    if text[at - 1] == _ZERO_WIDTH_JOINER or _is_modifier(after):
+def _may_cut(text: str, index: int) -> bool:
+    after = text[index]
+    if text[index - 1] == _ZERO_WIDTH_JOINER or _is_modifier(after):
         return False
     if "\U0001f1e6" <= after <= "\U0001f1ff":
-        letters = _FLAG_LETTERS.search(text[:at])
+        letters = _FLAG_LETTERS.search(text[:index])
         return len(letters[0]) % 2 == 0 if letters else True
-    opened = text.rfind("<", 0, at)
-    if opened > text.rfind(">", 0, at) and _MARKUP.match(text, opened):
+    opened = text.rfind("<", 0, index)
+    if opened > text.rfind(">", 0, index) and _MARKUP.match(text, opened):
         return False
-    start = text.rfind("&", max(0, at - _LONGEST_ENTITY), at)
+    start = text.rfind("&", max(0, index - _LONGEST_ENTITY), index)
     entity = _ENTITY.match(text, start) if start >= 0 else None
-    return entity is None or entity.end() <= at
+    return entity is None or entity.end() <= index
 
 
 def _is_modifier(character: str) -> bool:
@@ -221,8 +223,8 @@ def _reference(match: re.Match[str]) -> str:
 
 def markdown_link(url: str) -> Markdown:
     """Return a URL as a Markdown autolink, or as plain text if it is unsafe."""
-    address = safe_url(url)
-    return Markdown(f"<{address}>") if address else markdown_inline(url)
+    target = safe_url(url)
+    return Markdown(f"<{target}>") if target else markdown_inline(url)
 
 
 # --- Addresses, YAML, anchors -------------------------------------------------------
@@ -254,7 +256,7 @@ def safe_url(url: str) -> str:
     if not is_safe:
         return ""
     return _ENTITY_LIKE.sub(
-        r"\1%3B", _UNSAFE_IN_ADDRESS.sub(lambda sign: quote(sign[0]), url)
+        r"\1%3B", _UNSAFE_IN_ADDRESS.sub(lambda match: quote(match[0]), url)
     )
 
 
@@ -265,7 +267,7 @@ _NOT_IN_YAML = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 def yaml_string(text: str) -> str:
     """Return ``text`` as a YAML scalar: a JSON string on one line."""
     quoted = json.dumps(normalise(text), ensure_ascii=False)
-    return _NOT_IN_YAML.sub(lambda sign: f"\\u{ord(sign[0]):04x}", quoted)
+    return _NOT_IN_YAML.sub(lambda match: f"\\u{ord(match[0]):04x}", quoted)
 
 
 # European letters that do not decompose into ASCII.

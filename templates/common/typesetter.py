@@ -137,8 +137,8 @@ class GlyphReplacer:
         """Return the replacements, most frequent first."""
         by_frequency = sorted(self.counts.items(), key=lambda item: (-item[1], item[0]))
         return tuple(
-            Replacement(each, transliterate(each), count)
-            for each, count in by_frequency
+            Replacement(character, transliterate(character), count)
+            for character, count in by_frequency
         )
 
 

@@ -19,11 +19,11 @@ class AttachedFile(NamedTuple):
 
 
 def file_input(
-    name: str, label: str, endings: Sequence[str], **more: Unpack[InputOptions]
+    name: str, label: str, extensions: Sequence[str], **more: Unpack[InputOptions]
 ) -> InputBlock:
     """Return an input for a single file."""
     element = FileInputElement(
-        action_id=forms.VALUE, filetypes=list(endings), max_files=1
+        action_id=forms.VALUE, filetypes=list(extensions), max_files=1
     )
     return forms.field(name, label, element, **more)
 

@@ -20,15 +20,15 @@ def server():
 @pytest.fixture
 def slack(server):
     """The Slack server shared by this folder's tests, reset for each test."""
-    space = server.workspace
-    with space.change():
-        space.channels.clear()
-        space.published.clear()
+    workspace = server.workspace
+    with workspace.change():
+        workspace.channels.clear()
+        workspace.published.clear()
     server.calls.clear()
     server.faults.clear()
     server.installation.methods_off.clear()
     for channel in (CHANNEL, "COTHER"):
-        space.add_channel(id=channel, name=channel.lower(), members=["UCHAIR"])
+        workspace.add_channel(id=channel, name=channel.lower(), members=["UCHAIR"])
     return server
 
 

@@ -13,9 +13,7 @@ from support.setup_forms import told
 SORRY = "I was unavailable"
 
 
-def test_the_chair_hears_what_became_of_what_was_due(
-    slack, database, worker, practice, clock
-):
+def test_chair_gets_outage_summary(slack, database, worker, practice, clock):
     heartbeat.beat(database, clock(), is_ready=True)
     enqueue(database, practice, recipient=CHANNEL)
     enqueue(
@@ -32,14 +30,12 @@ def test_the_chair_hears_what_became_of_what_was_due(
 
     worker.deliver_due()
 
-    (said,) = told(slack.person("UCHAIR"), SORRY)
-    assert "I sent 1 message late. I skipped 1 out-of-date message" in said
+    (notice,) = told(slack.person("UCHAIR"), SORRY)
+    assert "I sent 1 message late. I skipped 1 out-of-date message" in notice
 
 
 @pytest.mark.usefixtures("practice")
-def test_a_restart_or_one_deaf_process_of_two_is_no_news(
-    slack, database, worker, clock
-):
+def test_brief_or_partial_outage_is_not_reported(slack, database, worker, clock):
     for _ in range(5):
         clock.later(minutes=9)
         heartbeat.beat(database, clock(), is_ready=False)

@@ -19,44 +19,54 @@ PEOPLE = ("UNEED", "UHAS")
 
 @pytest.fixture
 def slack(slack):
-    """Slack, with two people who do not know each other."""
-    space = slack.workspace
+    """Slack with two more users and the scopes for group messages."""
+    workspace = slack.workspace
     for user in PEOPLE:
-        space.add_user(id=user)
+        workspace.add_user(id=user)
     slack.installation.scopes |= {"mpim:write", "mpim:history"}
     return slack
 
 
 @pytest.fixture
-def agreed(database, clock, worker):
-    """Two people who both said yes to being introduced; the ids of who and what."""
+def accepted(database, clock, worker):
+    """An introduction that both accepted: group id, introduction id, person ids."""
     sig, one, other = two_clusters(database)
-    needs = a_caller(database, sig, Role.MEMBER, "UNEED", cluster_id=one)
-    has = a_caller(database, sig, Role.MEMBER, "UHAS", cluster_id=other)
+    seeker = a_caller(database, sig, Role.MEMBER, "UNEED", cluster_id=one)
+    provider = a_caller(database, sig, Role.MEMBER, "UHAS", cluster_id=other)
     a_caller(database, sig, Role.CHAIR, "UCHAIR")
-    for who, kind in ((needs, OfferKind.NEED), (has, OfferKind.OFFER)):
+    for caller, kind in ((seeker, OfferKind.NEED), (provider, OfferKind.OFFER)):
         matching.state(
             database,
             clock,
-            caller=who,
+            caller=caller,
             nonce=kind,
             statement=a_statement(kind=kind, text="Test <beds> & @channel"),
         )
-    (match,) = matching.matches(database, clock, caller=needs)
+    (match,) = matching.matches(database, clock, caller=seeker)
     need_id, offer_id = match.pair.need.id, match.pair.offer.id
-    matching.propose(database, clock, caller=has, need_id=need_id, offer_id=offer_id)
+    matching.propose(
+        database, clock, caller=provider, need_id=need_id, offer_id=offer_id
+    )
     worker.deliver_due()
     with database.read() as session:
-        (known,) = matching_rows.introductions(session, sig.id).values()
-    for who in (needs, has):
-        matching.answer(database, clock, caller=who, introduction_id=known.id, yes=True)
-    return sig.id, known.id, {"UNEED": needs.person.id, "UHAS": has.person.id}
+        (introduction,) = matching_rows.introductions(session, sig.id).values()
+    for caller in (seeker, provider):
+        matching.answer(
+            database, clock, caller=caller, introduction_id=introduction.id, yes=True
+        )
+    return (
+        sig.id,
+        introduction.id,
+        {"UNEED": seeker.person.id, "UHAS": provider.person.id},
+    )
 
 
 def together(slack):
-    """Return the messages of the conversation of the two, as each sees it."""
-    found = [c for c in slack.workspace.channels.values() if c.is_mpim]
-    return [message for c in found for message in slack.person("UNEED").messages(c.id)]
+    """Return the messages in the pair's group conversation."""
+    channels = [c for c in slack.workspace.channels.values() if c.is_mpim]
+    return [
+        message for c in channels for message in slack.person("UNEED").messages(c.id)
+    ]
 
 
 def told(slack, user, words):
@@ -67,35 +77,37 @@ def of_introduction(database, introduction_id):
     return state(database, f"introduction:{introduction_id}:together")
 
 
-def test_both_get_one_message_that_names_them(slack, database, worker, agreed):
+def test_introduction_is_posted_once_and_mentions_both(
+    slack, database, worker, accepted
+):
     worker.deliver_due()
     worker.deliver_due()
 
     (message,) = together(slack)
-    shown = message.blocks[0]["text"]["text"]
-    assert "<@UNEED>" in shown
-    assert "<@UHAS>" in shown
-    assert "Test &lt;beds&gt; &amp; @\u200bchannel" in shown
-    assert of_introduction(database, agreed[1]) is MessageState.SENT
+    text = message.blocks[0]["text"]["text"]
+    assert "<@UNEED>" in text
+    assert "<@UHAS>" in text
+    assert "Test &lt;beds&gt; &amp; @\u200bchannel" in text
+    assert of_introduction(database, accepted[1]) is MessageState.SENT
     assert told(slack, "UNEED", "You both agreed")
 
 
-def test_a_lost_answer_is_looked_up_in_their_conversation(
-    slack, database, worker, agreed, clock
+def test_lost_response_is_looked_up_in_conversation(
+    slack, database, worker, accepted, clock
 ):
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    assert of_introduction(database, agreed[1]) is MessageState.CLAIMED
+    assert of_introduction(database, accepted[1]) is MessageState.CLAIMED
     clock.moment += timedelta(seconds=61)
     a_worker(slack, database, clock, "second").deliver_due()
 
     assert len(together(slack)) == 1
-    assert of_introduction(database, agreed[1]) is MessageState.SENT
+    assert of_introduction(database, accepted[1]) is MessageState.SENT
 
 
 @pytest.mark.parametrize("method", ["conversations.open", "chat.postMessage"])
-def test_what_never_arrived_is_posted_after_the_look_up(slack, worker, agreed, method):
+def test_failed_post_is_retried_after_lookup(slack, worker, accepted, method):
     slack.faults.server_error(method=method)
 
     worker.deliver_due()
@@ -106,20 +118,18 @@ def test_what_never_arrived_is_posted_after_the_look_up(slack, worker, agreed, m
     assert len(together(slack)) == 1
 
 
-def test_a_busy_slack_is_waited_for(slack, database, worker, agreed, clock):
+def test_rate_limited_open_is_retried(slack, database, worker, accepted, clock):
     slack.faults.rate_limit(retry_after=30, method="conversations.open")
 
     worker.deliver_due()
-    assert of_introduction(database, agreed[1]) is MessageState.PENDING
+    assert of_introduction(database, accepted[1]) is MessageState.PENDING
     clock.moment += timedelta(seconds=31)
     worker.deliver_due()
 
     assert len(together(slack)) == 1
 
 
-def test_without_the_scope_each_is_told_the_other_directly(
-    slack, database, worker, agreed
-):
+def test_missing_scope_falls_back_to_direct_messages(slack, database, worker, accepted):
     slack.installation.scopes.discard("mpim:write")
 
     worker.deliver_due()
@@ -128,12 +138,12 @@ def test_without_the_scope_each_is_told_the_other_directly(
     assert together(slack) == []
     assert len(told(slack, "UNEED", "<@UHAS>")) == 1
     assert len(told(slack, "UHAS", "<@UNEED>")) == 1
-    assert of_introduction(database, agreed[1]) is MessageState.CANCELLED
+    assert of_introduction(database, accepted[1]) is MessageState.CANCELLED
     assert slack.person("UCHAIR").direct_messages() == []
 
 
-def test_where_the_look_up_is_not_allowed_the_message_is_not_repeated(
-    slack, database, worker, agreed, clock
+def test_post_is_not_repeated_without_history_scope(
+    slack, database, worker, accepted, clock
 ):
     slack.installation.scopes.discard("mpim:history")
     slack.faults.lose_answer(method="chat.postMessage")
@@ -146,7 +156,7 @@ def test_where_the_look_up_is_not_allowed_the_message_is_not_repeated(
     assert len(told(slack, "UNEED", "<@UHAS>")) == 1
 
 
-def test_a_deactivated_account_is_said(slack, database, worker, agreed):
+def test_deactivated_account_is_reported(slack, database, worker, accepted):
     slack.workspace.users["UHAS"].deleted = True
 
     worker.deliver_due()
@@ -156,8 +166,8 @@ def test_a_deactivated_account_is_said(slack, database, worker, agreed):
     assert together(slack) == []
 
 
-def test_who_left_before_it_was_sent_is_not_named(slack, database, worker, agreed):
-    sig_id, _, people = agreed
+def test_member_who_left_is_not_named(slack, database, worker, accepted):
+    sig_id, _, people = accepted
     with database.begin() as session:
         remove_membership(session, sig_id, people["UHAS"])
 
@@ -170,8 +180,8 @@ def test_who_left_before_it_was_sent_is_not_named(slack, database, worker, agree
     assert told(slack, "UHAS", "You both agreed") == []
 
 
-def test_two_workers_post_it_once(slack, database, worker, agreed, clock):
-    for each in (worker, a_worker(slack, database, clock, "second")):
-        each.deliver_due()
+def test_two_workers_post_once(slack, database, worker, accepted, clock):
+    for sender in (worker, a_worker(slack, database, clock, "second")):
+        sender.deliver_due()
 
     assert len(together(slack)) == 1

@@ -1,4 +1,4 @@
-"""The steps of a tick before delivery; one failure does not block the others."""
+"""The background worker and the periodic jobs that it runs before delivery."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -20,27 +20,27 @@ from support.groups import TEAM
 START = a_meeting().starts_at
 
 
-def done(courier):
-    """Wait until the courier has done what it was asked to do."""
-    courier._pool.submit(lambda: None).result()
+def done(worker):
+    """Wait until the worker has finished its queued rounds."""
+    worker._pool.submit(lambda: None).result()
 
 
-def test_only_a_tick_plans_and_every_wake_delivers():
+def test_tick_plans_and_delivers_but_wake_only_delivers():
     seen = []
-    courier = BackgroundWorker(
+    worker = BackgroundWorker(
         lambda: seen.append("deliver"), lambda: [lambda: seen.append("plan")]
     )
 
-    courier.wake()
-    done(courier)
-    courier.tick()
-    done(courier)
-    courier.close()
+    worker.wake()
+    done(worker)
+    worker.tick()
+    done(worker)
+    worker.close()
 
     assert seen == ["deliver", "plan", "deliver"]
 
 
-def test_what_fails_hinders_nothing_else():
+def test_failing_job_does_not_block_others():
     seen = []
 
     def fail():
@@ -50,27 +50,27 @@ def test_what_fails_hinders_nothing_else():
     def busy():
         raise NotSavedError("busy")
 
-    courier = BackgroundWorker(
+    worker = BackgroundWorker(
         lambda: seen.append("deliver"), lambda: [fail, busy, lambda: seen.append("on")]
     )
-    courier.tick()
-    done(courier)
-    courier.close()
+    worker.tick()
+    done(worker)
+    worker.close()
 
     assert seen == ["failed", "on", "deliver"]
 
 
-def test_upkeep_waits_a_while_but_not_when_the_clock_was_set_back(sqlite_database):
+def test_periodic_jobs_wait_for_interval_unless_clock_goes_back(sqlite_database):
     moments = [START, START + timedelta(seconds=29), START - timedelta(hours=1)]
     clock = iter(moments)
-    upkeep = PeriodicJobs(sqlite_database, lambda: next(clock))
+    jobs = PeriodicJobs(sqlite_database, lambda: next(clock))
 
-    counted = [len(list(upkeep.when_due())) for _ in moments]
+    counts = [len(list(jobs.when_due())) for _ in moments]
 
-    assert [bool(each) for each in counted] == [True, False, True]
+    assert [bool(count) for count in counts] == [True, False, True]
 
 
-def test_upkeep_plans_for_every_group(database):
+def test_periodic_jobs_cover_every_group(database):
     now = datetime(2026, 11, 1, tzinfo=UTC)
     for number in range(2):
         with database.begin() as session:
@@ -81,30 +81,30 @@ def test_upkeep_plans_for_every_group(database):
     PeriodicJobs(database, lambda: now).run()
 
     with database.begin() as session:
-        found = []
+        messages = []
         while message := outbox.claim(
             session, START - timedelta(days=14), timedelta(60), "w"
         ):
-            found.append((message.kind, message.recipient))
-    assert sorted(found) == [
+            messages.append((message.kind, message.recipient))
+    assert sorted(messages) == [
         (MessageKind.MEETING_REMINDER, "C0"),
         (MessageKind.MEETING_REMINDER, "C1"),
     ]
 
 
-def test_many_groups_take_turns_and_none_is_left_out(sqlite_database, clock):
+def test_groups_are_processed_in_batches(sqlite_database, clock):
     with sqlite_database.begin() as session:
         for number in range(GROUPS_PER_ROUND + 3):
             sig = sigs.add(
                 session, Sig(name="Group", team_id=TEAM, channel_id=f"C{number}")
             )
             meetings.add(session, sig.id, a_meeting())
-    upkeep, planned = PeriodicJobs(sqlite_database, clock), []
+    jobs, planned = PeriodicJobs(sqlite_database, clock), []
 
     for _ in range(2):
         clock.later(minutes=1)
-        for work in upkeep.when_due():
-            work()
+        for task in jobs.when_due():
+            task()
         with sqlite_database.read() as session:
             planned.append(len({*session.exec(select(OutboxRow.sig_id))}))
 

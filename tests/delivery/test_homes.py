@@ -13,7 +13,7 @@ from playground.kit import client_of
 from support.groups import TEAM
 
 
-def test_an_account_of_another_workspace_keeps_its_group(slack, sqlite_database, clock):
+def test_external_account_keeps_its_group_on_refresh(slack, sqlite_database, clock):
     with sqlite_database.begin() as session:
         sig = sigs.add(session, Sig(name="Group", team_id=TEAM, channel_id="CSIG"))
         person = members.add_person(

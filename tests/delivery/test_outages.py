@@ -11,7 +11,7 @@ from bot.domain.group.models import ChannelState, ChannelStatus, SigState
 from bot.jobs.periodic import PeriodicJobs
 from bot.services.group import setup
 from storage.common import outbox
-from storage.group import sigs as sig_rows
+from storage.group import sigs
 
 from support.factories import NOW
 from support.groups import TEAM, enqueue
@@ -34,18 +34,18 @@ def message(database, key="first"):
 
 
 def told(slack):
-    return [each.text for each in slack.person("UCHAIR").direct_messages()]
+    return [dm.text for dm in slack.person("UCHAIR").direct_messages()]
 
 
 def group(database, practice):
     with database.read() as session:
-        return sig_rows.get(session, practice.sig_id)
+        return sigs.get(session, practice.sig_id)
 
 
 def see(database, clock, status):
-    sighting = ChannelState(status=status)
+    channel_state = ChannelState(status=status)
     setup.record_state(
-        database, clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting
+        database, clock, team_id=TEAM, channel_id=CHANNEL, sighting=channel_state
     )
 
 
@@ -59,7 +59,7 @@ def unarchive(slack):
         slack.workspace.channels[CHANNEL].archived = False
 
 
-def test_an_archived_channel_that_nobody_told_of_is_noticed_and_waited_for(
+def test_archived_channel_is_detected_and_messages_wait(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, "first", recipient=CHANNEL)
@@ -83,7 +83,7 @@ def test_an_archived_channel_that_nobody_told_of_is_noticed_and_waited_for(
     assert [text.endswith("(posted late)") for text in posted(slack)] == [True, True]
 
 
-def test_what_is_useless_before_the_channel_is_back_is_missed(
+def test_message_expiring_during_archive_is_missed(
     slack, database, worker, practice, clock
 ):
     soon = NOW + timedelta(minutes=15)
@@ -100,7 +100,7 @@ def test_what_is_useless_before_the_channel_is_back_is_missed(
     assert reason == "the group had no channel"
 
 
-def test_another_archived_channel_is_no_matter_of_the_group(
+def test_other_archived_channel_does_not_archive_group(
     slack, database, worker, practice
 ):
     enqueue(database, practice, recipient="COTHER")
@@ -113,7 +113,7 @@ def test_another_archived_channel_is_no_matter_of_the_group(
     assert "the channel is archived" in told(slack)[0]
 
 
-def test_who_was_asked_to_wait_is_late_by_when_it_was_due(
+def test_rate_limited_message_is_late_from_due_time(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -127,9 +127,7 @@ def test_who_was_asked_to_wait_is_late_by_when_it_was_due(
     assert message(database).due_at == NOW
 
 
-def test_nothing_else_for_a_busy_channel_is_even_tried(
-    slack, database, worker, practice
-):
+def test_rate_limited_channel_is_skipped(slack, database, worker, practice):
     for number in range(20):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
     enqueue(database, practice, "other", recipient="COTHER")
@@ -141,9 +139,7 @@ def test_nothing_else_for_a_busy_channel_is_even_tried(
     assert message(database, "other").state is MessageState.SENT
 
 
-def test_another_process_is_not_told_to_wait_and_asks_itself(
-    slack, database, worker, practice, clock
-):
+def test_retry_time_applies_to_other_workers(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.rate_limit(retry_after=30, method="chat.postMessage")
     worker.deliver_due()
@@ -155,9 +151,7 @@ def test_another_process_is_not_told_to_wait_and_asks_itself(
     assert other.deliver_due() == 0
 
 
-def test_a_message_is_found_though_the_clock_was_ahead(
-    slack, database, worker, practice, clock
-):
+def test_lookup_tolerates_clock_running_ahead(slack, database, worker, practice, clock):
     clock.moment = system_clock() + timedelta(hours=2)
     enqueue(database, practice, recipient=CHANNEL, due_at=clock.moment)
     slack.faults.lose_answer(method="chat.postMessage")
@@ -170,7 +164,7 @@ def test_a_message_is_found_though_the_clock_was_ahead(
     assert message(database).state is MessageState.SENT
 
 
-def test_a_clock_that_goes_back_an_hour_repeats_nothing_and_loses_nothing(
+def test_clock_going_back_causes_no_duplicate_or_loss(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, "first", recipient=CHANNEL)
@@ -187,7 +181,7 @@ def test_a_clock_that_goes_back_an_hour_repeats_nothing_and_loses_nothing(
     assert len(posted(slack)) == 2
 
 
-def test_what_was_found_late_was_not_sent_late(
+def test_late_lookup_records_original_send_time(
     slack, database, worker, practice, clock
 ):
     clock.moment = system_clock()
@@ -203,12 +197,12 @@ def test_what_was_found_late_was_not_sent_late(
     assert sent_at - message(database).due_at < timedelta(minutes=1)
 
 
-# --- other ways than Slack -----------------------------------------------------------
+# --- Carriers ------------------------------------------------------------------------
 
 
 @pytest.fixture
-def carried(database, practice, worker, carriers):
-    """What lets a carrier do something with a message, and tells its state then."""
+def send_by_carrier(database, practice, worker, carriers):
+    """A function that makes a carrier give an outcome, and returns the state."""
 
     def run(outcome):
         def carry(_message):
@@ -234,16 +228,16 @@ def carried(database, practice, worker, carriers):
         (ConnectionError("cut"), MessageState.CLAIMED),
     ],
 )
-def test_what_a_carrier_says_is_what_becomes_of_it(carried, outcome, expected):
-    assert carried(outcome) is expected
+def test_carrier_outcome_sets_message_state(send_by_carrier, outcome, expected):
+    assert send_by_carrier(outcome) is expected
 
 
-def test_what_a_carrier_left_open_comes_again_and_says_so(
-    database, worker, carried, carriers
+def test_carrier_connection_error_is_retried_as_uncertain(
+    database, worker, send_by_carrier, carriers
 ):
-    carried(ConnectionError("cut"))
+    send_by_carrier(ConnectionError("cut"))
     seen = []
-    carriers["mailto"] = lambda found: seen.append(found.is_uncertain) or "sent"
+    carriers["mailto"] = lambda retried: seen.append(retried.is_uncertain) or "sent"
 
     worker.clock.later(seconds=61)
     worker.deliver_due()
@@ -252,7 +246,7 @@ def test_what_a_carrier_left_open_comes_again_and_says_so(
     assert message(database).state is MessageState.SENT
 
 
-def test_an_address_that_nobody_carries_fails(slack, database, practice, worker):
+def test_unknown_address_scheme_fails(slack, database, practice, worker):
     enqueue(database, practice, recipient="pigeon:roof")
 
     worker.deliver_due()

@@ -30,16 +30,16 @@ PASSING = ("internal_error", "fatal_error", "service_unavailable", "request_time
 
 
 def told(slack, user="UCHAIR"):
-    return [each.text for each in slack.person(user).direct_messages()]
+    return [dm.text for dm in slack.person(user).direct_messages()]
 
 
-def tries(slack, method=POST, place=CHANNEL):
+def tries(slack, method=POST, channel=CHANNEL):
     calls = [call for call in slack.calls if call.method == method]
-    return len([call for call in calls if call.args.get("channel") == place])
+    return len([call for call in calls if call.args.get("channel") == channel])
 
 
 def pass_time(worker, *, hours, step=timedelta(minutes=20)):
-    """Deliver again and again, as the clock of the bot does."""
+    """Advance the clock in steps, delivering after each."""
     end = worker.clock() + timedelta(hours=hours)
     while worker.clock() < end:
         worker.clock.moment += step
@@ -52,7 +52,7 @@ def overdue(database):
 
 
 @pytest.mark.parametrize("error", NEVER)
-def test_what_slack_does_not_take_is_tried_once_and_told_once(
+def test_permanent_error_is_tried_and_reported_once(
     slack, database, worker, practice, error
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -68,9 +68,7 @@ def test_what_slack_does_not_take_is_tried_once_and_told_once(
     assert notice.startswith("A message about a practice to the channel couldn't be")
 
 
-def test_an_unknown_refusal_is_told_in_slacks_own_words(
-    slack, database, worker, practice
-):
+def test_unknown_error_code_is_quoted(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse("brand_new_reason", method=POST)
 
@@ -80,9 +78,7 @@ def test_an_unknown_refusal_is_told_in_slacks_own_words(
 
 
 @pytest.mark.parametrize("error", PASSING)
-def test_what_passes_is_tried_again_ever_less_often_and_not_for_ever(
-    slack, database, worker, practice, error
-):
+def test_temporary_error_backs_off_then_fails(slack, database, worker, practice, error):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse(error, times=999, method=POST, channel=CHANNEL)
 
@@ -102,7 +98,9 @@ def test_what_passes_is_tried_again_ever_less_often_and_not_for_ever(
 
 
 @pytest.mark.parametrize("error", [*PASSING, "rate_limited", "ratelimited"])
-def test_what_passed_is_posted_once(slack, database, worker, practice, error):
+def test_message_is_posted_once_after_temporary_error(
+    slack, database, worker, practice, error
+):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse(error, times=3, method=POST)
 
@@ -113,7 +111,9 @@ def test_what_passed_is_posted_once(slack, database, worker, practice, error):
     assert state(database) is MessageState.SENT
 
 
-def test_hours_without_a_connection_cost_no_tries(slack, database, worker, practice):
+def test_connection_failures_do_not_count_as_attempts(
+    slack, database, worker, practice
+):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.lose_answers(1.0)
     worker.deliver_due()
@@ -129,9 +129,7 @@ def test_hours_without_a_connection_cost_no_tries(slack, database, worker, pract
 
 
 @pytest.mark.parametrize("error", OFF)
-def test_while_the_app_is_switched_off_everything_waits(
-    slack, database, worker, practice, error
-):
+def test_messages_wait_while_app_is_disabled(slack, database, worker, practice, error):
     for number in range(5):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
     enqueue(database, practice, "direct", recipient="UMEMBER")
@@ -148,7 +146,7 @@ def test_while_the_app_is_switched_off_everything_waits(
     assert told(slack) == []
 
 
-def test_a_missing_scope_that_posting_does_not_need_is_told(slack, worker, practice):
+def test_missing_optional_scope_is_reported(slack, worker, practice):
     enqueue(worker.db, practice, recipient="UCHAIR,UMEMBER")
     slack.installation.scopes.discard("mpim:write")
 
@@ -159,7 +157,7 @@ def test_a_missing_scope_that_posting_does_not_need_is_told(slack, worker, pract
     assert "a permission is missing" in told(slack)[0]
 
 
-def test_many_failures_of_one_cause_are_told_once(slack, database, worker, practice):
+def test_failures_with_same_cause_share_one_notice(slack, database, worker, practice):
     for number in range(7):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
     slack.faults.refuse("restricted_action", times=99, method=POST, channel=CHANNEL)
@@ -179,7 +177,7 @@ def test_many_failures_of_one_cause_are_told_once(slack, database, worker, pract
     assert told(slack)[1].startswith("A message about a practice to the channel")
 
 
-def test_another_cause_is_told_at_once(slack, database, worker, practice):
+def test_different_cause_gets_own_notice(slack, database, worker, practice):
     enqueue(database, practice, "one", recipient=CHANNEL)
     enqueue(database, practice, "two", recipient=CHANNEL)
     slack.faults.refuse("restricted_action", method=POST)
@@ -190,9 +188,7 @@ def test_another_cause_is_told_at_once(slack, database, worker, practice):
     assert len(told(slack)) == 2
 
 
-def test_a_notice_that_slack_refuses_comes_again_for_a_week(
-    slack, database, worker, practice
-):
+def test_rejected_notice_is_retried_for_week(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse("ekm_access_denied", times=3, method=POST)
 
@@ -204,11 +200,11 @@ def test_a_notice_that_slack_refuses_comes_again_for_a_week(
     enqueue(database, practice, "next", recipient=CHANNEL, due_at=worker.clock())
     slack.faults.refuse("restricted_action", times=999, method=POST)
     pass_time(worker, hours=24 * 20, step=timedelta(hours=12))
-    assert tries(slack, place="UCHAIR") == 3 + 7
+    assert tries(slack, channel="UCHAIR") == 3 + 7
     assert overdue(database) is None
 
 
-def test_everybody_who_leads_is_told(slack, database, worker, practice):
+def test_all_leaders_are_notified(slack, database, worker, practice):
     with database.read() as session:
         sig = sigs.get(session, practice.sig_id)
     a_caller(database, sig, Role.SECRETARIAT, "UMEMBER")
@@ -220,13 +216,11 @@ def test_everybody_who_leads_is_told(slack, database, worker, practice):
     assert len(told(slack)) == len(told(slack, "UMEMBER")) == 1
 
 
-def test_whatever_slack_documents_no_message_is_lost_or_doubled(
-    slack, sqlite_database, clock
-):
+def test_no_documented_error_loses_or_duplicates_message(slack, sqlite_database, clock):
     database, worker = sqlite_database, a_worker(slack, sqlite_database, clock)
     practice = a_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
-    of_the_channel = {"is_archived", "not_in_channel"}
-    errors = [each for each in errors_of(POST) if each not in of_the_channel]
+    channel_errors = {"is_archived", "not_in_channel"}
+    errors = [code for code in errors_of(POST) if code not in channel_errors]
     for error in errors:
         enqueue(database, practice, error, recipient="COTHER", due_at=clock())
         slack.faults.refuse(error, method=POST, channel="COTHER")
@@ -240,12 +234,12 @@ def test_whatever_slack_documents_no_message_is_lost_or_doubled(
     assert len(told(slack)) == states.count(MessageState.FAILED)
 
 
-# --- messages that are changed -------------------------------------------------------
+# --- Updates -------------------------------------------------------------------------
 
 
 @pytest.fixture
 def announced(slack, database, worker, practice):
-    """An announcement that stands in the channel, and a change of it that waits."""
+    """A posted announcement with a pending update."""
     key = f"practice:{practice.id}:submitted:channel"
     enqueue(database, practice, key, recipient=CHANNEL)
     worker.deliver_due()
@@ -255,7 +249,7 @@ def announced(slack, database, worker, practice):
 
 @pytest.mark.usefixtures("announced")
 @pytest.mark.parametrize("error", ["block_mismatch", "edit_window_closed", "unheard"])
-def test_a_change_that_slack_does_not_take_is_told(slack, database, worker, error):
+def test_rejected_update_is_reported(slack, database, worker, error):
     slack.faults.refuse(error, times=99, method="chat.update")
 
     worker.deliver_due()
@@ -268,9 +262,7 @@ def test_a_change_that_slack_does_not_take_is_told(slack, database, worker, erro
 
 
 @pytest.mark.usefixtures("announced")
-def test_a_change_in_an_archived_channel_waits_for_it(
-    slack, database, worker, practice
-):
+def test_update_in_archived_channel_waits(slack, database, worker, practice):
     with slack.workspace.change():
         slack.workspace.channels[CHANNEL].archived = True
 
@@ -283,7 +275,7 @@ def test_a_change_in_an_archived_channel_waits_for_it(
         assert sigs.get(session, practice.sig_id).state is SigState.ARCHIVED
 
 
-# --- people who have left ------------------------------------------------------------
+# --- Deactivated accounts ------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -293,7 +285,7 @@ def test_a_change_in_an_archived_channel_waits_for_it(
         (False, "the Slack account no longer exists"),
     ],
 )
-def test_slack_is_asked_whether_somebody_is_deactivated(
+def test_notice_distinguishes_deactivated_from_missing_user(
     slack, worker, practice, is_deleted, words
 ):
     enqueue(worker.db, practice, recipient="UMEMBER")
@@ -306,16 +298,18 @@ def test_slack_is_asked_whether_somebody_is_deactivated(
     assert words in told(slack)[0]
 
 
-def test_a_second_worker_tells_no_second_time(slack, database, worker, practice, clock):
+def test_second_worker_sends_no_duplicate_notice(
+    slack, database, worker, practice, clock
+):
     workers = [worker, a_worker(slack, database, clock, "second")]
-    for number, each in enumerate(workers):
+    for number, sender in enumerate(workers):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
         slack.faults.refuse("restricted_action", method=POST, channel=CHANNEL)
-        each.deliver_due()
+        sender.deliver_due()
 
     assert len(told(slack)) == 1
 
 
-def test_the_bots_own_token_is_no_matter_of_the_recipient():
+def test_user_disabled_is_not_app_disabled():
     assert error_rules.is_app_disabled("account_inactive")
     assert not error_rules.is_app_disabled("user_disabled")

@@ -1,4 +1,4 @@
-"""A whole group while Slack returns any of its errors on any call."""
+"""A whole group keeps working while Slack returns random errors."""
 
 import pytest
 from hypothesis import Phase, given, settings
@@ -17,57 +17,57 @@ def group(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def quiet_group(group):
-    """The same group, in which nothing waits to be told; hypothesis prints no more."""
+    """The group with an empty outbox, as a function so that hypothesis prints less."""
     quiet = quietened(*group)
     return lambda: life(*quiet)
 
 
-def assert_whole(found):
-    """Nothing is lost, doubled or tried for ever, and nobody reads a traceback."""
-    assert found.lost == found.doubled == found.untold == found.leaked == []
-    assert found.waiting == []
+def assert_whole(report):
+    """Assert that nothing is lost, duplicated, unreported, leaked or still pending."""
+    assert report.lost == report.doubled == report.untold == report.leaked == []
+    assert report.waiting == []
 
 
-def test_two_days_in_which_a_fifth_is_refused(group):
-    with life(*group) as living:
-        found = refused_days(living, days=2, share=0.2, seed=7)
+def test_two_days_with_fifth_of_calls_failing(group):
+    with life(*group) as simulation:
+        report = refused_days(simulation, days=2, share=0.2, seed=7)
 
-        assert found.refused > 10
-        assert_whole(found)
-        assert living.convenor.problems() == []
+        assert report.refused > 10
+        assert_whole(report)
+        assert simulation.convenor.problems() == []
 
 
 def crashes(caplog):
-    """Return what was logged with a traceback."""
-    return [each for each in caplog.records if each.exc_info]
+    """Return the log records that have a traceback."""
+    return [record for record in caplog.records if record.exc_info]
 
 
-def test_an_answer_about_a_file_that_slack_refuses_is_no_crash(quiet_group, caplog):
-    with quiet_group() as living:
-        living.slack.faults.refuse("access_denied", method="files.info")
-        living.slack.faults.refuse("token_expired", method="chat.postMessage")
-        play(living, upload)
+def test_failed_reply_to_failed_download_does_not_crash(quiet_group, caplog):
+    with quiet_group() as simulation:
+        simulation.slack.faults.refuse("access_denied", method="files.info")
+        simulation.slack.faults.refuse("token_expired", method="chat.postMessage")
+        play(simulation, upload)
 
     assert crashes(caplog) == []
 
 
 @pytest.fixture
 def refused_scenes(request):
-    """How many scenes are played; the same ones each time."""
+    """The number of scenarios to run."""
     return request.config.getoption("--refused-scenes")
 
 
-def test_any_error_at_any_call_of_any_scene(quiet_group, caplog, refused_scenes):
+def test_scenarios_survive_random_errors(quiet_group, caplog, refused_scenes):
     @settings(max_examples=refused_scenes, deadline=None, phases=[Phase.generate])
     @given(st.sampled_from(SCENES), st.sampled_from([0.3, 1]), st.integers(0, 10**6))
-    def try_it(scene, share, seed):
+    def try_it(scenario, share, seed):
         caplog.clear()
-        with quiet_group() as living:
-            calls, found = refused_scene(living, scene, share=share, seed=seed)
+        with quiet_group() as simulation:
+            calls, report = refused_scene(simulation, scenario, share=share, seed=seed)
 
-            assert_whole(found)
+            assert_whole(report)
             assert calls < FEW
-            assert living.slack.complaints == []
+            assert simulation.slack.complaints == []
         assert crashes(caplog) == []
 
     try_it()

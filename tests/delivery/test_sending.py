@@ -8,7 +8,7 @@ import pytest
 from bot.delivery import BackgroundWorker
 from bot.domain.common.errors import NotSavedError
 from bot.domain.common.outbox import MessageKind, MessageState
-from bot.services.overview import delivery as outbox_cases
+from bot.services.overview import delivery
 from storage import practices
 from storage.common import outbox
 
@@ -17,7 +17,7 @@ from support.groups import enqueue
 from support.outbox_worker import CHANNEL, a_worker, posted, state
 
 
-def test_what_is_due_is_posted_once(slack, database, worker, practice):
+def test_due_message_is_posted_once(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)
     enqueue(database, practice, recipient=CHANNEL)
 
@@ -28,7 +28,7 @@ def test_what_is_due_is_posted_once(slack, database, worker, practice):
     assert state(database) is MessageState.SENT
 
 
-def test_a_lost_answer_is_looked_up_and_not_repeated(
+def test_lost_response_is_looked_up_not_reposted(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -43,9 +43,7 @@ def test_a_lost_answer_is_looked_up_and_not_repeated(
     assert state(database) is MessageState.SENT
 
 
-def test_what_never_arrived_is_posted_after_the_look_up(
-    slack, database, worker, practice, clock
-):
+def test_failed_post_is_retried_after_lookup(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.server_error(method="chat.postMessage")
 
@@ -58,7 +56,7 @@ def test_what_never_arrived_is_posted_after_the_look_up(
     assert state(database) is MessageState.SENT
 
 
-def test_a_direct_message_is_looked_up_too(slack, database, worker, practice, clock):
+def test_direct_message_is_looked_up(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient="UMEMBER")
     slack.faults.lose_answer(method="chat.postMessage")
 
@@ -70,7 +68,7 @@ def test_a_direct_message_is_looked_up_too(slack, database, worker, practice, cl
     assert state(database) is MessageState.SENT
 
 
-def test_without_the_history_scope_a_doubtful_message_is_not_repeated(
+def test_uncertain_message_fails_without_history_scope(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -83,13 +81,11 @@ def test_without_the_history_scope_a_doubtful_message_is_not_repeated(
 
     assert len(posted(slack)) == 1
     assert state(database) is MessageState.FAILED
-    (told,) = slack.person("UCHAIR").direct_messages()
-    assert "I cannot find out whether it was posted" in told.text
+    (notice,) = slack.person("UCHAIR").direct_messages()
+    assert "I cannot find out whether it was posted" in notice.text
 
 
-def test_a_busy_channel_waits_and_the_others_do_not(
-    slack, database, worker, practice, clock
-):
+def test_rate_limit_blocks_only_one_channel(slack, database, worker, practice, clock):
     enqueue(database, practice, "first", recipient=CHANNEL)
     enqueue(database, practice, "second", recipient=CHANNEL)
     enqueue(database, practice, "other", recipient="COTHER")
@@ -108,7 +104,7 @@ def test_a_busy_channel_waits_and_the_others_do_not(
     assert len(posted(slack)) == 2
 
 
-def test_a_doubtful_message_stays_doubtful_while_slack_is_busy(
+def test_message_stays_uncertain_while_lookup_is_rate_limited(
     slack, database, worker, practice, clock
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -126,7 +122,7 @@ def test_a_doubtful_message_stays_doubtful_while_slack_is_busy(
 
 
 @pytest.mark.parametrize("error", ["channel_not_found", "restricted_action"])
-def test_what_can_never_arrive_is_given_up_and_the_chair_told_once(
+def test_undeliverable_message_notifies_chair_once(
     slack, database, worker, practice, error
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -139,9 +135,7 @@ def test_what_can_never_arrive_is_given_up_and_the_chair_told_once(
     assert len(slack.person("UCHAIR").direct_messages()) == 1
 
 
-def test_a_notice_that_fails_itself_is_given_up_in_silence(
-    slack, database, worker, practice
-):
+def test_failed_notice_causes_no_further_notice(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse("messages_tab_disabled", times=9, method="chat.postMessage")
 
@@ -149,7 +143,7 @@ def test_a_notice_that_fails_itself_is_given_up_in_silence(
     assert worker.deliver_due() == 0
 
 
-def test_after_its_time_it_is_missed(slack, database, worker, practice, clock):
+def test_expired_message_is_missed(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL, not_after=NOW + timedelta(hours=1))
     clock.later(hours=2)
 
@@ -159,7 +153,7 @@ def test_after_its_time_it_is_missed(slack, database, worker, practice, clock):
     assert state(database) is MessageState.MISSED
 
 
-def test_a_doubtful_message_after_its_time_is_missed_or_found(
+def test_expired_uncertain_message_is_found_or_missed(
     slack, database, worker, practice, clock
 ):
     enqueue(
@@ -189,7 +183,7 @@ def test_a_doubtful_message_after_its_time_is_missed_or_found(
     assert len(posted(slack)) == 1
 
 
-def test_what_comes_late_says_so(slack, database, worker, practice, clock):
+def test_late_message_is_marked(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
     clock.later(minutes=11)
 
@@ -198,7 +192,7 @@ def test_what_comes_late_says_so(slack, database, worker, practice, clock):
     assert posted(slack)[0].endswith("(posted late)")
 
 
-def test_a_message_without_reason_is_cancelled(slack, database, worker, practice):
+def test_obsolete_message_is_cancelled(slack, database, worker, practice):
     enqueue(database, a_practice(id=99, sig_id=practice.sig_id), recipient=CHANNEL)
 
     worker.deliver_due()
@@ -207,10 +201,10 @@ def test_a_message_without_reason_is_cancelled(slack, database, worker, practice
     assert posted(slack) == []
 
 
-def test_a_worker_that_was_paused_does_not_post(slack, database, practice, clock):
+def test_paused_worker_does_not_post(slack, database, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
     paused = a_worker(slack, database, lambda: moments.pop(0), "paused")
-    # Claimed at noon, looked at at noon, and then the machine slept for 50 seconds.
+    # Claimed and checked at noon; then the machine sleeps for 50 seconds.
     moments = [NOW, NOW, NOW + timedelta(seconds=50), NOW + timedelta(seconds=50)]
 
     paused.deliver_due()
@@ -223,7 +217,7 @@ def test_two_workers_post_each_message_once(slack, database, practice, clock):
     for number in range(40):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
     workers = [a_worker(slack, database, clock, name) for name in ("one", "two")]
-    threads = [threading.Thread(target=each.deliver_due) for each in workers]
+    threads = [threading.Thread(target=sender.deliver_due) for sender in workers]
 
     for thread in threads:
         thread.start()
@@ -233,9 +227,7 @@ def test_two_workers_post_each_message_once(slack, database, practice, clock):
     assert len(posted(slack)) == 40
 
 
-def test_a_refresh_of_what_was_never_posted_is_cancelled(
-    slack, database, worker, practice
-):
+def test_refresh_of_unposted_message_is_cancelled(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL, kind=MessageKind.PRACTICE_REFRESH)
 
     worker.deliver_due()
@@ -243,9 +235,7 @@ def test_a_refresh_of_what_was_never_posted_is_cancelled(
     assert state(database) is MessageState.CANCELLED
 
 
-def test_a_refresh_waits_for_an_announcement_whose_answer_was_lost(
-    slack, database, worker, practice, clock
-):
+def test_refresh_waits_for_uncertain_original(slack, database, worker, practice, clock):
     key = f"practice:{practice.id}:submitted:channel"
     enqueue(database, practice, key, recipient=CHANNEL)
     slack.faults.lose_answer(method="chat.postMessage")
@@ -273,7 +263,7 @@ def test_a_refresh_waits_for_an_announcement_whose_answer_was_lost(
         ("message_not_found", MessageState.CANCELLED),
     ],
 )
-def test_a_refresh_is_given_up_only_for_good_reasons(
+def test_refresh_is_cancelled_only_if_original_is_deleted(
     slack, worker, practice, error, expected
 ):
     database, clock = worker.db, worker.clock
@@ -291,7 +281,7 @@ def test_a_refresh_is_given_up_only_for_good_reasons(
     assert state(database, "refresh") is expected
 
 
-def test_a_worker_that_lost_its_claim_alarms_nobody(
+def test_failure_after_lost_lease_sends_no_notice(
     slack, database, practice, clock, worker
 ):
     enqueue(database, practice, recipient=CHANNEL)
@@ -300,14 +290,14 @@ def test_a_worker_that_lost_its_claim_alarms_nobody(
     clock.later(seconds=2)
     worker.deliver_due()
 
-    outbox_cases.fail(database, stale, worker="slow", reason="x", now=clock())
+    delivery.fail(database, stale, worker="slow", reason="x", now=clock())
     worker.deliver_due()
 
     assert state(database) is MessageState.SENT
     assert slack.person("UCHAIR").direct_messages() == []
 
 
-def test_the_courier_survives_errors_and_coalesces():
+def test_background_worker_survives_errors_and_stops_on_close():
     runs = []
 
     def deliver():
@@ -317,11 +307,11 @@ def test_the_courier_survives_errors_and_coalesces():
         if len(runs) == 2:
             raise ValueError("a mistake of ours")
 
-    courier = BackgroundWorker(deliver)
+    worker = BackgroundWorker(deliver)
     for _ in range(3):
-        courier.wake()
-        courier._pool.submit(lambda: None).result()
-    courier.close()
-    courier.wake()
+        worker.wake()
+        worker._pool.submit(lambda: None).result()
+    worker.close()
+    worker.wake()
 
     assert runs == [0, 1, 2]

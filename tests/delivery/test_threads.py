@@ -11,9 +11,9 @@ from support.outbox_worker import CHANNEL, state
 
 
 @pytest.fixture
-def say(database, practice):
-    def run(key, **place):
-        enqueue(database, practice, key, recipient=CHANNEL, **place)
+def queue(database, practice):
+    def run(key, **options):
+        enqueue(database, practice, key, recipient=CHANNEL, **options)
 
     return run
 
@@ -24,15 +24,15 @@ def ts_of(database, key):
 
 
 def threads(slack):
-    """Return the time of each message, and that of the message it is under."""
+    """Return each message's ts with that of its parent."""
     with slack.workspace.look():
         messages = slack.workspace.channels[CHANNEL].messages.values()
-        return {each.ts: each.thread_ts for each in messages}
+        return {message.ts: message.thread_ts for message in messages}
 
 
-def test_an_answer_is_in_the_thread_of_what_it_answers(slack, database, worker, say):
-    say("parent")
-    say("answer", thread_key="parent")
+def test_reply_is_posted_in_parents_thread(slack, database, worker, queue):
+    queue("parent")
+    queue("answer", thread_key="parent")
 
     worker.deliver_due()
 
@@ -42,10 +42,10 @@ def test_an_answer_is_in_the_thread_of_what_it_answers(slack, database, worker, 
     }
 
 
-def test_an_answer_to_an_answer_is_in_the_same_thread(slack, database, worker, say):
-    say("parent")
-    say("answer", thread_key="parent")
-    say("another", thread_key="answer")
+def test_reply_to_reply_uses_same_thread(slack, database, worker, queue):
+    queue("parent")
+    queue("answer", thread_key="parent")
+    queue("another", thread_key="answer")
 
     worker.deliver_due()
 
@@ -53,20 +53,20 @@ def test_an_answer_to_an_answer_is_in_the_same_thread(slack, database, worker, s
     assert sorted(threads(slack).values(), key=str) == [parent, parent, None]
 
 
-def test_a_known_message_is_answered_by_its_time(slack, database, worker, say):
-    say("parent")
+def test_reply_by_thread_ts(slack, database, worker, queue):
+    queue("parent")
     worker.deliver_due()
 
-    say("answer", thread_ts=ts_of(database, "parent"))
+    queue("answer", thread_ts=ts_of(database, "parent"))
     worker.deliver_due()
 
-    answer = ts_of(database, "answer")
-    assert threads(slack)[answer] == ts_of(database, "parent")
+    reply = ts_of(database, "answer")
+    assert threads(slack)[reply] == ts_of(database, "parent")
 
 
-def test_an_answer_waits_for_what_it_answers(slack, database, worker, clock, say):
-    say("answer", thread_key="parent")
-    say("parent", due_at=NOW)
+def test_reply_waits_for_parent(slack, database, worker, clock, queue):
+    queue("answer", thread_key="parent")
+    queue("parent", due_at=NOW)
     slack.faults.rate_limit(retry_after=30, method="chat.postMessage")
 
     worker.deliver_due()
@@ -77,12 +77,10 @@ def test_an_answer_waits_for_what_it_answers(slack, database, worker, clock, say
     assert threads(slack)[ts_of(database, "answer")] == ts_of(database, "parent")
 
 
-def test_an_answer_whose_answer_was_lost_is_looked_up_in_the_thread(
-    slack, database, worker, clock, say
-):
-    say("parent")
+def test_uncertain_reply_is_looked_up_in_thread(slack, database, worker, clock, queue):
+    queue("parent")
     worker.deliver_due()
-    say("answer", thread_key="parent")
+    queue("answer", thread_key="parent")
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
@@ -94,12 +92,10 @@ def test_an_answer_whose_answer_was_lost_is_looked_up_in_the_thread(
     assert len(threads(slack)) == 2
 
 
-def test_an_answer_that_never_arrived_is_posted_after_the_look_up(
-    slack, database, worker, clock, say
-):
-    say("parent")
+def test_failed_reply_is_retried_after_lookup(slack, database, worker, clock, queue):
+    queue("parent")
     worker.deliver_due()
-    say("answer", thread_key="parent")
+    queue("answer", thread_key="parent")
     slack.faults.server_error(method="chat.postMessage")
 
     worker.deliver_due()
@@ -111,11 +107,11 @@ def test_an_answer_that_never_arrived_is_posted_after_the_look_up(
 
 
 @pytest.mark.parametrize("key", ["parent", "nothing"])
-def test_what_answers_nothing_is_cancelled(slack, database, worker, say, key):
-    say("parent")
+def test_reply_without_parent_is_cancelled(slack, database, worker, queue, key):
+    queue("parent")
     slack.faults.refuse("restricted_action", method="chat.postMessage")
     worker.deliver_due()
-    say("answer", thread_key=key)
+    queue("answer", thread_key=key)
 
     worker.deliver_due()
 
@@ -124,8 +120,8 @@ def test_what_answers_nothing_is_cancelled(slack, database, worker, say, key):
     assert len(slack.person("UCHAIR").direct_messages()) == 1
 
 
-def test_a_thread_that_is_gone_is_said_once(slack, database, worker, say):
-    say("answer", thread_ts="1600000000.000100")
+def test_deleted_thread_is_reported_once(slack, database, worker, queue):
+    queue("answer", thread_ts="1600000000.000100")
 
     worker.deliver_due()
 

@@ -16,11 +16,11 @@ from support import runaway_functions
 
 @pytest.fixture
 def sandbox():
-    with closing(Sandbox(megabytes=400)) as made:
-        yield made
+    with closing(Sandbox(megabytes=400)) as pool:
+        yield pool
 
 
-def test_a_child_does_the_work_and_is_reused(sandbox):
+def test_child_runs_function_and_is_reused(sandbox):
     assert sandbox.run(os.getpid) == sandbox.run(os.getpid) != os.getpid()
     assert sandbox.run(int, "ff", base=16) == 255
 
@@ -32,7 +32,7 @@ def test_nested_parsers_share_one_child():
 
 
 @pytest.mark.parametrize("index", range(len(runaway_functions.ERRORS)))
-def test_errors_arrive_as_they_were_raised(sandbox, index):
+def test_errors_are_reraised_in_parent(sandbox, index):
     expected = runaway_functions.ERRORS[index]
 
     with pytest.raises(type(expected)) as raised:
@@ -50,7 +50,7 @@ def test_errors_arrive_as_they_were_raised(sandbox, index):
         runaway_functions.answer_too_much,
     ],
 )
-def test_too_much_memory_is_refused_and_the_next_file_is_read(sandbox, function):
+def test_memory_limit_is_enforced_and_pool_recovers(sandbox, function):
     with pytest.raises(LimitExceededError, match="too large or too complex") as raised:
         sandbox.run(function)
 
@@ -61,7 +61,7 @@ def test_too_much_memory_is_refused_and_the_next_file_is_read(sandbox, function)
 @pytest.mark.parametrize(
     "function", [runaway_functions.backtrack, runaway_functions.sleep]
 )
-def test_too_much_time_is_refused_and_the_next_file_is_read(function):
+def test_time_limit_is_enforced_and_pool_recovers(function):
     with closing(Sandbox(seconds=0.3, children=1)) as sandbox:
         with pytest.raises(LimitExceededError):
             sandbox.run(function)
@@ -69,12 +69,12 @@ def test_too_much_time_is_refused_and_the_next_file_is_read(function):
         assert sandbox.run(len, b"next") == 4
 
 
-def test_a_stopped_child_is_not_blamed_on_the_file(sandbox):
+def test_terminated_child_asks_for_retry(sandbox):
     with pytest.raises(UnavailableError, match="send it again"):
         sandbox.run(runaway_functions.be_stopped)
 
 
-def test_a_child_that_died_while_idle_is_replaced(sandbox):
+def test_dead_idle_child_is_replaced(sandbox):
     pid = sandbox.run(os.getpid)
     os.kill(pid, signal.SIGKILL)
     os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT)
@@ -82,17 +82,17 @@ def test_a_child_that_died_while_idle_is_replaced(sandbox):
     assert sandbox.run(os.getpid) != pid
 
 
-def test_many_threads_share_two_children_and_get_their_own_answers(sandbox):
+def test_threads_share_two_children(sandbox):
     with ThreadPoolExecutor(10) as pool:
-        answers = [
+        results = [
             *pool.map(lambda n: sandbox.run(runaway_functions.chatter, n), range(100))
         ]
 
-    assert [value for value, _ in answers] == [*range(100)]
-    assert len({pid for _, pid in answers}) <= 2
+    assert [value for value, _ in results] == [*range(100)]
+    assert len({pid for _, pid in results}) <= 2
 
 
-def test_only_a_long_text_is_parsed_in_a_child():
+def test_only_long_text_is_parsed_in_child():
     assert run_on_text(runaway_functions.parser_pid, "short") == os.getpid()
     assert run_on_text(runaway_functions.parser_pid, "long " * 1000) != os.getpid()
 
@@ -100,7 +100,7 @@ def test_only_a_long_text_is_parsed_in_a_child():
 @pytest.mark.parametrize(
     "function", [runaway_functions.backtrack, runaway_functions.allocate]
 )
-def test_a_command_limits_itself_and_then_lifts_the_limits(function, monkeypatch):
+def test_limited_enforces_then_restores_limits(function, monkeypatch):
     monkeypatch.setattr("bot.sandbox.CPU_SECONDS", 0.3)
     before = resource.getrlimit(resource.RLIMIT_AS)
 

@@ -39,11 +39,13 @@ def _no_environment(monkeypatch):
     ],
     ids=str,
 )
-def test_a_bad_setting_is_one_line_that_names_it(changes, name):
-    given = {key: value for key, value in (GOOD | changes).items() if value is not None}
+def test_invalid_setting_error_is_one_line_with_name(changes, name):
+    values = {
+        key: value for key, value in (GOOD | changes).items() if value is not None
+    }
 
     with pytest.raises(SettingsError) as caught:
-        load(None, **given)
+        load(None, **values)
 
     line = str(caught.value)
     assert name in line
@@ -51,7 +53,7 @@ def test_a_bad_setting_is_one_line_that_names_it(changes, name):
     assert "\n" not in line
 
 
-def test_the_environment_wins_over_the_file(tmp_path, monkeypatch):
+def test_environment_overrides_file(tmp_path, monkeypatch):
     file = tmp_path / ".env"
     file.write_text(
         "SLACK_BOT_TOKEN=xoxb-file\nSLACK_APP_TOKEN=xapp-file\n"
@@ -68,7 +70,7 @@ def test_the_environment_wins_over_the_file(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("encoding", ["utf-16", "latin-1"])
-def test_a_file_in_another_encoding_is_named(tmp_path, encoding):
+def test_non_utf8_file_is_reported(tmp_path, encoding):
     file = tmp_path / ".env"
     file.write_bytes("CONVENOR_NAME=Gruppe für Digitales\n".encode(encoding))
 
@@ -76,20 +78,20 @@ def test_a_file_in_another_encoding_is_named(tmp_path, encoding):
         load(file)
 
 
-def test_secrets_are_not_printed():
+def test_repr_hides_secrets():
     settings = load(None, **GOOD, slack_signing_secret="hush")
 
     assert "xoxb-1" not in repr(settings)
     assert "hush" not in repr(settings)
 
 
-def test_http_needs_a_signing_secret_instead_of_an_app_token():
+def test_signing_secret_selects_http_mode():
     settings = load(None, slack_bot_token="xoxb-1", slack_signing_secret="s")
 
     assert not settings.uses_socket
 
 
-def test_another_server_may_name_its_tokens_as_it_likes():
+def test_custom_api_url_allows_any_token_prefix():
     settings = load(
         None,
         slack_bot_token="anything",
@@ -100,7 +102,7 @@ def test_another_server_may_name_its_tokens_as_it_likes():
     assert settings.slack_api_url == "http://127.0.0.1:8080/api/"
 
 
-def test_the_database_is_known_without_any_token(monkeypatch):
+def test_database_url_loads_without_tokens(monkeypatch):
     monkeypatch.setenv("DATABASE_URL", "postgresql://localhost/x")
 
     assert load_database_url(None, None) == "postgresql://localhost/x"
@@ -109,9 +111,9 @@ def test_the_database_is_known_without_any_token(monkeypatch):
     assert load_database_url(None, None) == "sqlite:///convenor.db"
 
 
-def test_a_file_that_may_not_be_read_is_said_to_be_so(tmp_path):
+def test_unreadable_file_is_reported(tmp_path):
     path = tmp_path / ".env"
-    path.symlink_to("/proc/self/mem")  # which no user can read from its beginning
+    path.symlink_to("/proc/self/mem")  # unreadable even for root
 
     with pytest.raises(
         SettingsError, match=r"^cannot read .+: input/output error\. Run"

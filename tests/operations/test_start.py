@@ -1,4 +1,4 @@
-"""The bot starts without the libraries that only some of its work needs."""
+"""Heavy libraries are imported lazily."""
 
 import subprocess
 import sys
@@ -11,9 +11,9 @@ LATE = {
 START = "import sys, bot.cli.run; print(*sys.modules)"
 
 
-def test_large_libraries_are_not_loaded_at_the_start():
-    done = subprocess.run(  # noqa: S603 - our own text
+def test_heavy_libraries_are_not_imported_at_startup():
+    result = subprocess.run(  # noqa: S603 - our own text
         [sys.executable, "-c", START], capture_output=True, text=True, check=True
     )
 
-    assert LATE & set(done.stdout.split()) == set()
+    assert LATE & set(result.stdout.split()) == set()

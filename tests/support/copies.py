@@ -36,21 +36,21 @@ def filled(database: Database, key: object, fill: Callable[[], Any]) -> Any:
         return fill()
     name = (database.is_sqlite, key)
     if name in _KEPT:
-        result, kept = _KEPT[name]
-        (_put_file if database.is_sqlite else _put_rows)(database, kept)
+        result, snapshot = _KEPT[name]
+        (_put_file if database.is_sqlite else _put_rows)(database, snapshot)
     else:
         # Every test starts at the same time, so its fixture data must be older.
         with time_machine.travel(system_clock() - _BEFORE):
             result = fill()
-        kept = (_keep_file if database.is_sqlite else _keep_rows)(database)
-        _KEPT[name] = result, kept
+        snapshot = (_keep_file if database.is_sqlite else _keep_rows)(database)
+        _KEPT[name] = result, snapshot
     return result
 
 
 def _is_empty(database: Database) -> bool:
     with database.read() as session:
-        known = session.connection().exec_driver_sql(_KNOWN)
-        return known.first() is None
+        result = session.connection().exec_driver_sql(_KNOWN)
+        return result.first() is None
 
 
 def _file(database: Database) -> closing[sqlite3.Connection]:
@@ -58,15 +58,15 @@ def _file(database: Database) -> closing[sqlite3.Connection]:
 
 
 def _keep_file(database: Database) -> sqlite3.Connection:
-    kept = sqlite3.connect(":memory:", check_same_thread=False)
+    snapshot = sqlite3.connect(":memory:", check_same_thread=False)
     with _file(database) as file:
-        file.backup(kept)
-    return kept
+        file.backup(snapshot)
+    return snapshot
 
 
-def _put_file(database: Database, kept: sqlite3.Connection) -> None:
+def _put_file(database: Database, snapshot: sqlite3.Connection) -> None:
     with _file(database) as file:
-        kept.backup(file)
+        snapshot.backup(file)
 
 
 def _keep_rows(database: Database) -> tuple[dict[str, bytes], list[Any]]:
@@ -79,8 +79,8 @@ def _keep_rows(database: Database) -> tuple[dict[str, bytes], list[Any]]:
         return rows, cursor.execute(_COUNTERS).fetchall()
 
 
-def _put_rows(database: Database, kept: tuple[dict[str, bytes], list[Any]]) -> None:
-    rows, counters = kept
+def _put_rows(database: Database, snapshot: tuple[dict[str, bytes], list[Any]]) -> None:
+    rows, counters = snapshot
     empty = min(map(len, rows.values()))
     with database.begin() as session:
         cursor = session.connection().connection.cursor()

@@ -20,12 +20,12 @@ from support.groups import onboard
 from support.processes import ROOT, environment_of, free_port, get, process, wait_for
 
 CHANNEL = "CSIG"
-WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{each}" for each in range(10)]
+WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{number}" for number in range(10)]
 PASSING = ("internal_error", "service_unavailable", "request_timeout")
 
 
 class Site:
-    """A local Slack and a database; ``accepted`` is what was confirmed as saved."""
+    """A local Slack and a database; ``accepted`` lists the confirmed titles."""
 
     def __init__(self, slack, url, folder, stack):
         self.slack, self.url, self.folder, self.stack = slack, url, folder, stack
@@ -48,20 +48,20 @@ class Site:
     @contextmanager
     def people_write(self, pause=0.1):
         """Have users share practices continuously until the block exits."""
-        over = threading.Event()
+        stop = threading.Event()
 
         def write(user):
-            while not over.wait(pause):
+            while not stop.wait(pause):
                 self._share(self.slack.person(user))
 
         with ThreadPoolExecutor() as pool:
-            writing = [pool.submit(write, each) for each in WRITERS]
+            futures = [pool.submit(write, future) for future in WRITERS]
             try:
                 yield
             finally:
-                over.set()
-            for each in writing:
-                each.result()
+                stop.set()
+            for user in futures:
+                user.result()
 
     def _share(self, person):
         """Resubmit until the form closes, as a user would."""
@@ -98,16 +98,19 @@ class Site:
         wait_for(lambda: not self.ask(f"SELECT id FROM outbox WHERE {unsent}"))  # noqa: S608
         stored = Counter(self.ask("SELECT title FROM practice_revision"))
         seen = (
-            e.text
-            for e in self.slack.person("UCHAIR").messages(CHANNEL)
-            if not e.ephemeral
+            message.text
+            for message in self.slack.person("UCHAIR").messages(CHANNEL)
+            if not message.ephemeral
         )
         posted = Counter(re.findall("[a-p]{64}", " ".join(seen)))
-        counts = [(stored[each], posted[each]) for each in self.accepted]
-        lost, doubled = sum(0 in e for e in counts), sum(max(e) > 1 for e in counts)
-        again = f"{len(self.refusals)} presses in vain"
-        print(f"{len(counts)} accepted, {again}, {lost} lost, {doubled} doubled")  # noqa: T201
-        return lost, doubled
+        counts = [(stored[title], posted[title]) for title in self.accepted]
+        lost, duplicated = (
+            sum(0 in pair for pair in counts),
+            sum(max(pair) > 1 for pair in counts),
+        )
+        retries = f"{len(self.refusals)} presses in vain"
+        print(f"{len(counts)} accepted, {retries}, {lost} lost, {duplicated} doubled")  # noqa: T201
+        return lost, duplicated
 
     def slack_misbehaves(self, share):
         self.slack.faults.latency(0.1)
@@ -131,18 +134,18 @@ class Site:
     @contextmanager
     def disk_full(self, *bots):
         """Simulate a full disk: OS write failures (SQLite) or an error (PostgreSQL)."""
-        with ExitStack() as mending:
+        with ExitStack() as cleanup:
             if self.database.is_sqlite:
                 for bot in bots:
                     size = bot.pid, resource.RLIMIT_FSIZE
                     before = resource.prlimit(*size, (0, resource.RLIM_INFINITY))
-                    mending.callback(resource.prlimit, *size, before)
+                    cleanup.callback(resource.prlimit, *size, before)
             else:
-                run = mending.enter_context(_admin(self.url))
+                run = cleanup.enter_context(_admin(self.url))
                 be = "CREATE OR REPLACE FUNCTION room() RETURNS trigger"
                 be += " LANGUAGE plpgsql AS"
                 run(f"{be} 'BEGIN RAISE disk_full; END'")
-                mending.callback(run, f"{be} 'BEGIN RETURN NULL; END'")
+                cleanup.callback(run, f"{be} 'BEGIN RETURN NULL; END'")
                 for name in metadata.tables:
                     on = f"BEFORE INSERT OR UPDATE ON {name}"
                     run(f"CREATE OR REPLACE TRIGGER room {on} EXECUTE FUNCTION room()")

@@ -15,7 +15,7 @@ from support.paths import DATA
 ADVERSARIAL = DATA / "adversarial.json"
 ENTRIES = json.loads(ADVERSARIAL.read_text("utf-8"))["entries"]
 TEXTS = sorted(
-    {each["value"] for entry in ENTRIES for each in entry["inputs"]}
+    {item["value"] for entry in ENTRIES for item in entry["inputs"]}
     | {"a" + "\u0301" * 2999, "<!subteam^S1> & <@U1> `x` \\", "[x]: y {: .c}"}
 )
 # Characters with a special meaning in some Markdown parser or in a template.
@@ -64,22 +64,24 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
     draft = documents.build_draft(snapshot, as_of=as_of)
     without = documents.build_draft(bare, as_of=as_of)
     expected = sorted(
-        folded(f"{normalise_line(each.content.title)} ({each.ref})")
-        for each in snapshot.practices
+        folded(f"{normalise_line(practice.content.title)} ({practice.ref})")
+        for practice in snapshot.practices
     )
     for name, read in READERS.items():
         page = read(draft.markdown)
         boxes, others = headings(page)
         assert sorted(boxes) == expected, name
-        own = headings(read(without.markdown))[1]
-        assert others == own, (name, others, own)
-        found = [path for text, path in page.paragraphs if SENTINEL in text]
-        assert len(found) == 2, name
-        assert not FORBIDDEN & {tag for path in found for tag in path}, name
+        baseline = headings(read(without.markdown))[1]
+        assert others == baseline, (name, others, baseline)
+        paths = [path for text, path in page.paragraphs if SENTINEL in text]
+        assert len(paths) == 2, name
+        assert not FORBIDDEN & {tag for path in paths for tag in path}, name
         assert not OUTSIDERS & set(page.elements), name
         # Only the paper's own images are allowed.
         assert page.elements.count("img") in {0, len(alt_texts_by_name(draft.document))}
-        assert not [each for each in page.attributes if each[:2] == "on"], name
+        assert not [
+            attribute for attribute in page.attributes if attribute[:2] == "on"
+        ], name
         assert all(len(set(shape)) == 1 for shape in page.shapes), name
         for text, times in _said(printed).items():
             assert page.text.count(text) >= times, (name, text)
@@ -90,33 +92,35 @@ def headings(page):
     lines = [line for _, line in page.outline]
     boxes = [line for line in lines if re.search(r"\(P-\d+\)$", line)]
     # The summary has this heading only where a practice reports a result to quote.
-    known = {*boxes, "Reported results"}
-    return boxes, [line for line in lines if line not in known]
+    ignored = {*boxes, "Reported results"}
+    return boxes, [line for line in lines if line not in ignored]
 
 
 def _said(printed):
     """Count how often each text was entered in a printed field."""
-    times = Counter()
+    counts = Counter()
     for text, fields in printed:
-        shown = PRINTED & set(fields)
-        if shown & {"summary", "description"}:
-            shown -= {"evidence"}  # a result that repeats them is not printed again
-        times[folded(normalise(text))] += len(shown)
-    return times
+        printed_fields = PRINTED & set(fields)
+        if printed_fields & {"summary", "description"}:
+            printed_fields -= {
+                "evidence"
+            }  # a result that repeats them is not printed again
+        counts[folded(normalise(text))] += len(printed_fields)
+    return counts
 
 
 def assert_slack_shows_text(*, views=(), posts=()):
     """Assert that Slack would display the content and that no text mentions anyone."""
-    seen = [view.to_dict() for view in views]
-    for view in seen:
+    payloads = [view.to_dict() for view in views]
+    for view in payloads:
         playground_validation.check_view(view, kind="modal")
-    told = [post.arguments() for post in posts]
-    for arguments in told:
+    messages = [post.arguments() for post in posts]
+    for arguments in messages:
         playground_validation.check_message(
             {k: v for k, v in arguments.items() if v is not None}
         )
-    shown = "\n".join(mrkdwn_in([*seen, *told]))
-    assert not any(ping in shown for ping in PINGS)
+    text = "\n".join(mrkdwn_in([*payloads, *messages]))
+    assert not any(ping in text for ping in PINGS)
 
 
 def mrkdwn_in(value):

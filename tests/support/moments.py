@@ -26,14 +26,14 @@ def read(text: str) -> datetime:
         ValueError: The format is invalid.
     """
     moment, _, place = text.partition(" ")
-    found = datetime.fromisoformat(moment)
+    parsed = datetime.fromisoformat(moment)
     try:
         zone = ZoneInfo(place) if place else None
     except ZoneInfoNotFoundError:
         raise ValueError(f"no such place: {place}") from None
-    if (found.tzinfo is None) == (zone is None):
+    if (parsed.tzinfo is None) == (zone is None):
         raise ValueError("it needs either an offset or a place")
-    return found.replace(tzinfo=zone) if zone else found
+    return parsed.replace(tzinfo=zone) if zone else parsed
 
 
 def handed_over() -> dict[str, str]:
@@ -41,6 +41,6 @@ def handed_over() -> dict[str, str]:
     if not time_machine.escape_hatch.is_travelling():
         return {"PYTHONPATH": str(_TESTS.parent)}
     path = os.pathsep.join((str(_TESTS.parent), str(_TESTS / "support/started")))
-    there = {"TZ": os.environ["TZ"]} if "TZ" in os.environ else {}
+    timezone = {"TZ": os.environ["TZ"]} if "TZ" in os.environ else {}
     moment = f"{system_clock().timestamp()} {monotonic()}"
-    return there | {"PYTHONPATH": path, "MOMENT": moment}
+    return timezone | {"PYTHONPATH": path, "MOMENT": moment}

@@ -30,4 +30,4 @@ def state(database, key="first"):
 
 def posted(slack, channel=CHANNEL):
     """Return the messages that the chair sees in a channel, oldest first."""
-    return [each.text for each in slack.person("UCHAIR").messages(channel)]
+    return [message.text for message in slack.person("UCHAIR").messages(channel)]

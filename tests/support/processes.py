@@ -22,13 +22,13 @@ def environment_of(
     slack: Playground, database_url: str, *, channel: str | None = None
 ) -> dict[str, str]:
     """Return the environment for a bot subprocess bound to a channel."""
-    at_home = {"CONVENOR_CHANNEL": channel, "CONVENOR_CHAIRS": "UCHAIR"}
+    channel_settings = {"CONVENOR_CHANNEL": channel, "CONVENOR_CHAIRS": "UCHAIR"}
     return {
         "SLACK_BOT_TOKEN": slack.bot_token,
         "SLACK_APP_TOKEN": slack.app_token,
         "SLACK_API_URL": slack.api_url,
         "DATABASE_URL": database_url,
-        **(at_home if channel else {}),
+        **(channel_settings if channel else {}),
     }
 
 
@@ -46,24 +46,24 @@ def process(
     **options: Any,
 ) -> Iterator[subprocess.Popen[str]]:
     """Run a command, and kill it on exit if it is still running."""
-    keep = {
+    inherited = {
         name: value
         for name, value in os.environ.items()
         if name in {"PATH", "HOME", "CI"} or name.startswith(("COVERAGE", "COV_"))
     }
     with subprocess.Popen(  # noqa: S603 - our own command line
         [sys.executable, *arguments],
-        env=keep | environment | moments.handed_over(),
+        env=inherited | environment | moments.handed_over(),
         cwd=folder,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,
         **options,
-    ) as running:
+    ) as child:
         try:
-            yield running
+            yield child
         finally:
-            running.kill()
+            child.kill()
 
 
 @contextmanager
@@ -72,26 +72,26 @@ def nursery(
 ) -> Iterator[Callable[[], int]]:
     """Yield a function that starts a bot and returns its pid; stop all bots on exit."""
     script = [str(ROOT / "tests" / "crash" / "nursery.py"), str(lease)]
-    with process(script, environment, folder, stdin=subprocess.PIPE) as running:
+    with process(script, environment, folder, stdin=subprocess.PIPE) as child:
 
-        def bear() -> int:
-            running.stdin.write("another\n")
-            running.stdin.flush()
-            return int(running.stdout.readline())
+        def spawn() -> int:
+            child.stdin.write("another\n")
+            child.stdin.flush()
+            return int(child.stdout.readline())
 
         try:
-            yield bear
+            yield spawn
         finally:
-            running.stdin.close()
-            running.wait()
+            child.stdin.close()
+            child.wait()
             log = folder / "bots.log"
-            print(log.read_text() if log.exists() else "no bot was born")  # noqa: T201
+            print(log.read_text() if log.exists() else "no bot was started")  # noqa: T201
 
 
 def get(url: str) -> tuple[int, str]:
     try:
-        with urllib.request.urlopen(url, timeout=Playground.patience) as answer:  # noqa: S310 - loopback
-            return answer.status, answer.read().decode()
+        with urllib.request.urlopen(url, timeout=Playground.patience) as response:  # noqa: S310 - loopback
+            return response.status, response.read().decode()
     except urllib.error.HTTPError as error:
         return error.code, error.read().decode()
     except OSError:

@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from bot.domain.common.permissions import Permission, Role
-from templates.common import help as helps
+from templates.common import help as help_views
 from templates.group.labels import ROLES
 
 _GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'
@@ -27,7 +27,7 @@ secretariat. Members can write only the sections assigned to them.
 def commands() -> str:
     """Return docs/commands.md."""
     parts = [_GENERATED, _COMMANDS.strip()]
-    for command, lines in helps.COMMANDS.items():
+    for command, lines in help_views.COMMANDS.items():
         parts.append(f"## {command}")
         parts.append("\n".join(f"- `{line.example}`: {line.does}" for line in lines))
     return "\n\n".join(parts) + "\n"
@@ -41,7 +41,7 @@ def roles() -> str:
     parts = [_GENERATED, _ROLES.strip()]
     for allowed in sorted(by_roles, key=len, reverse=True):
         parts.append(f"## {_heading(allowed)}")
-        parts.append("\n".join(f"- {each}" for each in by_roles[allowed]))
+        parts.append("\n".join(f"- {permission}" for permission in by_roles[allowed]))
     return "\n\n".join(parts) + "\n"
 
 

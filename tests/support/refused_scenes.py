@@ -31,17 +31,17 @@ class Direct:
 
     async def carry(self, delivery, timeout):  # noqa: ARG002, ASYNC109 - as all carriers
         request = BoltRequest(body=delivery.payload, mode="socket_mode")
-        answer = await asyncio.to_thread(self.app.dispatch, request)
-        said = answer.body or "{}"
-        delivery.settle(json.loads(said) if said[0] == "{" else {"text": said})
+        response = await asyncio.to_thread(self.app.dispatch, request)
+        body = response.body or "{}"
+        delivery.settle(json.loads(body) if body[0] == "{" else {"text": body})
 
 
 class Hand:
     """One user's interactions, each with a timeout for the response."""
 
-    def __init__(self, living, name):
-        self.living = living
-        self.person = living.slack.person(living.scene.account(name))
+    def __init__(self, simulation, name):
+        self.living = simulation
+        self.person = simulation.slack.person(simulation.scene.account(name))
 
     def type(self, command, text):
         self.person.command(command, text, channel=CHANNEL)
@@ -53,119 +53,120 @@ class Hand:
         self.person.submit()
         self.living.settle()
 
-    def unfold(self, what):
-        """Press the button that expands the open form."""
+    def unfold(self, label):
+        """Press a button in the open form, to expand it."""
         if self.person.view is None:
             raise ClientRefusalError("no form is open")
-        self.person.press(self.person.view, what)
+        self.person.press(self.person.view, label)
         self.living.settle()
 
-    def press(self, what):
+    def press(self, label):
         """Press a button of the newest message that has it."""
-        found = (*self.person.messages(CHANNEL), *self.person.direct_messages())
-        shown = [each for each in found if what in captions(each)]
-        if not shown:
-            raise ClientRefusalError(f"nothing says {what}")
-        self.person.press(max(shown, key=lambda each: each.ts), what)
+        messages = (*self.person.messages(CHANNEL), *self.person.direct_messages())
+        matching = [message for message in messages if label in captions(message)]
+        if not matching:
+            raise ClientRefusalError(f"nothing says {label}")
+        self.person.press(max(matching, key=lambda message: message.ts), label)
         self.living.settle()
 
 
 def captions(message):
     return [
-        (each.get("text") or {}).get("text") for _, each in elements(message.blocks)
+        (element.get("text") or {}).get("text")
+        for _, element in elements(message.blocks)
     ]
 
 
-def practice(living):
-    hand = Hand(living, "author")
-    hand.type("/practice", "")
-    hand.unfold("More questions")
-    hand.send(**(STEP_1 | {"themes": ["first"]}))
-    hand.send(**STEP_2)
+def practice(simulation):
+    user = Hand(simulation, "author")
+    user.type("/practice", "")
+    user.unfold("More questions")
+    user.send(**(STEP_1 | {"themes": ["first"]}))
+    user.send(**STEP_2)
 
 
-def idea(living):
-    hand = Hand(living, "author")
-    hand.type("/practice", "")
-    hand.send(what="Nurses call patients at home", result="Fewer visits")
+def idea(simulation):
+    user = Hand(simulation, "author")
+    user.type("/practice", "")
+    user.send(what="Nurses call patients at home", result="Fewer visits")
 
 
-def poll(living):
-    chair = Hand(living, "chair")
+def poll(simulation):
+    chair = Hand(simulation, "chair")
     chair.type("/meeting", "poll")
     chair.unfold("More options")
     chair.send(**POLL)
-    living.convenor._delivery.deliver_due()
-    member = Hand(living, "member")
+    simulation.convenor._delivery.deliver_due()
+    member = Hand(simulation, "member")
     member.press("Vote")
     member.send()
 
 
-def question(living):
+def question(simulation):
     """Run a survey whose results are announced while Slack is still failing."""
-    chair = Hand(living, "chair")
+    chair = Hand(simulation, "chair")
     chair.type("/sig", "ask What would help you?")
     chair.send(until="2026-11-22")
     chair.send()
-    living.convenor._delivery.deliver_due()
-    member = Hand(living, "member")
+    simulation.convenor._delivery.deliver_due()
+    member = Hand(simulation, "member")
     member.press("Answer")
     member.send(text="Money")
 
 
-def schedule(living):
-    chair = Hand(living, "chair")
+def schedule(simulation):
+    chair = Hand(simulation, "chair")
     chair.type("/meeting", "schedule")
     chair.send(**SERIES)
     chair.send()
 
 
-def action(living):
-    hand = Hand(living, "member")
-    hand.type("/action", "@member send the list by 3 December 2027")
-    hand.press("Save")
+def action(simulation):
+    user = Hand(simulation, "member")
+    user.type("/action", "@member send the list by 3 December 2027")
+    user.press("Save")
 
 
-def draft(living):
-    Hand(living, "chair").type("/whitepaper", "draft")
+def draft(simulation):
+    Hand(simulation, "chair").type("/whitepaper", "draft")
 
 
-def canvas(living):
-    living.slack.installation.scopes |= {"canvases:write"}
-    Hand(living, "chair").type("/whitepaper", "export canvas")
+def canvas(simulation):
+    simulation.slack.installation.scopes |= {"canvases:write"}
+    Hand(simulation, "chair").type("/whitepaper", "export canvas")
 
 
-def free_canvas(living):
-    living.slack.workspace.is_free = True
-    canvas(living)
+def free_canvas(simulation):
+    simulation.slack.workspace.is_free = True
+    canvas(simulation)
 
 
-def upload(living):
-    hand = Hand(living, "member")
-    place = living.slack.workspace.direct_channel(hand.person.id).id
-    hand.person.upload(
-        place, "form.md", as_markdown(ANSWERS | {"themes": "first"}).encode()
+def upload(simulation):
+    user = Hand(simulation, "member")
+    channel = simulation.slack.workspace.direct_channel(user.person.id).id
+    user.person.upload(
+        channel, "form.md", as_markdown(ANSWERS | {"themes": "first"}).encode()
     )
-    living.settle()
-    hand.press("Import")
-    hand.type("/action", "export")
+    simulation.settle()
+    user.press("Import")
+    user.type("/action", "export")
 
 
-def home(living):
-    hand = Hand(living, "member")
-    hand.person.open_home()
-    living.settle()
-    if hand.person.home:
-        hand.person.press(hand.person.home, "More")
-        living.settle()
+def home(simulation):
+    user = Hand(simulation, "member")
+    user.person.open_home()
+    simulation.settle()
+    if user.person.home:
+        user.person.press(user.person.home, "More")
+        simulation.settle()
 
 
-def arrival(living):
-    living.slack.workspace.add_user(id="ULATE", name="late")
-    living.slack.person("ULATE").join(CHANNEL)
-    living.settle()
-    living.slack.person("ULATE").command("/practice", "", channel=CHANNEL)
-    living.settle()
+def arrival(simulation):
+    simulation.slack.workspace.add_user(id="ULATE", name="late")
+    simulation.slack.person("ULATE").join(CHANNEL)
+    simulation.settle()
+    simulation.slack.person("ULATE").command("/practice", "", channel=CHANNEL)
+    simulation.settle()
 
 
 SCENES = (
@@ -174,7 +175,7 @@ SCENES = (
 )
 
 
-def play(living, scene):
+def play(simulation, scenario):
     """Run a scenario as far as it gets."""
     with suppress(ClientRefusalError):
-        scene(living)
+        scenario(simulation)

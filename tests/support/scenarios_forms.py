@@ -89,7 +89,9 @@ def typed_in(view, name):
 
 def seen(person, channel, *words):
     """Return the visible messages that contain these words, oldest first."""
-    return [m for m in person.messages(channel) if all(e in m.text for e in words)]
+    return [
+        m for m in person.messages(channel) if all(word in m.text for word in words)
+    ]
 
 
 def unfold(slack, person):
@@ -105,7 +107,7 @@ def asked_in(view):
 
 def fill(slack, person, values):
     """Fill in a form, expanding *More options* for hidden fields."""
-    is_short = "More options" in str(person.view["blocks"])
-    if is_short and not values.keys() <= {*asked_in(person.view)}:
+    is_collapsed = "More options" in str(person.view["blocks"])
+    if is_collapsed and not values.keys() <= {*asked_in(person.view)}:
         unfold(slack, person)
     person.fill(values)

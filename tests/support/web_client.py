@@ -34,7 +34,7 @@ def listening():
 
 
 @contextmanager
-def served(convenor, on):
+def served(convenor, listener):
     """Serve the pages of a bot that the caller starts and stops."""
     app = web.create(
         convenor,
@@ -47,7 +47,7 @@ def served(convenor, on):
         app, lifespan="off", ws="none", log_config=None, access_log=False
     )
     server = uvicorn.Server(config)
-    thread = threading.Thread(target=server.run, args=([on],))
+    thread = threading.Thread(target=server.run, args=([listener],))
     thread.start()
     try:
         yield
@@ -59,14 +59,14 @@ def served(convenor, on):
 def visit(address, /, **form):
     """Open a page or submit its form."""
     try:
-        answer = urlopen(address, urlencode(form).encode() or None)  # noqa: S310 - ours
+        response = urlopen(address, urlencode(form).encode() or None)  # noqa: S310 - ours
     except HTTPError as error:
-        answer = error
-    with answer:
-        return Seen(answer.status, answer.read().decode(), answer.headers)
+        response = error
+    with response:
+        return Seen(response.status, response.read().decode(), response.headers)
 
 
 def links_in(mail):
     """Return an email's links by purpose."""
-    words = mail.get_body(("plain",)).get_content()
-    return {m[1]: m[0] for m in re.finditer(r"http\S+/answer/([a-z]+)-\S+", words)}
+    body = mail.get_body(("plain",)).get_content()
+    return {m[1]: m[0] for m in re.finditer(r"http\S+/answer/([a-z]+)-\S+", body)}

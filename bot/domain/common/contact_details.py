@@ -55,24 +55,26 @@ def fingerprint(text: str) -> str:
     return digest(normalise(text))[:16]
 
 
-def fingerprints(found: Mapping[str, tuple[str, ...]]) -> frozenset[str]:
+def fingerprints(matches: Mapping[str, tuple[str, ...]]) -> frozenset[str]:
     """Return a short fingerprint for each match and its field."""
     return frozenset(
-        _field_fingerprint(name, each)
-        for name, details in found.items()
-        for each in details
+        _field_fingerprint(name, detail)
+        for name, details in matches.items()
+        for detail in details
     )
 
 
 def unconfirmed(
-    found: Mapping[str, tuple[str, ...]], confirmed: frozenset[str]
+    matches: Mapping[str, tuple[str, ...]], confirmed: frozenset[str]
 ) -> dict[str, tuple[str, ...]]:
     """Return the matches that have not been confirmed yet, by field."""
     remaining = {
         name: tuple(
-            each for each in details if _field_fingerprint(name, each) not in confirmed
+            detail
+            for detail in details
+            if _field_fingerprint(name, detail) not in confirmed
         )
-        for name, details in found.items()
+        for name, details in matches.items()
     }
     return {name: details for name, details in remaining.items() if details}
 

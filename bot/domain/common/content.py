@@ -66,11 +66,11 @@ def require_size(size: int) -> None:
         InvalidInputError: The file is too large.
     """
     if size > MAX_BYTES:
-        sentence = (
+        message = (
             f"This file is over the {MAX_BYTES // 1_000_000} MB limit. Please send it "
             "without its images, or paste the text."
         )
-        raise InvalidInputError({"file": sentence})
+        raise InvalidInputError({"file": message})
 
 
 def is_description(text: str) -> bool:

@@ -156,25 +156,25 @@ US USA, United States of America, America
 """
 
 
-def find_codes(typed: str) -> Sequence[str]:
+def find_codes(text: str) -> Sequence[str]:
     """Return the codes of the countries named in a text: EE for "Tallinn, Estonia"."""
-    code = from_nuts_prefix(typed.replace(".", ""))
+    code = from_nuts_prefix(text.replace(".", ""))
     return (
         (code,)
-        if code in COUNTRIES and _is_code(typed)
-        else names.find_in_text(typed, _index())
+        if code in COUNTRIES and _is_code(text)
+        else names.find_in_text(text, _index())
     )
 
 
-def is_country(typed: str) -> bool:
+def is_country(text: str) -> bool:
     """Return whether the text is exactly a country's name or code."""
-    if _is_code(typed):
-        return bool(find_codes(typed))
-    return bool(names.find_in_text(typed, _index(), is_whole=True))
+    if _is_code(text):
+        return bool(find_codes(text))
+    return bool(names.find_in_text(text, _index(), is_whole=True))
 
 
-def _is_code(typed: str) -> bool:
-    return len(typed.replace(".", "")) == len("EE")
+def _is_code(text: str) -> bool:
+    return len(text.replace(".", "")) == len("EE")
 
 
 @cache

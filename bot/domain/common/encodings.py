@@ -93,8 +93,8 @@ class EncodingCandidate(NamedTuple):
 class Decoded:
     """A file's text with LF line endings.
 
-    ``way`` is the legacy code page used, or None for Unicode. If ``ways`` is not empty,
-    the encoding is ambiguous and the user must pick one.
+    ``code_page`` is the legacy code page used, or None for Unicode. If ``candidates``
+    is not empty, the encoding is ambiguous and the user must pick one.
     """
 
     text: str
@@ -104,22 +104,21 @@ class Decoded:
 
 def decode(
     data: bytes,
-    advice: str,
+    hint: str,
     *,
     page: str | None = None,
     country: str | None = None,
 ) -> Decoded:
     """Decode a file; ``page`` is an encoding chosen by the user.
 
-    ``advice`` is appended to error messages. ``country`` is the file's origin, if
-    known.
+    ``hint`` is appended to error messages. ``country`` is the file's origin, if known.
 
     Raises:
         InvalidInputError: The file is not text, or is damaged.
     """
     for signature, kind in _BINARY_SIGNATURES.items():
         if data.startswith(signature):
-            raise _file_error(f"Despite its name, this is {kind}. {advice}")
+            raise _file_error(f"Despite its name, this is {kind}. {hint}")
     try:
         decoded = Decoded(text=data.decode(page or _unicode(data)))
     except LookupError:
@@ -129,26 +128,26 @@ def decode(
         ) from None
     except UnicodeDecodeError as error:
         if page or error.encoding != "utf-8":
-            raise _file_error(f"This file is incomplete or damaged. {advice}") from None
-        _require_undamaged(data, advice)
-        decoded = _decode_legacy(data, advice, country)
+            raise _file_error(f"This file is incomplete or damaged. {hint}") from None
+        _require_undamaged(data, hint)
+        decoded = _decode_legacy(data, hint, country)
     sample = decoded.text[:_SAMPLE_SIZE]
     if len(_CONTROL.findall(sample)) > _MAX_CONTROL_RATIO * len(sample) + 4:
-        raise _file_error(f"This isn't a text file. {advice}")
+        raise _file_error(f"This isn't a text file. {hint}")
     text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
     return Decoded(text=text.removeprefix("\ufeff"), way=decoded.way, ways=decoded.ways)
 
 
-def decode_unambiguous(data: bytes, advice: str) -> str:
+def decode_unambiguous(data: bytes, hint: str) -> str:
     """Decode a file when the user cannot be asked about its encoding.
 
     Raises:
         InvalidInputError: The file is not text, or its encoding is ambiguous.
     """
-    decoded = decode(data, advice)
+    decoded = decode(data, hint)
     if decoded.ways:
-        words = " or ".join(f"“{way.word}”" for way in decoded.ways)
-        raise _file_error(f"I can't tell whether this file says {words}. {advice}")
+        words = " or ".join(f"“{candidate.word}”" for candidate in decoded.ways)
+        raise _file_error(f"I can't tell whether this file says {words}. {hint}")
     return decoded.text
 
 
@@ -164,7 +163,7 @@ def _unicode(data: bytes) -> str:
     return "utf-8"
 
 
-def _require_undamaged(data: bytes, advice: str) -> None:
+def _require_undamaged(data: bytes, hint: str) -> None:
     """Reject UTF-8 that contains a few characters from a legacy code page."""
     text = data.decode("utf-8", "replace")
     damaged = _DAMAGED.search(text)
@@ -174,11 +173,11 @@ def _require_undamaged(data: bytes, advice: str) -> None:
     line = text.count("\n", 0, damaged.start()) + 1
     word = _bare(damaged[0].replace("\ufffd", "?"))
     raise _file_error(
-        f"A character on line {line} is corrupted: “{word}”. Please retype it. {advice}"
+        f"A character on line {line} is corrupted: “{word}”. Please retype it. {hint}"
     )
 
 
-def _decode_legacy(data: bytes, advice: str, country: str | None) -> Decoded:
+def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
     """Decode a file in the most likely legacy code page.
 
     Raises:
@@ -186,23 +185,27 @@ def _decode_legacy(data: bytes, advice: str, country: str | None) -> Decoded:
     """
     words = dict.fromkeys(word for word in _WORD.findall(data) if not word.isascii())
     sample = b" ".join(islice(words, _MAX_WORDS))
-    likely = _confidences(sample)
-    home = _PAGES_BY_COUNTRY.get(country, _WEST) if country else CODE_PAGES
+    confidences = _confidences(sample)
+    local_pages = _PAGES_BY_COUNTRY.get(country, _WEST) if country else CODE_PAGES
     candidates: dict[str, tuple[tuple[int, bool], float, str]] = {}
     for page in CODE_PAGES:
         decoded = sample.decode(page, "replace")
-        confidence = likely.get(page, 0) * (
+        confidence = confidences.get(page, 0) * (
             1 if page in _WINDOWS else _NON_WINDOWS_WEIGHT
         )
         if confidence and "\ufffd" not in decoded:
-            score = (_count_oddities(decoded), page not in home), -confidence, page
+            score = (
+                (_count_oddities(decoded), page not in local_pages),
+                -confidence,
+                page,
+            )
             candidates[decoded] = min(candidates.get(decoded, score), score)
     as_western = sample.decode("cp1252", "replace")
     if not _count_oddities(as_western) and _LETTER.search(as_western) is None:
         text = data.decode("cp1252", "replace")
         return Decoded(text=text, way=EncodingCandidate("cp1252", _bare(as_western)))
     if not candidates:
-        raise _file_error(f"I can't read the characters in this file. {advice}")
+        raise _file_error(f"I can't read the characters in this file. {hint}")
     ranked = sorted((*score, decoded) for decoded, score in candidates.items())
     best, unlikeness, page, decoded = ranked[0]
     text = data.decode(page, "replace")
@@ -211,8 +214,11 @@ def _decode_legacy(data: bytes, advice: str, country: str | None) -> Decoded:
     for rank, other_unlikeness, other, other_decoded in ranked[1:]:
         if rank == best and unlikeness > other_unlikeness * _CONFIDENCE_MARGIN:
             word, other_word = _difference(decoded, other_decoded)
-            ways = (EncodingCandidate(page, word), EncodingCandidate(other, other_word))
-            return Decoded(text=text, way=ways[0], ways=ways)
+            ambiguous = (
+                EncodingCandidate(page, word),
+                EncodingCandidate(other, other_word),
+            )
+            return Decoded(text=text, way=ambiguous[0], ways=ambiguous)
     return Decoded(
         text=text, way=EncodingCandidate(page, _bare(decoded.partition(" ")[0]))
     )
@@ -227,7 +233,7 @@ def _confidences(sample: bytes) -> Mapping[str, float]:
         compat_names=False,
         include_encodings=CODE_PAGES,
     )
-    return {each["encoding"]: each["confidence"] for each in results}
+    return {result["encoding"]: result["confidence"] for result in results}
 
 
 def _count_oddities(text: str) -> int:
@@ -257,5 +263,5 @@ def _bare(word: str) -> str:
     return normalise_line(word).strip("'()")[:_MAX_WORD_LENGTH]
 
 
-def _file_error(sentence: str) -> InvalidInputError:
-    return InvalidInputError({"file": sentence})
+def _file_error(message: str) -> InvalidInputError:
+    return InvalidInputError({"file": message})

@@ -42,10 +42,10 @@ class UnavailableError(ConvenorError):
 class NotInstalledError(UnavailableError):
     """An optional package is missing; installing ``extra`` provides it."""
 
-    def __init__(self, what: str, *, extra: str) -> None:
+    def __init__(self, subject: str, *, extra: str) -> None:
         self.extra = extra
         super().__init__(
-            f"{what} not set up here. Ask your Convenor administrator: convenor "
+            f"{subject} not set up here. Ask your Convenor administrator: convenor "
             "doctor shows how to add them."
         )
 

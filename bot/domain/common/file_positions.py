@@ -30,6 +30,6 @@ class FileProblem(NamedTuple):
 
     def __str__(self) -> str:
         """Return the message, prefixed with its position."""
-        place = str(self.place) if self.place.line else ""
-        where = ", ".join(filter(None, (place, self.field)))
+        position = str(self.place) if self.place.line else ""
+        where = ", ".join(filter(None, (position, self.field)))
         return f"{where}: {self.said}" if where else self.said

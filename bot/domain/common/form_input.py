@@ -88,92 +88,92 @@ class FormReader:
 
     def choices(self, name: str, allowed: Collection[str]) -> tuple[str, ...]:
         """Read the values of a multi-select."""
-        given = self.values.get(name) or ()
-        values = tuple(dict.fromkeys([given] if isinstance(given, str) else given))
+        raw = self.values.get(name) or ()
+        values = tuple(dict.fromkeys([raw] if isinstance(raw, str) else raw))
         if any(value not in allowed for value in values):
             self.add_error(name, "Please select from the list.")
         return values
 
     def count(self, name: str) -> int | None:
         """Read a non-negative integer."""
-        typed = normalise_line(self.raw(name))
-        if not typed:
+        text = normalise_line(self.raw(name))
+        if not text:
             return None
-        if not (typed.isascii() and typed.isdecimal()) or int(typed[:9]) > _HIGHEST:
+        if not (text.isascii() and text.isdecimal()) or int(text[:9]) > _HIGHEST:
             self.add_error(name, "Please enter a whole number, for example 82.")
             return None
-        return int(typed)
+        return int(text)
 
     def number(self, name: str, highest: float) -> float | None:
         """Read a decimal number written with a point or a comma."""
-        typed = normalise_line(self.raw(name)).replace(",", ".")
-        if not typed:
+        text = normalise_line(self.raw(name)).replace(",", ".")
+        if not text:
             return None
-        fits = re.fullmatch(r"\d{1,6}(\.\d{1,3})?", typed, re.ASCII)
-        if not fits or float(typed) > highest:
+        match = re.fullmatch(r"\d{1,6}(\.\d{1,3})?", text, re.ASCII)
+        if not match or float(text) > highest:
             message = f"Please enter a number up to {highest:g}, for example 2.5."
             self.add_error(name, message)
             return None
-        return float(typed)
+        return float(text)
 
     def year(self, name: str, *, today: date) -> int | None:
         """Read a year that is not in the future."""
-        typed = normalise_line(self.raw(name))
-        if not typed:
+        text = normalise_line(self.raw(name))
+        if not text:
             return None
-        if not re.fullmatch(r"(18|19|20)\d\d", typed, re.ASCII):
+        if not re.fullmatch(r"(18|19|20)\d\d", text, re.ASCII):
             self.add_error(name, "Please enter a year, for example 2012.")
             return None
-        if int(typed) > today.year:
+        if int(text) > today.year:
             self.add_error(name, "That year is in the future.")
-        return int(typed)
+        return int(text)
 
     def partial_date(self, name: str, *, today: date) -> str | None:
         """Read a date of any precision: 2021, 2021-03 or 2021-03-15."""
-        typed = normalise_line(self.raw(name))
-        if not typed:
+        text = normalise_line(self.raw(name))
+        if not text:
             return None
         try:
-            typed = parse_partial(typed)
+            text = parse_partial(text)
         except ValueError as error:
             self.add_error(name, str(error))
-        if (first := first_day(typed)) and first > today:
+        if (first := first_day(text)) and first > today:
             self.add_error(name, "That date is in the future.")
-        return typed
+        return text
 
     def day(self, name: str, *, missing: str = "") -> date | None:
         """Read an ISO date."""
-        typed = self._given(name, self.raw(name), missing)
-        if not typed:
+        text = self._given(name, self.raw(name), missing)
+        if not text:
             return None
-        day = first_day(typed)
-        if day is None or day.isoformat() != typed:
+        day = first_day(text)
+        if day is None or day.isoformat() != text:
             self.add_error(name, "Please enter a date, for example 2021-03-15.")
             return None
         return day
 
-    def clock(self, name: str, says: str) -> time | None:
-        """Read a time of day; ``says`` is the error message for invalid input."""
+    def clock(self, name: str, error: str) -> time | None:
+        """Read a time of day; ``error`` is the message for invalid input."""
         if match := re.fullmatch(r"\d\d:\d\d", self.raw(name).strip(), re.ASCII):
             with suppress(ValueError):
                 return time.fromisoformat(match[0])
-        self.add_error(name, says)
+        self.add_error(name, error)
         return None
 
-    def address(self, name: str, known: str | None) -> str | None:
-        """Read a URL, adding https:// if omitted; ``known`` is always accepted."""
-        typed = normalise_line(self.raw(name))
-        if not typed or typed == known:
-            return typed or None
-        if not _SCHEME.match(typed):
-            typed = f"https://{typed}"
-        if not is_address(typed):
+    def address(self, name: str, current: str | None) -> str | None:
+        """Read a URL, adding https:// if omitted; ``current`` is always accepted."""
+        text = normalise_line(self.raw(name))
+        if not text or text == current:
+            return text or None
+        if not _SCHEME.match(text):
+            text = f"https://{text}"
+        if not is_address(text):
             self.add_error(name, _HTTPS)
-        return typed
+        return text
 
-    def add_error(self, name: str, sentence: str) -> None:
+    def add_error(self, name: str, message: str) -> None:
         """Record an error for a field, keeping only the first."""
-        self.problems.setdefault(name, sentence)
+        self.problems.setdefault(name, message)
 
     def raise_errors(self) -> None:
         """Raise the errors collected, if any.
@@ -200,37 +200,37 @@ class FormReader:
         return value or None
 
 
-def read_form(typed: FormReader, record: R, *names: str) -> R:
+def read_form(form: FormReader, record: R, *names: str) -> R:
     """Return the record updated from the form, limited to ``names`` if given.
 
     A field's current value is always accepted, even if no menu offers it.
     """
     changes: Any = {}
-    for each in form_fields(type(record), names):
-        current = getattr(record, each.attribute)
-        value = _read(typed, each, current)
-        empty = current if each.is_needed else each.default
-        changes[each.attribute] = empty if value is None else value
+    for field in form_fields(type(record), names):
+        current = getattr(record, field.attribute)
+        value = _read(form, field, current)
+        empty = current if field.is_needed else field.default
+        changes[field.attribute] = empty if value is None else value
     return replace(record, **changes)  # type: ignore[type-var]
 
 
-def _read(typed: FormReader, field: FieldSpec, known: Any) -> Any:
+def _read(form: FormReader, field: FieldSpec, current: Any) -> Any:
     name, kind = field.attribute, field.kind
     offered = COUNTRIES if isinstance(kind, Country) else field.words
     offered = LANGUAGES if kind == LANGUAGE else offered
     if offered:
-        return typed.choice(name, {*offered, known or ""})
+        return form.choice(name, {*offered, current or ""})
     match kind:
         case Day():
-            return typed.day(name)
+            return form.day(name)
         case UrlField() | ShortText(link=True):
-            return typed.address(name, known)
+            return form.address(name, current)
         case IntegerField():
-            return typed.count(name)
+            return form.count(name)
         case Amount():
-            return typed.number(name, kind.high)
-    read = typed.text if isinstance(kind, LongText) else typed.line
-    return (typed.title if field.is_needed else read)(name, kind.limit)
+            return form.number(name, kind.high)
+    read = form.text if isinstance(kind, LongText) else form.line
+    return (form.title if field.is_needed else read)(name, kind.limit)
 
 
 def is_address(url: str) -> bool:
@@ -240,9 +240,9 @@ def is_address(url: str) -> bool:
         host = parts.hostname or ""
     except ValueError:
         return False
-    plain = "@" not in parts.netloc and not re.search(r"[\s<>|\"]", url)
-    fits = len(url) <= ADDRESS_LIMIT and "." in host.strip(".")
-    return parts.scheme == "https" and plain and fits
+    is_plain = "@" not in parts.netloc and not re.search(r"[\s<>|\"]", url)
+    is_valid = len(url) <= ADDRESS_LIMIT and "." in host.strip(".")
+    return parts.scheme == "https" and is_plain and is_valid
 
 
 def tidy(name: str, text: str, limit: int, *, empty: str = "") -> str:

@@ -58,7 +58,8 @@ class ParseContext:
     """State shared while parsing one file.
 
     ``known`` maps each record kind and file identifier to the record's key or number.
-    ``points`` counts each meeting's agenda items, and ``seen`` detects duplicates.
+    ``agenda_sizes`` counts each meeting's agenda items, and ``seen`` detects
+    duplicates.
     """
 
     today: date
@@ -72,12 +73,12 @@ class ParseContext:
 
 
 class ObjectReader:
-    """A reader for one JSON object; ``wrong`` holds the fields that have errors."""
+    """A reader for one JSON object; ``invalid`` holds the fields that have errors."""
 
     def __init__(
-        self, raw: Any, scene: ParseContext, *, record: str = "", path: str = ""
+        self, raw: Any, context: ParseContext, *, record: str = "", path: str = ""
     ) -> None:
-        self.scene, self.record, self.path = scene, record, path
+        self.scene, self.record, self.path = context, record, path
         self.wrong: set[str] = set()
         self.raw: dict[str, Any] = raw if isinstance(raw, dict) else {}
         if not isinstance(raw, dict):
@@ -103,11 +104,11 @@ class ObjectReader:
                 self.add_error(name, reason)
 
     def check_unique(
-        self, name: str, keys: Iterable[Any], says: str = "{} appears twice."
+        self, name: str, keys: Iterable[Any], message: str = "{} appears twice."
     ) -> None:
         """Record an error for each duplicate key."""
         for key in duplicates(keys):
-            self.add_error(name, says.format(short_id(str(key))))
+            self.add_error(name, message.format(short_id(str(key))))
 
     def check_order(self, record: Any, first: str, *later: str) -> None:
         """Record an error for each ``later`` field that precedes ``first``.
@@ -139,15 +140,15 @@ class ObjectReader:
 
     def children(self, name: str) -> list["ObjectReader"]:
         """Return readers for the objects in a nested list."""
-        listed = enumerate(self.get(name, list) or ())
-        return [self._inner(value, f"{name}[{index}]") for index, value in listed]
+        items = enumerate(self.get(name, list) or ())
+        return [self._inner(value, f"{name}[{index}]") for index, value in items]
 
     def objects(self, name: str) -> list["ObjectReader"]:
-        """Like ``inners``, but skip invalid items; they are reported when parsed."""
-        listed = self.raw.get(name)
+        """Like ``children``, but skip invalid items; they are reported when parsed."""
+        items = self.raw.get(name)
         return [
             self._inner(value, f"{name}[{index}]")
-            for index, value in enumerate(listed if isinstance(listed, list) else ())
+            for index, value in enumerate(items if isinstance(items, list) else ())
             if isinstance(value, dict)
         ]
 
@@ -226,22 +227,22 @@ def _choices(
     reader: ObjectReader, name: str, kind: MultiChoiceField
 ) -> tuple[str, ...]:
     values = tuple(dict.fromkeys(_lines(reader, name, TextList())))
-    for each in values:
-        if each not in list(kind.of):
+    for value in values:
+        if value not in list(kind.of):
             allowed = ", ".join(kind.of)
             reader.add_error(
-                name, f"Unknown value: {short_id(each)}. Choose from: {allowed}."
+                name, f"Unknown value: {short_id(value)}. Choose from: {allowed}."
             )
     return values
 
 
 def _counts(reader: ObjectReader, name: str, kind: IntegerList) -> tuple[int, ...]:
-    listed = enumerate(reader.get(name, list) or ())
+    items = enumerate(reader.get(name, list) or ())
     numbers = (
         _parsed(reader, f"{name}[{index}]", IntegerField(kind.low, kind.high), raw)
-        for index, raw in listed
+        for index, raw in items
     )
-    return tuple(sorted({each for each in numbers if each is not None}))
+    return tuple(sorted({number for number in numbers if number is not None}))
 
 
 def _reference(reader: ObjectReader, name: str, kind: ReferenceField) -> Any:
@@ -256,7 +257,7 @@ def _references(
     targets = [_resolve(reader, name, kind.to, key) for key in keys]
     if not isinstance(kind.to, RecordKind):
         reader.check_unique(name, keys)
-    return tuple(dict.fromkeys(each for each in targets if each))
+    return tuple(dict.fromkeys(target for target in targets if target))
 
 
 def _resolve(reader: ObjectReader, name: str, to: str, key: str) -> Any:
@@ -325,7 +326,7 @@ _PARSERS: Mapping[type, tuple[Callable[[Any, Any], Any], tuple[type, ...]]] = {
     PatternText: (_code, (str,)),
     Zone: (_zone, (str,)),
     EnumField: (_choice, (str,)),
-    Flag: (lambda said, _: said, (bool,)),
+    Flag: (lambda value, _: value, (bool,)),
     IntegerField: (_number, (int,)),
     Amount: (_number, (int, float)),
     Day: (_day, (str,)),

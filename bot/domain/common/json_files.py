@@ -85,7 +85,7 @@ def _finite(text: str) -> float:
 def _is_deep(value: Any) -> bool:
     level = [value]
     for _ in range(_MAX_DEPTH):
-        level = [item for each in level for item in _children(each)]
+        level = [item for parent in level for item in _children(parent)]
     return bool(level)
 
 

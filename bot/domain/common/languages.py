@@ -54,9 +54,9 @@ sv svenska|tr Türkçe|uk ukrayinska
 """
 
 
-def find_codes(typed: str) -> Sequence[str]:
+def find_codes(text: str) -> Sequence[str]:
     """Return the codes of the languages named in a text."""
-    return names.find_in_text(typed, _index())
+    return names.find_in_text(text, _index())
 
 
 @cache

@@ -130,47 +130,47 @@ def read(typed: str, country: str | None = None) -> Money:
     before, after = (
         (line[: figure.start()], line[figure.end() :]) if figure else ("", "")
     )
-    beside = f"{before} {after}"
-    if figure is None or before.rstrip().endswith(_MINUS) or re.search(r"\d", beside):
+    context = f"{before} {after}"
+    if figure is None or before.rstrip().endswith(_MINUS) or re.search(r"\d", context):
         raise ValueError(_FORMAT_ERROR.format(_format_amount(_USUAL)))
-    times, words = _split_words(_BESIDE.findall(beside))
-    values = _values(figure[0], is_large=times != (1,))
-    amounts = sorted({value * each for value, each in product(values, times)})
-    whole = [int(each.to_integral_value(ROUND_HALF_UP)) for each in amounts]
-    if not whole or whole[-1] > MAX_AMOUNT:
+    factors, words = _split_words(_BESIDE.findall(context))
+    values = _values(figure[0], is_large=factors != (1,))
+    amounts = sorted({value * factor for value, factor in product(values, factors)})
+    rounded = [int(amount.to_integral_value(ROUND_HALF_UP)) for amount in amounts]
+    if not rounded or rounded[-1] > MAX_AMOUNT:
         raise ValueError(_FORMAT_ERROR.format(_format_amount(_USUAL)))
-    if len(whole) > 1:
-        ways = " or ".join(map(_format_amount, whole))
+    if len(rounded) > 1:
+        options = " or ".join(map(_format_amount, rounded))
         raise ValueError(
-            f"“{line}” could mean two different amounts. Please enter {ways}."
+            f"“{line}” could mean two different amounts. Please enter {options}."
         )
     codes = find_currencies(" ".join(words), country, is_whole=True) if words else ()
-    if whole != amounts or (words and not codes):
-        is_small = whole[0] < _SMALL or (words and not codes)
+    if rounded != amounts or (words and not codes):
+        is_small = rounded[0] < _SMALL or (words and not codes)
         raise ValueError(
-            _FORMAT_ERROR.format(_format_amount(_USUAL if is_small else whole[0]))
+            _FORMAT_ERROR.format(_format_amount(_USUAL if is_small else rounded[0]))
         )
-    return Money(whole[0], tuple(codes))
+    return Money(rounded[0], tuple(codes))
 
 
-def is_budget(typed: str) -> bool:
+def is_budget(text: str) -> bool:
     """Return whether a text is a sum of money rather than some small number."""
     try:
-        return read(typed).amount >= _SMALL
+        return read(text).amount >= _SMALL
     except ValueError:
         return False
 
 
 def find_currencies(
-    typed: str, country: str | None = None, *, is_whole: bool = False
+    text: str, country: str | None = None, *, is_whole: bool = False
 ) -> Sequence[str]:
     """Return the currency codes that a word or symbol could mean.
 
     If there are several, as for "kr", the currency of ``country`` wins.
     """
-    codes = names.find_in_text(typed, _index(), is_whole=is_whole)
-    at_home = tuple(code for code in codes if code[:2] == country)
-    return at_home or codes
+    codes = names.find_in_text(text, _index(), is_whole=is_whole)
+    local = tuple(code for code in codes if code[:2] == country)
+    return local or codes
 
 
 def _format_amount(amount: int) -> str:
@@ -189,28 +189,29 @@ def _values(figure: str, *, is_large: bool) -> set[Decimal]:
     return values
 
 
-def _split_words(beside: list[str]) -> tuple[tuple[int, ...], list[str]]:
+def _split_words(tokens: list[str]) -> tuple[tuple[int, ...], list[str]]:
     """Split the words next to a number into multipliers and currency words."""
-    times: tuple[int, ...] = (1,)
+    factors: tuple[int, ...] = (1,)
     words = []
-    for word in beside:
+    for word in tokens:
         key = min(names.keys(word), default=word)
         # TEUR, MSEK: a currency code prefixed with thousands or millions.
         is_joined = len(key) > len("EUR") and find_currencies(key[1:], is_whole=True)
         number = next(
-            (n for way, n in _MULTIPLIERS.items() if way.fullmatch(key)), None
+            (n for pattern, n in _MULTIPLIERS.items() if pattern.fullmatch(key)), None
         )
         if number is None and is_joined:
             number = next(
-                (n for w, n in _MULTIPLIERS.items() if w.fullmatch(key[0])), None
+                (n for pattern, n in _MULTIPLIERS.items() if pattern.fullmatch(key[0])),
+                None,
             )
             words += [key[1:]] if number else [word]
         elif number is None and key not in _BETWEEN:
             words.append(word)
         # "mil" is a thousand in Spanish but short for a million in Slovak.
         is_either = word.casefold() == "mil"
-        times = (10**3, 10**6) if is_either else (number,) if number else times
-    return times, words
+        factors = (10**3, 10**6) if is_either else (number,) if number else factors
+    return factors, words
 
 
 @cache

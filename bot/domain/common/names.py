@@ -71,8 +71,10 @@ def keys(name: str) -> frozenset[str]:
     """
     bare = _without_accents(name.replace("&", " and "))
     words = _WORD.findall(bare)
-    ways = (_replace_lookalikes, _undisguised, str)
-    variants = {_folded("".join(way(word) for word in words)) for way in ways}
+    converters = (_replace_lookalikes, _undisguised, str)
+    variants = {
+        _folded("".join(convert(word) for word in words)) for convert in converters
+    }
     return frozenset(variants - {""})
 
 
@@ -81,21 +83,25 @@ def are_same(one: str, other: str) -> bool:
     return bool(keys(one) & keys(other))
 
 
-def same_as(name: str, known: Iterable[tuple[str, T]]) -> T | None:
-    """Return the value whose name matches; ``known`` holds (name, value) pairs."""
-    wanted = keys(name)
-    return next((owner for other, owner in known if keys(other) & wanted), None)
+def same_as(name: str, candidates: Iterable[tuple[str, T]]) -> T | None:
+    """Return the value whose name matches, from (name, value) pairs."""
+    name_keys = keys(name)
+    return next((value for other, value in candidates if keys(other) & name_keys), None)
 
 
-def matches(typed: str, known: Collection[tuple[str, H]]) -> tuple[H, ...]:
+def matches(text: str, candidates: Collection[tuple[str, H]]) -> tuple[H, ...]:
     """Return the exact matches, or else prefix matches, or else substring matches.
 
     All values that share a matching name or acronym are returned.
     """
-    wanted = keys(typed)
+    text_keys = keys(text)
     hits: tuple[H, ...] = ()
-    for fits in (_is_same, _begins, _contains):
-        hits = tuple(dict.fromkeys(h for name, h in known if fits(keys(name), wanted)))
+    for is_match in (_is_same, _begins, _contains):
+        hits = tuple(
+            dict.fromkeys(
+                value for name, value in candidates if is_match(keys(name), text_keys)
+            )
+        )
         if hits:
             break
     return hits
@@ -107,44 +113,51 @@ def table(text: str) -> dict[str, str]:
     return dict(entry.split(" ", 1) for entry in entries)
 
 
-def index(usual: Mapping[str, str], also: str, *, by_code: bool = True) -> Index:
-    """Build an index from name keys to codes; ``also`` is a table of aliases."""
-    known = [(code, (code, e) if by_code else (e,)) for code, e in usual.items()]
-    more = [(code, listed.split(", ")) for code, listed in table(also).items()]
+def index(names: Mapping[str, str], alias_table: str, *, by_code: bool = True) -> Index:
+    """Build an index from name keys to codes, given a table of aliases."""
+    primary = [
+        (code, (code, name) if by_code else (name,)) for code, name in names.items()
+    ]
+    secondary = [
+        (code, entry.split(", ")) for code, entry in table(alias_table).items()
+    ]
     codes: dict[str, tuple[str, ...]] = {}
-    for code, aliases in (*known, *more):
+    for code, aliases in (*primary, *secondary):
         for key in (key for name in aliases for key in _keys_of_any(name)):
             codes[key] = tuple(dict.fromkeys((*codes.get(key, ()), code)))
     return codes
 
 
 def find_in_text(
-    typed: str, known: Index, *, is_whole: bool = False
+    text: str, lookup: Index, *, is_whole: bool = False
 ) -> tuple[str, ...]:
     """Return the codes that match the whole text, or else words within it."""
-    whole = [owner for key in _keys_of_any(typed) for owner in known.get(key, ())]
-    if whole or is_whole:
-        return tuple(dict.fromkeys(whole))
-    words, codes = typed.split()[:_MOST_WORDS], dict[str, None]()
+    exact = [code for key in _keys_of_any(text) for code in lookup.get(key, ())]
+    if exact or is_whole:
+        return tuple(dict.fromkeys(exact))
+    words, codes = text.split()[:_MOST_WORDS], dict[str, None]()
     while words:
         # The longest name wins: Northern Ireland is not Ireland.
         for end in range(min(len(words), _LONGEST), 0, -1):
             part = keys(" ".join(words[:end]))
-            owners = [
-                o for key in part if len(key) > _SHORT for o in known.get(key, ())
+            hits = [
+                code
+                for key in part
+                if len(key) > _SHORT
+                for code in lookup.get(key, ())
             ]
-            if owners:
+            if hits:
                 break
-        codes |= dict.fromkeys(owners)
+        codes |= dict.fromkeys(hits)
         words = words[end:]
     return tuple(codes)
 
 
-def similar(typed: str, known: Iterable[str]) -> list[str]:
+def similar(text: str, candidates: Iterable[str]) -> list[str]:
     """Return up to three similar names, best first."""
-    names = {min(keys(name), default=""): name for name in known}
-    wanted = min(keys(typed), default="")
-    return [names[key] for key in get_close_matches(wanted, names, n=3, cutoff=_CLOSE)]
+    names = {min(keys(name), default=""): name for name in candidates}
+    target = min(keys(text), default="")
+    return [names[key] for key in get_close_matches(target, names, n=3, cutoff=_CLOSE)]
 
 
 def slug(text: str, limit: int, between: str = "-") -> str:
@@ -188,13 +201,13 @@ def _folded(text: str) -> str:
     return _BETWEEN.sub("", anyascii(text).casefold())
 
 
-def _is_same(names: frozenset[str], wanted: frozenset[str]) -> bool:
-    return bool(names & wanted)
+def _is_same(names: frozenset[str], others: frozenset[str]) -> bool:
+    return bool(names & others)
 
 
-def _begins(known: frozenset[str], wanted: frozenset[str]) -> bool:
-    return any(name.startswith(part) for name in known for part in wanted)
+def _begins(names: frozenset[str], parts: frozenset[str]) -> bool:
+    return any(name.startswith(part) for name in names for part in parts)
 
 
-def _contains(known: frozenset[str], wanted: frozenset[str]) -> bool:
-    return any(part in name for name in known for part in wanted)
+def _contains(names: frozenset[str], parts: frozenset[str]) -> bool:
+    return any(part in name for name in names for part in parts)

@@ -95,9 +95,9 @@ UKL2 UKM5 UKM6 UKM7 UKM8 UKM9 UKN0
 _LEVEL_2 = 4
 
 
-def is_code(typed: str) -> bool:
+def is_code(text: str) -> bool:
     """Return whether a region is given as a (possibly mistyped) code, not a name."""
-    return bool(_CODE_LIKE.fullmatch(typed)) or edition_of(typed.upper()) is not None
+    return bool(_CODE_LIKE.fullmatch(text)) or edition_of(text.upper()) is not None
 
 
 def edition_of(code: str) -> str | None:
@@ -108,8 +108,8 @@ def edition_of(code: str) -> str | None:
 def exists(code: str, edition: str) -> bool:
     """Return whether an upper-case code is in an edition."""
     if code[:2] == "UK" and edition == "2021":
-        fits = FORM.fullmatch(code) is not None
-        return fits and code[:_LEVEL_2] in codes(edition)
+        is_well_formed = FORM.fullmatch(code) is not None
+        return is_well_formed and code[:_LEVEL_2] in codes(edition)
     return code in codes(edition)
 
 
@@ -141,7 +141,7 @@ def _codes(regions: str) -> list[str]:
     return [
         code
         for level_2, _, last in parts
-        for code in (level_2, *(level_2 + sign for sign in last))
+        for code in (level_2, *(level_2 + char for char in last))
     ]
 
 

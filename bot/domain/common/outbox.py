@@ -133,7 +133,7 @@ class MessageKind(StrEnum):
 # Direct messages that are suppressed for people who have turned reminders off.
 REMINDERS = frozenset(
     {
-        *(each for each in MessageKind if each.endswith(("_reminder", "_nudge"))),
+        *(kind for kind in MessageKind if kind.endswith(("_reminder", "_nudge"))),
         MessageKind.ACTION_DIGEST,
         MessageKind.MINUTES_MISSING,
         MessageKind.PRACTICE_QUESTION,
@@ -205,8 +205,8 @@ class MessageSubject:
 class DeliveryLogEntry:
     """A delivery log entry, without the message's text or recipient.
 
-    ``about`` is a reference such as ``M-4``, or empty. ``minutes`` is a reminder's lead
-    time. ``reason`` is Slack's error code, or ours, if the message was not sent.
+    ``reference`` is such as ``M-4``, or empty. ``minutes`` is a reminder's lead time.
+    ``reason`` is Slack's error code, or ours, if the message was not sent.
     """
 
     kind: MessageKind

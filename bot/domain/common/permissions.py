@@ -107,7 +107,7 @@ class Permission(StrEnum):
     ANSWER_COMMENTS = "reply to comments on the white paper", EDITORS
 
 
-TABLE = {each: each.roles for each in Permission}
+TABLE = {permission: permission.roles for permission in Permission}
 _ROLE_DESCRIPTIONS = {
     _INSIDE: "members of the group",
     _CONTRIBUTORS: "members of the group",

@@ -98,7 +98,7 @@ class PersonIdentifiers:
     @cached_property
     def _found(self) -> re.Pattern[str]:
         names = sorted(filter(None, map(clean, self.names)), key=len, reverse=True)
-        spellings = [each for name in names for each in _spellings(name)]
+        spellings = [spelling for name in names for spelling in _spellings(name)]
         if self.account:
             account = re.escape(self.account)
             spellings = [rf"{account}(?![^\W_])", *spellings]
@@ -106,19 +106,21 @@ class PersonIdentifiers:
         mention = rf"<@{account}(?:\|[^<>]*)?>|" if self.account else ""
         return re.compile(mention + pattern, re.IGNORECASE)
 
-    def taken_out(self, value: Any, instead: str = REDACTED) -> Any:
+    def taken_out(self, value: Any, replacement: str = REDACTED) -> Any:
         """Redact the person from a string, or from a list or dict of strings.
 
         Old text may have decomposed accents. A string with no match is returned
         unchanged.
         """
         if isinstance(value, str):
-            after, count = self._found.subn(instead, normalize("NFC", value))
-            return after if count else value
+            redacted, count = self._found.subn(replacement, normalize("NFC", value))
+            return redacted if count else value
         if isinstance(value, list):
-            return [self.taken_out(each, instead) for each in value]
+            return [self.taken_out(item, replacement) for item in value]
         if isinstance(value, dict):
-            return {key: self.taken_out(each, instead) for key, each in value.items()}
+            return {
+                key: self.taken_out(item, replacement) for key, item in value.items()
+            }
         return value
 
 
@@ -130,8 +132,8 @@ def _spellings(name: str) -> Iterator[str]:
         return
     # Words may also be run together in camel case.
     rest = (
-        rf"(?:\s++|{_JOINER}|(?-i:(?={re.escape(each[0].upper())}))){_word(each)}"
-        for each in others
+        rf"(?:\s++|{_JOINER}|(?-i:(?={re.escape(word[0].upper())}))){_word(word)}"
+        for word in others
     )
     yield rf"{_word(first)}{''.join(rest)}(?![^\W\d_])"
     yield _JOINER.join(map(_word, [others[-1], first, *others[:-1]])) + r"(?![^\W\d_])"
@@ -150,7 +152,9 @@ def _character(character: str) -> str:
         spellings |= {anyascii(character), _DIGRAPHS.get(character.lower(), character)}
     else:
         spellings |= {f"\\{character}", *("'\u2019" if character in "'\u2019" else "")}
-    longest_first = sorted(filter(None, spellings), key=lambda each: (-len(each), each))
+    longest_first = sorted(
+        filter(None, spellings), key=lambda spelling: (-len(spelling), spelling)
+    )
     return f"(?:{'|'.join(map(re.escape, longest_first))})"
 
 
@@ -159,13 +163,13 @@ def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:
 
     This excludes first names, roles and parts of the group's ``common`` names.
     """
-    known = "\n".join(common).casefold()
+    common_text = "\n".join(common).casefold()
     return [
         name
         for name in dict.fromkeys(map(normalise_line, names))
         if len(words := name.split()) > 1
         and not (words[0].islower() or words[-1].islower())
-        and name.casefold() not in known
+        and name.casefold() not in common_text
     ]
 
 
@@ -173,7 +177,7 @@ def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:
 class Erasure:
     """The clean-up still pending after an erasure.
 
-    ``places`` maps each channel still to be scanned to the last message reached.
+    ``cursors`` maps each channel still to be scanned to the last message reached.
     """
 
     id: int

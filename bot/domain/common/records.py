@@ -70,7 +70,7 @@ class TextList:
 
 @dataclass(frozen=True, slots=True)
 class PatternText:
-    """Text that must match the regular expression ``form``; ``says`` is the error.
+    """Text that must match the regular expression ``pattern``; ``error`` explains it.
 
     With ``exact``, surrounding whitespace is also invalid.
     """
@@ -103,7 +103,7 @@ class LabelledEnum(StrEnum):
     @classmethod
     def said(cls, value: str | None) -> str:
         """Return a value's label; an unknown imported value is its own label."""
-        member = next((each for each in cls if each == value), None)
+        member = next((member for member in cls if member == value), None)
         return member.word if member else value or ""
 
     def __new__(cls, value: str, word: str = "") -> Self:
@@ -174,7 +174,7 @@ class WallTime:
 
 @dataclass(frozen=True, slots=True)
 class TimeOfDay:
-    """A time of day; ``says`` is the error for invalid input."""
+    """A time of day; ``error`` is the message for invalid input."""
 
     says: str = "Enter a time such as 14:00."
 
@@ -261,8 +261,8 @@ class FormOptions:
     """How a field appears in a form; ``by`` is the input's name if it differs.
 
     Fields without a sensible default come ``first``, and the rest go under *More
-    options*. ``reusable_values`` prefills the group's previous value, which the
-    collapsed form summarises with the template ``says``.
+    options*. ``again`` prefills the group's previous value, which the collapsed form
+    summarises with the template ``says``.
     """
 
     by: str = ""
@@ -314,7 +314,7 @@ class FieldSpec:
         offers = self.label.offers or getattr(self.kind, "of", None)
         if not (isinstance(offers, type) and issubclass(offers, LabelledEnum)):
             return {}
-        return {str(each): each.word for each in offers}
+        return {str(option): option.word for option in offers}
 
     @property
     def is_needed(self) -> bool:
@@ -336,11 +336,11 @@ def declared_fields(record: type[Any]) -> tuple[FieldSpec, ...]:
 
 def form_fields(record: type[Any], names: Collection[str] = ()) -> Iterable[FieldSpec]:
     """Return the named fields or, by default, those on the record's form."""
-    by_name = {each.attribute: each for each in declared_fields(record)}
+    by_name = {spec.attribute: spec for spec in declared_fields(record)}
     if names:
         return [by_name[name] for name in names]
     return [
-        each for each in by_name.values() if each.label.text and not each.label.shown
+        spec for spec in by_name.values() if spec.label.text and not spec.label.shown
     ]
 
 
@@ -351,46 +351,48 @@ def form_options(record: type[Any]) -> Mapping[str, FormOptions]:
     By default, a labelled field comes first if it is required.
     """
     labelled = {
-        each.attribute: FormOptions(first=each.is_needed)
-        for each in declared_fields(record)
-        if each.label.text
+        spec.attribute: FormOptions(first=spec.is_needed)
+        for spec in declared_fields(record)
+        if spec.label.text
     }
     return labelled | {
-        note.by or each.name: note
-        for each in fields(record)
-        for note in annotations_of(each)
-        if isinstance(note, FormOptions)
+        option.by or field.name: option
+        for field in fields(record)
+        for option in annotations_of(field)
+        if isinstance(option, FormOptions)
     }
 
 
 def reusable_values(typed: Mapping[str, T], *records: type[Any]) -> dict[str, T]:
     """Return the previous values that should prefill a new form."""
-    asks = {
-        name: each for record in records for name, each in form_options(record).items()
+    options = {
+        name: option
+        for record in records
+        for name, option in form_options(record).items()
     }
     return {
         name: value
         for name, value in typed.items()
-        if name in asks and asks[name].again
+        if name in options and options[name].again
     }
 
 
-def annotations_of(each: Field[Any]) -> tuple[Any, ...]:
+def annotations_of(field: Field[Any]) -> tuple[Any, ...]:
     """Return a field's annotations, starting with its kind if it has one."""
-    return getattr(each.type, "__metadata__", ())
+    return getattr(field.type, "__metadata__", ())
 
 
 def _field_specs(record: type[Any]) -> Iterator[FieldSpec]:
-    for each in fields(record):
-        kind, *notes = annotations_of(each) or (None,)
+    for field in fields(record):
+        kind, *extras = annotations_of(field) or (None,)
         if kind is None or isinstance(kind, DbColumn | FormOptions):
             continue
-        by_type = {type(note): note for note in notes}
-        factory = each.default_factory
+        by_type = {type(extra): extra for extra in extras}
+        factory = field.default_factory
         yield FieldSpec(
-            attribute=each.name,
+            attribute=field.name,
             kind=kind,
-            name=by_type[JsonKey].name if JsonKey in by_type else each.name,
-            default=each.default if factory is MISSING else factory(),
+            name=by_type[JsonKey].name if JsonKey in by_type else field.name,
+            default=field.default if factory is MISSING else factory(),
             label=by_type.get(FieldLabel, FieldLabel()),
         )

@@ -39,9 +39,9 @@ class EditedRow:
     def cells(self, columns: Collection[str]) -> Mapping[str, tuple[str, str]]:
         """Return the old and new values of the edited cells in these columns."""
         return {
-            head: (self.was.get(head, ""), given.text)
-            for head, given in self.said.items()
-            if head in columns
+            header: (self.was.get(header, ""), answer.text)
+            for header, answer in self.said.items()
+            if header in columns
         }
 
 
@@ -75,15 +75,15 @@ class TableReimport:
 
 def is_table(data: bytes, columns: Sequence[str]) -> bool:
     """Whether a file starts with a header row of these columns, in any encoding."""
-    head = data[:_BEGINNING].replace(b"\0", b"").decode("ascii", "ignore")
-    lines = ({*_CELLS.split(line)} for line in head.splitlines())
+    start = data[:_BEGINNING].replace(b"\0", b"").decode("ascii", "ignore")
+    lines = ({*_CELLS.split(line)} for line in start.splitlines())
     return any(columns[0] in cells and cells & {*columns[1:]} for cells in lines)
 
 
 def read(
-    data: bytes, columns: Sequence[str], written: Mapping[str, Cells]
+    data: bytes, columns: Sequence[str], exported: Mapping[str, Cells]
 ) -> Sequence[EditedRow]:
-    """Return the rows with their edits; ``written`` holds the records by reference.
+    """Return the rows with their edits; ``exported`` holds the records by reference.
 
     The first column identifies the record. If the encoding is unclear, the code page
     that yields the fewest edits is used.
@@ -92,16 +92,16 @@ def read(
         InvalidInputError: The file is not such a table.
     """
     decoded = decode(data, _SAVE_AS)
-    candidates = [_rows(decoded.text, columns, written)]
+    candidates = [_rows(decoded.text, columns, exported)]
     for page in CODE_PAGES if decoded.way else ():
         with suppress(InvalidInputError):
             text = decode(data, _SAVE_AS, page=page).text
-            candidates.append(_rows(text, columns, written))
+            candidates.append(_rows(text, columns, exported))
     return min(candidates, key=lambda rows: sum(len(row.said) for row in rows))
 
 
 def _rows(
-    text: str, columns: Sequence[str], written: Mapping[str, Cells]
+    text: str, columns: Sequence[str], exported: Mapping[str, Cells]
 ) -> Sequence[EditedRow]:
     table = tables.read(text, lambda name: name.strip() in columns)
     if table.broken is not None:
@@ -110,8 +110,8 @@ def _rows(
             f"{_SAVE_AS}"
         )
         raise InvalidInputError({"file": message})
-    heads = [line[table.names].strip() if line else "" for line in table.rows]
-    if columns[0] not in heads:
+    headers = [line[table.names].strip() if line else "" for line in table.rows]
+    if columns[0] not in headers:
         message = (
             f"The “{columns[0]}” column is missing. I need it to identify each row."
         )
@@ -119,14 +119,16 @@ def _rows(
     rows: dict[str, EditedRow] = {}
     for at in range(table.names + 1, max(map(len, table.rows))):
         cells = {
-            head: RawAnswer(
-                FilePosition(at + 1, table.cell(place, at)), unguarded(line[at])
+            header: RawAnswer(
+                FilePosition(at + 1, table.cell(index, at)), unguarded(line[at])
             )
-            for place, (head, line) in enumerate(zip(heads, table.rows, strict=True))
-            if head in columns and at < len(line)
+            for index, (header, line) in enumerate(
+                zip(headers, table.rows, strict=True)
+            )
+            if header in columns and at < len(line)
         }
-        if any(each.text.strip() for each in cells.values()):
-            row = _row(cells, columns[0], written)
+        if any(answer.text.strip() for answer in cells.values()):
+            row = _row(cells, columns[0], exported)
             if row.name in rows:
                 raise InvalidInputError({"file": f"{row.name} appears twice."})
             rows[row.name or str(row.place)] = row
@@ -134,50 +136,50 @@ def _rows(
 
 
 def _row(
-    cells: Mapping[str, RawAnswer], first: str, written: Mapping[str, Cells]
+    cells: Mapping[str, RawAnswer], first: str, exported: Mapping[str, Cells]
 ) -> EditedRow:
-    place, name = cells[first]
+    position, name = cells[first]
     name = name.strip().upper()
-    if name and name not in written:
-        message = f"{place}: I can't find “{name}”, or you don't have access to it. "
+    if name and name not in exported:
+        message = f"{position}: I can't find “{name}”, or you don't have access to it. "
         raise InvalidInputError(
             {"file": f"{message}To add a new entry, leave this cell empty."}
         )
-    before = written.get(name, {})
-    version = cells.get(VERSION, RawAnswer(place, "")).text.strip()
+    before = exported.get(name, {})
+    version = cells.get(VERSION, RawAnswer(position, "")).text.strip()
     return EditedRow(
         name=name,
-        place=place,
+        place=position,
         said={
-            head: given
-            for head, given in cells.items()
-            if head not in {first, VERSION}
-            and not _is_same(given.text, unguarded(cell(before.get(head, ""))))
+            header: answer
+            for header, answer in cells.items()
+            if header not in {first, VERSION}
+            and not _is_same(answer.text, unguarded(cell(before.get(header, ""))))
         },
         was=before,
         is_old=bool(name and version) and version != before[VERSION],
     )
 
 
-def _is_same(text: str, written: str) -> bool:
+def _is_same(text: str, exported: str) -> bool:
     """Whether a cell is unchanged, allowing for spreadsheets reformatting dates."""
-    if normalise(text) == normalise(written):
+    if normalise(text) == normalise(exported):
         return True
-    if not text.strip() or dates.first_day(written) is None:
+    if not text.strip() or dates.first_day(exported) is None:
         return False
     try:
-        return dates.parse_partial(text) == written
+        return dates.parse_partial(text) == exported
     except ValueError as error:  # 03/04/2021 is ambiguous: accept either reading
-        return written in str(error)
+        return exported in str(error)
 
 
 def ignored_edit_notes(
-    rows: Iterable[EditedRow], taken: Collection[str], elsewhere: str
+    rows: Iterable[EditedRow], importable: Collection[str], elsewhere: str
 ) -> Sequence[str]:
     """Explain which edits are ignored; ``elsewhere`` says where to make them."""
     notes = []
     for row in rows:
-        others = [head for head in row.said if head not in taken]
+        others = [header for header in row.said if header not in importable]
         if row.is_old and len(others) < len(row.said):
             notes.append(
                 f"{row.name} has changed since this spreadsheet was exported, so I've "

@@ -1,8 +1,8 @@
 """Convert between JSON objects and records, driven by the records' declarations.
 
 Anything that declarations cannot express is registered beside the record:
-``@checked.register`` for validation, ``@shown.register`` for serialisation, and
-``field_order`` for the established field order.
+``@validate_record.register`` for validation, ``@customise_export.register`` for
+serialisation, and ``field_order`` for the established field order.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -75,7 +75,7 @@ def field_order(record: type[Any], first: str = "", /, **usual: Any) -> None:
 class Schema(NamedTuple):
     """The precomputed JSON layout of a record type.
 
-    ``usual`` holds the import default of each attribute. ``serialise`` lists each
+    ``defaults`` holds the import default of each attribute. ``writers`` lists each
     attribute with its key, the value that is omitted on export, and its converter (None
     for text). ``order`` is the order of the keys.
     """
@@ -89,38 +89,38 @@ class Schema(NamedTuple):
 def schema_of(record: type[Any]) -> Schema:
     """Return the JSON layout of a record type."""
     first, overrides = next(
-        _LAYOUTS[each] for each in record.__mro__ if each in _LAYOUTS
+        _LAYOUTS[base] for base in record.__mro__ if base in _LAYOUTS
     )
-    marks = {each.rstrip("?!"): each[-1] for each in first.split()}
+    marks = {key.rstrip("?!"): key[-1] for key in first.split()}
     is_numbered = any(
-        isinstance(each.kind, Numbered) for each in declared_fields(record)
+        isinstance(spec.kind, Numbered) for spec in declared_fields(record)
     )
-    usual, written = {}, []
-    for each in declared_fields(record):
-        name = "" if type(each.kind) in _UNNAMED else each.name
-        mark = marks.get(each.name, "?")
-        usual[each.attribute] = each.default if name and mark != "!" else MISSING
-        omitted = each.default if name and mark == "?" else MISSING
-        if each.name != "id" or not is_numbered:  # the id is written with the number
-            write = _writer(each, is_always=mark != "?")
-            written.append((each.attribute, name, omitted, write))
+    defaults, writers = {}, []
+    for spec in declared_fields(record):
+        name = "" if type(spec.kind) in _UNNAMED else spec.name
+        mark = marks.get(spec.name, "?")
+        defaults[spec.attribute] = spec.default if name and mark != "!" else MISSING
+        omitted = spec.default if name and mark == "?" else MISSING
+        if spec.name != "id" or not is_numbered:  # the id is written with the number
+            write = _writer(spec, is_always=mark != "?")
+            writers.append((spec.attribute, name, omitted, write))
     order = [*(marks | {"*": ""})]
     at = order.index("*")
     order[at : at + 1] = [name for name in json_keys(record) if name not in marks]
-    return Schema(usual | overrides, written, order)
+    return Schema(defaults | overrides, writers, order)
 
 
 @cache_by_type
 def json_keys(record: type[Any]) -> tuple[str, ...]:
     """Return the JSON keys of a record type."""
     names: list[str] = []
-    for each in declared_fields(record):
-        if isinstance(each.kind, Inline):
-            names += schema_of(each.kind.of).order
-        elif isinstance(each.kind, Numbered):
+    for spec in declared_fields(record):
+        if isinstance(spec.kind, Inline):
+            names += schema_of(spec.kind.of).order
+        elif isinstance(spec.kind, Numbered):
             names += "id", "number"
         else:
-            names.append(each.name)
+            names.append(spec.name)
     return tuple(dict.fromkeys(names))
 
 
@@ -148,10 +148,10 @@ def customise_export(_record: Any, json: Json) -> Json:
 def read(record: type[R], given: ObjectReader) -> R:
     """Parse an object into a record, recording any errors."""
     values, raw = dict(schema_of(record).usual), given.raw
-    for each in declared_fields(record):
-        default = values[each.attribute]
-        if default is MISSING or raw.get(each.name) is not None:
-            values[each.attribute] = read_field(given, each.name, each.kind, default)
+    for spec in declared_fields(record):
+        default = values[spec.attribute]
+        if default is MISSING or raw.get(spec.name) is not None:
+            values[spec.attribute] = read_field(given, spec.name, spec.kind, default)
     parsed: R = validate_record(record(**values), given)
     return parsed
 
@@ -183,10 +183,10 @@ def _record(reader: ObjectReader, name: str, kind: NestedRecord) -> Any:
 
 
 def _records(reader: ObjectReader, name: str, kind: NestedRecords) -> tuple[Any, ...]:
-    records = tuple(read(kind.of, each) for each in reader.children(name))
+    records = tuple(read(kind.of, child) for child in reader.children(name))
     if kind.by:
         reader.check_unique(
-            name, (getattr(each, kind.by) for each in records), kind.says
+            name, (getattr(record, kind.by) for record in records), kind.says
         )
     return records
 
@@ -202,9 +202,9 @@ _READ: Mapping[type, Callable[[ObjectReader, str, Any], Any]] = {
 
 def serialise(record: Any, keys: RecordIds) -> Json:
     """Serialise a record, omitting default values."""
-    shape = schema_of(type(record))
+    schema = schema_of(type(record))
     data: Json = {}
-    for attribute, name, omitted, write in shape.written:
+    for attribute, name, omitted, write in schema.written:
         current = getattr(record, attribute)
         if omitted is MISSING or current != omitted:
             value = write(current, keys) if write and current is not None else current
@@ -213,18 +213,18 @@ def serialise(record: Any, keys: RecordIds) -> Json:
             else:
                 data |= value
     data = customise_export(record, data)
-    return {name: data[name] for name in shape.order if name in data}
+    return {name: data[name] for name in schema.order if name in data}
 
 
-def _writer(each: FieldSpec, *, is_always: bool) -> Writer | None:
-    kind = each.kind
+def _writer(spec: FieldSpec, *, is_always: bool) -> Writer | None:
+    kind = spec.kind
     if isinstance(kind, Numbered):
         return partial(_numbers, kind=kind.kind, is_always=is_always)
     if isinstance(kind, ReferenceField | ReferenceList) and isinstance(
         kind.to, RecordKind
     ):
         return partial(_names, kind=kind.to)
-    return _TIMES.get(each.name) or _WRITE.get(type(kind))
+    return _TIMES.get(spec.name) or _WRITE.get(type(kind))
 
 
 def _numbers(
@@ -239,7 +239,7 @@ def _numbers(
 def _names(numbers: Any, keys: RecordIds, *, kind: RecordKind) -> Any:
     names = keys[kind]
     return (
-        [names[each] for each in numbers]
+        [names[number] for number in numbers]
         if isinstance(numbers, tuple)
         else names[numbers]
     )
@@ -247,9 +247,9 @@ def _names(numbers: Any, keys: RecordIds, *, kind: RecordKind) -> Any:
 
 def _moment(timestamp: datetime, _keys: RecordIds) -> str:
     """Format a timestamp, with seconds only if they are not zero."""
-    exact = "auto" if timestamp.second or timestamp.microsecond else "minutes"
+    timespec = "auto" if timestamp.second or timestamp.microsecond else "minutes"
     moment = timestamp.astimezone(UTC) if timestamp.tzinfo else timestamp
-    return moment.isoformat(timespec=exact).replace("+00:00", "Z")
+    return moment.isoformat(timespec=timespec).replace("+00:00", "Z")
 
 
 def _exact(moment: datetime, _keys: RecordIds) -> str:
@@ -259,25 +259,25 @@ def _exact(moment: datetime, _keys: RecordIds) -> str:
 # Converters for kinds whose values are not already JSON. Enum members become plain
 # strings.
 _WRITE: Mapping[type, Writer] = {
-    EnumField: lambda found, _: str(found),
-    MultiChoiceField: lambda found, _: [str(each) for each in found],
-    TextList: lambda found, _: list(found),
-    IntegerList: lambda found, _: list(found),
-    ReferenceList: lambda found, _: list(found),
-    Day: lambda found, _: found.isoformat(),
+    EnumField: lambda value, _: str(value),
+    MultiChoiceField: lambda value, _: [str(item) for item in value],
+    TextList: lambda value, _: list(value),
+    IntegerList: lambda value, _: list(value),
+    ReferenceList: lambda value, _: list(value),
+    Day: lambda value, _: value.isoformat(),
     Timestamp: _moment,
     WallTime: _moment,
-    TimeOfDay: lambda found, _: found.isoformat("minutes"),
+    TimeOfDay: lambda value, _: value.isoformat("minutes"),
     NestedRecord: serialise,
-    NestedRecords: lambda found, keys: [serialise(each, keys) for each in found],
+    NestedRecords: lambda value, keys: [serialise(item, keys) for item in value],
     Inline: serialise,
 }
 # Timestamps with an established format of their own.
 _TIMES: Mapping[str, Writer] = {
     "submitted_at": _exact,
     "accepted_at": _exact,
-    "settled_at": lambda found, _: found.isoformat(),
-    "local_time": lambda found, _: found.isoformat(),
+    "settled_at": lambda value, _: value.isoformat(),
+    "local_time": lambda value, _: value.isoformat(),
 }
 
 
@@ -298,11 +298,12 @@ def reject_unknown(reader: ObjectReader, record: type[Any]) -> None:
 
 
 def warn_unknown(
-    reader: ObjectReader, record: type[Any], who: str, *others: str
+    reader: ObjectReader, record: type[Any], subject: str, *others: str
 ) -> None:
     """Record a warning for each undeclared key, which may be a typo."""
     reader.scene.doubts.extend(
-        f"{who}: unknown field {name}." for name in _unknown(reader, record, *others)
+        f"{subject}: unknown field {name}."
+        for name in _unknown(reader, record, *others)
     )
 
 

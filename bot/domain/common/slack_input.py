@@ -37,15 +37,22 @@ def normalise_message(message: Json) -> None:
     tables = [*_tables(message)]
     if not tables and "text" not in message:
         return
-    texts = [str(message.get("text") or ""), *(_tsv(e, escaped=True) for e in tables)]
+    texts = [
+        str(message.get("text") or ""),
+        *(_tsv(table, escaped=True) for table in tables),
+    ]
     message["text"] = message_text("\n\n".join(filter(None, texts)))
     if tables:
-        text = "\n\n" + "\n\n".join(_tsv(each, escaped=False) for each in tables)
+        text = "\n\n" + "\n\n".join(_tsv(table, escaped=False) for table in tables)
         section = {
             "type": "rich_text_section",
             "elements": [{"type": "text", "text": text}],
         }
-        others = [e for e in message.get("blocks") or () if e.get("type") != "table"]
+        others = [
+            block
+            for block in message.get("blocks") or ()
+            if block.get("type") != "table"
+        ]
         message["blocks"] = [*others, {"type": "rich_text", "elements": [section]}]
 
 
@@ -69,8 +76,12 @@ def _objects(value: Any) -> Iterator[Json]:
 
 def _tables(message: Json) -> Iterator[list[list[Any]]]:
     # Link previews are attachments too, but their tables do not come from the sender.
-    own = [e for e in message.get("attachments") or () if not e.get("from_url")]
-    for holder in (message, *own):
+    attachments = [
+        attachment
+        for attachment in message.get("attachments") or ()
+        if not attachment.get("from_url")
+    ]
+    for holder in (message, *attachments):
         for block in holder.get("blocks") or ():
             if block.get("type") == "table" and isinstance(block.get("rows"), list):
                 yield [row for row in block["rows"] if isinstance(row, list)]
@@ -91,7 +102,9 @@ def _cell(element: Any, *, escaped: bool) -> str:
     kind = element.get("type")
     if "elements" in element:
         separator = "\n" if kind in {"rich_text", "rich_text_list"} else ""
-        return separator.join(_cell(e, escaped=escaped) for e in element["elements"])
+        return separator.join(
+            _cell(child, escaped=escaped) for child in element["elements"]
+        )
     if kind == "user":
         return f"<@{element.get('user_id')}>" if escaped else "@member"
     parts = (element.get(key) for key in ("text", "value", "fallback", "url"))

@@ -28,10 +28,10 @@ _FENCE = re.compile(r"\A\s*```.*\n|\n```\s*\Z")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DelimitedTable:
-    """Parsed rows; ``names`` is the index of the column that holds the labels.
+    """Parsed rows; ``label_column`` is the index of the column that holds the labels.
 
-    ``met`` counts the recognised labels, and ``broken`` is the first unparsable row.
-    ``is_turned`` means that the file is transposed.
+    ``label_count`` counts the recognised labels, and ``broken_row`` is the first
+    unparsable row.
     """
 
     rows: Sequence[Sequence[str]]
@@ -69,7 +69,7 @@ def candidate_parses(text: str) -> Iterator[Sequence[Sequence[str]]]:
         rows, broken = _split(text, separator)
         if broken is not None:
             lines = re.split(r"\r\n?|\n", text)
-            rows = [each.split(separator) if each else _EMPTY for each in lines]
+            rows = [line.split(separator) if line else _EMPTY for line in lines]
         yield rows
 
 
@@ -91,15 +91,15 @@ def _split(text: str, separator: str) -> tuple[list[Sequence[str]], int | None]:
 
 def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> DelimitedTable:
     rows, broken = _split(text, separator)
-    looked_at = [cells[:_SAMPLE_SIZE] for cells in rows[:_SAMPLE_SIZE]]
+    sample = [cells[:_SAMPLE_SIZE] for cells in rows[:_SAMPLE_SIZE]]
     # Find the column with the most labels, or the row if the table is transposed.
-    names, met = _most_labels(zip_longest(*looked_at, fillvalue=""), is_name)
-    across, met_across = _most_labels(looked_at, is_name)
-    if met_across > max(met, 1):
+    column, count = _most_labels(zip_longest(*sample, fillvalue=""), is_name)
+    row, row_count = _most_labels(sample, is_name)
+    if row_count > max(count, 1):
         return DelimitedTable(
-            rows=_transposed(rows), names=across, met=met_across, is_turned=True
+            rows=_transposed(rows), names=row, met=row_count, is_turned=True
         )
-    return DelimitedTable(rows=rows, names=names, met=met, broken=broken)
+    return DelimitedTable(rows=rows, names=column, met=count, broken=broken)
 
 
 def _transposed(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
@@ -109,7 +109,9 @@ def _transposed(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
         InvalidInputError: The table has far more cells than any form.
     """
     height = max((at + 1 for at, row in enumerate(rows) if any(row)), default=0)
-    width = max((at + 1 for e in rows for at, text in enumerate(e) if text), default=0)
+    width = max(
+        (at + 1 for row in rows for at, text in enumerate(row) if text), default=0
+    )
     if height * width > _MAX_CELLS:
         message = f"A form can't have {height:,} rows and {width:,} columns."
         raise InvalidInputError({"file": message})

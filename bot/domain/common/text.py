@@ -140,4 +140,6 @@ def is_autolink(url: str, label: str) -> bool:
         return url == f"mailto:{label}"
     if "/" in label:  # with https:// the user pasted a full URL
         return url == f"http://{label}"
-    return url.rstrip("/").lower() in {f"{e}://{label.lower()}" for e in _SCHEMES}
+    return url.rstrip("/").lower() in {
+        f"{scheme}://{label.lower()}" for scheme in _SCHEMES
+    }

@@ -70,17 +70,17 @@ class SearchQuery:
         return last if len(last) >= _MIN_PREFIX and last.isalpha() else ""
 
 
-def parse_query(typed: str) -> SearchQuery:
+def parse_query(raw: str) -> SearchQuery:
     """Parse a search; stop words count only if there are no others.
 
     Raises:
         InvalidInputError: The text has no words, or is too long.
     """
-    text = normalise_line(typed)
+    text = normalise_line(raw)
     if len(text) > MAX_QUERY:
         raise _invalid(f"That's too long. Search with up to {MAX_QUERY} characters.")
-    every = tuple(dict.fromkeys(joined_words_of(text)))
-    words = tuple(word for word in every if word not in STOP_WORDS) or every
+    all_words = tuple(dict.fromkeys(joined_words_of(text)))
+    words = tuple(word for word in all_words if word not in STOP_WORDS) or all_words
     if len(words) > MAX_WORDS:
         raise _invalid(f"That's too many words. Search with up to {MAX_WORDS}.")
     if not words:
@@ -88,10 +88,10 @@ def parse_query(typed: str) -> SearchQuery:
     return SearchQuery(text=text, words=words)
 
 
-def is_query(typed: str) -> bool:
+def is_query(raw: str) -> bool:
     """Whether ``parse_query`` accepts the text."""
     try:
-        parse_query(typed)
+        parse_query(raw)
     except InvalidInputError:
         return False
     return True
@@ -133,10 +133,10 @@ def joined_words_of(text: str) -> list[str]:
     return _WORD.findall(folded)
 
 
-def excerpt(text: str, wanted: AbstractSet[str]) -> tuple[Span, ...]:
-    """Return the text around the first wanted word, or else its beginning."""
+def excerpt(text: str, terms: AbstractSet[str]) -> tuple[Span, ...]:
+    """Return the text around the first search term, or else its beginning."""
     words = text.split()
-    matches = (at for at, word in enumerate(words) if _is_match(word, wanted))
+    matches = (at for at, word in enumerate(words) if _is_match(word, terms))
     first = next(matches, 0)
     is_short = len(text) <= _EXCERPT_LENGTH
     start, room = first, len(text) if is_short else _LEAD_IN
@@ -149,7 +149,7 @@ def excerpt(text: str, wanted: AbstractSet[str]) -> tuple[Span, ...]:
         end += 1
     spans: list[Span] = []
     for word in ["…"] * bool(start) + words[start:end] + ["…"] * (end < len(words)):
-        is_match = _is_match(word, wanted)
+        is_match = _is_match(word, terms)
         if spans and not is_match and not spans[-1].is_match:
             spans[-1] = Span(f"{spans[-1].text} {word}", is_match=False)
         else:
@@ -157,8 +157,8 @@ def excerpt(text: str, wanted: AbstractSet[str]) -> tuple[Span, ...]:
     return tuple(spans)
 
 
-def _is_match(word: str, wanted: AbstractSet[str]) -> bool:
-    return not wanted.isdisjoint(_parts_of(word))
+def _is_match(word: str, terms: AbstractSet[str]) -> bool:
+    return not terms.isdisjoint(_parts_of(word))
 
 
 @lru_cache(maxsize=8192)

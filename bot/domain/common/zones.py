@@ -110,8 +110,8 @@ def same_day(moment: datetime, one: str, other: str) -> bool:
     """Return whether an instant falls on the same date in two zones."""
     if not is_known(one) or not is_known(other):
         return False
-    there, elsewhere = (moment.astimezone(zone_of(zone)) for zone in (one, other))
-    return there.date() == elsewhere.date()
+    first, second = (moment.astimezone(zone_of(zone)) for zone in (one, other))
+    return first.date() == second.date()
 
 
 def resolve(wall: datetime, zone: str) -> ZonedTime:
@@ -120,10 +120,10 @@ def resolve(wall: datetime, zone: str) -> ZonedTime:
     Raises:
         InvalidInputError: The zone is unknown.
     """
-    where = zone_of(zone)
-    first = wall.replace(tzinfo=where, fold=0)
+    tz = zone_of(zone)
+    first = wall.replace(tzinfo=tz, fold=0)
     instant = first.astimezone(UTC)
-    real = instant.astimezone(where).replace(tzinfo=None, fold=0)
+    real = instant.astimezone(tz).replace(tzinfo=None, fold=0)
     shift = ClockShift.NONE
     if real != wall:
         shift = ClockShift.GAP
@@ -146,7 +146,7 @@ def local_times(moment: datetime, people: Mapping[str, int]) -> tuple[LocalTime,
         for zone, count in people.items()
         if is_known(zone)
     )
-    return tuple(sorted(times, key=lambda each: (each.local, each.zone)))
+    return tuple(sorted(times, key=lambda entry: (entry.local, entry.zone)))
 
 
 def clock_change_note(
@@ -165,11 +165,13 @@ def clock_change_note(
 
 
 def first_second(
-    is_so: Callable[[datetime], bool], low: datetime, high: datetime
+    predicate: Callable[[datetime], bool], low: datetime, high: datetime
 ) -> datetime:
-    """Bisect for the first second between ``low`` and ``high`` when ``is_so`` holds."""
+    """Bisect for the first second in a period at which ``predicate`` holds."""
     seconds, second = range(int((high - low).total_seconds())), timedelta(seconds=1)
-    return low + second * bisect_left(seconds, 1, key=lambda n: is_so(low + second * n))
+    return low + second * bisect_left(
+        seconds, 1, key=lambda n: predicate(low + second * n)
+    )
 
 
 def _names(name: str) -> Iterable[str]:
@@ -187,8 +189,10 @@ def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
     old = _offset(before, zone)
     if change := _offset(now, zone) - old:
         direction = "forward" if change > timedelta() else "back"
-        then = first_second(lambda each: _offset(each, zone) != old, before, now)
-        day = then.astimezone(zone_of(zone))
+        changed_at = first_second(
+            lambda moment: _offset(moment, zone) != old, before, now
+        )
+        day = changed_at.astimezone(zone_of(zone))
         yield (
             f"The clocks in {place_of(zone)} went {direction} {_length(change)} on "
             f"{day:%A %-d %B}. The meeting is still at {starts_local:%H:%M} local "

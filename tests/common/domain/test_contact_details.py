@@ -11,14 +11,14 @@ from bot.domain.common.contact_details import (
     unconfirmed,
 )
 
-FOUND = st.dictionaries(
+MATCHES = st.dictionaries(
     st.sampled_from(["title", "problem", "evidence"]),
     st.lists(st.text(min_size=1), min_size=1, unique=True).map(tuple),
 )
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("Write to info@example.org, please", ("info@example.org",)),
         ("Call +372 5123 4567", ("+372 5123 4567",)),
@@ -38,35 +38,35 @@ FOUND = st.dictionaries(
         ("a@b.org, again a@b.org", ("a@b.org",)),
     ],
 )
-def test_contact_details_are_noticed_and_figures_are_not(text, found):
-    assert contact_details(text) == found
+def test_detects_contact_details_but_not_other_numbers(text, expected):
+    assert contact_details(text) == expected
 
 
-@pytest.mark.parametrize("sign", ["a", "1", "1 ", "a@", "(", "+1-", "1a ", ". "])
-def test_no_text_takes_longer_than_its_length_explains(sign):
-    """Where it did, this would run into the time-out."""
-    assert contact_details(sign * (120_000 // len(sign)) + "x") is not None
+@pytest.mark.parametrize("pattern", ["a", "1", "1 ", "a@", "(", "+1-", "1a ", ". "])
+def test_detection_is_fast_on_pathological_input(pattern):
+    """Catastrophic backtracking would hit the test timeout."""
+    assert contact_details(pattern * (120_000 // len(pattern)) + "x") is not None
 
 
 @given(st.text())
-def test_what_is_found_stands_in_the_text(text):
-    for each in contact_details(text):
-        assert each in text
+def test_matches_are_substrings_of_text(text):
+    for match in contact_details(text):
+        assert match in text
 
 
-def test_a_confirmed_text_is_known_again_and_another_is_not():
+def test_fingerprint_ignores_whitespace_but_not_content():
     assert fingerprint(" a@b.org ") == fingerprint("a@b.org")
     assert fingerprint("a@b.org") != fingerprint("c@b.org")
 
 
-@given(FOUND)
-def test_what_was_confirmed_is_not_asked_again(found):
-    assert unconfirmed(found, frozenset()) == found
-    assert unconfirmed(found, fingerprints(found)) == {}
+@given(MATCHES)
+def test_confirmed_matches_are_not_reported_again(matches):
+    assert unconfirmed(matches, frozenset()) == matches
+    assert unconfirmed(matches, fingerprints(matches)) == {}
 
 
-def test_a_confirmed_number_is_asked_again_in_another_field():
-    found = {"title": ("12345678",), "problem": ("12345678",)}
+def test_confirmation_applies_to_one_field_only():
+    matches = {"title": ("12345678",), "problem": ("12345678",)}
     confirmed = fingerprints({"title": ("12345678",)})
 
-    assert unconfirmed(found, confirmed) == {"problem": ("12345678",)}
+    assert unconfirmed(matches, confirmed) == {"problem": ("12345678",)}

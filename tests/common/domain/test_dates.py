@@ -40,7 +40,7 @@ def read(phrase, now=WEDNESDAY, zone=BRUSSELS):
 
 
 def said(reading):
-    """Return a reading in the words of the tables."""
+    """Return a reading in the notation of the test tables."""
     match reading:
         case ExactDate(day=day):
             return f"{day}"
@@ -53,25 +53,25 @@ def said(reading):
     return "none"
 
 
-def test_there_are_enough_phrases():
+def test_phrase_corpus_is_large_and_unique():
     assert len(ALL) >= 250
     assert len(set(ALL)) == len(ALL)
 
 
-@pytest.mark.parametrize(("zone", "now", "phrase", "meant"), ALL)
-def test_a_phrase_means_a_day_where_its_writer_is(zone, now, phrase, meant):
-    assert said(read(phrase, now, zone)) == meant
+@pytest.mark.parametrize(("zone", "now", "phrase", "expected"), ALL)
+def test_phrase_is_parsed_in_writers_zone(zone, now, phrase, expected):
+    assert said(read(phrase, now, zone)) == expected
 
 
-@pytest.mark.parametrize(("zone", "now", "phrase", "meant"), table(WITH_HOURS))
-def test_an_hour_is_noticed(zone, now, phrase, meant):
+@pytest.mark.parametrize(("zone", "now", "phrase", "expected"), table(WITH_HOURS))
+def test_time_of_day_is_flagged(zone, now, phrase, expected):
     reading = read(phrase, now, zone)
 
-    assert said(reading) == meant
+    assert said(reading) == expected
     assert reading.has_hour
 
 
-def test_the_next_meeting_is_a_date_only_where_there_is_one():
+def test_next_meeting_is_no_date_without_meeting():
     today = date(2027, 2, 10)
 
     assert dates.read("before the next meeting", DateContext(day=today)) is None
@@ -79,17 +79,17 @@ def test_the_next_meeting_is_a_date_only_where_there_is_one():
 
 
 @pytest.mark.parametrize("row", FOUND.strip().splitlines())
-def test_a_date_is_found_in_a_line_and_its_words_leave_the_title(row):
-    line, title, meant = (part.strip() for part in row.split("|"))
+def test_find_splits_line_into_title_and_date(row):
+    line, title, expected = (part.strip() for part in row.split("|"))
 
-    found = dates.find(line, DateContext(day=date(2027, 2, 10), next_meeting=MEETING))
+    match = dates.find(line, DateContext(day=date(2027, 2, 10), next_meeting=MEETING))
 
-    assert (found.title, said(found.reading)) == (title or line, meant)
-    assert found.whole == line
+    assert (match.title, said(match.reading)) == (title or line, expected)
+    assert match.whole == line
 
 
 def rows(name):
-    """Return a table of lines as people type them, with what is right."""
+    """Return the rows of a data file: input line, expected title and date."""
     lines = (DATA / name).read_text("utf-8").splitlines()
     return [line for line in lines if line and not line.startswith("#")]
 
@@ -97,13 +97,13 @@ def rows(name):
 @pytest.mark.parametrize(
     "row", [*rows("dates_typed.txt"), *rows("dates_typed_more.txt")]
 )
-def test_a_line_is_understood_whole_or_asked_about(row):
-    line, title, meant = (part.strip() for part in row.split("|"))
+def test_typed_lines_are_parsed_or_flagged_ambiguous(row):
+    line, title, expected = (part.strip() for part in row.split("|"))
 
     now = DateContext(day=date(2026, 12, 18), next_meeting=date(2027, 1, 14))
-    found = dates.find(line, now)
+    match = dates.find(line, now)
 
-    assert (found.title, said(found.reading)) == (title or line, meant)
+    assert (match.title, said(match.reading)) == (title or line, expected)
 
 
 HALF = 180  # days ahead that need no year
@@ -116,31 +116,31 @@ TEXT = st.one_of(
 
 
 @given(TEXT, TODAY)
-def test_no_word_of_a_line_is_ever_lost(text, today):
-    """What left the title is in the words of the date, and nothing is added."""
-    found = dates.find(
+def test_find_loses_no_words(text, today):
+    """Whatever is removed from the title is in the date's words."""
+    match = dates.find(
         text, DateContext(day=today, next_meeting=today + timedelta(days=9))
     )
 
-    assert found.whole == text.strip()
-    if found.title == found.whole:
+    assert match.whole == text.strip()
+    if match.title == match.whole:
         return
-    assert found.reading is not None
-    rest = found.whole.replace(found.title, "", 1)
-    signs = ' \t\n,;:.!?()[]/"-\u2013\u2014'
-    assert rest.strip(signs) == found.reading.words.strip(signs)
+    assert match.reading is not None
+    rest = match.whole.replace(match.title, "", 1)
+    punctuation = ' \t\n,;:.!?()[]/"-\u2013\u2014'
+    assert rest.strip(punctuation) == match.reading.words.strip(punctuation)
 
 
 @given(st.text(min_size=1, max_size=80), TODAY)
-def test_a_title_in_front_of_a_date_stays_as_it_is(title, today):
-    found = dates.find(f"do {title} it by 3 December 2099", DateContext(day=today))
+def test_title_before_date_is_unchanged(title, today):
+    match = dates.find(f"do {title} it by 3 December 2099", DateContext(day=today))
 
-    assert found.title == f"do {title} it"
-    assert found.whole.startswith(found.title)
+    assert match.title == f"do {title} it"
+    assert match.whole.startswith(match.title)
 
 
 @given(SPOKEN, TODAY)
-def test_what_is_understood_is_never_over(phrase, today):
+def test_readings_are_never_in_past_unless_marked(phrase, today):
     reading = dates.read(phrase, DateContext(day=today))
 
     if isinstance(reading, ExactDate):
@@ -154,30 +154,30 @@ def test_what_is_understood_is_never_over(phrase, today):
 
 
 @given(TODAY, st.integers(0, 364))
-def test_each_date_that_the_bot_writes_is_read_again_as_the_same_day(today, ahead):
+def test_formatted_dates_round_trip(today, ahead):
     day = today + timedelta(days=ahead)
-    written = [long_date(day), meetings.day(day), day.isoformat(), f"{day:%d.%m.%Y}"]
+    texts = [long_date(day), meetings.day(day), day.isoformat(), f"{day:%d.%m.%Y}"]
     if ahead < HALF:
-        written += [f"{day:%A %-d %B}", f"{day:%-d %B}"]
+        texts += [f"{day:%A %-d %B}", f"{day:%-d %B}"]
 
-    read_again = {dates.read(f"by {each}", DateContext(day=today)) for each in written}
+    readings = {dates.read(f"by {text}", DateContext(day=today)) for text in texts}
 
-    assert {getattr(each, "day", each) for each in read_again} == {day}
+    assert {getattr(reading, "day", reading) for reading in readings} == {day}
     assert dates.parse_partial(long_date(day)) == day.isoformat()
 
 
 @given(st.text(max_size=200), TODAY)
-def test_any_text_can_be_read(text, today):
+def test_read_accepts_any_text(text, today):
     assert said(dates.read(text, DateContext(day=today)))
 
 
-def test_a_written_day_is_that_day_in_every_zone():
+def test_iso_date_is_same_in_every_zone():
     for zone in (BRUSSELS, NEW_YORK, APIA, TALLINN):
         assert said(read("by 2027-02-19", zone=zone)) == "2027-02-19"
 
 
 @pytest.mark.parametrize(
-    ("typed", "stored"),
+    ("text", "stored"),
     [
         *(("2021", "2021"), ("2021-03", "2021-03"), ("2024-02-29", "2024-02-29")),
         *(("Mar-21", "2021-03"), ("mars-98", "1998-03"), ("March '21", "2021-03")),
@@ -190,13 +190,13 @@ def test_a_written_day_is_that_day_in_every_zone():
         *(("01.03.2021 00:00:00", "2021-03-01"), ("since 2021", "2021")),
     ],
 )
-def test_a_fact_has_a_date_as_exact_as_it_is_known(typed, stored):
-    assert dates.parse_partial(typed) == stored
+def test_parse_partial_keeps_precision(text, stored):
+    assert dates.parse_partial(text) == stored
     assert dates.parse_partial(stored) == stored
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("text", "message"),
     [
         ("15.03.21", "“15.03.21” needs a four-digit year. Enter 2021-03-15."),
         ("March 21", "“March 21” needs a four-digit year. Enter 2021-03."),
@@ -210,14 +210,14 @@ def test_a_fact_has_a_date_as_exact_as_it_is_known(typed, stored):
         ),
     ],
 )
-def test_what_is_no_date_of_a_fact_is_named_with_what_to_write(typed, said):
-    with pytest.raises(ValueError, match="Enter") as refused:
-        dates.parse_partial(typed)
+def test_parse_partial_explains_invalid_input(text, message):
+    with pytest.raises(ValueError, match="Enter") as caught:
+        dates.parse_partial(text)
 
-    assert said in str(refused.value)
+    assert message in str(caught.value)
 
 
 @given(st.dates(date(1000, 1, 1)))
-def test_a_stored_day_begins_with_itself(day):
+def test_first_day_of_stored_date(day):
     assert dates.first_day(day.isoformat()) == day
     assert dates.first_day(day.isoformat()[:7]) == day.replace(day=1)

@@ -8,7 +8,7 @@ from bot.domain.practices.offline_form import read
 
 from support.filled_forms import QUESTIONS, as_markdown, as_table
 
-# What somebody there writes, and how their Windows, Mac or old program saves it.
+# By country: the code pages of Windows, Mac and older programs, and sample texts.
 SAVED = {
     "Poland": (
         "cp1250 mac-latin2 cp852 iso8859-2",
@@ -63,39 +63,42 @@ RARE = {"mac-latin2", "cp850", "cp852"}
 
 @pytest.mark.parametrize("write", [as_markdown, as_table])
 @pytest.mark.parametrize("country", SAVED)
-def test_a_form_says_the_same_however_it_was_saved(country, write):
+def test_form_decodes_alike_in_every_encoding(country, write):
     pages, title, summary = SAVED[country]
     form = write({"title": title, "summary": summary, "country": country})
     name = "form.md" if write is as_markdown else "form.csv"
 
     for encoding in (*pages.split(), *UNICODE):
         data = form.encode(encoding, "replace")
-        found = read(name, data, QUESTIONS)
-        if found.ways and encoding in RARE:  # asked for, and the right one is offered
-            assert encoding in {way.page for way in found.ways}
-            found = read(name, data, QUESTIONS, page=encoding)
+        result = read(name, data, QUESTIONS)
+        if result.ways and encoding in RARE:  # ambiguous, but the right one is offered
+            assert encoding in {candidate.page for candidate in result.ways}
+            result = read(name, data, QUESTIONS, page=encoding)
 
-        (practice,) = found.practices
-        assert (encoding, found.ways) == (encoding, ())
+        (practice,) = result.practices
+        assert (encoding, result.ways) == (encoding, ())
         assert (practice.content.title, practice.content.summary) == (title, summary)
-        assert found.notes or encoding in RARE | UNICODE
+        assert result.notes or encoding in RARE | UNICODE
 
 
-def test_what_can_be_read_in_two_ways_is_asked_with_both_side_by_side():
+def test_ambiguous_encoding_offers_both_candidates():
     data = "## Title\nSainte-Hélène".encode("cp1252")
 
-    found = read("form.md", data, QUESTIONS)
+    result = read("form.md", data, QUESTIONS)
 
-    assert not found.is_valid
-    assert [way.word for way in found.ways] == ["Sainte-Hélčne", "Sainte-Hélène"]
-    for way in found.ways:
-        chosen = read("form.md", data, QUESTIONS, page=way.page)
+    assert not result.is_valid
+    assert [candidate.word for candidate in result.ways] == [
+        "Sainte-Hélčne",
+        "Sainte-Hélène",
+    ]
+    for candidate in result.ways:
+        chosen = read("form.md", data, QUESTIONS, page=candidate.page)
         assert chosen.is_valid
-        assert chosen.practices[0].content.title == way.word
+        assert chosen.practices[0].content.title == candidate.word
 
 
 @pytest.mark.parametrize(
-    ("data", "page", "said"),
+    ("data", "page", "message"),
     [
         ("Sainte-Hélène".encode("cp1252"), None, "“Sainte-Hélčne” or “Sainte-Hélène”"),
         ("Õde töötab Põlvas\nja ".encode() + b"V\xf5rus", None, "line 2 is .* “V.rus”"),
@@ -105,18 +108,18 @@ def test_what_can_be_read_in_two_ways_is_asked_with_both_side_by_side():
         (bytes(range(32)) * 9, None, "isn't a text file"),
     ],
 )
-def test_what_cannot_be_read_is_refused_with_the_cause(data, page, said):
-    with pytest.raises(InvalidInputError, match=said) as error:
+def test_undecodable_file_is_rejected_with_cause(data, page, message):
+    with pytest.raises(InvalidInputError, match=message) as error:
         decode_unambiguous(data, "Save it as UTF-8.")
     assert str(error.value).endswith("Save it as UTF-8.")
 
 
-def test_an_encoding_that_nobody_knows_is_refused_with_those_there_are():
+def test_unknown_encoding_error_lists_supported_ones():
     with pytest.raises(
         InvalidInputError, match=r"“klingon”. Use one of: utf-8, .*cp1250"
     ):
         decode(b"x", "", page="klingon")
 
 
-def test_line_ends_are_those_of_the_program_not_of_the_text():
+def test_line_endings_are_normalised():
     assert decode_unambiguous(b"a\r\nb\rc\nd", "") == "a\nb\nc\nd"

@@ -15,28 +15,28 @@ from support.paths import ROOT
 
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
 GROUP = json.loads(SAMPLE.read_text("utf-8"))
-# What a Latin name is written with in the languages of Europe.
+# The characters of Latin-script names in European languages.
 LATIN = "abcdefghijklmnopqrstuvwxyzäöüåøæßéèêëçñłśžščćđíìïóòôúùûýţşğ 0123456789-&.'"
 latin_names = st.text(LATIN, min_size=1, max_size=40).filter(keys)
-disguises = {}
-for disguise, letter in sorted(LOOKALIKES.items()):
-    disguises.setdefault(letter, []).append(disguise)
+lookalikes = {}
+for lookalike, letter in sorted(LOOKALIKES.items()):
+    lookalikes.setdefault(letter, []).append(lookalike)
 
 
 @given(latin_names)
-def test_case_is_no_difference(name):
+def test_keys_ignore_case(name):
     assert keys(name) == keys(name.upper()) == keys(name.lower()) == keys(name.title())
 
 
 @given(latin_names)
-def test_how_accents_are_stored_is_no_difference(name):
+def test_keys_ignore_unicode_normal_form(name):
     forms = [unicodedata.normalize(form, name) for form in ("NFC", "NFD", "NFKC")]
 
     assert len({keys(form) for form in forms}) == 1
 
 
 @given(latin_names)
-def test_accents_are_no_difference(name):
+def test_keys_ignore_accents(name):
     marked = "".join(
         f"{letter}\u0301" if letter.isalpha() else letter for letter in name
     )
@@ -45,9 +45,9 @@ def test_accents_are_no_difference(name):
 
 
 @given(latin_names, st.data())
-def test_letters_that_look_alike_are_no_difference(name, data):
+def test_lookalike_letters_match(name, data):
     letters = [
-        data.draw(st.sampled_from([letter, *disguises.get(letter, [])]))
+        data.draw(st.sampled_from([letter, *lookalikes.get(letter, [])]))
         for letter in name
     ]
 
@@ -55,18 +55,18 @@ def test_letters_that_look_alike_are_no_difference(name, data):
 
 
 @given(latin_names, st.sampled_from([" ", "  ", "-", ", ", "\u00a0", "\u200b", "."]))
-def test_white_space_and_punctuation_are_no_difference(name, between):
+def test_keys_ignore_whitespace_and_punctuation(name, between):
     assert keys(between.join(name.split(" "))) == keys(name)
 
 
 @given(st.text(max_size=30))
-def test_every_text_has_keys_of_small_letters_and_digits(name):
+def test_keys_are_ascii_alphanumeric(name):
     assert all(key.isascii() and key.isalnum() for key in keys(name))
     assert keys(name) == keys(name)
 
 
 @given(latin_names, latin_names)
-def test_other_letters_make_other_names(one, other):
+def test_different_letters_do_not_match(one, other):
     bare = [min(keys(name)) for name in (one, other)]
     assume(bare[0] != bare[1])
 
@@ -93,39 +93,41 @@ def test_other_letters_make_other_names(one, other):
         pytest.param("Ｍｅｄ", "Med", id="full-width"),
     ],
 )
-def test_the_same_name_in_another_guise(one, other):
+def test_equivalent_spellings_match(one, other):
     assert are_same(one, other)
 
 
-@pytest.mark.parametrize("what", ["clusters", "networks", "themes"])
-def test_the_names_of_the_sample_group_are_all_different(what):
-    titles = [record.get("name") or record["label"] for record in GROUP[what]]
-    titles += [name for each in GROUP[what] if (name := each.get("name_original"))]
+@pytest.mark.parametrize("register", ["clusters", "networks", "themes"])
+def test_sample_group_names_are_distinct(register):
+    titles = [record.get("name") or record["label"] for record in GROUP[register]]
+    titles += [
+        name for entry in GROUP[register] if (name := entry.get("name_original"))
+    ]
 
     assert [pair for pair in combinations(titles, 2) if are_same(*pair)] == []
 
 
-def test_a_name_without_letters_has_no_key():
+def test_name_without_letters_has_no_key():
     assert keys(" ... ") == keys("🚀") == frozenset()
     assert not are_same("!", "?")
 
 
-def test_somebody_finds_what_they_mean_by_a_part_of_its_name():
-    known = [("Medtech cluster Silesia", 1), ("Health cluster Wallonia", 2)]
+def test_matches_finds_partial_names():
+    clusters = [("Medtech cluster Silesia", 1), ("Health cluster Wallonia", 2)]
 
-    assert names.matches("MEDTECH CLUSTER SILESIA", known) == (1,)
-    assert names.matches("health", known) == (2,)
-    assert names.matches("wallonia", known) == (2,)
-    assert names.matches("cluster", known) == (1, 2)
-    assert names.matches("wallonia", known) == (2,)
-    assert len(names.matches("cluster", known)) > 1
-    assert names.matches("nothing of it", known) == names.matches("", known) == ()
-    assert names.similar("Helth cluster Walonia", [name for name, _ in known])[0] == (
-        "Health cluster Wallonia"
-    )
+    assert names.matches("MEDTECH CLUSTER SILESIA", clusters) == (1,)
+    assert names.matches("health", clusters) == (2,)
+    assert names.matches("wallonia", clusters) == (2,)
+    assert names.matches("cluster", clusters) == (1, 2)
+    assert names.matches("wallonia", clusters) == (2,)
+    assert len(names.matches("cluster", clusters)) > 1
+    assert names.matches("nothing of it", clusters) == names.matches("", clusters) == ()
+    assert names.similar("Helth cluster Walonia", [name for name, _ in clusters])[
+        0
+    ] == ("Health cluster Wallonia")
 
 
-def test_short_names_are_ascii_and_new():
+def test_slugs_are_ascii_and_unique():
     assert names.slug("Śląskie (test), Zürich", 40) == "slaskie-test-zurich"
     assert names.slug("a" * 50, 40) == "a" * 40
     assert names.slug("🚀", 40) == "rocket"

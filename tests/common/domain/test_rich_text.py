@@ -20,19 +20,19 @@ def plain(document):
 
 
 @given(BLOCKS)
-def test_tidying_twice_is_tidying_once(blocks):
+def test_tidy_is_idempotent(blocks):
     assert tidy(tidy(blocks)) == tidy(blocks)
 
 
 @given(BLOCKS)
-def test_markdown_keeps_every_word_and_every_block(blocks):
+def test_markdown_round_trip_keeps_text_and_blocks(blocks):
     document = tidy(blocks)
 
     assert plain(from_markdown(to_markdown(document))) == plain(document)
 
 
 @given(BLOCKS)
-def test_markdown_that_was_read_is_written_the_same(blocks):
+def test_parsed_markdown_round_trips_exactly(blocks):
     once = from_markdown(to_markdown(tidy(blocks)))
 
     assert from_markdown(to_markdown(once)) == once
@@ -40,14 +40,14 @@ def test_markdown_that_was_read_is_written_the_same(blocks):
 
 
 @given(BLOCKS)
-def test_slack_gets_back_what_it_gave(blocks):
+def test_slack_round_trip_keeps_text_and_blocks(blocks):
     document = tidy(blocks)
 
     assert plain(from_slack(to_slack(document))) == plain(document)
 
 
 @given(st.text())
-def test_any_file_can_be_read(text):
+def test_any_text_parses_and_round_trips(text):
     document = from_markdown(text)
 
     assert from_markdown(to_markdown(document)) == document
@@ -57,7 +57,7 @@ def a_section(*elements):
     return {"type": "rich_text_section", "elements": list(elements)}
 
 
-def test_a_message_of_slack_becomes_clean_markdown():
+def test_slack_message_converts_to_markdown():
     message = {
         "type": "rich_text",
         "elements": [
@@ -103,7 +103,7 @@ def test_a_message_of_slack_becomes_clean_markdown():
 
 
 @pytest.mark.parametrize(
-    ("typed", "expected"),
+    ("source", "expected"),
     [
         ("# Heading\n\ntext", "**Heading**\n\ntext"),
         ("a line\nwrapped", "a line wrapped"),
@@ -113,11 +113,11 @@ def test_a_message_of_slack_becomes_clean_markdown():
         ("* a\n    * b", "- a\n    - b"),
     ],
 )
-def test_what_an_editor_wrote_is_read_as_light_formatting(typed, expected):
-    assert to_markdown(from_markdown(typed)) == expected
+def test_unsupported_markdown_is_simplified(source, expected):
+    assert to_markdown(from_markdown(source)) == expected
 
 
-def test_emoji_of_a_workspace_and_unknown_people_keep_a_word():
+def test_custom_emoji_and_unknown_mentions_have_fallback_text():
     message = {
         "elements": [
             a_section(

@@ -21,22 +21,22 @@ awkward = st.text(
 
 @given(anything | awkward)
 @example("\u200d\u037e")  # NFC turns the Greek question mark into a semicolon
-@example("a\u200b\u0301")  # the accent meets its letter when the space goes
+@example("a\u200b\u0301")  # the accent composes once the space is removed
 @example("x\u200d\u2000y")
 @example("\ud83d \ude00")
-def test_normalising_twice_changes_nothing_more(text):
+def test_normalise_is_idempotent(text):
     once = normalise(text)
 
     assert normalise(once) == once
 
 
 @given(anything | awkward | st.text(st.characters(max_codepoint=0x2100)))
-def test_what_needs_no_cleaning_is_what_cleaning_leaves(text):
+def test_fast_path_matches_clean(text):
     assert normalise(text) == clean(text).strip()
 
 
 @given(anything | awkward)
-def test_a_stored_text_is_nfc_and_encodes_to_utf_8(text):
+def test_normalised_text_is_nfc_and_valid_utf8(text):
     stored = normalise(text)
 
     assert unicodedata.is_normalized("NFC", stored)
@@ -44,21 +44,21 @@ def test_a_stored_text_is_nfc_and_encodes_to_utf_8(text):
 
 
 @given(anything | awkward)
-def test_a_stored_text_holds_no_control_or_bidi_characters(text):
+def test_normalised_text_has_no_control_or_bidi_characters(text):
     stored = normalise(text)
 
     assert not [
-        sign
-        for sign in stored
-        if (unicodedata.category(sign) == "Cc" and sign != "\n")
-        or unicodedata.bidirectional(sign)
+        char
+        for char in stored
+        if (unicodedata.category(char) == "Cc" and char != "\n")
+        or unicodedata.bidirectional(char)
         in {"LRE", "RLE", "LRO", "RLO", "PDF", "LRI", "RLI", "FSI", "PDI"}
-        or sign in "\u200b\u200e\u200f\u2028\u2029\u2060\ufeff\ufffe\uffff"
+        or char in "\u200b\u200e\u200f\u2028\u2029\u2060\ufeff\ufffe\uffff"
     ]
 
 
 @given(anything | awkward)
-def test_one_line_stays_one_line(text):
+def test_normalise_line_has_no_line_breaks(text):
     stored = normalise_line(text)
 
     assert "\n" not in stored
@@ -66,7 +66,7 @@ def test_one_line_stays_one_line(text):
 
 
 @given(st.text(st.characters(codec="ascii", categories=("L", "N", "P", "S"))))
-def test_visible_ascii_is_kept_as_it_was_typed(text):
+def test_visible_ascii_is_unchanged(text):
     assert normalise(text) == text
 
 
@@ -81,7 +81,7 @@ def test_visible_ascii_is_kept_as_it_was_typed(text):
         pytest.param("Ελλάδα, България, Śląskie", id="letters of Europe"),
     ],
 )
-def test_what_people_really_write_stays(text):
+def test_emoji_and_european_text_are_unchanged(text):
     assert normalise(text) == text
 
 
@@ -102,22 +102,22 @@ def test_what_people_really_write_stays(text):
         pytest.param("Auf\u200clage", "Auflage", id="no ligature"),
     ],
 )
-def test_no_sign_of_a_program_loses_or_glues_words(text, stored):
+def test_editor_artefacts_neither_drop_nor_join_words(text, stored):
     assert normalise(text) == stored
 
 
-def test_invisible_characters_no_longer_make_two_titles_look_alike():
+def test_invisible_characters_are_removed():
     assert normalise_line("Pra\u200bcti\u2060ce\ufeff ti\u00adtle") == "Practice title"
 
 
-def test_a_commands_text_is_decoded_exactly_once():
-    typed = "R&amp;D cost &lt; 5 % &amp;amp; falling"
+def test_decode_slack_decodes_entities_once():
+    text = "R&amp;D cost &lt; 5 % &amp;amp; falling"
 
-    assert decode_slack(typed) == "R&D cost < 5 % &amp; falling"
+    assert decode_slack(text) == "R&D cost < 5 % &amp; falling"
 
 
 @pytest.mark.parametrize(
-    ("token", "shown"),
+    ("token", "expected"),
     [
         ("<@U012|anna>", "@anna"),
         ("<#C012|general>", "#general"),
@@ -131,5 +131,5 @@ def test_a_commands_text_is_decoded_exactly_once():
         ("<mailto:x@a.example|x@a.example>", "x@a.example"),
     ],
 )
-def test_a_slack_token_shows_what_it_points_to(token, shown):
-    assert decode_slack(token) == shown
+def test_decode_slack_shows_token_target(token, expected):
+    assert decode_slack(token) == expected

@@ -23,44 +23,44 @@ at = datetime.fromisoformat
     [
         ("Europe/Kiev", "Europe/Kyiv"),
         ("Asia/Calcutta", "Asia/Kolkata"),
-        # The database gave this name up altogether in 2020.
+        # Removed from the time zone database in 2020.
         ("US/Pacific-New", "America/Los_Angeles"),
     ],
 )
-def test_a_renamed_zone_is_the_same_zone(old, same_as):
+def test_renamed_zone_has_same_offset(old, same_as):
     moment = datetime(2026, 7, 1, tzinfo=UTC)
 
-    there = moment.astimezone(zone_of(old)).utcoffset()
-    assert there == moment.astimezone(zone_of(same_as)).utcoffset()
+    offset = moment.astimezone(zone_of(old)).utcoffset()
+    assert offset == moment.astimezone(zone_of(same_as)).utcoffset()
 
 
 @pytest.mark.parametrize("name", ["Europe/Atlantis", "", "../etc/passwd", "/etc/hosts"])
-def test_an_unknown_zone_is_said(name):
+def test_unknown_zone_is_rejected(name):
     assert not is_known(name)
     with pytest.raises(InvalidInputError, match="Please select another one"):
         zone_of(name)
 
 
-def test_a_zone_is_called_after_its_place():
+def test_zone_label_uses_place_name():
     names = [
-        zone_label(each) for each in (BRUSSELS, "America/New_York", "UTC", "Etc/UTC")
+        zone_label(zone) for zone in (BRUSSELS, "America/New_York", "UTC", "Etc/UTC")
     ]
 
     assert names == ["Brussels time", "New York time", "UTC", "UTC"]
 
 
-def test_people_are_counted_by_zone_the_earliest_clock_first():
+def test_local_times_are_sorted_and_skip_unknown_zones():
     people = {"Europe/Tallinn": 3, "Europe/Lisbon": 1, "Europe/Atlantis": 2}
 
-    found = local_times(datetime(2021, 1, 12, 13, tzinfo=UTC), people)
+    times = local_times(datetime(2021, 1, 12, 13, tzinfo=UTC), people)
 
-    assert found == (
+    assert times == (
         LocalTime(zone="Europe/Lisbon", local=at("2021-01-12T13:00"), people=1),
         LocalTime(zone="Europe/Tallinn", local=at("2021-01-12T15:00"), people=3),
     )
 
 
-def test_the_week_after_a_change_says_so():
+def test_note_mentions_clock_change_in_previous_week():
     note = clock_change_note(BRUSSELS, at("2021-03-30T14:00"))
 
     assert note == (
@@ -72,11 +72,11 @@ def test_the_week_after_a_change_says_so():
 
 
 @pytest.mark.parametrize("local", [at("2021-03-27T14:00"), at("2021-04-13T14:00")])
-def test_before_and_later_nothing_is_said(local):
+def test_no_note_outside_week_after_clock_change(local):
     assert clock_change_note(BRUSSELS, local) == ""
 
 
-def test_a_member_whose_clocks_change_on_another_day_is_told():
+def test_note_mentions_zone_that_changes_on_another_day():
     others = ["America/New_York", "Europe/Tallinn", BRUSSELS, "Europe/Atlantis"]
 
     note = clock_change_note(BRUSSELS, at("2021-03-18T14:00"), others=others)
@@ -86,7 +86,7 @@ def test_a_member_whose_clocks_change_on_another_day_is_told():
     )
 
 
-def test_a_member_whose_clocks_never_change_is_told():
+def test_note_mentions_zone_without_daylight_saving():
     note = clock_change_note(BRUSSELS, at("2021-04-13T14:00"), others=["Asia/Tokyo"])
 
     assert (

@@ -31,7 +31,7 @@ def opened(slack, person, text):
 
 
 def last_time(convenor, **details):
-    """Store the meeting after which the next one is modelled."""
+    """Store a meeting, which supplies the defaults for the next one."""
     db = convenor.deps.db
     with db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -44,7 +44,7 @@ def newest(convenor):
         return meetings.last(session, sig.id)
 
 
-def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, chair):
+def test_collapsed_form_reuses_previous_meeting_details(slack, convenor, chair):
     last_time(convenor, duration_minutes=45, join_url="https://example.org/room")
 
     view = opened(slack, chair, "schedule")
@@ -56,12 +56,12 @@ def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, c
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
     assert chair.submit().errors == {}
     slack.wait_until(lambda: newest(convenor).number == 2)
-    made = newest(convenor)
-    assert (made.duration_minutes, made.zone) == (45, "UTC")
-    assert made.join_url == "https://example.org/room"
+    meeting = newest(convenor)
+    assert (meeting.duration_minutes, meeting.zone) == (45, "UTC")
+    assert meeting.join_url == "https://example.org/room"
 
 
-def test_more_options_keep_what_was_typed(slack, chair):
+def test_more_options_keeps_input(slack, chair):
     opened(slack, chair, "schedule")
     chair.fill({"title": "Kick-off", "day": "2027-02-09", "repeats": "weeks"})
 
@@ -75,8 +75,8 @@ def test_more_options_keep_what_was_typed(slack, chair):
     assert state["duration"]["value"]["value"] == "90"
 
 
-def test_a_mistake_in_what_is_not_shown_is_shown_with_it(slack, convenor, chair):
-    last_time(convenor, duration_minutes=1)  # as an older file had it
+def test_error_in_hidden_field_expands_form(slack, convenor, chair):
+    last_time(convenor, duration_minutes=1)  # invalid, but possible in an old import
     opened(slack, chair, "schedule")
     chair.fill({"title": "Kick-off", "day": "2020-02-09", "time": "14:00"})
 
@@ -95,7 +95,7 @@ def test_a_mistake_in_what_is_not_shown_is_shown_with_it(slack, convenor, chair)
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
 
 
-def test_the_whole_form_still_notices_who_was_quicker(slack, convenor, chair):
+def test_expanded_form_detects_concurrent_edit(slack, convenor, chair):
     last_time(convenor)
     opened(slack, chair, "move M-1")
     assert "duration" not in asked_in(chair.view)
@@ -116,7 +116,7 @@ def test_the_whole_form_still_notices_who_was_quicker(slack, convenor, chair):
     assert newest(convenor).title == "Theirs"
 
 
-def test_a_poll_is_asked_with_a_title_and_the_times_that_suit(slack, convenor, chair):
+def test_poll_form_shows_only_title_and_times(slack, convenor, chair):
     view = opened(slack, chair, "poll")
 
     assert asked_in(view) == ["title", "times"]
@@ -124,7 +124,7 @@ def test_a_poll_is_asked_with_a_title_and_the_times_that_suit(slack, convenor, c
     chair.fill({"title": "Kick-off"})
     assert chair.submit().errors == {}
     question = posted(slack, chair, "Poll 1: Kick-off")
-    assert len([each for each in question.blocks if "<!date^" in str(each)]) == 5
+    assert len([block for block in question.blocks if "<!date^" in str(block)]) == 5
 
 
 def typed_in(person, name):
@@ -132,7 +132,7 @@ def typed_in(person, name):
     return state.get("value") or state.get("selected_date")
 
 
-def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, chair):
+def test_closed_form_offers_draft_restore(slack, convenor, chair):
     opened(slack, chair, "schedule")
     chair.fill({"title": "Kick-off", "day": "2027-02-09"})
     unfold(slack, chair)
@@ -145,8 +145,8 @@ def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, cha
     assert chair.press(view, "Restore draft").ok
     slack.wait_until(lambda: "place" in asked_in(chair.view))
 
-    typed = [typed_in(chair, name) for name in ("title", "day", "place")]
-    assert typed == ["Kick-off", "2027-02-09", "Riga"]
+    values = [typed_in(chair, name) for name in ("title", "day", "place")]
+    assert values == ["Kick-off", "2027-02-09", "Riga"]
     chair.fill({"time": "14:00"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
@@ -161,9 +161,7 @@ def unsent(convenor):
         return [row.typed for row in session.exec(select(UnsentFormRow))]
 
 
-def test_what_is_typed_into_the_form_of_one_meeting_is_not_for_another(
-    slack, convenor, chair
-):
+def test_draft_belongs_to_one_meeting(slack, convenor, chair):
     last_time(convenor)
     last_time(convenor, title="Second")
     opened(slack, chair, "move M-1")
@@ -176,12 +174,12 @@ def test_what_is_typed_into_the_form_of_one_meeting_is_not_for_another(
     assert "an unsaved draft" in str(opened(slack, chair, "move M-1"))
 
 
-def test_what_nobody_goes_on_with_is_deleted_after_a_month(slack, convenor, chair):
+def test_drafts_expire_after_thirty_days(slack, convenor, chair):
     opened(slack, chair, "schedule")
     chair.fill({"title": "Kick-off"})
     slack.wait_until(lambda: unsent(convenor))
     db, now = convenor.deps.db, convenor.deps.clock()
 
-    for days, left in ((29, 1), (31, 0)):
+    for days, remaining in ((29, 1), (31, 0)):
         delete_expired(db, lambda days=days: now + timedelta(days=days))
-        assert len(unsent(convenor)) == left
+        assert len(unsent(convenor)) == remaining

@@ -32,13 +32,13 @@ def record(slack, person, title):
 
 
 def statuses(convenor):
-    return [each.status for each in dump(convenor.deps.db)["action_item"]]
+    return [row.status for row in dump(convenor.deps.db)["action_item"]]
 
 
 @pytest.mark.parametrize(
     "text", ["done A-1", "done\nA-1", "done\tA-1\nsent", "done *A\u20111*\u200b"]
 )
-def test_a_pasted_command_is_understood(slack, convenor, text):
+def test_pasted_command_is_normalised(slack, convenor, text):
     chair = slack.person("UCHAIR")
     record(slack, chair, "Send the figures")
 
@@ -47,7 +47,7 @@ def test_a_pasted_command_is_understood(slack, convenor, text):
     wait_for(lambda: statuses(convenor) == ["done"])
 
 
-def test_a_pasted_command_is_understood_over_http(slack, settings, start, clock):
+def test_pasted_command_is_normalised_over_http(slack, settings, start, clock):
     secret = slack.signing_secret
     signed = type(settings.slack_bot_token)(secret)
     convenor = start(settings.model_copy(update={"slack_signing_secret": signed}))
@@ -69,7 +69,7 @@ def test_a_pasted_command_is_understood_over_http(slack, settings, start, clock)
     wait_for(lambda: statuses(convenor) == ["done"])
 
 
-def test_domains_and_phone_numbers_stay_as_they_were_typed(slack, convenor):
+def test_autolinked_domains_and_phones_stay_as_typed(slack, convenor):
     chair, title = slack.person("UCHAIR"), "update clusters.eu, call +32 2 555 01 00"
 
     chair.command("/action", title, channel=CHANNEL)
@@ -95,12 +95,12 @@ def test_domains_and_phone_numbers_stay_as_they_were_typed(slack, convenor):
         ("<https://example.org/a|the report>", "the report (https://example.org/a)"),
     ],
 )
-def test_only_links_that_somebody_made_show_their_address(sent, text):
+def test_only_explicit_links_show_their_url(sent, text):
     assert decode_slack(sent) == text
 
 
 @pytest.mark.parametrize("is_attached", [True, False])
-def test_a_table_block_becomes_tab_separated_text(is_attached):
+def test_table_block_becomes_tab_separated_text(is_attached):
     link = {"type": "link", "url": "https://example.org/j", "text": "Join"}
     section = {"type": "rich_text_section", "elements": [link]}
     rows = [
@@ -120,7 +120,7 @@ def test_a_table_block_becomes_tab_separated_text(is_attached):
     )
 
 
-def test_a_newcomers_first_command_follows_the_welcome_in_its_modal(slack, convenor):
+def test_first_command_replaces_welcome_modal(slack, convenor):
     newcomer = slack.person("UNEW")
     newcomer.command("/action", "", channel=CHANNEL)
     welcome = slack.wait_until(lambda: newcomer.view)
@@ -132,36 +132,38 @@ def test_a_newcomers_first_command_follows_the_welcome_in_its_modal(slack, conve
     assert slack.complaints == []
 
 
-def test_the_trigger_of_a_submitted_modal_opens_nothing(slack, convenor):
+def test_submission_trigger_opens_no_modal(slack, convenor):
     chair = slack.person("UCHAIR")
     record(slack, chair, "Send the figures")
-    sent = [e.payload for e in slack.deliveries if "view" in e.payload][-1]
+    sent = [
+        delivery.payload for delivery in slack.deliveries if "view" in delivery.payload
+    ][-1]
     client = WebClient(slack.bot_token, base_url=slack.api_url)
 
-    answer = client.views_open(
+    response = client.views_open(
         trigger_id=sent["trigger_id"], view=info_modal("Next", "Hi")
     )
 
-    assert answer["ok"]
+    assert response["ok"]
     assert chair.view is None
     assert slack.complaints == ["views.open: the trigger belongs to a submitted modal"]
 
 
-def test_a_meeting_is_moved_to_a_day_and_time_with_a_zone(slack, convenor):
+def test_move_command_converts_time_zone(slack, convenor):
     db, chair = convenor.deps.db, slack.person("UCHAIR")
     plan(db, group_in(db, CHANNEL).id)
 
     chair.command("/meeting", "move M-1 to 14 January 14:00 EET", channel=CHANNEL)
 
-    typed = read_values(slack.wait_until(lambda: chair.view))
-    assert (str(typed["day"]), typed["time"]) == ("2027-01-14", "13:00")
+    values = read_values(slack.wait_until(lambda: chair.view))
+    assert (str(values["day"]), values["time"]) == ("2027-01-14", "13:00")
 
 
-@pytest.mark.parametrize("named", ["TSISTER", ENTERPRISE])
-def test_a_member_on_enterprise_grid_is_known_under_any_team(slack, convenor, named):
-    space = slack.workspace
-    space.add_user(id="WGRID", team_id=named, teams=("TSISTER", TEAM))
-    space.channels[CHANNEL].members.append("WGRID")
+@pytest.mark.parametrize("team_id", ["TSISTER", ENTERPRISE])
+def test_grid_member_is_recognised_under_any_team_id(slack, convenor, team_id):
+    workspace = slack.workspace
+    workspace.add_user(id="WGRID", team_id=team_id, teams=("TSISTER", TEAM))
+    workspace.channels[CHANNEL].members.append("WGRID")
     member = slack.person("WGRID")
 
     member.command("/action", "list", channel=CHANNEL)
@@ -170,10 +172,10 @@ def test_a_member_on_enterprise_grid_is_known_under_any_team(slack, convenor, na
     record(slack, member, "Send the figures")
 
     people = dump(convenor.deps.db)["person"]
-    assert [each.team_id for each in people if each.user_id == "WGRID"] == [TEAM]
+    assert [row.team_id for row in people if row.user_id == "WGRID"] == [TEAM]
 
 
-def test_somebody_of_a_sister_workspace_only_is_an_outsider(slack, convenor):
+def test_sister_workspace_user_is_outsider(slack, convenor):
     slack.workspace.add_user(id="WSISTER", team_id="TSISTER", teams=("TSISTER",))
     slack.workspace.channels[CHANNEL].members.append("WSISTER")
     outsider = slack.person("WSISTER")

@@ -57,7 +57,7 @@ def dispatch(convenor, body):
     return convenor.slack.dispatch(request)
 
 
-def test_problems_without_a_field_here_stand_at_the_first(convenor):
+def test_errors_for_absent_fields_go_to_first_input(convenor):
     response = dispatch(convenor, a_submission())
 
     errors = json.loads(response.body)["errors"]
@@ -67,23 +67,23 @@ def test_problems_without_a_field_here_stand_at_the_first(convenor):
 
 
 @pytest.mark.parametrize("metadata", ["no json", "[]"])
-def test_the_unforeseen_is_logged_by_number_only(convenor, caplog, metadata):
+def test_unexpected_error_shows_logged_error_id(convenor, caplog, metadata):
     response = dispatch(convenor, a_submission(private_metadata=metadata))
 
-    (said,) = json.loads(response.body)["errors"].values()
-    assert "Sorry, something went wrong." in said
-    error_id = said.rstrip(".").split()[-1]
+    (message,) = json.loads(response.body)["errors"].values()
+    assert "Sorry, something went wrong." in message
+    error_id = message.rstrip(".").split()[-1]
     assert error_id in caplog.text
     assert response.status == 200
 
 
-def test_a_view_without_inputs_is_closed_and_not_left_hanging(convenor):
+def test_view_without_inputs_is_closed_on_error(convenor):
     response = dispatch(convenor, a_submission(blocks=[]))
 
     assert (response.status, response.body) == (200, "")
 
 
-def test_what_nobody_answers_is_acknowledged(convenor):
+def test_unhandled_requests_are_acknowledged(convenor):
     event = {
         "type": "event_callback",
         "team_id": "T1",

@@ -24,8 +24,8 @@ CHANNEL, PRIVATE = "CSIG", "CPRIVATE"
 
 def a_form(args, title="First"):
     channel = (args.body.get("channel") or {}).get("id") or CHANNEL
-    about = RecordModalState(nonce="n", channel=channel, record_id=1)
-    return modal("form", about, [section("A form")], title=title, submit="Send")
+    state = RecordModalState(nonce="n", channel=channel, record_id=1)
+    return modal("form", state, [section("A form")], title=title, submit="Send")
 
 
 def bind(app):
@@ -35,27 +35,27 @@ def bind(app):
     on.action("open", then=lambda args: open_view(args, a_form(args)))
     on.action("again", then=lambda args: update_view(args, a_form(args, "Again")))
 
-    def take(args):
+    def on_submit(args):
         if args.body["view"]["title"]["text"] == "Second":
             args.ack()
         else:
             args.ack(response_action="update", view=a_form(args, "Second"))
 
-    def then(args):
+    def after_ack(args):
         if args.body["view"]["title"]["text"] == "Second":
             reply(args, sentence("Sent."))
 
-    on.view("form", take=take, then=then)
+    on.view("form", take=on_submit, then=after_ack)
 
 
 @pytest.fixture(scope="module")
 def slack():
     with Playground() as playground:
-        space = playground.workspace
+        workspace = playground.workspace
         for user in ("U1", "U2"):
-            space.add_user(id=user)
-        space.add_channel(id=CHANNEL, members=["U1", "U2"])
-        space.add_channel(
+            workspace.add_user(id=user)
+        workspace.add_channel(id=CHANNEL, members=["U1", "U2"])
+        workspace.add_channel(
             id=PRIVATE, members=["U1", "U2"], private=True, bot_is_member=False
         )
         settings = load(
@@ -95,7 +95,7 @@ def buttons():
 
 
 def posted(slack, client, channel, *, in_thread=True):
-    """Post something with buttons; return it as a member sees it, and its thread."""
+    """Post a message with buttons; return it as a member sees it, and its thread."""
     thread = None
     if in_thread:
         thread = client.chat_postMessage(channel=channel, text="Head")["ts"]
@@ -105,31 +105,31 @@ def posted(slack, client, channel, *, in_thread=True):
 
 
 def answer(slack, text, channel=CHANNEL):
-    """Wait for an answer to the member, and return it."""
+    """Wait for a new reply to the member, and return it."""
 
     def find():
-        said = [m for m in slack.person("U1").messages(channel) if m.text == text]
-        return said[-1:] if said and said[-1].ts not in known else None
+        replies = [m for m in slack.person("U1").messages(channel) if m.text == text]
+        return replies[-1:] if replies and replies[-1].ts not in seen else None
 
-    known = slack.seen = getattr(slack, "seen", set())
-    (found,) = slack.wait_until(find)
-    known.add(found.ts)
-    return found
+    seen = slack.seen = getattr(slack, "seen", set())
+    (message,) = slack.wait_until(find)
+    seen.add(message.ts)
+    return message
 
 
 @pytest.mark.parametrize("in_thread", [True, False])
-def test_the_answer_is_where_the_button_is(slack, client, in_thread):
+def test_reply_goes_to_buttons_thread(slack, client, in_thread):
     message, thread = posted(slack, client, CHANNEL, in_thread=in_thread)
 
     slack.person("U1").press(message, "say")
 
-    said = answer(slack, "Answered.")
-    assert said.thread_ts == thread
-    assert said.ephemeral
-    assert all(m.ts != said.ts for m in slack.person("U2").messages(CHANNEL))
+    response = answer(slack, "Answered.")
+    assert response.thread_ts == thread
+    assert response.ephemeral
+    assert all(m.ts != response.ts for m in slack.person("U2").messages(CHANNEL))
 
 
-def test_a_button_of_an_answer_in_a_thread_is_answered_there_too(slack, client):
+def test_button_in_ephemeral_thread_message_replies_in_thread(slack, client):
     _, thread = posted(slack, client, CHANNEL)
     client.chat_postEphemeral(
         channel=CHANNEL,
@@ -144,7 +144,7 @@ def test_a_button_of_an_answer_in_a_thread_is_answered_there_too(slack, client):
     assert answer(slack, "Answered.").thread_ts == thread
 
 
-def test_a_list_in_a_thread_still_turns_its_pages_in_place(slack, client):
+def test_pagination_in_thread_replaces_message(slack, client):
     _, thread = posted(slack, client, CHANNEL)
     client.chat_postEphemeral(
         channel=CHANNEL,
@@ -153,14 +153,14 @@ def test_a_list_in_a_thread_still_turns_its_pages_in_place(slack, client):
         text="x",
         blocks=buttons()["blocks"],
     )
-    shown = slack.person("U1").messages(CHANNEL)[-1]
+    message = slack.person("U1").messages(CHANNEL)[-1]
 
-    slack.person("U1").press(shown, "turn")
+    slack.person("U1").press(message, "turn")
 
-    assert answer(slack, "Next.").ts == shown.ts
+    assert answer(slack, "Next.").ts == message.ts
 
 
-def test_a_form_remembers_its_thread_to_its_last_step(slack, client):
+def test_multi_step_form_keeps_thread(slack, client):
     person = slack.person("U1")
     message, thread = posted(slack, client, CHANNEL)
 
@@ -173,18 +173,18 @@ def test_a_form_remembers_its_thread_to_its_last_step(slack, client):
     assert answer(slack, "Sent.").thread_ts == thread
 
 
-def test_where_the_bot_may_not_post_the_answer_comes_as_before(slack, client):
-    space = slack.workspace
-    space.channels[PRIVATE].members.append(slack.bot_user_id)
+def test_reply_falls_back_when_bot_is_not_in_channel(slack, client):
+    workspace = slack.workspace
+    workspace.channels[PRIVATE].members.append(slack.bot_user_id)
     message, _ = posted(slack, client, PRIVATE)
-    space.channels[PRIVATE].members.remove(slack.bot_user_id)
+    workspace.channels[PRIVATE].members.remove(slack.bot_user_id)
 
     slack.person("U1").press(message, "say")
 
     assert answer(slack, "Answered.", PRIVATE).ephemeral
 
 
-def test_in_a_direct_message_too(slack, client):
+def test_direct_message_reply_is_not_ephemeral(slack, client):
     message, _ = posted(slack, client, slack.workspace.direct_channel("U1").id)
 
     slack.person("U1").press(message, "say")
@@ -195,7 +195,7 @@ def test_in_a_direct_message_too(slack, client):
 
 
 @pytest.mark.parametrize("error", ["restricted_action", "nobody_has_heard_of_it"])
-def test_a_refusal_in_the_thread_leaves_nobody_without_an_answer(slack, client, error):
+def test_reply_falls_back_when_thread_post_fails(slack, client, error):
     message, _ = posted(slack, client, CHANNEL)
     slack.faults.refuse(error, method="chat.postEphemeral")
 

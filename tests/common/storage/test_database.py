@@ -26,14 +26,14 @@ def names(database):
         return [sig.name for sig in sigs.all_sigs(session)]
 
 
-def test_what_a_transaction_wrote_is_there_afterwards(database):
+def test_transaction_commits(database):
     with database.begin() as session:
         sigs.add(session, Sig(name="One"))
 
     assert names(database) == ["One"]
 
 
-def test_an_error_of_the_program_passes_through_and_leaves_nothing(database):
+def test_exception_rolls_back_and_propagates(database):
     def change_then_fail():
         with database.begin() as session:
             sigs.add(session, Sig(name="One"))
@@ -45,14 +45,14 @@ def test_an_error_of_the_program_passes_through_and_leaves_nothing(database):
     assert names(database) == []
 
 
-def test_what_is_written_while_reading_is_not_kept(sqlite_database):
+def test_sqlite_read_transaction_discards_writes(sqlite_database):
     with sqlite_database.read() as session:
         sigs.add(session, Sig(name="One"))
 
     assert names(sqlite_database) == []
 
 
-def test_postgresql_refuses_to_write_while_reading(postgresql_url):
+def test_postgresql_read_transaction_rejects_writes(postgresql_url):
     database = open_database(postgresql_url)
 
     with pytest.raises(NotSavedError, match="read-only"), database.read() as session:
@@ -60,19 +60,19 @@ def test_postgresql_refuses_to_write_while_reading(postgresql_url):
     database.close()
 
 
-def test_postgresql_prepares_what_is_read_again_and_again(postgresql_url):
+def test_postgresql_prepares_repeated_reads(postgresql_url):
     database = open_database(postgresql_url)
     for _ in range(7):
         names(database)
 
     with database.read() as session:
         prepared = "SELECT statement FROM pg_prepared_statements"
-        found = session.connection().exec_driver_sql(prepared).scalars().all()
+        statements = session.connection().exec_driver_sql(prepared).scalars().all()
     database.close()
-    assert [statement for statement in found if "FROM sig" in statement]
+    assert [statement for statement in statements if "FROM sig" in statement]
 
 
-def test_a_reader_sees_one_state_of_everything(database):
+def test_read_transaction_sees_one_snapshot(database):
     with database.read() as session:
         before = sigs.all_sigs(session)
         with database.begin() as other:
@@ -84,7 +84,7 @@ def test_a_reader_sees_one_state_of_everything(database):
     assert names(database) == ["Meanwhile"]
 
 
-def test_the_program_clock_dates_the_rows(sqlite_url):
+def test_row_timestamps_use_injected_clock(sqlite_url):
     moments = iter([datetime(2026, 1, day, tzinfo=UTC) for day in range(1, 9)])
     database = open_database(sqlite_url, clock=lambda: next(moments))
     with database.begin() as session:
@@ -99,7 +99,7 @@ def test_the_program_clock_dates_the_rows(sqlite_url):
     database.close()
 
 
-def test_a_database_that_is_not_there_says_so(tmp_path):
+def test_missing_database_file_is_explained(tmp_path):
     database = open_database(f"sqlite:///{tmp_path / 'missing' / 'x.db'}")
 
     with (
@@ -109,7 +109,7 @@ def test_a_database_that_is_not_there_says_so(tmp_path):
         sigs.add(session, Sig())
 
 
-def test_a_locked_file_is_busy(sqlite_url, monkeypatch):
+def test_locked_file_reports_busy(sqlite_url, monkeypatch):
     monkeypatch.setattr(engines, "BUSY_MILLISECONDS", 50)
     database = open_database(sqlite_url)
     other = sqlite3.connect(sqlite_url.removeprefix("sqlite:///"))
@@ -126,12 +126,12 @@ def test_a_locked_file_is_busy(sqlite_url, monkeypatch):
     database.close()
 
 
-def test_several_that_open_a_new_file_at_once_all_come_in(tmp_path):
-    """SQLite does not wait by itself while another one switches the file to WAL."""
-    together, errors = threading.Barrier(4), []
+def test_concurrent_opens_of_new_file_succeed(tmp_path):
+    """SQLite does not wait while another connection switches the file to WAL."""
+    barrier, errors = threading.Barrier(4), []
 
     def enter(database):
-        together.wait()
+        barrier.wait()
         try:
             with database.begin() as session:
                 session.connection().exec_driver_sql("SELECT 1")
@@ -139,19 +139,21 @@ def test_several_that_open_a_new_file_at_once_all_come_in(tmp_path):
             errors.append(error)
 
     for number in range(50):
-        opened = [open_database(f"sqlite:///{tmp_path}/{number}.db") for _ in range(4)]
-        threads = [threading.Thread(target=enter, args=(each,)) for each in opened]
+        databases = [
+            open_database(f"sqlite:///{tmp_path}/{number}.db") for _ in range(4)
+        ]
+        threads = [threading.Thread(target=enter, args=(db,)) for db in databases]
         for thread in threads:
             thread.start()
         for thread in threads:
             thread.join()
-        for each in opened:
-            each.close()
+        for db in databases:
+            db.close()
 
     assert errors == []
 
 
-def test_a_full_disk_is_named(sqlite_database):
+def test_full_disk_is_explained(sqlite_database):
     def write_much():
         with sqlite_database.begin() as session:
             pages = session.connection().exec_driver_sql("PRAGMA page_count").scalar()
@@ -164,7 +166,7 @@ def test_a_full_disk_is_named(sqlite_database):
     assert names(sqlite_database) == []
 
 
-def test_a_database_without_tables_says_what_to_run(tmp_path):
+def test_missing_sqlite_tables_suggest_migrate(tmp_path):
     database = open_database(f"sqlite:///{tmp_path / 'empty.db'}")
 
     with (
@@ -175,7 +177,7 @@ def test_a_database_without_tables_says_what_to_run(tmp_path):
     database.close()
 
 
-def test_a_postgresql_database_without_tables_says_what_to_run(postgresql_server):
+def test_missing_postgresql_tables_suggest_migrate(postgresql_server):
     database = open_database(postgresql_server)
 
     with (
@@ -186,7 +188,7 @@ def test_a_postgresql_database_without_tables_says_what_to_run(postgresql_server
     database.close()
 
 
-def test_a_file_that_is_no_database_is_named(tmp_path):
+def test_corrupt_file_is_explained(tmp_path):
     (tmp_path / "x.db").write_bytes(b"some other file, not a database at all" * 100)
     database = open_database(f"sqlite:///{tmp_path / 'x.db'}")
 
@@ -195,15 +197,15 @@ def test_a_file_that_is_no_database_is_named(tmp_path):
     database.close()
 
 
-def test_a_lost_connection_is_explained_and_the_next_one_works(postgresql_url):
+def test_lost_connection_is_explained_and_recovers(postgresql_url):
     database = open_database(postgresql_url)
 
     def lose_the_connection():
         with database.begin() as session:
             connection = session.connection()
-            mine = connection.exec_driver_sql("SELECT pg_backend_pid()").scalar()
+            pid = connection.exec_driver_sql("SELECT pg_backend_pid()").scalar()
             with database.begin() as other:
-                end = f"SELECT pg_terminate_backend({mine})"
+                end = f"SELECT pg_terminate_backend({pid})"
                 other.connection().exec_driver_sql(end)
             sigs.add(session, Sig())
 
@@ -216,7 +218,7 @@ def test_a_lost_connection_is_explained_and_the_next_one_works(postgresql_url):
     database.close()
 
 
-def test_a_mistake_of_the_program_is_not_dressed_up(database):
+def test_programming_errors_are_not_translated(database):
     with pytest.raises(sa.exc.IntegrityError), database.begin() as session:
         session.connection().exec_driver_sql(
             "INSERT INTO sig_counter (sig_id, kind, last, created_at, updated_at)"
@@ -229,7 +231,7 @@ def test_a_mistake_of_the_program_is_not_dressed_up(database):
         session.connection().exec_driver_sql("SELEC nothing")
 
 
-def test_a_member_text_is_in_no_log(sqlite_database, caplog):
+def test_query_parameters_are_not_logged(sqlite_database, caplog):
     with (
         caplog.at_level(logging.DEBUG),
         pytest.raises(NotSavedError),
@@ -240,7 +242,7 @@ def test_a_member_text_is_in_no_log(sqlite_database, caplog):
     assert PASSWORD not in caplog.text
 
 
-def test_transactions_within_transactions_are_refused_at_once(sqlite_database):
+def test_nested_begin_is_rejected(sqlite_database):
     with (
         pytest.raises(RuntimeError, match="inside"),
         sqlite_database.begin(),
@@ -253,18 +255,18 @@ def test_transactions_within_transactions_are_refused_at_once(sqlite_database):
     assert names(sqlite_database) == ["Afterwards"]
 
 
-def test_readers_do_not_wait_for_a_writer(sqlite_database):
+def test_readers_do_not_wait_for_writer(sqlite_database):
     with sqlite_database.begin() as session:
         sigs.add(session, Sig(name="Slow"))
-        found = []
-        reader = threading.Thread(target=lambda: found.append(names(sqlite_database)))
+        results = []
+        reader = threading.Thread(target=lambda: results.append(names(sqlite_database)))
         reader.start()
         reader.join()  # or the test times out
 
-    assert found == [[]]
+    assert results == [[]]
 
 
-def test_a_commit_survives_a_power_cut(sqlite_database):
+def test_sqlite_pragmas_are_durable(sqlite_database):
     with sqlite_database.begin() as session:
         pragma = session.connection().exec_driver_sql
         settings = {
@@ -276,7 +278,7 @@ def test_a_commit_survives_a_power_cut(sqlite_database):
     assert settings == {"journal_mode": "wal", "synchronous": full, "foreign_keys": 1}
 
 
-def test_the_password_is_never_shown():
+def test_password_is_masked():
     database = open_database(f"postgres://me:{PASSWORD}@db.example/convenor")
 
     assert PASSWORD not in repr(database)
@@ -286,7 +288,7 @@ def test_the_password_is_never_shown():
 
 
 @pytest.mark.parametrize(
-    ("url", "said"),
+    ("url", "message"),
     [
         pytest.param(f"mysql://me:{PASSWORD}@h/x", "DATABASE_URL", id="mysql"),
         pytest.param(f"{PASSWORD} is no address", "DATABASE_URL", id="nonsense"),
@@ -294,14 +296,14 @@ def test_the_password_is_never_shown():
         pytest.param("sqlite:///:memory:", "memory", id="in memory, named"),
     ],
 )
-def test_an_address_that_cannot_be_used_is_explained(url, said):
-    with pytest.raises(UnavailableError, match=said) as caught:
+def test_invalid_url_is_explained(url, message):
+    with pytest.raises(UnavailableError, match=message) as caught:
         open_database(url)
 
     assert PASSWORD not in str(caught.value)
 
 
-def test_a_missing_driver_names_the_extra(monkeypatch):
+def test_missing_driver_points_to_doctor(monkeypatch):
     real = engines.find_spec
     monkeypatch.setattr(
         engines, "find_spec", lambda name: None if name == "psycopg" else real(name)
@@ -311,7 +313,7 @@ def test_a_missing_driver_names_the_extra(monkeypatch):
         open_database("postgresql://localhost/x")
 
 
-def test_the_lock_serves_in_the_order_of_asking():
+def test_fair_lock_is_first_in_first_out():
     lock, served = FairLock(), []
     assert lock.acquire(1)
 
@@ -334,7 +336,7 @@ def test_the_lock_serves_in_the_order_of_asking():
     assert served == list(range(20))
 
 
-def test_the_lock_gives_up_after_a_while_and_is_not_lost():
+def test_fair_lock_is_usable_after_timeout():
     lock = FairLock()
     assert lock.acquire(1)
 
@@ -343,7 +345,7 @@ def test_the_lock_gives_up_after_a_while_and_is_not_lost():
     assert lock.acquire(0.01)
 
 
-def test_a_row_that_stays_locked_is_busy(postgresql_url, monkeypatch):
+def test_row_lock_timeout_reports_busy(postgresql_url, monkeypatch):
     monkeypatch.setattr(engines, "BUSY_MILLISECONDS", 50)
     database = open_database(postgresql_url)
     with database.begin() as session:
@@ -360,7 +362,7 @@ def test_a_row_that_stays_locked_is_busy(postgresql_url, monkeypatch):
     database.close()
 
 
-def test_a_turn_that_does_not_come_is_busy(sqlite_database, monkeypatch):
+def test_write_lock_timeout_reports_busy(sqlite_database, monkeypatch):
     monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 0.05)
     entered, leave = threading.Event(), threading.Event()
 

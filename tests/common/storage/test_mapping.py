@@ -19,10 +19,10 @@ from storage.tables import (
 )
 
 
-def test_lists_and_records_within_one_come_back():
-    said = Provenance(claim="It works.", status="reported")
+def test_lists_and_nested_records_round_trip():
+    provenance = Provenance(claim="It works.", status="reported")
     content = PracticeContent(
-        title="Triage", links=("https://example.org",), provenance=(said,)
+        title="Triage", links=("https://example.org",), provenance=(provenance,)
     )
     content = record_of(PracticeContent, content, funding=Funding(total=3))
 
@@ -33,28 +33,28 @@ def test_lists_and_records_within_one_come_back():
     assert record_of(PracticeContent, PracticeRevisionRow(**values)) == content
 
 
-def test_a_record_of_two_rows_has_the_id_of_the_first():
+def test_first_row_takes_precedence():
     cluster = Cluster(key="cl-ee", name="A", country="EE", hubs=(Hub(city="Tartu"),))
     row = ClusterRow(id=3, **values_of(cluster, ClusterRow))
     organisation = OrganisationRow(id=8, **values_of(cluster, OrganisationRow))
 
-    found = record_of(Cluster, row, organisation)
+    record = record_of(Cluster, row, organisation)
 
-    assert found == record_of(Cluster, cluster, id=3)
+    assert record == record_of(Cluster, cluster, id=3)
 
 
-def test_a_field_stands_in_the_column_that_it_declares():
+def test_field_maps_to_declared_column():
     edition = Edition(
         version="0.2", as_of=date(2026, 1, 2), sha256="a", fingerprint="b"
     )
-    done = ActionItem(number=1, title="Ask", done_by=7)
+    action = ActionItem(number=1, title="Ask", done_by=7)
 
     assert values_of(edition, EditionRow)["label"] == "0.2"
-    assert values_of(done, ActionItemRow)["done_by_id"] == 7
+    assert values_of(action, ActionItemRow)["done_by_id"] == 7
     assert record_of(ActionItem, ActionItemRow(done_by_id=7)).done_by == 7
 
 
-def test_who_knows_no_names_says_nothing_of_other_records():
+def test_values_of_omits_links_and_managed_columns():
     theme = Theme(id=4, slug="ai", label="AI", position=1, merged_into="skills")
 
     values = values_of(theme, ThemeRow)
@@ -62,7 +62,7 @@ def test_who_knows_no_names_says_nothing_of_other_records():
     assert "merged_into_id" not in values
     assert {"id", "version"}.isdisjoint(values)
     assert {
-        each.field
-        for each in column_bindings(NetworkRecord, NetworkRow)
-        if each.is_link
+        binding.field
+        for binding in column_bindings(NetworkRecord, NetworkRow)
+        if binding.is_link
     } == {"liaison"}

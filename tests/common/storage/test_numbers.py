@@ -24,7 +24,7 @@ NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 
 
 @pytest.fixture(autouse=True)
-def patient(monkeypatch):
+def long_timeouts(monkeypatch):
     # These tests are about numbers, not about how long a busy machine takes.
     monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 60)
     monkeypatch.setattr("storage.common.engines.BUSY_MILLISECONDS", 20_000)
@@ -48,7 +48,7 @@ def submit(database, sig_id, nonce, *, fail=False):
 
 def all_numbers(database, sig_id):
     with database.read() as session:
-        return [each.number for each in practices.numbered(session, sig_id)]
+        return [practice.number for practice in practices.numbered(session, sig_id)]
 
 
 def a_sig(database):
@@ -56,21 +56,21 @@ def a_sig(database):
         return sigs.add(session, Sig()).id
 
 
-def test_each_kind_and_each_group_counts_for_itself(database):
+def test_numbers_are_per_kind_and_group(database):
     one, other = a_sig(database), a_sig(database)
 
     with database.begin() as session:
-        taken = [
+        numbers = [
             sigs.next_number(session, one, RecordKind.PRACTICE),
             sigs.next_number(session, one, RecordKind.PRACTICE),
             sigs.next_number(session, one, RecordKind.MEETING),
             sigs.next_number(session, other, RecordKind.PRACTICE),
         ]
 
-    assert taken == [1, 2, 1, 1]
+    assert numbers == [1, 2, 1, 1]
 
 
-def test_a_number_of_a_transaction_that_is_rolled_back_is_given_again(database):
+def test_rolled_back_number_is_reused(database):
     sig_id = a_sig(database)
     with pytest.raises(_ChangedMindError):
         submit(database, sig_id, "first", fail=True)
@@ -81,14 +81,14 @@ def test_a_number_of_a_transaction_that_is_rolled_back_is_given_again(database):
 
 
 def submit_patiently(database, sig_id, nonce, *, fail):
-    """Submit as somebody who is told on a busy machine to try again, and does."""
+    """Submit, and retry while the database is busy."""
     for _ in range(10):
         with suppress(NotSavedError):
             return submit(database, sig_id, nonce, fail=fail)
     return submit(database, sig_id, nonce, fail=fail)
 
 
-def test_fifty_submissions_at_once_get_fifty_numbers_without_gaps(database):
+def test_concurrent_submissions_leave_no_gaps(database):
     sig_id = a_sig(database)
     start = threading.Barrier(50)
     unexpected = []
@@ -113,7 +113,7 @@ def test_fifty_submissions_at_once_get_fifty_numbers_without_gaps(database):
     assert all_numbers(database, sig_id) == list(range(1, 41))
 
 
-def test_the_same_form_sent_many_times_at_once_is_one_practice(database):
+def test_concurrent_duplicate_submissions_create_one_practice(database):
     sig_id = a_sig(database)
     with database.begin() as session:
         draft = Practice(sig_id=sig_id, content=PracticeContent(title="Once"))
@@ -158,7 +158,7 @@ database.close()
 """
 
 
-def test_two_processes_on_one_file_do_not_disturb_each_other(sqlite_url):
+def test_two_processes_share_sqlite_file_without_gaps(sqlite_url):
     database = open_database(sqlite_url)
     sig_id = a_sig(database)
 

@@ -51,7 +51,7 @@ def by_key(database, key="k1"):
         return outbox.by_key(session, key)
 
 
-def test_a_key_is_used_once_for_ever(database, sig):
+def test_key_cannot_be_reused_after_sending(database, sig):
     first = enqueue(database, a_message(sig))
     message = claim(database)
     with database.begin() as session:
@@ -63,7 +63,7 @@ def test_a_key_is_used_once_for_ever(database, sig):
     assert not enqueue(database, a_message(sig))
 
 
-def test_a_claimed_message_tells_everything_about_itself(database, sig):
+def test_claim_returns_complete_message(database, sig):
     enqueue(database, a_message(sig))
 
     message = claim(database)
@@ -84,14 +84,14 @@ def test_a_claimed_message_tells_everything_about_itself(database, sig):
     )
 
 
-def test_what_is_not_due_yet_waits(database, sig):
+def test_message_is_not_claimed_before_due(database, sig):
     enqueue(database, a_message(sig, due_at=NOW + timedelta(seconds=1)))
 
     assert claim(database) is None
     assert claim(database, NOW + timedelta(seconds=1)) is not None
 
 
-def test_the_longest_due_goes_first(database, sig):
+def test_oldest_due_message_is_claimed_first(database, sig):
     for minutes in (1, 3, 2):
         due_at = NOW - timedelta(minutes=minutes)
         enqueue(database, a_message(sig, f"k{minutes}", due_at=due_at))
@@ -101,14 +101,14 @@ def test_the_longest_due_goes_first(database, sig):
     assert keys == ["k3", "k2", "k1"]
 
 
-def test_a_claimed_message_is_not_claimed_again_while_the_lease_runs(database, sig):
+def test_leased_message_is_not_claimed_again(database, sig):
     enqueue(database, a_message(sig))
     claim(database)
 
     assert claim(database, NOW + LEASE, "w2") is None
 
 
-def test_after_the_lease_it_is_claimed_as_uncertain(database, sig):
+def test_expired_lease_is_claimed_as_uncertain(database, sig):
     enqueue(database, a_message(sig))
     first = claim(database)
     later = NOW + LEASE + timedelta(seconds=1)
@@ -122,7 +122,7 @@ def test_after_the_lease_it_is_claimed_as_uncertain(database, sig):
     assert third.first_tried_at == NOW
 
 
-def test_only_the_worker_that_holds_it_settles_it(database, sig):
+def test_only_lease_holder_can_update_message(database, sig):
     enqueue(database, a_message(sig))
     first = claim(database)
     second = claim(database, NOW + LEASE + timedelta(seconds=1), "w2")
@@ -148,7 +148,7 @@ def test_only_the_worker_that_holds_it_settles_it(database, sig):
     assert (by_key(database).state, by_key(database).ts) == (MessageState.SENT, "2.0")
 
 
-def test_what_was_surely_not_posted_is_tried_again_without_doubt(database, sig):
+def test_released_message_is_retried_as_certain(database, sig):
     enqueue(database, a_message(sig))
     message = claim(database)
     retry_at = NOW + timedelta(seconds=30)
@@ -156,18 +156,18 @@ def test_what_was_surely_not_posted_is_tried_again_without_doubt(database, sig):
         outbox.release(session, message, worker="w1", retry_at=retry_at)
 
     too_early = claim(database)
-    again = claim(database, retry_at)
+    retried = claim(database, retry_at)
 
     assert too_early is None
-    assert not again.is_uncertain
-    assert again.due_at == NOW
-    assert again.attempts == 2
+    assert not retried.is_uncertain
+    assert retried.due_at == NOW
+    assert retried.attempts == 2
 
 
 @pytest.mark.parametrize(
     "state", [MessageState.MISSED, MessageState.CANCELLED, MessageState.FAILED]
 )
-def test_an_end_without_sending_keeps_its_reason(database, sig, state):
+def test_finish_stores_reason(database, sig, state):
     enqueue(database, a_message(sig))
     message = claim(database)
     with database.begin() as session:
@@ -175,12 +175,12 @@ def test_an_end_without_sending_keeps_its_reason(database, sig, state):
 
     assert claim(database, NOW + timedelta(days=9)) is None
     with database.read() as session:
-        found, reason = outbox.with_reason(session, message.id)
+        stored, reason = outbox.with_reason(session, message.id)
         assert outbox.with_reason(session, 77) is None
-    assert (found.state, reason) == (state, "is_archived")
+    assert (stored.state, reason) == (state, "is_archived")
 
 
-def test_only_what_nobody_has_begun_is_cancelled(database, sig):
+def test_only_pending_messages_are_cancelled(database, sig):
     enqueue(database, a_message(sig, "k1"))
     enqueue(database, a_message(sig, "k2", due_at=NOW + timedelta(days=1)))
     claim(database)
@@ -190,7 +190,7 @@ def test_only_what_nobody_has_begun_is_cancelled(database, sig):
     assert results == [False, True]
 
 
-def test_the_oldest_unsent_message_is_known(database, sig):
+def test_overdue_since_returns_oldest_unsent(database, sig):
     with database.read() as session:
         none = outbox.overdue_since(session)
     enqueue(database, a_message(sig, "k1", due_at=NOW + timedelta(hours=1)))
@@ -207,7 +207,7 @@ def test_the_oldest_unsent_message_is_known(database, sig):
     assert rest == NOW + timedelta(hours=1)
 
 
-def test_states_are_counted_per_group(database, sig):
+def test_messages_are_filtered_by_group(database, sig):
     with database.begin() as session:
         other = sigs.add(session, Sig())
     for index in range(3):
@@ -216,21 +216,23 @@ def test_states_are_counted_per_group(database, sig):
     claim(database)
 
     with database.read() as session:
-        counted = Counter(e.state for e in outbox.MESSAGES.all(session, sig_id=sig.id))
-    assert counted[MessageState.PENDING] == 2
-    assert counted[MessageState.CLAIMED] == 1
-    assert counted[MessageState.SENT] == 0
+        counts = Counter(
+            message.state for message in outbox.MESSAGES.all(session, sig_id=sig.id)
+        )
+    assert counts[MessageState.PENDING] == 2
+    assert counts[MessageState.CLAIMED] == 1
+    assert counts[MessageState.SENT] == 0
 
 
-def test_workers_at_once_never_take_the_same_message(database, sig):
+def test_concurrent_workers_claim_distinct_messages(database, sig):
     for index in range(40):
         enqueue(database, a_message(sig, f"k{index}"))
-    taken, start = [], threading.Barrier(8)
+    claimed, start = [], threading.Barrier(8)
 
     def work(worker):
         start.wait()
         while (message := claim(database, worker=worker)) is not None:
-            taken.append(message.key)
+            claimed.append(message.key)
 
     threads = [threading.Thread(target=work, args=(f"w{n}",)) for n in range(8)]
     for thread in threads:
@@ -238,10 +240,10 @@ def test_workers_at_once_never_take_the_same_message(database, sig):
     for thread in threads:
         thread.join()
 
-    assert sorted(taken) == sorted(f"k{index}" for index in range(40))
+    assert sorted(claimed) == sorted(f"k{index}" for index in range(40))
 
 
-def test_postgresql_workers_do_not_wait_for_each_other(postgresql_url):
+def test_postgresql_claims_skip_locked_rows(postgresql_url):
 
     database = open_database(postgresql_url)
     with database.begin() as session:
@@ -257,7 +259,7 @@ def test_postgresql_workers_do_not_wait_for_each_other(postgresql_url):
     database.close()
 
 
-def test_taking_a_message_uses_the_small_index(database, sig):
+def test_claim_uses_partial_index(database, sig):
     seen = []
 
     def note(_connection, _cursor, statement, parameters, *_):
@@ -278,7 +280,7 @@ def test_taking_a_message_uses_the_small_index(database, sig):
     assert "ix_outbox_due" in str(plan)
 
 
-def test_something_seen_is_not_new_a_second_time(database):
+def test_idempotency_key_is_claimed_once(database):
     with database.begin() as session:
         results = [
             audit.claim_idempotency_key(session, "event:Ev1", NOW),
@@ -289,7 +291,7 @@ def test_something_seen_is_not_new_a_second_time(database):
     assert results == [True, False, True]
 
 
-def test_a_key_whose_effect_failed_is_new_again(database):
+def test_rollback_releases_idempotency_key(database):
     def fail():
         with database.begin() as session:
             audit.claim_idempotency_key(session, "event:Ev1", NOW)
@@ -302,18 +304,18 @@ def test_a_key_whose_effect_failed_is_new_again(database):
         assert audit.claim_idempotency_key(session, "event:Ev1", NOW)
 
 
-def test_old_keys_are_forgotten(database):
+def test_old_idempotency_keys_are_deleted(database):
     with database.begin() as session:
         audit.claim_idempotency_key(session, "old", NOW)
         audit.claim_idempotency_key(session, "new", NOW + timedelta(hours=2))
-        forgotten = audit.delete_keys_before(session, NOW + timedelta(hours=1))
+        deleted = audit.delete_keys_before(session, NOW + timedelta(hours=1))
         assert not audit.claim_idempotency_key(session, "new", NOW)
         assert audit.claim_idempotency_key(session, "old", NOW)
 
-    assert forgotten == 1
+    assert deleted == 1
 
 
-def test_the_trail_holds_ids_and_verbs_only(database, sig):
+def test_audit_log_stores_ids_and_verb(database, sig):
     with database.begin() as session:
         audit.record(
             session,

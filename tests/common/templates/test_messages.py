@@ -1,4 +1,4 @@
-"""Sentences in forms and messages."""
+"""Error notices in modals, and the text limit of updated messages."""
 
 import pytest
 
@@ -7,17 +7,17 @@ from templates.common.messages import PROBLEM, Post, with_error
 from support.scenarios_buttons import bare_view
 
 
-def test_a_sentence_on_top_of_a_form_takes_no_field_away():
+def test_error_notice_keeps_field_named_problem():
     view = bare_view("any")
-    view["blocks"][0]["block_id"] = "problem"  # what a practice is about
+    view["blocks"][0]["block_id"] = "problem"  # a field of the practice form
 
-    told = with_error(view, "Not <now>.")
+    updated = with_error(view, "Not <now>.")
 
-    assert [block["block_id"] for block in told["blocks"]] == [PROBLEM, "problem"]
-    assert told["blocks"][0]["text"]["text"] == ":warning: Not &lt;now&gt;."
+    assert [block["block_id"] for block in updated["blocks"]] == [PROBLEM, "problem"]
+    assert updated["blocks"][0]["text"]["text"] == ":warning: Not &lt;now&gt;."
 
 
-def test_a_second_sentence_takes_the_place_of_the_first():
+def test_second_error_replaces_first():
     once = with_error(bare_view("any"), "One.")
 
     twice = with_error(once, "Two.")
@@ -27,11 +27,11 @@ def test_a_second_sentence_takes_the_place_of_the_first():
 
 
 @pytest.mark.parametrize("word", ["Καλημέρα ", "Здравствуйте ", "🎉🇪🇺 ", "plain "])
-def test_a_changed_message_says_as_much_as_slack_takes(word):
+def test_update_text_is_truncated_to_byte_limit(word):
     post = Post(text=word * 800)
 
-    changed = post.content()["text"]
+    text = post.content()["text"]
 
-    assert 3900 < len(changed.encode()) <= 4000
-    assert set(changed.removesuffix("…").split()) == {word.strip()}
+    assert 3900 < len(text.encode()) <= 4000
+    assert set(text.removesuffix("…").split()) == {word.strip()}
     assert post.arguments()["text"] == post.text

@@ -1,4 +1,4 @@
-"""Formatted text in the paper: its words, lists and links, and nothing else."""
+"""Rich text in the paper renders words, lists and links, and no other markup."""
 
 import pytest
 from hypothesis import given
@@ -22,7 +22,7 @@ def seen(page):
 
 @pytest.mark.parametrize("reader", sorted(READERS))
 @given(BLOCKS)
-def test_every_word_is_printed_and_no_other_markup(reader, blocks):
+def test_all_text_is_rendered_with_allowed_tags_only(reader, blocks):
     document = tidy(blocks)
     read, frame = READERS[reader], READERS[reader]("")
 
@@ -33,7 +33,7 @@ def test_every_word_is_printed_and_no_other_markup(reader, blocks):
     assert typed(document) in seen(page)
 
 
-def test_lists_links_and_bold_are_printed_as_such():
+def test_lists_links_and_bold_are_preserved():
     text = (
         "We **first** ask:\n\n- hospitals\n    - [all](<https://example.org>)\n\nThen."
     )
@@ -43,11 +43,11 @@ def test_lists_links_and_bold_are_printed_as_such():
     )
 
 
-def test_a_list_after_a_label_begins_on_a_line_of_its_own():
+def test_leading_list_starts_on_new_line():
     assert markdown_rich("1. one\n2. two") == "\n\n1. one\n2. two"
 
 
-def test_plain_places_show_the_text_without_its_signs():
+def test_plain_text_has_no_markup():
     assert to_plain_text(
         from_markdown("**a**\n\n- b\n- [c](<https://example.org>)")
     ) == ("a\n• b\n• c (https://example.org)")

@@ -39,7 +39,7 @@ FIELDS = (
 
 
 def readers(source):
-    """Return the HTML that two unlike tools make of it."""
+    """Return the HTML from two different Markdown parsers."""
     extensions = ["tables", "footnotes", "attr_list", "def_list", "abbr", "sane_lists"]
     return [
         python_markdown(source, extensions=[*extensions, "fenced_code", "admonition"]),
@@ -68,7 +68,7 @@ def words(page):
 @example("    indented")
 @example("<!-- comment")
 @example("&copy; &#35;")
-def test_a_block_is_nothing_but_its_words_to_any_reader(text):
+def test_escaped_block_renders_as_plain_text(text):
     for page in readers(f"Before.\n\n{markdown_block(text)}\n\nAfter."):
         tags = set(re.findall(r"<(/?\w+)", page))
         assert tags <= {"p", "/p", "br"}
@@ -81,38 +81,38 @@ def test_a_block_is_nothing_but_its_words_to_any_reader(text):
 @example("C#")
 @example("ends with ##")
 @example("text {#p-1}")
-def test_a_heading_is_nothing_but_its_words_to_any_reader(text):
+def test_escaped_heading_renders_as_plain_text(text):
     source = f"### P-1: {markdown_inline(text)}x {{#p-1}}\n\nAfter."
 
     for page in readers(source):
         heading = re.search(r"<h3[^>]*>(.*?)</h3>", page, re.DOTALL)
-        shown = words(heading[1]).removesuffix("{#p-1}").strip()
-        assert shown == f"P-1: {normalise_line(text)}x"
+        result = words(heading[1]).removesuffix("{#p-1}").strip()
+        assert result == f"P-1: {normalise_line(text)}x"
         assert page.count("<h") == 1
 
 
 @given(st.lists(awkward, min_size=2, max_size=4))
-def test_a_row_keeps_its_cells_whatever_is_in_them(cells):
+def test_escaped_cells_keep_table_structure(cells):
     row = "".join(f"| {markdown_inline(cell)} " for cell in cells) + "|"
     head = "| h " * len(cells) + "|"
     rule = "| --- " * len(cells) + "|"
 
     for page in readers(f"{head}\n{rule}\n{row}\n"):
-        found = re.findall(r"<td>(.*?)</td>", page, re.DOTALL)
-        assert [words(cell) for cell in found] == [
-            normalise_line(each) for each in cells
+        rendered = re.findall(r"<td>(.*?)</td>", page, re.DOTALL)
+        assert [words(cell) for cell in rendered] == [
+            normalise_line(cell) for cell in cells
         ]
 
 
 @given(awkward)
-def test_escaped_markdown_is_one_line_without_control_characters(text):
-    shown = markdown_inline(text)
+def test_inline_markdown_has_no_control_characters(text):
+    result = markdown_inline(text)
 
-    assert isinstance(shown, Markdown)
-    assert not re.search(r"[\x00-\x1f\x7f-\x9f]", shown)
+    assert isinstance(result, Markdown)
+    assert not re.search(r"[\x00-\x1f\x7f-\x9f]", result)
 
 
-def test_ordinary_text_stays_readable_in_the_raw_markdown():
+def test_ordinary_text_is_not_escaped():
     fields = [
         practice[name]
         for practice in load("corpus.json")["practices"]
@@ -125,38 +125,38 @@ def test_ordinary_text_stays_readable_in_the_raw_markdown():
     assert ["R&D" in field for field in altered] == [True]
 
 
-def test_single_line_breaks_stay_and_indentation_goes():
+def test_block_keeps_line_breaks_and_drops_indentation():
     assert markdown_block("a\n   b\n\n\n    c") == "a  \nb\n\nc"
 
 
 # --- Slack --------------------------------------------------------------------------
 
 
-def test_slack_text_is_escaped_once_and_nothing_else_is():
+def test_mrkdwn_escapes_only_ampersand_and_angle_brackets():
     text = "R&D < 5 > \"quoted\" 'it's'"
 
     assert mrkdwn(text) == "R&amp;D &lt; 5 &gt; \"quoted\" 'it's'"
 
 
 @given(awkward)
-def test_no_slack_control_sequence_survives(text):
-    shown = mrkdwn(text)
+def test_mrkdwn_neutralises_control_sequences(text):
+    result = mrkdwn(text)
 
-    assert "<" not in shown
-    assert ">" not in shown
-    assert not re.search("&(?!amp;|lt;|gt;)", shown)
-    assert not re.search("@(here|channel|everyone)", shown, re.IGNORECASE)
+    assert "<" not in result
+    assert ">" not in result
+    assert not re.search("&(?!amp;|lt;|gt;)", result)
+    assert not re.search("@(here|channel|everyone)", result, re.IGNORECASE)
 
 
 @given(st.text(st.sampled_from(SIGNS)))
-def test_pasting_slack_text_back_gives_what_was_typed(text):
+def test_mrkdwn_round_trips_when_pasted_back(text):
     assert normalise(html.unescape(mrkdwn(text))) == normalise(
         html.unescape(text.replace("&", "&amp;"))
     )
 
 
 @pytest.mark.parametrize(
-    ("typed", "shown"),
+    ("text", "expected"),
     [
         ("@here now", "@\u200bhere now"),
         ("mail@hereford.example", "mail@hereford.example"),
@@ -167,32 +167,32 @@ def test_pasting_slack_text_back_gives_what_was_typed(text):
         ("https://a.example/_x_*y*", "https://a.example/_x_*y*"),
     ],
 )
-def test_signs_of_slack_lose_their_meaning_where_they_have_one(typed, shown):
-    assert mrkdwn(typed) == shown
+def test_mrkdwn_breaks_only_active_formatting_characters(text, expected):
+    assert mrkdwn(text) == expected
 
 
-def test_a_plain_text_object_is_not_escaped():
+def test_plain_text_is_not_escaped():
     assert plain(" R&D <x> ", 150) == "R&D <x>"
 
 
 @given(st.text(), st.integers(0, 30))
-def test_a_cut_text_fits_also_in_utf_16(text, limit):
-    shown = truncate(text, limit)
+def test_truncate_counts_utf16_units(text, limit):
+    result = truncate(text, limit)
 
-    assert len(shown.encode("utf-16-le", "surrogatepass")) // 2 <= limit
+    assert len(result.encode("utf-16-le", "surrogatepass")) // 2 <= limit
     if len(text.encode("utf-16-le", "surrogatepass")) // 2 <= limit:
-        assert shown == text
+        assert result == text
 
 
 @given(st.text(st.sampled_from("&<>a")), st.integers(0, 30))
-def test_a_cut_never_falls_inside_an_entity(text, limit):
-    shown = truncate(mrkdwn(text), limit).removesuffix("…")
+def test_truncate_does_not_split_entities(text, limit):
+    result = truncate(mrkdwn(text), limit).removesuffix("…")
 
-    assert not re.search("&(?!amp;|lt;|gt;)", shown)
+    assert not re.search("&(?!amp;|lt;|gt;)", result)
 
 
 @pytest.mark.parametrize(
-    ("text", "limit", "shown"),
+    ("text", "limit", "expected"),
     [
         pytest.param("ab👩‍⚕️cd", 6, "ab…", id="joined emoji"),
         pytest.param("🇪🇪🇫🇮", 7, "🇪🇪…", id="flags"),
@@ -204,12 +204,12 @@ def test_a_cut_never_falls_inside_an_entity(text, limit):
         pytest.param("ab", 0, "", id="none"),
     ],
 )
-def test_a_cut_never_takes_a_character_apart(text, limit, shown):
-    assert truncate(text, limit) == shown
+def test_truncate_does_not_split_graphemes(text, limit, expected):
+    assert truncate(text, limit) == expected
 
 
 @pytest.mark.parametrize(
-    ("text", "limit", "shown", "most"),
+    ("text", "limit", "expected", "max_length"),
     [
         pytest.param("", 5, None, 5, id="nothing"),
         pytest.param("ab", 5, "ab", 5, id="short"),
@@ -218,60 +218,63 @@ def test_a_cut_never_takes_a_character_apart(text, limit, shown):
         pytest.param("🎉" * 2000, 3000, "🎉" * 1500, 3000, id="more than Slack takes"),
     ],
 )
-def test_what_was_typed_stands_whole_in_its_form_again(text, limit, shown, most):
-    assert prefilled(text, limit) == {"max_length": most, "initial_value": shown}
+def test_prefilled_keeps_accepted_text(text, limit, expected, max_length):
+    assert prefilled(text, limit) == {
+        "max_length": max_length,
+        "initial_value": expected,
+    }
 
 
 @given(st.text(st.sampled_from("aΩж界🎉&<> ")), st.integers(3, 60))
-def test_a_text_cut_to_bytes_fits_and_stays_whole(text, limit):
-    shown = truncate_bytes(mrkdwn(text), limit)
+def test_truncate_bytes_fits_and_keeps_entities(text, limit):
+    result = truncate_bytes(mrkdwn(text), limit)
 
-    assert len(shown.encode()) <= limit
+    assert len(result.encode()) <= limit
     if len(mrkdwn(text).encode()) <= limit:
-        assert shown == mrkdwn(text)
+        assert result == mrkdwn(text)
     else:
-        assert mrkdwn(text).startswith(shown.removesuffix("…"))
-        assert not re.search("&(?!amp;|lt;|gt;)", shown)
+        assert mrkdwn(text).startswith(result.removesuffix("…"))
+        assert not re.search("&(?!amp;|lt;|gt;)", result)
 
 
 @pytest.mark.parametrize(
-    "ours",
+    "markup",
     ["<@U0123456789>", "<https://a.example/b|the page>", "<!date^1^{date}|Monday>"],
 )
-def test_a_link_a_mention_or_a_date_is_shown_whole_or_not_at_all(ours):
-    for limit in range(4, len(ours) + 5):
-        assert truncate(f"See {ours} today", limit) in {"See…", f"See {ours}…"}
+def test_truncate_does_not_split_markup(markup):
+    for limit in range(4, len(markup) + 5):
+        assert truncate(f"See {markup} today", limit) in {"See…", f"See {markup}…"}
 
     assert truncate("1 < 2, and so on", 8) == "1 < 2,…"
 
 
-# --- addresses ----------------------------------------------------------------------
+# --- URLs ---------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
-    "address",
+    "url",
     [
         *("javascript:alert(1)", "data:text/html,x", "ftp://a.example", "//a.example"),
         *("https://", "https://[::1", "https://bank.example@evil.example/", "text"),
         *("mailto:nobody", "mailto:a@b.example?bcc=c@d.example", "", " "),
     ],
 )
-def test_an_unsafe_address_becomes_no_link(address):
-    assert safe_url(address) == ""
-    assert "<" not in markdown_link(address)
+def test_unsafe_url_is_not_linked(url):
+    assert safe_url(url) == ""
+    assert "<" not in markdown_link(url)
 
 
 @given(st.text(st.sampled_from(SIGNS + "/?'\"")))
 @example("?a=1&copy;=2&amp;x=%20%")
-def test_an_address_cannot_break_out_of_its_link(rest):
-    address = f"https://a.example/{rest}"
+def test_url_cannot_escape_its_link(rest):
+    url = f"https://a.example/{rest}"
 
-    assert not re.search(r"[\s<>\"`|{}\\^\[\]]", safe_url(address))
-    for page in readers(f"{markdown_link(address)}\n"):
+    assert not re.search(r"[\s<>\"`|{}\\^\[\]]", safe_url(url))
+    for page in readers(f"{markdown_link(url)}\n"):
         assert set(re.findall(r"<(\w+)", page)) <= {"p", "a"}
         targets = re.findall(r'href="([^"]*)"', page)
-        assert [unquote(html.unescape(each)) for each in targets] == [
-            unquote(safe_url(address))
+        assert [unquote(html.unescape(target)) for target in targets] == [
+            unquote(safe_url(url))
         ]
 
 
@@ -281,16 +284,16 @@ def test_an_address_cannot_break_out_of_its_link(rest):
 @given(awkward | st.text(st.characters(exclude_categories=())))
 @example("\ufffe\uffff\ufeff\x85\u2028")
 @example("\ud800")
-def test_a_yaml_string_reads_back_as_what_is_stored(text):
-    shown = yaml_string(text)
+def test_yaml_string_round_trips(text):
+    result = yaml_string(text)
 
-    assert "\n" not in shown
-    assert yaml.safe_load(f"title: {shown}\n") == {"title": normalise(text)}
-    assert json.loads(shown) == normalise(text)
+    assert "\n" not in result
+    assert yaml.safe_load(f"title: {result}\n") == {"title": normalise(text)}
+    assert json.loads(result) == normalise(text)
 
 
 @pytest.mark.parametrize(
-    ("text", "shown"),
+    ("text", "expected"),
     [
         ("Ćwierć miliona, łódź", "cwierc-miliona-lodz"),
         ("Straße Ærø", "strasse-aero"),
@@ -299,5 +302,5 @@ def test_a_yaml_string_reads_back_as_what_is_stored(text):
         ("../../etc/passwd", "etc-passwd"),
     ],
 )
-def test_a_slug_is_short_ascii(text, shown):
-    assert slug(text) == shown
+def test_slug_is_short_ascii(text, expected):
+    assert slug(text) == expected

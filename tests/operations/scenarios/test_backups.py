@@ -39,13 +39,13 @@ def folder(tmp_path):
 
 def metrics(convenor):
     site = web.create(convenor, slack_over_http=False, on_started=id, on_stopped=id)
-    (route,) = (each for each in site.routes if each.path == "/metrics")
+    (route,) = (entry for entry in site.routes if entry.path == "/metrics")
     lines = route.endpoint(None).body.decode().splitlines()
     return {name: float(value) for name, value in map(str.split, _gauges(lines))}
 
 
 def _gauges(lines):
-    return [each for each in lines if each.startswith("convenor_") and "{" not in each]
+    return [line for line in lines if line.startswith("convenor_") and "{" not in line]
 
 
 def doctor(slack, database_url):
@@ -53,14 +53,14 @@ def doctor(slack, database_url):
     return CliRunner().invoke(app, ["doctor"], env=values)
 
 
-def test_a_backup_is_made_without_any_setting(convenor, folder, clock):
+def test_nightly_backup_is_on_by_default(convenor, folder, clock):
     convenor.tick()
 
     (file,) = folder.iterdir()
     assert archives.read_manifest(file).rows["sig"] == 1
     assert folder.stat().st_mode & 0o077 == file.stat().st_mode & 0o077 == 0
-    figures = metrics(convenor)
-    assert figures["convenor_last_backup_timestamp_seconds"] == clock().timestamp()
+    gauges = metrics(convenor)
+    assert gauges["convenor_last_backup_timestamp_seconds"] == clock().timestamp()
 
 
 @pytest.mark.parametrize(
@@ -73,14 +73,14 @@ def test_a_backup_is_made_without_any_setting(convenor, folder, clock):
         ("sqlite:///convenor.db", "OFF", None),
     ],
 )
-def test_where_backups_go(monkeypatch, url, setting, expected):
+def test_backup_folder_from_settings(monkeypatch, url, setting, expected):
     monkeypatch.setenv("DATABASE_URL", url)
     monkeypatch.setenv("CONVENOR_BACKUPS", setting)
 
     assert load_without_slack(None).backup_folder == expected
 
 
-def test_a_failure_is_shown_until_it_is_fixed_and_the_chair_hears_once(
+def test_failure_is_shown_until_fixed_and_reported_once(
     slack, convenor, database_url, folder, clock
 ):
     convenor.tick()
@@ -106,16 +106,16 @@ def test_a_failure_is_shown_until_it_is_fixed_and_the_chair_hears_once(
     assert "✓ Nightly backups" in doctor(slack, database_url).output
 
 
-def test_leftovers_go_but_not_a_running_backup_or_foreign_files(start, folder):
+def test_cleanup_spares_running_backup_and_other_files(start, folder):
     old = folder / ".a1b2c3d4/convenor-2026-01-01.zip"
     foreign = folder / ".personal/convenor-notes.zip"
     killed, running = (folder / f".convenor-{name}.partial" for name in "ab")
-    for each in (old, foreign, killed, running):
-        each.parent.mkdir(parents=True, exist_ok=True)
-        each.touch()
+    for path in (old, foreign, killed, running):
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.touch()
 
-    with running.open("wb") as opened:
-        fcntl.flock(opened, fcntl.LOCK_EX)
+    with running.open("wb") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
         start().tick()
 
     assert not old.parent.exists()

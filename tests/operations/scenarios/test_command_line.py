@@ -32,11 +32,11 @@ def run(*arguments):
 
 
 def crosses(output):
-    """Return what is not in order, with the advice under it."""
+    """Return each failed check with its hint."""
     return re.findall(r"✗ (.*)\n +(.*)", output)
 
 
-def test_the_doctor_is_content(environment):
+def test_doctor_passes(environment):
     result = run("doctor")
 
     assert crosses(result.output) == []
@@ -44,7 +44,7 @@ def test_the_doctor_is_content(environment):
     assert result.exit_code == 0
 
 
-def test_a_new_database_is_no_fault(environment):
+def test_doctor_accepts_new_database(environment):
     environment.setenv("DATABASE_URL", "sqlite:///new.db")
 
     result = run("doctor")
@@ -53,18 +53,18 @@ def test_a_new_database_is_no_fault(environment):
     assert result.exit_code == 0
 
 
-def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
+def test_doctor_reports_bot_not_in_channel(environment, slack):
     slack.workspace.channels[CHANNEL].members.remove(slack.bot_user_id)
 
     result = run("doctor")
 
-    ((_, advice),) = crosses(result.output)
-    assert advice == "The bot isn't in #sig yet. Type /invite @Convenor there."
+    ((_, hint),) = crosses(result.output)
+    assert hint == "The bot isn't in #sig yet. Type /invite @Convenor there."
     assert result.exit_code == 1
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "found", "advice"),
+    ("name", "value", "check", "hint"),
     [
         ("SLACK_BOT_TOKEN", "xoxb-wrong", "Bot token", "invalid_auth"),
         ("SLACK_APP_TOKEN", "xapp-wrong", "App-level token", "connections:write"),
@@ -76,18 +76,20 @@ def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
         ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "isn't writable"),
     ],
 )
-def test_the_doctor_says_what_to_do(environment, name, value, found, advice):
+def test_doctor_gives_hint_for_bad_setting(environment, name, value, check, hint):
     environment.setenv(name, value)
     Path("old.txt").write_text("no database, " * 100)
 
     result = run("doctor")
 
-    said = [f"{what}: {how}" for what, how in crosses(result.output)]
-    assert any(found in each and advice in each for each in said), result.output
+    failures = [f"{name}: {remedy}" for name, remedy in crosses(result.output)]
+    assert any(check in failure and hint in failure for failure in failures), (
+        result.output
+    )
     assert result.exit_code == 1
 
 
-def test_the_doctor_notices_that_slack_is_unreachable(environment):
+def test_doctor_reports_unreachable_slack(environment):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # reserved, but refuses connections
         port = closed.getsockname()[1]
@@ -100,7 +102,7 @@ def test_the_doctor_notices_that_slack_is_unreachable(environment):
 
 
 @pytest.mark.parametrize(
-    ("error", "advice"),
+    ("error", "hint"),
     [
         ("account_inactive", "Reinstall the app"),
         ("token_revoked", "Reinstall the app"),
@@ -111,17 +113,17 @@ def test_the_doctor_notices_that_slack_is_unreachable(environment):
         ("internal_error", "Try again in a minute"),
     ],
 )
-def test_the_doctor_knows_what_is_wrong_with_a_token(environment, slack, error, advice):
+def test_doctor_explains_token_errors(environment, slack, error, hint):
     slack.faults.refuse(error, method="auth.test")
 
-    ((found, said),) = crosses(run("doctor").output)
+    ((check, message),) = crosses(run("doctor").output)
 
-    assert found == "Bot token"
-    assert said.startswith(f"Slack returned {error}. ")
-    assert advice in said
+    assert check == "Bot token"
+    assert message.startswith(f"Slack returned {error}. ")
+    assert hint in message
 
 
-def test_the_doctor_says_how_to_set_up_a_group_in_slack(environment):
+def test_doctor_suggests_sig_setup_without_channel(environment):
     environment.delenv("CONVENOR_CHANNEL")
     environment.delenv("CONVENOR_CHAIRS")
 
@@ -131,7 +133,7 @@ def test_the_doctor_says_how_to_set_up_a_group_in_slack(environment):
     assert result.exit_code == 0
 
 
-def test_the_doctor_names_each_missing_permission(environment, slack):
+def test_doctor_lists_missing_scopes(environment, slack):
     slack.installation.scopes -= {"files:write", "files:read", "im:write"}
 
     result = run("doctor")
@@ -143,7 +145,7 @@ def test_the_doctor_names_each_missing_permission(environment, slack):
     assert "Permission im:write is off (optional" in result.output
 
 
-def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path):
+def test_sample_draft_is_reproducible(environment, tmp_path):
     as_of = ("--as-of", "2021-11-15")
     assert run("import", str(SAMPLE)).exit_code == 0
     first = run("whitepaper", "draft", *as_of, "--output", "first")
@@ -159,18 +161,18 @@ def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path
         one = (tmp_path / "first" / name).read_bytes()
         assert one == (tmp_path / "second" / name).read_bytes()
     paper = (tmp_path / "first" / "white-paper-0.1.md").read_text("utf-8")
-    printed = re.findall(r"^#+ .* \{#p-(\d+)\}$", paper, re.MULTILINE)
+    numbers = re.findall(r"^#+ .* \{#p-(\d+)\}$", paper, re.MULTILINE)
     expected = json.loads(SAMPLE.read_text("utf-8"))["expected"]["in_white_paper"]
-    assert sorted(map(int, printed)) == [int(name[2:]) for name in expected]
+    assert sorted(map(int, numbers)) == [int(name[2:]) for name in expected]
 
 
-def test_without_a_group_the_command_line_says_what_to_do(environment):
+def test_draft_without_group_suggests_import(environment):
     result = run("whitepaper", "draft")
 
     assert "convenor import FILE.json" in result.output
 
 
-def test_a_folder_that_cannot_be_written_is_named(environment, tmp_path):
+def test_unwritable_output_folder_is_reported(environment, tmp_path):
     (tmp_path / "file").write_text("in the way")
     run("import", str(SAMPLE))
 
@@ -179,24 +181,24 @@ def test_a_folder_that_cannot_be_written_is_named(environment, tmp_path):
     assert "Can't write to file" in result.output
 
 
-def test_a_missing_setting_is_one_line(environment, capsys):
+def test_missing_setting_prints_one_line(environment, capsys):
     environment.delenv("SLACK_BOT_TOKEN")
     environment.setattr("sys.argv", ["convenor", "run"])
 
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as caught:
         main()
 
     line = "convenor: SLACK_BOT_TOKEN is not set; see .env.example\n"
-    assert (ended.value.code, capsys.readouterr().err) == (1, line)
+    assert (caught.value.code, capsys.readouterr().err) == (1, line)
 
 
-def test_the_doctor_notices_a_port_that_is_taken(environment):
+def test_doctor_reports_port_in_use(environment):
     with socket.create_server(("127.0.0.1", 0)) as other:
         environment.setenv("PORT", str(other.getsockname()[1]))
 
-        ((_, advice),) = crosses(run("doctor").output)
+        ((_, hint),) = crosses(run("doctor").output)
 
-    assert advice == "Another program is using it. Set another PORT in .env."
+    assert hint == "Another program is using it. Set another PORT in .env."
 
 
 @pytest.mark.parametrize("command", ["run", "doctor"])
@@ -221,9 +223,7 @@ def test_the_doctor_notices_a_port_that_is_taken(environment):
         ("DATABASE_URL", "sqlite://data/convenor.db", "Use sqlite:///"),
     ],
 )
-def test_a_mistake_gets_one_line_without_the_secret(
-    environment, command, name, value, hint
-):
+def test_bad_setting_error_hides_secret(environment, command, name, value, hint):
     environment.setenv(name, value.replace("HERE", str(Path.cwd())))
     environment.setattr("logging.basicConfig", lambda **_: None)
 
@@ -235,13 +235,11 @@ def test_a_mistake_gets_one_line_without_the_secret(
     assert command == "doctor" or len(result.output.splitlines()) == 1
 
 
-def test_the_version_is_said():
+def test_version_flag():
     assert re.fullmatch(r"convenor \d+\.\d+\.\d+\n", run("--version").output)
 
 
-def test_what_is_not_installed_comes_with_a_command_that_works_here(
-    environment, capsys
-):
+def test_missing_extra_prints_install_command(environment, capsys):
     environment.setattr(engines, "find_spec", lambda _: None)
     environment.setattr(sys, "argv", ["convenor", "migrate"])
     environment.setenv("DATABASE_URL", "postgresql://localhost/x")

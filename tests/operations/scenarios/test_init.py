@@ -19,9 +19,9 @@ def init(slack, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("PORT", "0")
 
-    def run(*arguments, typed=()):
+    def run(*arguments, answers=()):
         line = ["init", "--slack-api-url", slack.api_url, *arguments]
-        text = "".join(f"{each}\n" for each in typed)
+        text = "".join(f"{answer}\n" for answer in answers)
         result = CliRunner().invoke(app, line, input=text, catch_exceptions=False)
         assert slack.bot_token not in result.output
         assert slack.app_token not in result.output
@@ -35,53 +35,53 @@ def flags(slack):
     return "--bot-token", slack.bot_token, "--app-token", slack.app_token
 
 
-def test_two_pasted_tokens_are_enough_to_run(slack, init):
-    result = init(typed=[f" {slack.bot_token} ", slack.app_token])
+def test_init_with_two_tokens_writes_env_file(slack, init):
+    result = init(answers=[f" {slack.bot_token} ", slack.app_token])
 
     assert "All checks passed" in result.output
     assert "/sig setup" in result.output
     assert ENV.stat().st_mode & 0o777 == 0o600
     assert load().slack_bot_token.get_secret_value() == slack.bot_token
-    assert [each.name for each in Path().iterdir()] == [".env"]
-    (link,) = (each for each in result.output.split() if "manifest_json" in each)
+    assert [path.name for path in Path().iterdir()] == [".env"]
+    (link,) = (word for word in result.output.split() if "manifest_json" in word)
     assert link == init("--link").output.strip()
     (filled_in,) = parse_qs(urlsplit(link).query)["manifest_json"]
     assert json.loads(filled_in) == manifest.load_manifest()
 
 
-def test_a_wrong_paste_is_asked_for_again(slack, init):
+def test_invalid_token_is_prompted_again(slack, init):
     quoted = f"“{slack.bot_token}”"
 
-    result = init(typed=[slack.app_token, quoted, slack.bot_token, slack.app_token])
+    result = init(answers=[slack.app_token, quoted, slack.bot_token, slack.app_token])
 
     assert "must start with xoxb-" in result.output
     assert "quotation marks" in result.output
     assert result.exit_code == 0
 
 
-def test_flags_replace_the_questions(init, flags):
+def test_flags_skip_prompts(init, flags):
     assert init(*flags).exit_code == 0
 
 
-def test_a_token_that_slack_refuses_is_a_failure(slack, init):
+def test_rejected_token_exits_with_error(slack, init):
     result = init("--bot-token", "xoxb-wrong", "--app-token", slack.app_token)
 
     assert "invalid_auth" in result.output
     assert result.exit_code == 1
 
 
-@pytest.mark.parametrize("typed", [[], ["n"], [""]])
-def test_an_existing_file_stays_without_a_yes(init, flags, typed):
+@pytest.mark.parametrize("answers", [[], ["n"], [""]])
+def test_existing_env_file_is_kept_without_confirmation(init, flags, answers):
     ENV.write_text("SLACK_BOT_TOKEN=xoxb-old\n")
 
-    result = init(*flags, typed=typed)
+    result = init(*flags, answers=answers)
 
     assert "add --yes" in result.output
     assert result.exit_code == 1
     assert ENV.read_text() == "SLACK_BOT_TOKEN=xoxb-old\n"
 
 
-def test_after_a_yes_only_the_tokens_change(init, flags):
+def test_overwrite_changes_only_tokens(init, flags):
     ENV.write_text("# mine\nexport SLACK_BOT_TOKEN=xoxb-old\nCONVENOR_NAME=Ageing")
 
     assert init(*flags, "--yes").exit_code == 0
@@ -91,6 +91,6 @@ def test_after_a_yes_only_the_tokens_change(init, flags):
     assert ENV.stat().st_mode & 0o777 == 0o600
 
 
-def test_giving_up_halfway_writes_nothing(slack, init):
-    assert init(typed=[slack.bot_token]).exit_code == 1
+def test_aborted_init_writes_nothing(slack, init):
+    assert init(answers=[slack.bot_token]).exit_code == 1
     assert not ENV.exists()

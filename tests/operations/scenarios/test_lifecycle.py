@@ -36,13 +36,13 @@ ANOTHER = STEP_1 | {"title": "Shorter waits", "summary": "Two desks, not one."}
 
 @pytest.fixture
 def environment(slack, sqlite_url):
-    known = environment_of(slack, sqlite_url, channel=CHANNEL)
-    return known | {"PORT": str(free_port())}
+    values = environment_of(slack, sqlite_url, channel=CHANNEL)
+    return values | {"PORT": str(free_port())}
 
 
 @pytest.fixture
 def closing():
-    """Close bots at the end of a test, also when it fails."""
+    """A function that registers a bot to be closed at teardown."""
     with contextlib.ExitStack() as stack:
         yield lambda convenor: stack.callback(convenor.close) and convenor
 
@@ -51,16 +51,14 @@ def address(environment, path):
     return f"http://127.0.0.1:{environment['PORT']}{path}"
 
 
-def test_it_waits_for_a_slack_that_is_not_there_yet_and_ends_cleanly(
-    environment, tmp_path
-):
+def test_waits_for_slack_and_exits_on_sigterm(environment, tmp_path):
     port = free_port()
     late = Playground(port=port)
     environment["SLACK_API_URL"] = f"http://127.0.0.1:{port}/api/"
-    began = time.monotonic()
+    started = time.monotonic()
     with process(["-m", "bot", "run"], environment, tmp_path) as bot:
         wait_for(lambda: get(address(environment, "/healthz")) == (200, "ok"))
-        started_in = time.monotonic() - began
+        started_in = time.monotonic() - started
         status, body = get(address(environment, "/readyz"))
         assert (status, json.loads(body)["ready"]) == (503, False)
 
@@ -69,29 +67,29 @@ def test_it_waits_for_a_slack_that_is_not_there_yet_and_ends_cleanly(
             late.wait_for_bot()
             wait_for(lambda: get(address(environment, "/readyz"))[0] == 200)
             assert get(address(environment, "/healthz")) == (200, "ok")
-            began = time.monotonic()
+            started = time.monotonic()
 
             bot.send_signal(signal.SIGTERM)
 
             assert bot.wait() == 0
-            # Who stops it grants ten seconds, on a machine that starts it in as many.
-            assert time.monotonic() - began < max(10, started_in)
+            # Supervisors allow ten seconds; a slow machine gets its start-up time.
+            assert time.monotonic() - started < max(10, started_in)
 
 
-def test_requests_are_counted_without_who_and_what(slack, environment, tmp_path):
-    counted = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
-    member, figures = slack.person("UCHAIR"), address(environment, "/metrics")
+def test_metrics_count_requests_without_personal_data(slack, environment, tmp_path):
+    metric = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
+    member, url = slack.person("UCHAIR"), address(environment, "/metrics")
     with process(["-m", "bot", "run"], environment, tmp_path):
         slack.wait_for_bot()
         member.command("/practice", "help", channel=CHANNEL)
         member.command("/practice", "show P-404", channel=CHANNEL)
 
-        for line in (counted % "done", counted % "refused", "convenor_ready 1.0"):
-            wait_for(lambda line=line: line in get(figures)[1])
-        assert not [each for each in ("UCHAIR", "P-404") if each in get(figures)[1]]
+        for line in (metric % "done", metric % "refused", "convenor_ready 1.0"):
+            wait_for(lambda line=line: line in get(url)[1])
+        assert not [text for text in ("UCHAIR", "P-404") if text in get(url)[1]]
 
 
-def test_what_runs_when_it_is_stopped_is_finished_and_its_loudest_log_tells_no_text(
+def test_sigterm_drains_requests_and_debug_log_has_no_user_text(
     slack, environment, tmp_path
 ):
     environment["LOG_LEVEL"] = "DEBUG"
@@ -106,31 +104,31 @@ def test_what_runs_when_it_is_stopped_is_finished_and_its_loudest_log_tells_no_t
         assert member.submit().errors == {}
         member.fill(STEP_2)
         path = environment["DATABASE_URL"].removeprefix("sqlite:///")
-        holding = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
-        holding.execute("BEGIN IMMEDIATE")
-        heard = []
+        blocker = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
+        blocker.execute("BEGIN IMMEDIATE")
+        lines = []
 
         with ThreadPoolExecutor(1) as pool:
-            known = len(slack.deliveries)
+            delivered = len(slack.deliveries)
             submission = pool.submit(member.submit)
-            slack.wait_until(lambda: len(slack.deliveries) > known)
-            while heard.count(ASKED) < len(slack.deliveries):
-                heard.append(bot.stdout.readline().strip())
+            slack.wait_until(lambda: len(slack.deliveries) > delivered)
+            while lines.count(ASKED) < len(slack.deliveries):
+                lines.append(bot.stdout.readline().strip())
             bot.send_signal(signal.SIGTERM)
             wait_for(lambda: get(address(environment, "/healthz")) == NOBODY)
-            holding.execute("ROLLBACK")
+            blocker.execute("ROLLBACK")
             outcome = submission.result()
-        holding.close()
+        blocker.close()
         output, _ = bot.communicate()
 
     assert bot.returncode == 0
     assert (outcome.ok, outcome.errors) == (True, {})
-    typed = (STEP_1["title"], ANOTHER["title"], STEP_2["evidence"])
-    for private in (*typed, slack.bot_token, "UMEMBER"):
-        assert private not in "\n".join([*heard, output])
+    user_texts = (STEP_1["title"], ANOTHER["title"], STEP_2["evidence"])
+    for private in (*user_texts, slack.bot_token, "UMEMBER"):
+        assert private not in "\n".join([*lines, output])
 
 
-def test_killed_between_commit_and_announcement_it_announces_once(
+def test_kill_after_commit_still_announces_once(
     slack, environment, settings, tmp_path, closing
 ):
     member = slack.person("UMEMBER")
@@ -156,32 +154,32 @@ def test_killed_between_commit_and_announcement_it_announces_once(
     assert len(posted) == 1
 
 
-def test_a_port_that_is_taken_is_one_line(settings):
+def test_port_in_use_gives_one_line_error(settings):
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
-        chosen = settings.model_copy(update={"host": "127.0.0.1", "port": port})
+        busy = settings.model_copy(update={"host": "127.0.0.1", "port": port})
 
         with pytest.raises(SettingsError, match=r"\AHOST .* PORT \d+: .* in use.*\Z"):
-            serve(chosen)
+            serve(busy)
 
 
-def test_a_token_that_slack_refuses_is_said_plainly(slack, settings, caplog, closing):
+def test_rejected_token_is_logged(slack, settings, caplog, closing):
     wrong = settings.model_copy(update={"slack_bot_token": SecretStr("xoxb-wrong")})
     convenor = closing(composition.build(wrong))
 
     convenor.start()
 
-    said = "Slack rejected the token (invalid_auth). Run: convenor doctor"
-    slack.wait_until(lambda: said in caplog.messages)
+    message = "Slack rejected the token (invalid_auth). Run: convenor doctor"
+    slack.wait_until(lambda: message in caplog.messages)
     assert convenor.problems() == ["Slack is not connected"]
 
 
-def test_a_start_is_tried_again_whatever_slack_answers(slack, start, monkeypatch):
+def test_connection_is_retried_after_any_error(slack, start, monkeypatch):
     for name in ("_FIRST_RETRY_SECONDS", "_LAST_RETRY_SECONDS"):
         monkeypatch.setattr(socket_mode, name, 0.001)
     for method in ("auth.test", "apps.connections.open"):
         for error in (*errors_of(method), "an_error_that_nobody_has_heard_of"):
-            if error != "ratelimited":  # for which the SDK itself waits
+            if error != "ratelimited":  # the SDK waits by itself for this one
                 slack.faults.refuse(error, method=method)
 
     convenor = start()
@@ -189,7 +187,7 @@ def test_a_start_is_tried_again_whatever_slack_answers(slack, start, monkeypatch
     slack.wait_until(lambda: not convenor.problems())
 
 
-def test_a_channel_that_is_not_there_moves_no_group(slack, settings, start, caplog):
+def test_unknown_channel_setting_does_not_move_group(slack, settings, start, caplog):
     member = slack.person("UMEMBER")
     convenor = start()
     share(slack, member, channel=CHANNEL)
@@ -202,9 +200,7 @@ def test_a_channel_that_is_not_there_moves_no_group(slack, settings, start, capl
     assert "Channel CNOWHERE: Slack returned channel_not_found" in caplog.text
 
 
-def test_a_database_that_is_busy_at_the_start_is_waited_for(
-    slack, settings, sqlite_url, closing, caplog
-):
+def test_startup_waits_for_busy_database(slack, settings, sqlite_url, closing, caplog):
     path = sqlite_url.removeprefix("sqlite:///")
     with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as holding:
         convenor = closing(composition.build(settings))
@@ -218,7 +214,7 @@ def test_a_database_that_is_busy_at_the_start_is_waited_for(
 
 # slack_sdk leaves the socket of a refused handshake to the garbage collector.
 @pytest.mark.filterwarnings("ignore:unclosed <socket:ResourceWarning")
-def test_a_deaf_socket_is_replaced(slack, start, monkeypatch):
+def test_silent_socket_is_replaced(slack, start, monkeypatch):
     monkeypatch.setattr(socket_mode, "PING_SECONDS", 0.3)
     convenor = start()
     slack.wait_until(lambda: not convenor.problems())
@@ -232,7 +228,7 @@ def test_a_deaf_socket_is_replaced(slack, start, monkeypatch):
     open_form(slack, member, channel=CHANNEL)
 
 
-def test_over_signed_http_it_serves_the_same(environment, tmp_path):
+def test_http_mode_works_and_checks_signatures(environment, tmp_path):
     url = address(environment, "/slack/events")
     with Playground(events_url=url) as slack:
         slack.workspace.add_user(id="UMEMBER", name="member")
@@ -251,8 +247,8 @@ def test_over_signed_http_it_serves_the_same(environment, tmp_path):
             assert post(url, "secret-body", timestamp=now) == 401
             for body in ("{", "payload=[]", "payload={", '{"team": 1, "user": 1}'):
                 assert post(url, body, timestamp=now) == 401
-            for odd in ("soon", "", "1" * 5000, "\u0661"):
-                assert post(url, "secret-body", timestamp=odd) == 401
+            for timestamp in ("soon", "", "1" * 5000, "\u0661"):
+                assert post(url, "secret-body", timestamp=timestamp) == 401
             assert post(url, "secret-body" * 100_000, timestamp=now) == 413
             bot.send_signal(signal.SIGTERM)
             output, _ = bot.communicate()
@@ -263,7 +259,7 @@ def test_over_signed_http_it_serves_the_same(environment, tmp_path):
 
 
 def echoed(url, challenge, *, secret):
-    """Ask as Slack does before it trusts a Request URL; return what comes back."""
+    """Send Slack's URL verification request; return the echoed challenge."""
     body = json.dumps({"type": "url_verification", "challenge": challenge})
     signed = SignatureVerifier(secret).generate_signature(
         timestamp=(now := str(int(system_clock().timestamp()))), body=body
@@ -275,8 +271,8 @@ def echoed(url, challenge, *, secret):
     }
     request = urllib.request.Request(url, body.encode(), headers)  # noqa: S310
     try:
-        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
-            return json.loads(answer.read())["challenge"]
+        with urllib.request.urlopen(request, timeout=Playground.patience) as response:  # noqa: S310
+            return json.loads(response.read())["challenge"]
     except urllib.error.HTTPError:
         return None
 
@@ -286,7 +282,7 @@ def post(url, body, *, timestamp):
     headers = {"X-Slack-Request-Timestamp": stamp, "X-Slack-Signature": "v0=00"}
     request = urllib.request.Request(url, body.encode(), headers)  # noqa: S310
     try:
-        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
-            return answer.status
+        with urllib.request.urlopen(request, timeout=Playground.patience) as response:  # noqa: S310
+            return response.status
     except urllib.error.HTTPError as error:
         return error.code

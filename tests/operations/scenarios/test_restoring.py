@@ -22,19 +22,19 @@ def clock():
     return RunningClock()
 
 
-def test_a_reminder_that_came_after_the_backup_does_not_come_again(
+def test_reminder_sent_after_backup_is_not_repeated(
     slack, start, settings, clock, tmp_path
 ):
     first, chair, file = start(), slack.person("UCHAIR"), tmp_path / "backup.zip"
     origin = members.Origin(team_id=TEAM, user_id=chair.id, channel_id=CHANNEL)
-    given = (*first.deps.given, members.find(first.deps.db, origin))
+    context = (*first.deps.given, members.find(first.deps.db, origin))
     day = str(clock().date() + timedelta(days=16))
-    once = creation.form_defaults(*given) | {
+    values = creation.form_defaults(*context) | {
         "day": day,
         "time": "10:00",
         "repeats": "once",
     }
-    creation.schedule(*given, nonce="one", typed=once)
+    creation.schedule(*context, nonce="one", typed=values)
     wait_for(lambda: tick(first) or any(m.files for m in chair.messages(CHANNEL)))
     backups.write(*first.deps.given, file)
     announced = len(chair.messages(CHANNEL))
@@ -44,9 +44,9 @@ def test_a_reminder_that_came_after_the_backup_does_not_come_again(
     assert len(chair.messages(CHANNEL)) == announced + 1
 
     restore.restore(settings.database_url, clock, file)
-    tick(again := start())
+    tick(second := start())
 
     assert len(chair.messages(CHANNEL)) == announced + 1
     clock.later(days=9)
-    tick(again)
+    tick(second)
     assert len(chair.messages(CHANNEL)) == announced + 2

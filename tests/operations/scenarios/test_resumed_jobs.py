@@ -39,14 +39,14 @@ def member(slack):
 
 
 @pytest.fixture
-def dead(convenor, clock):
+def dead_leases(convenor, clock):
     """The leases of a process that will never renew them."""
     return JobLeases(convenor.deps.db, clock, LEASE)
 
 
 @pytest.fixture
-def my_data(convenor):
-    """The request for a copy of one's data."""
+def export_request(convenor):
+    """A request for a personal data export."""
     with convenor.deps.db.read() as session:
         (sig_id,) = session.connection().exec_driver_sql("SELECT id FROM sig").one()
     return ORIGIN | requests.button_request(SEND, str(sig_id))
@@ -63,27 +63,27 @@ def finish(convenor, clock):
     wait_for(lambda: not convenor.deps.jobs.held)
 
 
-def progress(convenor, dead, job, *, is_recorded=True):
-    """Post what the first attempt had posted when it died."""
+def progress(convenor, dead_leases, job, *, is_recorded=True):
+    """Post the progress message of an attempt that then died."""
     sent = convenor.deps.workspaces.client.chat_postMessage(
         channel="UMEMBER",
         text=SENDING.making,
         metadata={"event_type": "convenor_message", "event_payload": {"key": job.key}},
     )
     if is_recorded:
-        dead.note(job.key, channel_id=sent["channel"], ts=sent["ts"])
+        dead_leases.note(job.key, channel_id=sent["channel"], ts=sent["ts"])
     return sent["channel"]
 
 
 def texts(person):
-    return [each.text for each in person.direct_messages() if not each.files]
+    return [message.text for message in person.direct_messages() if not message.files]
 
 
 def files(person):
-    return [file for each in person.direct_messages() for file in each.files]
+    return [file for message in person.direct_messages() for file in message.files]
 
 
-def test_a_queued_job_is_recorded_before_it_starts(slack, convenor, member):
+def test_queued_job_is_recorded_before_it_starts(slack, convenor, member):
     member.command("/sig", "privacy", channel="CSIG")
     slack.wait_until(lambda: member.messages("CSIG"))
     member.press(member.messages("CSIG")[-1], SHOW)
@@ -102,17 +102,20 @@ def test_a_queued_job_is_recorded_before_it_starts(slack, convenor, member):
 
 
 @pytest.mark.parametrize("is_pasted", [False, True])
-def test_a_table_that_was_waiting_to_be_read_gets_its_preview(
+def test_queued_table_import_gets_preview_after_restart(
     slack, convenor, start, member, is_pasted
 ):
-    rows = [("Title", "Country", "Summary"), *[(e, "Finland", "Good.") for e in "AB"]]
+    rows = [
+        ("Title", "Country", "Summary"),
+        *[(title, "Finland", "Good.") for title in "AB"],
+    ]
     table = "\n".join(map("\t".join, rows))
-    convenor.deps.slow.shutdown()  # as when the process is told to stop
-    place = slack.workspace.direct_channel(member.id).id
+    convenor.deps.slow.shutdown()  # as during shutdown
+    channel = slack.workspace.direct_channel(member.id).id
     if is_pasted:
-        member.say(place, table)
+        member.say(channel, table)
     else:
-        member.upload(place, "practices.tsv", table.encode())
+        member.upload(channel, "practices.tsv", table.encode())
     wait_for(lambda: stored(convenor))
     convenor.close()
 
@@ -121,13 +124,22 @@ def test_a_table_that_was_waiting_to_be_read_gets_its_preview(
     second.tick()
 
     wait_for(lambda: not stored(second))
-    assert len([e for e in member.direct_messages() if SAVE in str(e.blocks)]) == 1
+    assert (
+        len(
+            [
+                message
+                for message in member.direct_messages()
+                if SAVE in str(message.blocks)
+            ]
+        )
+        == 1
+    )
 
 
-def test_a_job_waits_for_its_lease_and_then_runs(
-    convenor, dead, my_data, clock, member
+def test_job_resumes_after_lease_expires(
+    convenor, dead_leases, export_request, clock, member
 ):
-    dead.add(TEAM, my_data)
+    dead_leases.add(TEAM, export_request)
     convenor.tick()
     assert not convenor.deps.jobs.held
 
@@ -139,20 +151,25 @@ def test_a_job_waits_for_its_lease_and_then_runs(
 
 
 @pytest.mark.parametrize("is_recorded", [True, False])
-def test_the_progress_message_is_reused(
-    convenor, dead, my_data, clock, member, *, is_recorded
+def test_progress_message_is_reused(
+    convenor, dead_leases, export_request, clock, member, *, is_recorded
 ):
-    progress(convenor, dead, dead.add(TEAM, my_data), is_recorded=is_recorded)
+    progress(
+        convenor,
+        dead_leases,
+        dead_leases.add(TEAM, export_request),
+        is_recorded=is_recorded,
+    )
 
     finish(convenor, clock)
 
     assert texts(member) == [SENDING.done]
 
 
-def test_files_come_once_when_slack_misses_the_last_word(
-    slack, convenor, dead, my_data, clock, *, member
+def test_failed_final_update_does_not_upload_twice(
+    slack, convenor, dead_leases, export_request, clock, *, member
 ):
-    dead.add(TEAM, my_data)
+    dead_leases.add(TEAM, export_request)
     slack.faults.server_error(method="chat.update")
     finish(convenor, clock)
     sent = files(member)
@@ -166,37 +183,39 @@ def test_files_come_once_when_slack_misses_the_last_word(
     assert not stored(convenor)
 
 
-@pytest.mark.parametrize("why", ["keeps crashing", "is too old", "was a form"])
-def test_what_cannot_be_resumed_ends_in_the_reason(
-    convenor, dead, my_data, clock, member, *, why
+@pytest.mark.parametrize("cause", ["keeps crashing", "is too old", "was a form"])
+def test_unresumable_job_reports_interruption(
+    convenor, dead_leases, export_request, clock, member, *, cause
 ):
-    job = dead.add(TEAM, ORIGIN if why == "was a form" else my_data)
-    progress(convenor, dead, job)
-    if why == "keeps crashing":
-        dead.note(job.key, attempts=MAX_ATTEMPTS)
-    if why == "is too old":
+    job = dead_leases.add(TEAM, ORIGIN if cause == "was a form" else export_request)
+    progress(convenor, dead_leases, job)
+    if cause == "keeps crashing":
+        dead_leases.note(job.key, attempts=MAX_ATTEMPTS)
+    if cause == "is too old":
         clock.later(days=2)
 
     finish(convenor, clock)
 
-    (said,) = texts(member)
-    assert "I was interrupted" in said
+    (text,) = texts(member)
+    assert "I was interrupted" in text
     assert not files(member)
     assert not stored(convenor)
 
 
-def test_rights_are_checked_again(convenor, dead, clock, member):
-    job = dead.add(TEAM, ORIGIN | requests.command_request("/whitepaper", "draft"))
-    progress(convenor, dead, job)
+def test_permissions_are_checked_on_resume(convenor, dead_leases, clock, member):
+    job = dead_leases.add(
+        TEAM, ORIGIN | requests.command_request("/whitepaper", "draft")
+    )
+    progress(convenor, dead_leases, job)
 
     finish(convenor, clock)
 
-    (said,) = texts(member)
-    assert "chair" in said
-    assert not [each for each in member.messages("CSIG") if each.files]
+    (text,) = texts(member)
+    assert "chair" in text
+    assert not [message for message in member.messages("CSIG") if message.files]
 
 
-def test_only_one_process_takes_a_job_over(database, clock):
+def test_only_one_process_takes_over_job(database, clock):
     first, second, third = (JobLeases(database, clock, LEASE) for _ in range(3))
     job = first.add(TEAM, ORIGIN)
     clock.later(seconds=50)
@@ -213,12 +232,12 @@ def test_only_one_process_takes_a_job_over(database, clock):
     assert second.note(job.key)
 
 
-def test_an_interrupted_image_upload_is_reported(slack, convenor, start):
+def test_interrupted_image_upload_is_reported(slack, convenor, start):
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "logo", channel="CSIG")
     slack.wait_until(lambda: chair.view)
     chair.fill({"file": [chair.new_file("logo.jpg", photo())], "alt": "Our logo"})
-    convenor.deps.slow.shutdown()  # as when the process is told to stop
+    convenor.deps.slow.shutdown()  # as during shutdown
     chair.submit()
     wait_for(lambda: stored(convenor))
     convenor.close()
@@ -228,4 +247,4 @@ def test_an_interrupted_image_upload_is_reported(slack, convenor, start):
     second.tick()
 
     wait_for(lambda: not stored(second))
-    assert [each.text for each in chair.messages("CSIG")].count(INTERRUPTED) == 1
+    assert [message.text for message in chair.messages("CSIG")].count(INTERRUPTED) == 1

@@ -45,7 +45,7 @@ on_both = pytest.mark.parametrize(
 
 @dataclass
 class Host:
-    """A bot for the workspaces A and B; C may not add it."""
+    """A bot that serves workspaces A and B; C is not on the allow list."""
 
     bot: composition.Convenor
     values: dict
@@ -58,14 +58,14 @@ class Host:
             browser.request(
                 "GET", f"{parts.path}?{parts.query}", None, {"Cookie": cookie}
             )
-            answer = browser.getresponse()
-            return answer.headers, answer.read().decode()
+            response = browser.getresponse()
+            return response.headers, response.read().decode()
 
     def allowed(self, name):
-        """Return where Slack sends the browser back to, and the browser's cookie."""
+        """Authorise in Slack; return the redirect URL and the browser's cookie."""
         headers, _ = self.open("/slack/install")
-        back = allow(self.slacks[name].site, headers["Location"])
-        return back, headers["Set-Cookie"].partition(";")[0]
+        redirect = allow(self.slacks[name].site, headers["Location"])
+        return redirect, headers["Set-Cookie"].partition(";")[0]
 
     def install(self, name):
         return self.open(*self.allowed(name))[1]
@@ -86,10 +86,10 @@ class Host:
 
     def names(self):
         with self.bot.deps.db.read() as session:
-            return [each.name for each in sigs.all_sigs(session)]
+            return [sig.name for sig in sigs.all_sigs(session)]
 
     def another(self, **changes):
-        """Return the workspaces as a second process has them."""
+        """Return the workspaces as a second process sees them."""
         return OAuthWorkspaces(
             load(None, **self.values | changes), *self.bot.deps.given
         )
@@ -127,16 +127,16 @@ def host(database_url, clock):
         bot.set_up()
         for slack in slacks.values():
             slack.courier._carrier = Direct(bot.slack)
-        wire = LoopbackServer(host="127.0.0.1", port=0)
-        wire.start(
+        server = LoopbackServer(host="127.0.0.1", port=0)
+        server.start(
             web.create(bot, slack_over_http=True, on_started=int, on_stopped=int)
         )
-        stack.callback(wire.close)
-        yield Host(bot, values, wire.url, slacks)
+        stack.callback(server.close)
+        yield Host(bot, values, server.url, slacks)
 
 
 @on_both
-def test_each_workspace_has_its_own_group_and_no_token_is_stored_as_it_is(host):
+def test_workspaces_are_isolated_and_tokens_encrypted(host):
     (first, one), (second, other) = host.group("A"), host.group("B")
 
     share(second, other, channel="CB")
@@ -147,10 +147,10 @@ def test_each_workspace_has_its_own_group_and_no_token_is_stored_as_it_is(host):
     assert not first.said("Remote heart check")
     assert not first.said("Group B")
     assert "xoxb" not in str(dump(host.bot.deps.db))
-    assert [each.error for each in first.calls if not each.ok] == []
+    assert [call.error for call in first.calls if not call.ok] == []
 
 
-def test_a_channel_without_a_group_is_greeted_in_its_own_workspace(host):
+def test_new_channel_is_greeted_in_its_workspace(host):
     host.install("A")
     host.install("B")
     slack = host.slacks["B"]
@@ -161,21 +161,21 @@ def test_a_channel_without_a_group_is_greeted_in_its_own_workspace(host):
     slack.wait_until(lambda: slack.said("/sig setup"))
 
 
-def test_a_guest_of_a_group_does_not_carry_it_into_their_own_workspace(host):
+def test_guest_cannot_use_group_from_own_workspace(host):
     host.group("A")
     host.install("B")
     slack, guest = host.slacks["B"], host.slacks["B"].person("UBADMIN")
     with host.bot.deps.db.begin() as session:
         person = members.add_person(session, Person(team_id="TEAMB", user_id="UBADMIN"))
-        place = Membership(sig_id=1, person_id=person.id, role=Role.EXTERNAL)
-        members.set_membership(session, place)
+        membership = Membership(sig_id=1, person_id=person.id, role=Role.EXTERNAL)
+        members.set_membership(session, membership)
 
     guest.command("/practice", "list", channel="CB")
 
     slack.wait_until(lambda: seen(guest, "CB", "no group in this channel"))
 
 
-def test_an_imported_group_is_not_offered_to_strangers(host):
+def test_imported_group_is_not_movable_with_several_workspaces(host):
     host.install("A")
     with host.bot.deps.db.begin() as session:
         imported = sigs.add(session, Sig(name="Imported"))
@@ -187,16 +187,19 @@ def test_an_imported_group_is_not_offered_to_strangers(host):
         assert sigs.movable(session, "TEAMB") == ()
 
 
-def test_what_is_no_installation_changes_nothing_and_says_why(host):
-    back, cookie = host.allowed("A")
+def test_failed_install_changes_nothing_and_explains(host):
+    redirect, cookie = host.allowed("A")
 
-    assert "a different browser" in host.open(back)[1]
-    assert "a different browser" in host.open(f"{back}%C3%A4", cookie)[1]
+    assert "a different browser" in host.open(redirect)[1]
+    assert "a different browser" in host.open(f"{redirect}%C3%A4", cookie)[1]
     assert (
         "Permission wasn&#39;t granted"
-        in host.open(back.replace("code=", "error="), cookie)[1]
+        in host.open(redirect.replace("code=", "error="), cookie)[1]
     )
-    assert "didn&#39;t confirm" in host.open(back.replace("code=", "code=x"), cookie)[1]
+    assert (
+        "didn&#39;t confirm"
+        in host.open(redirect.replace("code=", "code=x"), cookie)[1]
+    )
     assert "allow TEAMC" in host.install("C")
     assert not host.bot.deps.workspaces.listed()
     host.slacks["C"].person("UCADMIN").command("/practice", channel="CC")
@@ -204,26 +207,28 @@ def test_what_is_no_installation_changes_nothing_and_says_why(host):
 
 
 @on_both
-def test_a_token_is_renewed_by_one_process_also_after_it_ran_out(host, clock):
+def test_token_is_refreshed_by_one_process_even_after_expiry(host, clock):
     slack = host.slacks["A"]
     slack.installation.rotates = True
     host.install("A")
-    together = threading.Barrier(2)
+    barrier = threading.Barrier(2)
 
     def renew(process):
-        (work,) = process.works()
-        together.wait()
-        work()
+        (task,) = process.works()
+        barrier.wait()
+        task()
 
     for hours in (7, 7, 100):
         clock.later(hours=hours)
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(renew, [host.another(), host.another()]))
         assert host.another().of("TEAMA").client.auth_test()["ok"]
-    assert [e.ok for e in slack.calls if e.method == "oauth.v2.access"] == [True] * 4
+    assert [call.ok for call in slack.calls if call.method == "oauth.v2.access"] == [
+        True
+    ] * 4
 
 
-def test_a_renewal_that_fails_is_tried_again(host, clock):
+def test_failed_refresh_is_retried(host, clock):
     slack = host.slacks["A"]
     slack.installation.rotates = True
     host.install("A")
@@ -236,7 +241,7 @@ def test_a_renewal_that_fails_is_tried_again(host, clock):
     assert host.another().of("TEAMA").client.auth_test()["ok"]
 
 
-def test_the_key_is_changed_by_naming_both_once(host):
+def test_key_rotation_needs_both_keys_once(host):
     host.install("A")
     with pytest.raises(SettingsError, match="CONVENOR_KEY can't decrypt"):
         host.another(convenor_key=NEW_KEY).reencrypt_tokens()
@@ -247,7 +252,7 @@ def test_the_key_is_changed_by_naming_both_once(host):
 
 
 @on_both
-def test_a_workspace_that_removes_the_app_is_erased_after_thirty_days(host, clock):
+def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
     host.group("A")
     share(*host.group("B"), channel="CB")
     tick(host.bot)
@@ -262,11 +267,13 @@ def test_a_workspace_that_removes_the_app_is_erased_after_thirty_days(host, cloc
     tick(host.bot)
 
     assert host.names() == ["Group A"]
-    left = str(dump(host.bot.deps.db))
-    assert not [each for each in ("TEAMB", "UBADMIN", "Remote heart") if each in left]
+    contents = str(dump(host.bot.deps.db))
+    assert not [
+        text for text in ("TEAMB", "UBADMIN", "Remote heart") if text in contents
+    ]
 
 
-def test_who_comes_back_in_time_has_everything_though_the_event_is_late(host, clock):
+def test_reinstall_keeps_data_despite_late_event(host, clock):
     host.group("A")
     host.remove("A")
 
@@ -279,9 +286,11 @@ def test_who_comes_back_in_time_has_everything_though_the_event_is_late(host, cl
 
 
 @pytest.mark.parametrize(
-    ("error", "left"), [("account_inactive", []), ("token_revoked", ["Group A"])]
+    ("error", "remaining"), [("account_inactive", []), ("token_revoked", ["Group A"])]
 )
-def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left):
+def test_without_event_only_account_inactive_means_uninstall(
+    host, clock, error, remaining
+):
     slack, _ = host.group("A")
     slack.faults.refuse(error, 10, method="auth.test")
 
@@ -289,11 +298,11 @@ def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left
         clock.later(days=days)
         tick(host.bot)
 
-    assert host.names() == left
+    assert host.names() == remaining
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"slack_client_secret": ""}, "needs SLACK_CLIENT_SECRET"),
         ({"convenor_key": ""}, "needs CONVENOR_KEY"),
@@ -303,6 +312,6 @@ def test_without_an_event_only_a_certain_removal_counts(host, clock, error, left
         ({"convenor_workspaces": "cebr.slack.com"}, "workspace IDs"),
     ],
 )
-def test_a_setting_that_is_missing_is_named(changes, said):
-    with pytest.raises(SettingsError, match=said):
+def test_invalid_oauth_setting_is_named(changes, message):
+    with pytest.raises(SettingsError, match=message):
         load(None, **HOSTED | changes)

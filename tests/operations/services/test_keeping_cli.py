@@ -29,10 +29,10 @@ def folder(sample_sqlite, tmp_path, monkeypatch):
     shutil.copy(sample_sqlite, "convenor.db")
 
 
-def run(line, *, answer=None, ends=0):
-    done = CliRunner().invoke(app, line, input=answer, catch_exceptions=False)
-    assert done.exit_code == ends, done.output
-    return done.output
+def run(line, *, answer=None, exit_code=0):
+    result = CliRunner().invoke(app, line, input=answer, catch_exceptions=False)
+    assert result.exit_code == exit_code, result.output
+    return result.output
 
 
 def rows(table):
@@ -45,11 +45,11 @@ def sql(statement):
         session.connection().exec_driver_sql(statement)
 
 
-def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
+def test_erase_needs_confirmation_and_restore_undoes_it():
     before = rows("practice_revision")
     run("backup backup.zip")
     assert Path("backup.zip").stat().st_mode & 0o077 == 0
-    assert "Available groups: 1" in run("erase 7", ends=1)
+    assert "Available groups: 1" in run("erase 7", exit_code=1)
     assert f"practices {len(rows('practice'))}" in run("erase 1", answer="n\n")
     assert rows("sig")
 
@@ -65,7 +65,7 @@ def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
 
 
 def rewritten(changes):
-    """Return a copy of a fresh backup in which these members are changed."""
+    """Return a copy of a fresh backup with these ZIP members changed."""
     run("backup good.zip")
     with ZipFile("good.zip") as good, ZipFile("bad.zip", "w") as bad:
         for name in good.namelist():
@@ -74,7 +74,7 @@ def rewritten(changes):
 
 
 @pytest.mark.parametrize(
-    ("member", "change", "said"),
+    ("member", "change", "message"),
     [
         ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "should have"),
         ("consent.jsonl", lambda _: b"", "but has 0"),
@@ -102,32 +102,33 @@ def rewritten(changes):
         ("about.json", lambda _: b"[" * 50_000, "isn't a Convenor archive"),
     ],
 )
-def test_an_incomplete_or_foreign_backup_is_refused(member, change, said):
+def test_damaged_or_foreign_backup_is_rejected(member, change, message):
     before = rows("consent")
 
-    assert said in run(f"restore {rewritten({member: change})} --yes", ends=1)
+    assert message in run(f"restore {rewritten({member: change})} --yes", exit_code=1)
 
     assert rows("consent") == before
 
 
-def test_a_backup_writes_over_nothing_else():
-    assert "isn't a Convenor archive" in run("backup convenor.db", ends=1)
+def test_backup_does_not_overwrite_other_files():
+    assert "isn't a Convenor archive" in run("backup convenor.db", exit_code=1)
     assert rows("sig")
 
 
-def test_everything_goes_into_an_empty_database_only():
+def test_full_import_needs_empty_database_and_round_trips():
     run("export first --everything")
-    assert "needs an empty" in run("import first/everything.zip", ends=1)
+    assert "needs an empty" in run("import first/everything.zip", exit_code=1)
     run("import first/everything.zip --database-url sqlite:///new.db")
     run("export second --everything --database-url sqlite:///new.db")
 
     first, second = (
-        {e.name: e.read_bytes() for e in Path(n).iterdir()} for n in ("first", "second")
+        {path.name: path.read_bytes() for path in Path(n).iterdir()}
+        for n in ("first", "second")
     )
     assert first == second
 
 
-def test_an_update_makes_a_backup_that_a_later_version_restores():
+def test_migrate_makes_restorable_backup():
     before = rows("practice_revision")
     migrate.downgrade(URL, "0008")
     run("migrate")
@@ -139,22 +140,22 @@ def test_an_update_makes_a_backup_that_a_later_version_restores():
     assert rows("practice_revision") == before
 
 
-def test_nightly_backups_go_after_their_days():
-    clock, place = Clock(), Path("backups")
+def test_old_nightly_backups_are_deleted():
+    clock, folder = Clock(), Path("backups")
     run("backup backups/convenor-mine.zip")
     with closing(open_database(URL)) as database:
         for _ in range(3):
-            backups.nightly(database, clock, place, days=2)
+            backups.nightly(database, clock, folder, days=2)
             clock.later(days=1)
 
-    assert sorted(each.stem[9:] for each in place.iterdir()) == [
+    assert sorted(path.stem[9:] for path in folder.iterdir()) == [
         "2026-11-22",
         "2026-11-23",
         "mine",
     ]
 
 
-def test_a_table_becomes_drafts_and_they_are_not_kept_for_ever():
+def test_imported_drafts_expire():
     Path("list.xlsx").write_bytes(
         saved([["Projet", "Pays"], ["Bus", "France"]], "xlsx")
     )
@@ -168,7 +169,7 @@ def test_a_table_becomes_drafts_and_they_are_not_kept_for_ever():
     assert len(rows("practice")) == before
 
 
-def test_the_site_loses_what_is_withdrawn_and_no_file_of_others():
+def test_site_drops_withdrawn_practices_and_keeps_other_files():
     Path("ward.jpg").write_bytes(photo())
     run("whitepaper picture P-1 ward.jpg --alt Ward")
     sql("UPDATE practice SET status = 'withdrawn' WHERE number > 1")
@@ -182,26 +183,26 @@ def test_the_site_loses_what_is_withdrawn_and_no_file_of_others():
     assert not [*Path("public").glob("[pb]*")]
     assert Path("public/CNAME").exists()
     Path("index.html").touch()
-    assert "Convenor didn't create" in run("site .", ends=1)
+    assert "Convenor didn't create" in run("site .", exit_code=1)
 
 
 @pytest.mark.parametrize("command", ["restore", "import"])
-def test_a_small_archive_that_unpacks_to_gigabytes_of_objects_is_refused(command):
+def test_zip_bomb_is_rejected(command):
     run("backup backup.zip")
     with ZipFile("backup.zip") as good, ZipFile("bomb.zip", "w", ZIP_DEFLATED) as bomb:
         for name in good.namelist():
-            is_swollen = name == "practice.jsonl"
-            row = b"[" + b"[]," * 30_000_000 + b"0]" if is_swollen else good.read(name)
+            is_bomb = name == "practice.jsonl"
+            row = b"[" + b"[]," * 30_000_000 + b"0]" if is_bomb else good.read(name)
             bomb.writestr(name, row)
     if command == "import":
         run("erase 1 --yes")
     before = rows("practice")
 
-    assert "too large or too complex" in run(f"{command} bomb.zip --yes", ends=1)
+    assert "too large or too complex" in run(f"{command} bomb.zip --yes", exit_code=1)
     assert rows("practice") == before
 
 
-def test_a_small_export_is_imported_within_the_limits():
+def test_small_export_imports_within_limits():
     run("export out")
 
     assert "Nothing to change" in run("import out/convenor.json")

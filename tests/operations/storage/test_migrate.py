@@ -34,7 +34,7 @@ def empty(request, kind, tmp_path):
 
 @pytest.fixture
 def migrated(request, kind):
-    """A database that the migrations have made, and that is only read."""
+    """A migrated database, which tests only read."""
     if kind == "sqlite":
         return f"sqlite:///{request.getfixturevalue('migrated_sqlite')}"
     return request.getfixturevalue("migrated_postgresql")
@@ -52,11 +52,11 @@ def _schema(url):
     with engine.connect() as connection:
         inspector = sa.inspect(connection)
         names = set(inspector.get_table_names()) - {"alembic_version"}
-        described = {name: _table(inspector, name) for name in names}
+        schema = {name: _table(inspector, name) for name in names}
         for name, text in _definitions(connection):
-            described[f"definition of {name}"] = text
+            schema[f"definition of {name}"] = text
     engine.dispose()
-    return described
+    return schema
 
 
 def _table(inspector, name):
@@ -78,12 +78,12 @@ def _table(inspector, name):
         for key in inspector.get_foreign_keys(name)
     )
     uniques = sorted(
-        (each["name"], tuple(each["column_names"]))
-        for each in inspector.get_unique_constraints(name)
+        (constraint["name"], tuple(constraint["column_names"]))
+        for constraint in inspector.get_unique_constraints(name)
     )
     checks = sorted(
-        (each["name"], each["sqltext"])
-        for each in inspector.get_check_constraints(name)
+        (constraint["name"], constraint["sqltext"])
+        for constraint in inspector.get_check_constraints(name)
     )
     primary = inspector.get_pk_constraint(name)
     return (
@@ -97,7 +97,7 @@ def _table(inspector, name):
 
 
 def _definitions(connection):
-    """The databases' own words for indexes, with their conditions, and checks."""
+    """Yield the database's own SQL for its indexes and constraints."""
     if connection.dialect.name == "sqlite":
         query = (
             "SELECT name, sql FROM sqlite_master"
@@ -122,7 +122,7 @@ def _definitions(connection):
         yield from connection.exec_driver_sql(query)
 
 
-def test_the_migrated_schema_is_the_declared_one(migrated, empty):
+def test_migrated_schema_matches_models(migrated, empty):
     engine = _engine(empty)
     metadata.create_all(engine)
     engine.dispose()
@@ -130,16 +130,16 @@ def test_the_migrated_schema_is_the_declared_one(migrated, empty):
     assert _schema(empty) == _schema(migrated)
 
 
-def test_the_comparison_sees_checks_partial_indexes_and_enumerations(migrated):
-    described = _schema(migrated)
+def test_comparison_covers_checks_and_partial_indexes(migrated):
+    schema = _schema(migrated)
 
-    _, _, _, checks, _, _ = described["outbox"]
+    _, _, _, checks, _, _ = schema["outbox"]
     assert "missed" in str(checks)
-    assert "claimed" in described["definition of ix_outbox_due"]
-    assert "WHERE" in described["definition of ix_outbox_due"]
+    assert "claimed" in schema["definition of ix_outbox_due"]
+    assert "WHERE" in schema["definition of ix_outbox_due"]
 
 
-def test_autogenerate_finds_nothing_to_do(migrated):
+def test_autogenerate_finds_no_differences(migrated):
     engine = _engine(migrated)
     with engine.connect() as connection:
         options = {"compare_type": True, "include_name": is_declared}
@@ -150,7 +150,7 @@ def test_autogenerate_finds_nothing_to_do(migrated):
     assert not differences
 
 
-def test_up_down_and_up_again_ends_at_the_same_schema(empty):
+def test_downgrade_and_upgrade_restore_schema(empty):
     migrate.upgrade(empty)
     before = _schema(empty)
     migrate.downgrade(empty, "base")
@@ -161,7 +161,7 @@ def test_up_down_and_up_again_ends_at_the_same_schema(empty):
     assert _schema(empty) == before
 
 
-def test_processes_that_start_at_once_take_turns_until_it_is_current(empty):
+def test_concurrent_upgrades_succeed(empty):
     errors = []
 
     def start():
@@ -181,7 +181,7 @@ def test_processes_that_start_at_once_take_turns_until_it_is_current(empty):
     assert migrate.is_current(empty)
 
 
-def test_a_database_of_a_newer_version_is_left_alone(sqlite_url):
+def test_newer_database_is_rejected(sqlite_url):
     engine = _engine(sqlite_url)
     with engine.begin() as connection:
         connection.exec_driver_sql("UPDATE alembic_version SET version_num = '9999'")
@@ -191,7 +191,7 @@ def test_a_database_of_a_newer_version_is_left_alone(sqlite_url):
         migrate.upgrade(sqlite_url)
 
 
-def test_rows_that_lost_their_parent_stop_the_migration(sqlite_url):
+def test_orphan_rows_abort_migration(sqlite_url):
     engine = _engine(sqlite_url)
     with engine.begin() as connection:
         connection.exec_driver_sql(
@@ -209,7 +209,7 @@ def test_rows_that_lost_their_parent_stop_the_migration(sqlite_url):
         migrate.upgrade(sqlite_url)
 
 
-def test_a_migration_that_fails_leaves_nothing_behind(tmp_path):
+def test_failed_migration_rolls_back(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
     engine = _engine(url)
     with engine.begin() as connection:
@@ -221,6 +221,6 @@ def test_a_migration_that_fails_leaves_nothing_behind(tmp_path):
     assert _schema(url) == before
 
 
-def test_a_file_that_cannot_be_opened_is_explained(tmp_path):
+def test_unopenable_file_is_explained(tmp_path):
     with pytest.raises(NotSavedError, match="unable to open"):
         migrate.upgrade(f"sqlite:///{tmp_path / 'missing' / 'convenor.db'}")

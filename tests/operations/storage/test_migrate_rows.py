@@ -17,7 +17,7 @@ from storage.group import clusters, members, sigs
 from storage.whitepaper import sections
 
 _SOME_DAY = datetime(2026, 1, 1, tzinfo=UTC)
-# What the first release wrote, in its own columns.
+# Rows in the schema of the first release.
 _ROWS = {
     "sig": {
         "id": 1,
@@ -102,7 +102,7 @@ _ROWS = {
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-def url_of_the_first_release(request, tmp_path):
+def first_release_url(request, tmp_path):
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path / 'convenor.db'}"
         yield _filled(url)
@@ -134,25 +134,29 @@ def _connection(url):
     engine.dispose()
 
 
-def test_a_group_of_the_first_release_reads_as_before(url_of_the_first_release):
-    migrate.upgrade(url_of_the_first_release)
+def test_first_release_data_survives_upgrade(first_release_url):
+    migrate.upgrade(first_release_url)
 
-    database = open_database(url_of_the_first_release)
+    database = open_database(first_release_url)
     with database.read() as session:
         sig = sigs.get(session, 1)
         (cluster,) = clusters.clusters(session, 1)
-        place = members.membership(session, 1, 1)
-        (kept,) = sections.list_sections(session, 1)
+        membership = members.membership(session, 1, 1)
+        (section,) = sections.list_sections(session, 1)
     database.close()
     assert (sig.name, sig.state, sig.quiet_from) == ("Group", SigState.ACTIVE, time(20))
     assert cluster.status is OrganisationStatus.ACTIVE
     assert (cluster.hubs, cluster.networks) == ((), ("net",))
-    assert (kept.body, kept.section.state) == ("Words.", SectionState.DRAFT)
-    assert (place.role, place.cluster_id, place.meetings) == (Role.CHAIR, 1, None)
+    assert (section.body, section.section.state) == ("Words.", SectionState.DRAFT)
+    assert (membership.role, membership.cluster_id, membership.meetings) == (
+        Role.CHAIR,
+        1,
+        None,
+    )
 
 
-def test_a_group_of_0008_can_keep_funding_schemes(url_of_the_first_release):
-    url = url_of_the_first_release
+def test_funding_migration_keeps_networks(first_release_url):
+    url = first_release_url
     migrate.upgrade(url, "0008")
     with _connection(url) as connection:
         before = connection.exec_driver_sql("SELECT * FROM network").all()
@@ -170,11 +174,11 @@ def test_a_group_of_0008_can_keep_funding_schemes(url_of_the_first_release):
     assert before == after != []
 
 
-def test_going_back_to_the_first_release_keeps_its_rows(url_of_the_first_release):
-    migrate.upgrade(url_of_the_first_release)
-    migrate.downgrade(url_of_the_first_release, "0001")
+def test_downgrade_to_first_release_keeps_rows(first_release_url):
+    migrate.upgrade(first_release_url)
+    migrate.downgrade(first_release_url, "0001")
 
-    with _connection(url_of_the_first_release) as connection:
+    with _connection(first_release_url) as connection:
         names = connection.exec_driver_sql("SELECT name FROM organisation").all()
         roles = connection.exec_driver_sql("SELECT role FROM membership").all()
     assert (names, roles) == ([("Cluster",)], [("chair",)])

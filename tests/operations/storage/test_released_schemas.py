@@ -20,7 +20,7 @@ from tools import keep_schema
 from tools.keep_schema import FOLDER
 from who_may.scene import TODAY, clock
 
-RELEASED = sorted(each.name[:4] for each in FOLDER.iterdir())
+RELEASED = sorted(path.name[:4] for path in FOLDER.iterdir())
 
 
 def unpacked(schema, folder):
@@ -31,18 +31,20 @@ def unpacked(schema, folder):
 
 def rows_of(backup):
     with ZipFile(backup) as archive:
-        names = (each for each in archive.namelist() if each.endswith(".jsonl"))
-        return {e: [*map(json.loads, archive.read(e).splitlines())] for e in names}
+        names = (name for name in archive.namelist() if name.endswith(".jsonl"))
+        return {
+            name: [*map(json.loads, archive.read(name).splitlines())] for name in names
+        }
 
 
-def test_the_present_schema_is_kept_with_a_row_in_every_table(tmp_path):
+def test_current_schema_fixture_has_rows_in_every_table(tmp_path):
     assert RELEASED[-1] == migrate.head(), "run: make schema"
     with closing(open_database(unpacked(RELEASED[-1], tmp_path))) as database:
         assert keep_schema.empty(database) == set()
 
 
 @pytest.mark.parametrize("schema", RELEASED)
-def test_every_value_is_still_there_on_both_databases(
+def test_released_data_survives_upgrade_on_both_databases(
     schema, tmp_path, postgresql_server
 ):
     file = unpacked(schema, tmp_path)
@@ -63,15 +65,19 @@ def test_every_value_is_still_there_on_both_databases(
             assert paper.counts.practices > 20
 
 
-def test_the_release_before_can_write_while_it_is_replaced(tmp_path):
-    """It names the columns that it knows, so those stay and no other needs a value."""
+def test_previous_release_can_write_during_upgrade(tmp_path):
+    """Its columns must remain, and new ones must be nullable or have a default."""
     old, new = (sa.MetaData(), sa.MetaData())
-    for found, schema in zip((old, new), RELEASED[-2:], strict=True):
-        found.reflect(
+    for tables, schema in zip((old, new), RELEASED[-2:], strict=True):
+        tables.reflect(
             sa.create_engine(unpacked(schema, tmp_path), poolclass=sa.NullPool)
         )
 
     for name, table in old.tables.items():
         columns = new.tables[name].c
-        needed = {e.name for e in columns if not (e.nullable or e.server_default)}
+        needed = {
+            column.name
+            for column in columns
+            if not (column.nullable or column.server_default)
+        }
         assert needed <= {*table.c.keys()} <= {*columns.keys()}, name

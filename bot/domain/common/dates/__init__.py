@@ -1,7 +1,7 @@
 """Parses dates as people write them in English, German and French.
 
-A line is split into tokens with a kind and a value (``words``, ``tokens``). The
-sequence of kinds gives the meaning (``forms``), and a date counts only together with
+A line is split into tokens with a kind and a value (``tokeniser``, ``tokens``). The
+sequence of kinds gives the meaning (``grammar``), and a date counts only together with
 its modifiers (``phrases``): "the Friday before 3 March" is one date, and "not before 3
 March" is none. An ambiguous date leads to a question, never to a guess.
 

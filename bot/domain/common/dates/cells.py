@@ -47,7 +47,7 @@ def first_day(stored: str) -> date | None:
         return None
 
 
-def parse_partial(typed: str) -> str:
+def parse_partial(text: str) -> str:
     """Parse a partial date into its stored form: 2021, 2021-03 or 2021-03-15.
 
     Any unambiguous spelling is accepted: March 2021, Mar-21, 03/2021, 15.3.2021, 15
@@ -56,10 +56,10 @@ def parse_partial(typed: str) -> str:
     Raises:
         ValueError: With a message that tells the user what to enter instead.
     """
-    typed = typed.strip(" \t\n.,;")
-    if first_day(typed):
-        return typed
-    tokens, quoted = tokenise(typed), f"“{typed[:_SHOWN]}”"
+    text = text.strip(" \t\n.,;")
+    if first_day(text):
+        return text
+    tokens, quoted = tokenise(text), f"“{text[:_SHOWN]}”"
     kinds = encode(tokens)
     is_month = _MONTH.fullmatch(kinds)
     if not is_month and not _OTHER.fullmatch(kinds):
@@ -77,7 +77,9 @@ def parse_partial(typed: str) -> str:
         ]
     days = [day_of(year, _or_first(m), _or_first(d)) for d, m in pairs]
     length = 10 if pairs[0][0] is not None else 7 if pairs[0][1] else 4
-    readings = sorted({f"{each}"[:length] for each in days if isinstance(each, date)})
+    readings = sorted(
+        {f"{candidate}"[:length] for candidate in days if isinstance(candidate, date)}
+    )
     if not readings and isinstance(days[0], InvalidDate):
         raise ValueError(f"{quoted} {days[0].why}. {_EXAMPLES}")
     if len(readings) > 1 or (is_short and not _SURE_MONTH.search(kinds)):
@@ -144,14 +146,14 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
     if serial := _SERIAL.fullmatch(cell):
         return str(_DAY_ZERO + timedelta(int(serial[1]))), True
     if match := _YEAR_FIRST.search(cell):
-        return "-".join(each.zfill(2) for each in match.groups() if each), False
+        return "-".join(other.zfill(2) for other in match.groups() if other), False
     if not (match := _FIGURES.search(cell)):
         without_time = re.sub(r",? (at |um |à )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
         return re.sub(r"[^\W\d]+", _in_english, without_time), False
-    others = [each for text in column if (each := _FIGURES.search(text))]
+    others = [part for text in column if (part := _FIGURES.search(text))]
     day_first, month_first = (
-        any(int(each[at]) > _MONTHS_IN_A_YEAR for each in (match, *others))
-        for at in (1, 3)
+        any(int(other[group]) > _MONTHS_IN_A_YEAR for other in (match, *others))
+        for group in (1, 3)
     )
     day, month, year = int(match[1]), int(match[3]), int(match[4])
     if month > _MONTHS_IN_A_YEAR or (month_first and not day_first):
@@ -165,17 +167,21 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
 
 def order_evidence(column: Iterable[str]) -> list[str]:
     """Return a cell that proves day-first order, and one that proves month-first."""
-    matches = [each for text in column if (each := _FIGURES.search(text))]
+    matches = [match for text in column if (match := _FIGURES.search(text))]
     proofs = (
-        next((each[0] for each in matches if int(each[at]) > _MONTHS_IN_A_YEAR), "")
-        for at in (1, 3)
+        next(
+            (match[0] for match in matches if int(match[group]) > _MONTHS_IN_A_YEAR), ""
+        )
+        for group in (1, 3)
     )
     return [*filter(None, proofs)]
 
 
 def _in_english(word: re.Match[str]) -> str:
     folded = anyascii(word[0]).lower()
-    months = (m for m, ways in _MONTHS.items() if folded.startswith((*ways.split(),)))
+    months = (
+        m for m, prefixes in _MONTHS.items() if folded.startswith((*prefixes.split(),))
+    )
     return next(months, "" if folded in {"de", "r"} else word[0])
 
 
@@ -188,7 +194,7 @@ def split_range(cell: str) -> tuple[str, str] | None:
     """Return both days of 14./15.06.2027 or 30 March - 1 April 2027, each in full."""
     if iso := re.fullmatch(r"(\d{4}-\d\d-)(\d\d)/(\d\d)", cell):
         return iso[1] + iso[2], iso[1] + iso[3]
-    full_dates = [each[0] for each in _WHOLE_DATE.finditer(cell)]
+    full_dates = [found_date[0] for found_date in _WHOLE_DATE.finditer(cell)]
     if len(full_dates) > 1:
         return (
             None if full_dates[0] == full_dates[-1] else (full_dates[0], full_dates[-1])
@@ -197,11 +203,11 @@ def split_range(cell: str) -> tuple[str, str] | None:
         if not (match := re.search(rf"(?<![\d.:/-]){pattern}", cell)):
             continue
         months = match["m"] or match["M"], match["M"] or match["m"]
-        sign = match.groupdict().get("s") or " "
-        if sign == " " and not all(map(_is_month, months)):
+        separator = match.groupdict().get("s") or " "
+        if separator == " " and not all(map(_is_month, months)):
             continue
         first, last = (
-            sign.join((day, month, match["y"] or "")).strip()
+            separator.join((day, month, match["y"] or "")).strip()
             for day, month in zip((match["d"], match["D"]), months, strict=True)
         )
         return first, last
@@ -212,8 +218,9 @@ def has_extra_words(text: str) -> bool:
     """Whether a text has words that aren't part of a date: "tbc", "not before"."""
     text = re.sub(r"[^\W\d]+", _in_english, without_dates(text))
     return any(
-        each.kind in _NOT_A_DATE and any(map(str.isalpha, text[each.start : each.end]))
-        for each in tokenise(text)
+        token.kind in _NOT_A_DATE
+        and any(map(str.isalpha, text[token.start : token.end]))
+        for token in tokenise(text)
     )
 
 

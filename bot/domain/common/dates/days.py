@@ -54,7 +54,7 @@ class PastDate(_Parsed):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InvalidDate(_Parsed):
-    """Words that give no valid day; ``why`` completes a sentence that quotes them."""
+    """Words that give no valid day; ``reason`` completes a sentence quoting them."""
 
     why: str
 
@@ -90,14 +90,14 @@ def explain_reading(reading: DateReading) -> str:
     """Explain to the user how their words were read."""
     match reading:
         case AmbiguousDate(days=days):
-            means = f"could mean {' or '.join(map(_DATE_FORMAT.format, days))}"
+            predicate = f"could mean {' or '.join(map(_DATE_FORMAT.format, days))}"
         case PastDate(day=day):
-            means = f"is in the past: {_DATE_FORMAT.format(day)}"
-        case InvalidDate(why=why):
-            means = why
+            predicate = f"is in the past: {_DATE_FORMAT.format(day)}"
+        case InvalidDate():
+            predicate = reading.why
         case _:
-            means = f"is {_DATE_FORMAT.format(reading.day)}"
-    return f"“{reading.words}” {means}."
+            predicate = f"is {_DATE_FORMAT.format(reading.day)}"
+    return f"“{reading.words}” {predicate}."
 
 
 def day_of(year: int, month: int, day: int) -> date | InvalidDate:
@@ -116,21 +116,25 @@ def next_occurrence(today: date, month: int, day: int) -> DateMeaning:
     """Return the next occurrence of a day and month; a recent one counts as past."""
     if (month, day) == _LEAP_DAY:
         return _leap_day(today)
-    this = day_of(today.year, month, day)
-    if isinstance(this, InvalidDate):
+    this_year = day_of(today.year, month, day)
+    if isinstance(this_year, InvalidDate):
         return day_of(today.year + (month < today.month), month, day)
-    if this >= today:
-        return this
-    then = date(today.year + 1, month, day)
-    return then if today - this > _HALF_A_YEAR else PastDate(day=this, instead=then)
+    if this_year >= today:
+        return this_year
+    next_year = date(today.year + 1, month, day)
+    return (
+        next_year
+        if today - this_year > _HALF_A_YEAR
+        else PastDate(day=this_year, instead=next_year)
+    )
 
 
 def _leap_day(today: date) -> DateMeaning:
     """Return 29 February; in a common year it may be a mistake for the 28th."""
     year = today.year if today <= date(today.year, 3, 1) else today.year + 1
-    this = day_of(year, *_LEAP_DAY)
-    if isinstance(this, date):
-        return this if this >= today else PastDate(day=this)
+    day = day_of(year, *_LEAP_DAY)
+    if isinstance(day, date):
+        return day if day >= today else PastDate(day=day)
     leap = next(y for y in range(year, year + 9) if monthrange(y, 2)[1] == _LEAP_DAY[1])
     return AmbiguousDate(days=(date(year, 2, 28), date(leap, *_LEAP_DAY)))
 
@@ -149,9 +153,9 @@ def add_units(day: date, count: int, unit: int) -> date:
     return day
 
 
-def weekday_on_or_after(day: date, wanted: int) -> date:
+def weekday_on_or_after(day: date, weekday: int) -> date:
     """Return the first such weekday on or after a day."""
-    return day + DAY * ((wanted - day.weekday()) % 7)
+    return day + DAY * ((weekday - day.weekday()) % 7)
 
 
 def week_of(day: date) -> DateSpan:
@@ -193,11 +197,11 @@ def ended(span: DateSpan, today: date) -> AmbiguousDate | PastDate:
     return PastDate(day=span.last if span.last < today else span.first)
 
 
-def nth_weekday(span: DateSpan, nth: int, wanted: int) -> DateMeaning:
+def nth_weekday(span: DateSpan, nth: int, weekday: int) -> DateMeaning:
     """Return the first, second … or last (-1) such weekday of a span."""
     if nth < 0:
-        return weekday_on_or_after(span.last - DAY * 6, wanted)
-    day = weekday_on_or_after(span.first, wanted) + WEEK * (nth - 1)
+        return weekday_on_or_after(span.last - DAY * 6, weekday)
+    day = weekday_on_or_after(span.first, weekday) + WEEK * (nth - 1)
     return (
         day
         if day <= span.last
@@ -222,18 +226,18 @@ def any_of(
     meanings: Iterable[DateMeaning | None], *, is_range: bool = False
 ) -> DateMeaning | None:
     """Combine readings into alternatives; if none has a day, return the first."""
-    every = [each for each in meanings if each]
-    days = [day for each in every for day in _days(each)]
+    candidates = [meaning for meaning in meanings if meaning]
+    days = [day for meaning in candidates for day in _days(meaning)]
     if not days:
-        return every[0] if every else None
+        return candidates[0] if candidates else None
     return AmbiguousDate(days=tuple(days), is_range=is_range)
 
 
-def _days(meant: DateMeaning) -> tuple[date, ...]:
-    if isinstance(meant, PastDate):
-        return (meant.instead or meant.day,)
-    if isinstance(meant, AmbiguousDate):
-        return meant.days
-    if isinstance(meant, DateSpan):
-        return (meant.last,)
-    return (meant,) if isinstance(meant, date) else ()
+def _days(meaning: DateMeaning) -> tuple[date, ...]:
+    if isinstance(meaning, PastDate):
+        return (meaning.instead or meaning.day,)
+    if isinstance(meaning, AmbiguousDate):
+        return meaning.days
+    if isinstance(meaning, DateSpan):
+        return (meaning.last,)
+    return (meaning,) if isinstance(meaning, date) else ()

@@ -57,38 +57,38 @@ def _day_and_month(v: TokenValues, today: date) -> DateMeaning | None:
     return _on_weekday(days.day_of(year, v["month"], v["number"]), v)
 
 
-def _on_weekday(meant: DateMeaning, v: TokenValues) -> DateMeaning:
+def _on_weekday(result: DateMeaning, v: TokenValues) -> DateMeaning:
     """Check a day against the weekday named with it; a mismatch is ambiguous."""
-    day = meant.day if isinstance(meant, PastDate) else meant
+    day = result.day if isinstance(result, PastDate) else result
     if not isinstance(day, date) or v.get("weekday", day.weekday()) == day.weekday():
-        return meant
-    again = meant.instead if isinstance(meant, PastDate) else day
+        return result
+    next_day = result.instead if isinstance(result, PastDate) else day
     return AmbiguousDate(
-        days=(days.weekday_on_or_after(day - DAY * 3, v["weekday"]), again or day)
+        days=(days.weekday_on_or_after(day - DAY * 3, v["weekday"]), next_day or day)
     )
 
 
 def _slashed(v: TokenValues, today: date) -> DateMeaning | None:
     """Read 31/12; where both numbers may be the month there are two readings."""
-    one, two = v["slash_first"], v["slash_second"]
-    ways = [{"number": one, "month": two}, {"number": two, "month": one}]
-    if one == two or max(one, two) > _YEAR:
-        return _day_and_month({**v, **ways[two > _YEAR]}, today)
-    readings = [_day_and_month({**v, **way}, today) for way in ways]
-    fits = [
+    first, second = v["slash_first"], v["slash_second"]
+    orders = [{"number": first, "month": second}, {"number": second, "month": first}]
+    if first == second or max(first, second) > _YEAR:
+        return _day_and_month({**v, **orders[second > _YEAR]}, today)
+    readings = [_day_and_month({**v, **order}, today) for order in orders]
+    matching = [
         day
         for day in readings
         if isinstance(day, date) and day.weekday() == v.get("weekday")
     ]
-    return fits[0] if len(fits) == 1 else days.any_of(readings)
+    return matching[0] if len(matching) == 1 else days.any_of(readings)
 
 
 def _range(v: TokenValues, today: date) -> DateMeaning | None:
     """Read "3-5 March" or "in 2-3 weeks"; the user chooses which end is meant."""
-    one = {kind: v[kind] for kind in ("month", "year", "unit") if kind in v}
+    shared = {kind: v[kind] for kind in ("month", "year", "unit") if kind in v}
     read_end = _later if "unit" in v else _day_and_month
     ends = (
-        read_end({**one, "number": v[kind]}, today)
+        read_end({**shared, "number": v[kind]}, today)
         for kind in ("number", "second_number")
     )
     return days.any_of(ends, is_range=True)
@@ -104,11 +104,13 @@ def _of_month(v: TokenValues, today: date) -> DateMeaning | None:
         return None
     first = today.replace(day=1)
     months = (first, days.add_units(first, 1, tokeniser.MONTH))
-    this, later = (days.day_of(each.year, each.month, v["number"]) for each in months)
+    this, later = (
+        days.day_of(month.year, month.month, v["number"]) for month in months
+    )
     if "this_or_next" in v:
-        meant = later if v["this_or_next"] else this
-        is_over = isinstance(meant, date) and meant < today
-        return PastDate(day=this) if is_over and isinstance(this, date) else meant
+        result = later if v["this_or_next"] else this
+        is_over = isinstance(result, date) and result < today
+        return PastDate(day=this) if is_over and isinstance(this, date) else result
     if isinstance(this, InvalidDate) and isinstance(later, date):
         return AmbiguousDate(days=(later.replace(day=1) - DAY, later))
     return _on_weekday(this if isinstance(this, date) and this >= today else later, v)
@@ -119,16 +121,19 @@ def _weekday(v: TokenValues, today: date) -> DateMeaning:
 
     "Next Friday" may mean the coming one or the one in the following week.
     """
-    day, which = days.weekday_on_or_after(today, v["weekday"]), v.get("this_or_next")
-    if which == _NEXT:
+    day, qualifier = (
+        days.weekday_on_or_after(today, v["weekday"]),
+        v.get("this_or_next"),
+    )
+    if qualifier == _NEXT:
         first = days.weekday_on_or_after(today + DAY, v["weekday"])
         of_next_week = days.week_of(today).first + WEEK + DAY * v["weekday"]
         if first == of_next_week and first - today > DAY:
             return first
         return AmbiguousDate(days=(first, max(of_next_week, first + WEEK)))
-    if day > today or which == _THIS:
+    if day > today or qualifier == _THIS:
         return day
-    return AmbiguousDate(days=(day, day + WEEK)) if which is None else day + WEEK
+    return AmbiguousDate(days=(day, day + WEEK)) if qualifier is None else day + WEEK
 
 
 def _in_week(v: TokenValues, today: date) -> DateMeaning | None:
@@ -362,9 +367,9 @@ def meaning(
     """Return what the tokens mean as one form; None if no form matches."""
     for leads, interpret in _matching_forms(encode(tokens)):
         if not leads or leads.intersection(lead):
-            meant = interpret(values(tokens), today)
-            if meant is not None:
-                return meant
+            result = interpret(values(tokens), today)
+            if result is not None:
+                return result
     return None
 
 

@@ -102,11 +102,13 @@ def phrases(tokens: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
 
 def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
     """Yield the dates in a run of date words, preferring the longest match."""
-    at = len(run) * ({each.kind for each in run} <= _FILLERS)
+    at = len(run) * ({token.kind for token in run} <= _FILLERS)
     while at < len(run):
         ends = range(min(at + _LONGEST, len(run)), at, -1)
-        tries = ((end, parse_tokens(run[at:end], now)) for end in ends)
-        end, phrase = next((each for each in tries if each[1]), (at + 1, None))
+        attempts = ((end, parse_tokens(run[at:end], now)) for end in ends)
+        end, phrase = next(
+            (attempt for attempt in attempts if attempt[1]), (at + 1, None)
+        )
         if phrase:
             is_changed = not phrase.belongs and _is_changed(run, at, end, phrase.lead)
             start = run[at - 1 if at else at].start
@@ -124,7 +126,7 @@ def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
 
 def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
     """Return the kind of the next word; the "this" of "do this" is no date word."""
-    words = (each.kind for each in tokens if each[:2] != (TokenKind.THIS_OR_NEXT, 0))
+    words = (token.kind for token in tokens if token[:2] != (TokenKind.THIS_OR_NEXT, 0))
     return next((kind for kind in words if kind not in _BETWEEN), None)
 
 
@@ -141,16 +143,16 @@ def _one(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
         return None
     lead = _kinds_in(tokens, match, "lead", "latest")
     core = tokens[match.start("core") : match.end("core")]
-    meant = _meaning(core, lead, now)
-    if meant is None:
+    meaning = _meaning(core, lead, now)
+    if meaning is None:
         return None
-    if isinstance(meant, date) and meant > now.day + _FARTHEST:
-        meant = InvalidDate(why="is more than twenty years away")
+    if isinstance(meaning, date) and meaning > now.day + _FARTHEST:
+        meaning = InvalidDate(why="is more than twenty years away")
     if _OPEN_ENDED.intersection(lead):
-        meant = UNCLEAR  # "after 3 March", "not before 3 March"
+        meaning = UNCLEAR  # "after 3 March", "not before 3 March"
     return DatePhrase(
         lead=lead,
-        meant=_before(meant, core) if TokenKind.BEFORE in lead else meant,
+        meant=_before(meaning, core) if TokenKind.BEFORE in lead else meaning,
         start=tokens[0].start,
         end=tokens[-1].end,
         has_hour=TokenKind.TIME in _kinds_in(tokens, match, "early", "late"),
@@ -165,17 +167,17 @@ def _kinds_in(tokens: Sequence[Token], match: re.Match[str], *groups: str) -> Le
 def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     """Read "Tuesday or Wednesday", "from 3 March to 5 April"."""
     between = _RANGE if tokens and tokens[0].kind is TokenKind.FROM else _ALTERNATIVE
-    for place, token in enumerate(tokens[1:-1], 1):
-        first = _one(tokens[:place], now) if token.kind in between else None
-        if first and (second := parse_tokens(tokens[place + 1 :], now)):
+    for index, token in enumerate(tokens[1:-1], 1):
+        first = _one(tokens[:index], now) if token.kind in between else None
+        if first and (second := parse_tokens(tokens[index + 1 :], now)):
             return combine((first, second), is_range=token.kind is not TokenKind.OR)
     return None
 
 
 def combine(date_phrases: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
     """Combine several dates into one ambiguous phrase."""
-    meant = days.any_of((each.meant for each in date_phrases), is_range=is_range)
-    return replace(date_phrases[0], meant=meant or UNCLEAR, end=date_phrases[-1].end)
+    meaning = days.any_of((phrase.meant for phrase in date_phrases), is_range=is_range)
+    return replace(date_phrases[0], meant=meaning or UNCLEAR, end=date_phrases[-1].end)
 
 
 def _meaning(
@@ -192,15 +194,15 @@ def _meaning(
         if isinstance(span, DateSpan) and first is TokenKind.PART:
             return days.part_of(span, tokens[0].value, now.day)
         if isinstance(span, DateSpan):
-            of = tokens[match.start(2)]
-            nth = days.nth_unit if of.kind is TokenKind.UNIT else days.nth_weekday
-            return nth(span, tokens[0].value, of.value)
-    if meant := grammar_rules.meaning(tokens, lead, now.day):
-        return meant
+            unit = tokens[match.start(2)]
+            nth = days.nth_unit if unit.kind is TokenKind.UNIT else days.nth_weekday
+            return nth(span, tokens[0].value, unit.value)
+    if meaning := grammar_rules.meaning(tokens, lead, now.day):
+        return meaning
     if match := _BESIDE.fullmatch(kinds):
-        beside = _meaning(tokens[match.start(3) :], (TokenKind.BEFORE,), now)
-        way = tokens[match.start(2)].kind if match[2] else None
-        return _beside(grammar_rules.values(tokens[: match.end(1)]), way, beside)
+        anchor = _meaning(tokens[match.start(3) :], (TokenKind.BEFORE,), now)
+        relation = tokens[match.start(2)].kind if match[2] else None
+        return _beside(grammar_rules.values(tokens[: match.end(1)]), relation, anchor)
     return None
 
 
@@ -218,38 +220,42 @@ def _meeting(
 
 
 def _beside(
-    v: grammar_rules.TokenValues, way: TokenKind | None, of: DateMeaning | None
+    v: grammar_rules.TokenValues, relation: TokenKind | None, anchor: DateMeaning | None
 ) -> DateMeaning | None:
     """Return the day before or after another: "two weeks after 3 March"."""
-    if isinstance(of, AmbiguousDate):
-        return days.any_of(_beside(v, way, day) for day in of.days)
-    if not isinstance(of, date):
+    if isinstance(anchor, AmbiguousDate):
+        return days.any_of(_beside(v, relation, day) for day in anchor.days)
+    if not isinstance(anchor, date):
         return None
-    is_same = not way or (
-        way is TokenKind.OF and "number" not in v
+    is_same = not relation or (
+        relation is TokenKind.OF and "number" not in v
     )  # "the week of 3 March"
-    step = 0 if is_same else -1 if way is TokenKind.BEFORE else 1
+    step = 0 if is_same else -1 if relation is TokenKind.BEFORE else 1
     if "weekday" in v:
-        first = of + days.DAY if step > 0 else of - days.WEEK
+        first = anchor + days.DAY if step > 0 else anchor - days.WEEK
         return days.weekday_on_or_after(first, v["weekday"]) if step else None
     if "number" in v or v["unit"] == tokeniser.DAY:
         return (
-            days.add_units(of, step * v.get("number", 1), v["unit"]) if step else None
+            days.add_units(anchor, step * v.get("number", 1), v["unit"])
+            if step
+            else None
         )
-    return days.week_of(of + days.WEEK * step) if v["unit"] == tokeniser.WEEK else None
+    return (
+        days.week_of(anchor + days.WEEK * step) if v["unit"] == tokeniser.WEEK else None
+    )
 
 
-def _before(meant: DateMeaning, core: Sequence[Token]) -> DateMeaning:
+def _before(meaning: DateMeaning, core: Sequence[Token]) -> DateMeaning:
     """Return the day before what is named; the end of something is its last day."""
     ends = {(TokenKind.PART, tokeniser.END), (TokenKind.END_OF_DAY, 0)} & {
-        (each.kind, each.value) for each in core
+        (token.kind, token.value) for token in core
     }
-    if ends or any(each.kind in _ENDS_ITSELF for each in core):
-        return meant
-    if isinstance(meant, AmbiguousDate):
-        return replace(meant, days=tuple(each - days.DAY for each in meant.days))
-    first = meant.first if isinstance(meant, DateSpan) else meant
-    return first - days.DAY if isinstance(first, date) else meant
+    if ends or any(token.kind in _ENDS_ITSELF for token in core):
+        return meaning
+    if isinstance(meaning, AmbiguousDate):
+        return replace(meaning, days=tuple(day - days.DAY for day in meaning.days))
+    first = meaning.first if isinstance(meaning, DateSpan) else meaning
+    return first - days.DAY if isinstance(first, date) else meaning
 
 
 _SIGNS = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
@@ -273,7 +279,7 @@ _RATIO = re.compile(r"\d\d?/\d\d?")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DueDateMatch:
-    """A line's title and its date; ``parse_tokens`` is the complete line.
+    """A line's title and its date; ``whole`` is the complete line.
 
     The date is removed from the title only if nothing is lost. It stays if it includes
     a time, is in mid-sentence, or follows "until", which is part of the task.
@@ -289,7 +295,7 @@ class DueDateMatch:
 def read(words: str, now: DateContext) -> DateReading | None:
     """Parse text that is nothing but a date; otherwise return None."""
     phrase = parse_tokens(
-        [each for each in tokenise(words) if each.kind is not TokenKind.STOP], now
+        [token for token in tokenise(words) if token.kind is not TokenKind.STOP], now
     )
     return _reading(phrase, words.strip(), now.day) if phrase else None
 
@@ -301,10 +307,10 @@ def find(text: str, now: DateContext) -> DueDateMatch:
     "Until" means the same in any position.
     """
     text = text.strip()
-    only = read(text, now)
-    if isinstance(only, ExactDate):
-        return DueDateMatch(title="", whole=text, reading=only, is_sure=True)
-    phrase = None if only else _due(text, now)
+    bare_date = read(text, now)
+    if isinstance(bare_date, ExactDate):
+        return DueDateMatch(title="", whole=text, reading=bare_date, is_sure=True)
+    phrase = None if bare_date else _due(text, now)
     if phrase is None:
         return DueDateMatch(title=text, whole=text)
     rest = _CLAUSE.match(text, phrase.end) if phrase.meant is UNCLEAR else None
@@ -316,13 +322,13 @@ def find(text: str, now: DateContext) -> DueDateMatch:
         reading = AmbiguousDate(
             days=(reading.day,), words=words, has_hour=phrase.has_hour
         )
-    stays = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
+    keeps_date = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
     is_deadline = _DEADLINE.match(text, phrase.start) and not _LASTING.search(text)
     if is_last and not (
-        stays or (is_until and not is_deadline) or TokenKind.IS in phrase.lead
+        keeps_date or (is_until and not is_deadline) or TokenKind.IS in phrase.lead
     ):
         title = text[: phrase.start].rstrip(_AROUND)
-    elif is_heading and not stays:
+    elif is_heading and not keeps_date:
         title = text[phrase.end :].lstrip(_AROUND)
     return DueDateMatch(
         title=title, whole=text, reading=reading, is_sure=phrase.is_strong
@@ -332,13 +338,15 @@ def find(text: str, now: DateContext) -> DueDateMatch:
 def _due(text: str, now: DateContext) -> DatePhrase | None:
     """Return the due date of a line; several become alternatives."""
     tokens = tokenise(text)
-    candidates = [each for each in phrases(tokens, now) if _is_due(each, text, now.day)]
-    candidates = [each for each in candidates if each.is_strong] or candidates
+    candidates = [
+        phrase for phrase in phrases(tokens, now) if _is_due(phrase, text, now.day)
+    ]
+    candidates = [phrase for phrase in candidates if phrase.is_strong] or candidates
     if not candidates:
         return None
     if len(candidates) > 1:
         return combine(candidates)
-    earlier = (each for each in tokens if each.end <= candidates[0].start)
+    earlier = (token for token in tokens if token.end <= candidates[0].start)
     is_changed = _CHANGED.search(encode(earlier, *candidates[0].lead))
     return replace(candidates[0], meant=UNCLEAR) if is_changed else candidates[0]
 
@@ -369,17 +377,21 @@ def _is_heading(text: str, phrase: DatePhrase) -> bool:
 
 
 def _reading(phrase: DatePhrase, words: str, today: date) -> DateReading:
-    meant = phrase.meant
-    if isinstance(meant, DateSpan) and meant.last < today:
-        meant = days.ended(meant, today)
-    if isinstance(meant, DateSpan):  # "by March" may mean either end
-        is_open = meant.first > today and phrase.is_strong
-        ends = (meant.first, meant.last)
-        meant = AmbiguousDate(days=ends) if is_open else meant.last
-    if isinstance(meant, AmbiguousDate):
-        left = tuple(sorted({each for each in meant.days if each >= today}))
-        meant = replace(meant, days=left) if left else PastDate(day=max(meant.days))
-    if not isinstance(meant, date):
-        return replace(meant, words=words, has_hour=phrase.has_hour)
-    kind = ExactDate if meant >= today else PastDate
-    return kind(day=meant, words=words, has_hour=phrase.has_hour)
+    meaning = phrase.meant
+    if isinstance(meaning, DateSpan) and meaning.last < today:
+        meaning = days.ended(meaning, today)
+    if isinstance(meaning, DateSpan):  # "by March" may mean either end
+        is_open = meaning.first > today and phrase.is_strong
+        ends = (meaning.first, meaning.last)
+        meaning = AmbiguousDate(days=ends) if is_open else meaning.last
+    if isinstance(meaning, AmbiguousDate):
+        upcoming = tuple(sorted({day for day in meaning.days if day >= today}))
+        meaning = (
+            replace(meaning, days=upcoming)
+            if upcoming
+            else PastDate(day=max(meaning.days))
+        )
+    if not isinstance(meaning, date):
+        return replace(meaning, words=words, has_hour=phrase.has_hour)
+    kind = ExactDate if meaning >= today else PastDate
+    return kind(day=meaning, words=words, has_hour=phrase.has_hour)

@@ -53,7 +53,7 @@ def read_times(cell: str) -> ParsedTimes:
     text = re.sub(r"\b(12 )?(noon|midday)\b", "12:00", text).strip(" (),")
     if hours_only := _HOURS.fullmatch(text):
         return ParsedTimes(
-            tuple(time(int(each)) for each in hours_only.groups() if each), zone
+            tuple(time(int(match)) for match in hours_only.groups() if match), zone
         )
     text = cells.without_dates(text)
     if re.fullmatch(r"(0\d|1\d)[0-5][05]( ?- ?\d{4})?", text):  # 0930-1100
@@ -63,26 +63,28 @@ def read_times(cell: str) -> ParsedTimes:
     if matches[1:] and not _UNTIL.search(text, matches[0].end(), matches[1].start()):
         del matches[1]  # "10:00 or 14:00" has no end
     rest = text
-    for each in matches:
-        rest = rest.replace(each[0], " ", 1)
+    for hour in matches:
+        rest = rest.replace(hour[0], " ", 1)
     rest = " ".join(re.findall(r"\w+(?::\d+)?|\?", _FILLERS.sub(" ", rest)))
     return ParsedTimes(_hours(matches), zone, rest)
 
 
 def _in_first_zone(cell: str) -> tuple[str, tzinfo | None]:
     """Split off the time zone; of "14:00 CET / 15:00 EET" keep the first time."""
-    outside = re.sub(r"\([^()]*\)", lambda each: _unless_time(each[0]), cell)
+    outside = re.sub(r"\([^()]*\)", lambda match: _unless_time(match[0]), cell)
     text = outside if _CLOCK.search(outside.lower()) else cell
     mentions = timezones.mentions(text)
     if not mentions:
         return text, None
-    other = next((each for each in mentions if each.zone != mentions[0].zone), None)
+    other = next(
+        (mention for mention in mentions if mention.zone != mentions[0].zone), None
+    )
     if other and _CLOCK.search(text[: mentions[0].start].lower()):
         text = text[: mentions[0].end]
     elif other:
         text = text[: other.start]
-    for each in reversed(mentions):
-        text = f"{text[: each.start]} {text[each.end :]}"
+    for mention in reversed(mentions):
+        text = f"{text[: mention.start]} {text[mention.end :]}"
     return " ".join(re.sub(r"\([ /]*\)", "", text).split()), mentions[0].zone
 
 
@@ -93,15 +95,15 @@ def _unless_time(bracket: str) -> str:
     return "" if is_time else bracket
 
 
-def _hours(found: list[re.Match[str]]) -> tuple[time, ...]:
+def _hours(matches: list[re.Match[str]]) -> tuple[time, ...]:
     hours = [
         time(
             int(hour) % _NOON + _NOON * (half == "p") if half else int(hour),
             int(minute or 0),
         )
-        for hour, minute, half in (each.groups() for each in found)
+        for hour, minute, half in (match.groups() for match in matches)
     ]
-    shares_suffix = [each[3] for each in found] == [None, "p"]  # 2-4 pm
+    shares_suffix = [match[3] for match in matches] == [None, "p"]  # 2-4 pm
     if shares_suffix and hours[0].hour + _NOON <= hours[1].hour:
         hours[0] = hours[0].replace(hour=hours[0].hour + _NOON)
     return tuple(hours)
@@ -120,11 +122,13 @@ def parse_minutes(cell: str) -> int | None:
     return round(number * 60) + int(match[3] or 0) if is_hours else None
 
 
-def in_zone(wall: datetime, written: tzinfo | None, home: str) -> datetime:
+def in_zone(wall: datetime, source_zone: tzinfo | None, home: str) -> datetime:
     """Convert a wall time from the zone it was written in to the home zone."""
-    if written is None:
+    if source_zone is None:
         return wall
-    return wall.replace(tzinfo=written).astimezone(ZoneInfo(home)).replace(tzinfo=None)
+    return (
+        wall.replace(tzinfo=source_zone).astimezone(ZoneInfo(home)).replace(tzinfo=None)
+    )
 
 
 def day_and_time(
@@ -142,23 +146,27 @@ def day_and_time(
     rest = cells.normalise_cell(text, ())[0] if dated and "/" not in text else text
     rest = re.sub(r"\b(at|um|à|from|uhr|noon)\b|,", "", _CLOCK.sub("", rest))
     rest = re.sub(r"(\s|-|\u2013|\bto\b)+$", "", rest).strip()
-    week = (near + timedelta(each - near.weekday()) for each in range(7))
-    day = next((e for e in week if f"{e:%A}".lower() == rest and e > today), None)
-    readings = (read(each, DateContext(day=today)) for each in (rest, f"on {rest}"))
-    day = day or next((e.day for e in readings if isinstance(e, ExactDate)), None)
+    week = (near + timedelta(weekday - near.weekday()) for weekday in range(7))
+    day = next(
+        (day for day in week if f"{day:%A}".lower() == rest and day > today), None
+    )
+    readings = (read(text, DateContext(day=today)) for text in (rest, f"on {rest}"))
+    day = day or next(
+        (reading.day for reading in readings if isinstance(reading, ExactDate)), None
+    )
     if not times.hours:
         return {"day": str(day)} if day else {}
     wall = datetime.combine(day or near, times.hours[0])
     wall = in_zone(wall, times.zone, zone) if zone else wall
-    filled = {"time": f"{wall:%H:%M}"}
+    values = {"time": f"{wall:%H:%M}"}
     if day or wall.date() != near:
-        filled["day"] = str(wall.date())
+        values["day"] = str(wall.date())
     if (length := minutes_between(times.hours)) is not None:
-        filled["duration"] = str(length)
-    return filled
+        values["duration"] = str(length)
+    return values
 
 
 def minutes_between(hours: tuple[time, ...]) -> int | None:
     """Return the minutes from a start to an end later on the same day."""
-    start, end = (each.hour * 60 + each.minute for each in (hours[0], hours[-1]))
+    start, end = (hour.hour * 60 + hour.minute for hour in (hours[0], hours[-1]))
     return end - start if end > start else None

@@ -45,20 +45,22 @@ class ZoneMention(NamedTuple):
 
 def mentions(text: str) -> list[ZoneMention]:
     """Return the time zones that a text names, in order."""
-    found: list[ZoneMention] = []
-    every = (*_offsets(text), *_named(text))
-    for each in sorted(every, key=lambda each: (each.start, -each.end)):
-        if not found or each.start >= found[-1].end:
-            found.append(each)
-    return found
+    result: list[ZoneMention] = []
+    candidates = (*_offsets(text), *_named(text))
+    for mention in sorted(
+        candidates, key=lambda mention: (mention.start, -mention.end)
+    ):
+        if not result or mention.start >= result[-1].end:
+            result.append(mention)
+    return result
 
 
 def zone_in(text: str) -> tzinfo | None:
     """Return the zone of a heading, or of a cell that holds nothing but a zone."""
-    found = mentions(text)
+    zones = mentions(text)
     # Windows writes "(UTC+01:00) Brussels": the city knows about summer time.
-    named = (each.zone for each in found if isinstance(each.zone, ZoneInfo))
-    first = found[0].zone if found else None
+    named = (mention.zone for mention in zones if isinstance(mention.zone, ZoneInfo))
+    first = zones[0].zone if zones else None
     key = _zones().get(text.strip().lower())
     return ZoneInfo(key) if key else next(named, first)
 
@@ -76,12 +78,12 @@ def _named(text: str) -> Iterator[ZoneMention]:
     words = [*_WORD.finditer(text)]
     for at, first in enumerate(words):
         for last in words[at : at + 2]:
-            written = text[first.start() : last.end()]
-            name = written.lower()
+            text_part = text[first.start() : last.end()]
+            name = text_part.lower()
             for part, start in _alternatives(name, first.start()):
                 end = start + len(part)
                 suffix = _TIME.match(text, end)
-                is_word = part in _CAPITALS and not written.isupper()
+                is_word = part in _CAPITALS and not text_part.isupper()
                 if suffix or not is_word:
                     zone = ZoneInfo(_zones()[part])
                     yield ZoneMention(zone, start, suffix.end() if suffix else end)
@@ -97,8 +99,8 @@ def _alternatives(name: str, start: int) -> Iterator[tuple[str, int]]:
 
 @cache
 def _zones() -> Mapping[str, str]:
-    keys = sorted(each for each in available_timezones() if "/" in each)
-    cities = (each for each in keys if each.startswith("Europe/"))
+    keys = sorted(key for key in available_timezones() if "/" in key)
+    cities = (key for key in keys if key.startswith("Europe/"))
     return (
         {key.lower(): key for key in keys}
         | {key.partition("/")[2].lower(): key for key in cities}

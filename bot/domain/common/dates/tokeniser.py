@@ -196,12 +196,12 @@ _SHAPES = (
 )
 
 
-def _plain(sign: str) -> str:
-    if sign.isascii():
-        return " " if sign.isspace() else sign.lower()
-    if sign in "\u2019\u2018`\u00b4":
+def _plain(char: str) -> str:
+    if char.isascii():
+        return " " if char.isspace() else char.lower()
+    if char in "\u2019\u2018`\u00b4":
         return "'"
-    return " " if sign.isspace() else unicodedata.normalize("NFKD", sign)[0].lower()[0]
+    return " " if char.isspace() else unicodedata.normalize("NFKD", char)[0].lower()[0]
 
 
 def _folded(text: str) -> str:
@@ -224,8 +224,8 @@ def _words() -> tuple[dict[str, tuple[TokenKind, int]], re.Pattern[str]]:
         for value, synonyms in enumerate(words.split(" / "), int(first))
         for word in synonyms.split(", ")
     }
-    ways = "|".join(map(re.escape, sorted(vocabulary, key=len, reverse=True)))
-    return vocabulary, re.compile(rf"({ways})(?![\w'])")
+    alternatives = "|".join(map(re.escape, sorted(vocabulary, key=len, reverse=True)))
+    return vocabulary, re.compile(rf"({alternatives})(?![\w'])")
 
 
 _OTHER = re.compile(r"[^\W_]+(?:['.:/_@-][^\W_]+)*|\S")
@@ -263,9 +263,9 @@ def _without_recurrences(tokens: list[Token]) -> list[Token]:
     return tokens
 
 
-def _next(small: str, at: int) -> list[Token]:
+def _next(folded: str, at: int) -> list[Token]:
     for shape in _shapes():
-        if match := shape.match(small, at):
+        if match := shape.match(folded, at):
             groups = {kind: word for kind, word in match.groupdict().items() if word}
             return [
                 Token(
@@ -276,13 +276,13 @@ def _next(small: str, at: int) -> list[Token]:
                 )
                 for kind, word in groups.items()
             ]
-    if match := _TIGHT.match(small, at):
+    if match := _TIGHT.match(folded, at):
         return [Token(TokenKind.DASH, 0, at, match.end())]
     vocabulary, words = _words()
-    if match := words.match(small, at):
+    if match := words.match(folded, at):
         kind, value = vocabulary[match[1]]
-        has_stop = kind in _ABBREVIATED and _SHORT.match(small, match.end())
+        has_stop = kind in _ABBREVIATED and _SHORT.match(folded, match.end())
         return [Token(kind, value, at, match.end() + bool(has_stop))]
-    match = _OTHER.match(small, at)
+    match = _OTHER.match(folded, at)
     end = match.end() if match else at + 1
-    return [Token(_PUNCTUATION.get(small[at:end], TokenKind.OTHER), 0, at, end)]
+    return [Token(_PUNCTUATION.get(folded[at:end], TokenKind.OTHER), 0, at, end)]

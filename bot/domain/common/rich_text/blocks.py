@@ -80,8 +80,8 @@ def tidy(blocks: Iterable[RichBlock]) -> RichDocument:
     are merged, items nest at most one level below the previous item, ordered items are
     numbered consecutively, and unsafe URLs become plain text.
     """
-    parted = (part for block in blocks for part in _split_paragraphs(block))
-    return tuple(_renumbered(block for block in parted if block.spans))
+    parts = (part for block in blocks for part in _split_paragraphs(block))
+    return tuple(_renumbered(block for block in parts if block.spans))
 
 
 def _split_paragraphs(block: RichBlock) -> Iterator[RichBlock]:
