@@ -158,8 +158,11 @@ def require_size(size: int, limit: int = MAX_BYTES, subject: str = "This file") 
     """
     if size > limit:
         megabytes = math.ceil(size / (_MEGA / 10)) / 10
-        message = f"{subject} is too large ({megabytes:g} MB). The limit is {limit / _MEGA:g} MB."
-        raise InvalidInputError({"file": f"{message} Please send it in parts."})
+        message = (
+            f"{subject} is too large ({megabytes:g} MB). The limit is "
+            f"{limit / _MEGA:g} MB. Please send it in parts."
+        )
+        raise InvalidInputError({"file": message})
 
 
 def _require_small(file: ZipFile) -> None:

@@ -109,11 +109,11 @@ def card(
     content: list[Content] = [
         truncate_list(pieces(_untitled(text), _PIECE), _SHOWN, more)
     ]
-    for feedback in record.corrections[:5] if may_write else ():
+    for item in record.corrections[:5] if may_write else ():
         content.append(
-            f":pencil: *Suggested correction:* {truncate(mrkdwn(feedback.text), _SHORT)}"
+            f":pencil: *Suggested correction:* {truncate(mrkdwn(item.text), _SHORT)}"
         )
-        content += row(button("Mark as resolved", SETTLE, feedback.id))
+        content += row(button("Mark as resolved", SETTLE, item.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
@@ -199,15 +199,13 @@ def correction(feedback: MinutesFeedback) -> Post:
 def versions(record: MinutesSource) -> Post:
     """List the versions, newest first, with restore buttons."""
     meeting, content = record.meeting, list[Content]()
-    for version in record.versions[::-1][:_VERSIONS]:
-        when = f", {long_date(version.made_at.date())}" if version.made_at else ""
-        reason = f": {mrkdwn(version.reason)}" if version.reason else ""
-        size = f"{len(version.body)} characters"
-        content += [
-            f"*Version {version.revision}*{when}{reason} ({size}, {version.sha256[:12]})"
-        ]
-        if record.approval is None and version.revision != record.revision:
-            content += [button("Restore", RESTORE, meeting.number, version.revision)]
+    for v in record.versions[::-1][:_VERSIONS]:
+        when = f", {long_date(v.made_at.date())}" if v.made_at else ""
+        reason = f": {mrkdwn(v.reason)}" if v.reason else ""
+        size = f"{len(v.body)} characters"
+        content += [f"*Version {v.revision}*{when}{reason} ({size}, {v.sha256[:12]})"]
+        if record.approval is None and v.revision != record.revision:
+            content += [button("Restore", RESTORE, meeting.number, v.revision)]
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 

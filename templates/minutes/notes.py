@@ -167,10 +167,10 @@ def saved(result: ImportedNotes) -> Post:
         text += " I'll let the owners know."
     rows = (
         section(
-            f"*{action.ref}* {truncate(mrkdwn(action.title), _TITLE)} has no owner yet.",
-            button("Assign", ASSIGN, result.sig_id, action.number),
+            f"*{item.ref}* {truncate(mrkdwn(item.title), _TITLE)} has no owner yet.",
+            button("Assign", ASSIGN, result.sig_id, item.number),
         )
-        for action in unowned[:_MOST_UNOWNED]
+        for item in unowned[:_MOST_UNOWNED]
     )
     return Post.of(text, rows, read)
 

@@ -60,7 +60,7 @@ def test_word_keeps_headings_lists_and_tables():
     )
 
 
-def test_word_leaves_out_hidden_and_deleted_text():
+def test_word_omits_hidden_and_deleted_text():
     document = docx.Document()
     document.styles["Emphasis"].font.hidden = True
     paragraph = document.add_paragraph("Seen")
@@ -73,7 +73,7 @@ def test_word_leaves_out_hidden_and_deleted_text():
     assert read_text("a.docx", saved(document)) == "Seen ins"
 
 
-def test_large_and_bold_lines_in_word_are_headings():
+def test_word_large_and_bold_lines_become_headings():
     document = docx.Document()
     document.add_paragraph().add_run("Night nurses").font.size = Pt(20)
     document.add_paragraph().add_run("Solution").bold = True
@@ -84,7 +84,7 @@ def test_large_and_bold_lines_in_word_are_headings():
     assert text == f"# Night nurses\n\n### Solution\n\n{PROSE}"
 
 
-def test_slides_come_in_order_without_hidden_slides_and_notes():
+def test_slides_omit_hidden_slides_and_notes():
     deck = pptx.Presentation()
     for title in ("Night nurses", "Hidden", "Results"):
         slide = deck.slides.add_slide(deck.slide_layouts[1])
@@ -99,7 +99,7 @@ def test_slides_come_in_order_without_hidden_slides_and_notes():
     assert text == "# Night nurses\n\n## Results\n\n- Fewer calls\n  - At night"
 
 
-def test_a_pdf_gets_its_paragraphs_back_without_headers_and_page_numbers():
+def test_pdf_paragraphs_are_rebuilt_without_headers_and_footers():
     source = (
         '#set page(header: [Example Hospital], numbering: "1 / 1")\n'
         f"= Night nurses\n{PROSE}\n\n{PROSE}\n#pagebreak()\n"
@@ -113,7 +113,7 @@ def test_a_pdf_gets_its_paragraphs_back_without_headers_and_page_numbers():
     )
 
 
-def test_a_ruled_table_in_a_pdf_keeps_its_rows_when_cells_wrap_or_are_empty():
+def test_pdf_table_keeps_rows_with_wrapped_or_empty_cells():
     cells = f"[1], [{PROSE}], [Ada], [May], [2], [Book a room], [], [June]"
 
     text = read_text("a", pdf(f"#table(columns: (1cm, 6cm, 2cm, 2cm), {cells})"))
@@ -121,12 +121,12 @@ def test_a_ruled_table_in_a_pdf_keeps_its_rows_when_cells_wrap_or_are_empty():
     assert text == f"| 1 | {PROSE} | Ada | May |\n| 2 | Book a room |  | June |"
 
 
-def test_a_pdf_that_opens_without_a_password_is_read():
+def test_pdf_with_empty_password_is_read():
     assert read_text("a.pdf", protected("")) == PROSE
 
 
 @pytest.mark.parametrize("is_html", [False, True])
-def test_an_email_is_its_subject_and_body(is_html):
+def test_email_yields_subject_and_body(is_html):
     message = EmailMessage()
     message["Subject"] = "Nachtpflege für Heime"
     body = "Grüße (https://example.org)\n\n- Eins\n- Zwei"
@@ -143,14 +143,14 @@ def test_an_email_is_its_subject_and_body(is_html):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
-def test_text_comes_back_as_written(encoding):
+def test_plain_text_is_unchanged(encoding):
     text = "From: Ada\nSubject: Grüße\n\n# Größere Häuser\tfür Ältere"
 
     assert read_text("a.docx", text.replace("\n", "\r\n").encode(encoding)) == text
 
 
 @pytest.mark.parametrize(
-    ("make", "sentence"),
+    ("make", "message"),
     [
         (lambda: b" \n", "no text in this file"),
         (lambda: saved(docx.Document()), "no text in this file"),
@@ -167,8 +167,8 @@ def test_text_comes_back_as_written(encoding):
         (lambda: b"\x89PNG", "an image"),
     ],
 )
-def test_what_cannot_be_read_gets_a_reason(make, sentence):
-    with pytest.raises(InvalidInputError, match=sentence) as raised:
+def test_unreadable_file_raises_with_reason(make, message):
+    with pytest.raises(InvalidInputError, match=message) as raised:
         read_text("a.docx", make())
 
     assert set(raised.value.fields) == {"file"}

@@ -1,4 +1,4 @@
-"""A short run of the fuzzer, and what its long runs found."""
+"""A short fuzzer run, and regression tests for the findings of long runs."""
 
 from contextlib import closing
 
@@ -19,24 +19,24 @@ QUADRATIC = [("markdown", "€", "\u00a0" * 500_000)]
 
 
 @pytest.fixture(scope="module")
-def small():
+def small_sandbox():
     with closing(Sandbox(megabytes=500)) as sandbox:
         yield sandbox
 
 
 @pytest.mark.parametrize("name", TARGETS)
-def test_a_damaged_sample_is_read_or_refused_with_a_sentence(name):
-    seeds = range(3 if name == "word-return" else 20)  # that one is slow
+def test_damaged_sample_is_read_or_rejected_cleanly(name):
+    seeds = range(3 if name == "word-return" else 20)  # this target is slow
 
-    found = {seed: run(fuzz_cases.crash_of_seed, name, seed) for seed in seeds}
+    crashes = {seed: run(fuzz_cases.crash_of_seed, name, seed) for seed in seeds}
 
-    assert found == dict.fromkeys(found)
+    assert crashes == dict.fromkeys(crashes)
 
 
 @pytest.mark.parametrize(
-    ("name", "old", "new"), CRASHES + QUADRATIC, ids=lambda each: ascii(each[:20])
+    ("name", "old", "new"), CRASHES + QUADRATIC, ids=lambda value: ascii(value[:20])
 )
-def test_a_finding_stays_fixed(name, old, new):
+def test_fuzzer_finding_does_not_crash(name, old, new):
     sample = target(name).sample
     assert old in sample
 
@@ -51,5 +51,5 @@ def test_a_finding_stays_fixed(name, old, new):
         ("empty-lines.csv", ContentKind.TABLE),
     ],
 )
-def test_small_files_that_cost_too_much_now_fit_in_half_the_memory(small, name, kind):
-    assert small.run(classify, name, FILES[name]()).kind is kind
+def test_costly_file_fits_in_half_the_memory_limit(small_sandbox, name, kind):
+    assert small_sandbox.run(classify, name, FILES[name]()).kind is kind

@@ -28,7 +28,9 @@ ANSWERS = {
 
 @pytest.fixture
 def slack():
-    routes = [Route(f"/{name}/{{rest:path}}", say) for name, say in ANSWERS.items()]
+    routes = [
+        Route(f"/{name}/{{rest:path}}", respond) for name, respond in ANSWERS.items()
+    ]
     with Playground(extra_routes=routes) as playground:
         playground.workspace.add_user(id="U1", name="member")
         yield playground
@@ -45,61 +47,63 @@ def a_file(slack, data=b"## Title", *, under=""):
     return file.id
 
 
-def test_a_file_comes_with_its_name_and_owner(slack, client):
-    found = slack_files.fetch(client, a_file(slack))
+def test_fetch_returns_name_owner_and_data(slack, client):
+    file = slack_files.fetch(client, a_file(slack))
 
-    assert (found.name, found.user, found.data) == ("form.md", "U1", b"## Title")
+    assert (file.name, file.user, file.data) == ("form.md", "U1", b"## Title")
 
 
 @pytest.mark.parametrize(
-    ("under", "words"),
+    ("under", "message"),
     [
         ("/sign-in", "I don't have permission to read files here."),
         ("/forbidden", "I don't have permission to read files here."),
         ("/broken", "I couldn't download the file from Slack."),
     ],
 )
-def test_what_slack_does_not_give_is_said(slack, client, under, words):
-    with pytest.raises(UnavailableError, match=words):
+def test_failed_download_is_reported(slack, client, under, message):
+    with pytest.raises(UnavailableError, match=message):
         slack_files.fetch(client, a_file(slack, under=under))
 
 
-def test_a_redirect_within_slack_is_followed_with_the_token(slack, client):
-    found = slack_files.fetch(client, a_file(slack, under="/moved"))
+def test_redirect_within_slack_is_followed(slack, client):
+    file = slack_files.fetch(client, a_file(slack, under="/moved"))
 
-    assert found.data == b"## Title"
+    assert file.data == b"## Title"
 
 
-def test_a_redirect_to_another_host_is_not_followed():
-    asked = []
-    note = Route("/elsewhere", lambda request: asked.append(request) or Response())
-    with Playground(extra_routes=[note]) as other:
-        away = RedirectResponse(f"{other.url}/elsewhere")
-        with Playground(extra_routes=[Route("/a/{_:path}", lambda _: away)]) as slack:
+def test_redirect_to_other_host_is_not_followed():
+    requests = []
+    spy = Route("/elsewhere", lambda request: requests.append(request) or Response())
+    with Playground(extra_routes=[spy]) as other:
+        redirect = RedirectResponse(f"{other.url}/elsewhere")
+        with Playground(
+            extra_routes=[Route("/a/{_:path}", lambda _: redirect)]
+        ) as slack:
             slack.workspace.add_user(id="U1")
             client = WebClient(slack.bot_token, base_url=slack.api_url)
 
             with pytest.raises(UnavailableError):
                 slack_files.fetch(client, a_file(slack, under="/a"))
 
-    assert asked == []
+    assert requests == []
 
 
-def test_many_files_are_uploaded_ten_at_a_time(slack, client):
-    parcel = slack_files.FileUpload(client, "U1")
-    parcel.open(sentence("Making them"))
+def test_files_are_uploaded_in_batches_of_ten(slack, client):
+    uploader = slack_files.FileUpload(client, "U1")
+    uploader.open(sentence("Making them"))
     files = [
         OutgoingFile(name=f"{at}.csv", title="A", content=b"x", description="A table.")
         for at in range(21)
     ]
 
-    assert parcel.upload(files, comment="Here") is UploadOutcome.DONE
+    assert uploader.upload(files, comment="Here") is UploadOutcome.DONE
 
     _, *shared = slack.person("U1").direct_messages()
-    assert [(len(e.files), e.text) for e in shared] == [(10, "Here"), (10, ""), (1, "")]
+    assert [(len(m.files), m.text) for m in shared] == [(10, "Here"), (10, ""), (1, "")]
 
 
-def test_a_file_that_is_larger_than_it_says_is_not_read_to_its_end(slack, client):
+def test_download_stops_at_size_limit(slack, client):
     with pytest.raises(InvalidInputError, match="This file is 200 kB"):
         slack_files.fetch(client, a_file(slack, under="/huge"))
 
@@ -115,7 +119,7 @@ def test_a_file_that_is_larger_than_it_says_is_not_read_to_its_end(slack, client
         "",
     ],
 )
-def test_the_token_goes_to_nobody_else(slack, client, address):
+def test_token_is_not_sent_outside_slack(slack, client, address):
     file_id = a_file(slack)
     slack.workspace.files[file_id].base_url = address
 
@@ -127,26 +131,26 @@ def test_the_token_goes_to_nobody_else(slack, client, address):
     "address",
     ["https://files.slack.com/x", "https://a.slack-gov.com/x", "https://slack.com/x"],
 )
-def test_slacks_own_hosts_are_known(client, address):
+def test_slack_hosts_are_recognised(client, address):
     assert slack_files._is_slack_url(client, address)
 
 
-def test_a_slack_that_cannot_be_reached_is_said(client):
+def test_unreachable_slack_is_reported(client):
     client.base_url = "http://127.0.0.1:9/api/"
 
     with pytest.raises(ConvenorError, match="couldn't download the file"):
         slack_files.fetch(client, "F1")
 
 
-def test_a_parcel_shows_how_far_it_is(slack, client):
-    parcel = slack_files.FileUpload(client, "U1")
+def test_upload_updates_progress_message(slack, client):
+    uploader = slack_files.FileUpload(client, "U1")
     file = OutgoingFile(name="a.csv", title="A", content=b"x", description="A table.")
 
-    assert parcel.open(sentence("Making it"))
-    upload = parcel.upload([file])
-    parcel.show(sentence("There"))
+    assert uploader.open(sentence("Making it"))
+    outcome = uploader.upload([file])
+    uploader.show(sentence("There"))
 
-    assert upload is UploadOutcome.DONE
+    assert outcome is UploadOutcome.DONE
     texts = [message.text for message in slack.person("U1").direct_messages()]
     assert texts == ["There", ""]
 
@@ -160,7 +164,7 @@ def test_a_parcel_shows_how_far_it_is(slack, client):
         ("internal_error", UploadOutcome.UNCERTAIN),
     ],
 )
-def test_a_refused_upload_is_not_called_uncertain(slack, client, error, expected):
+def test_rejected_upload_is_not_uncertain(slack, client, error, expected):
     slack.faults.refuse(error, method="files.getUploadURLExternal")
     file = OutgoingFile(name="a.csv", title="A", content=b"x", description="A table.")
 

@@ -51,7 +51,7 @@ def clock():
 def the_file():
     """Return the sample group with the five clusters in place of the merged one."""
     value = json.loads(json.dumps(the_corpus()).replace('"cl-dk"', '"welfare-tech"'))
-    (model,) = (each for each in value["clusters"] if each["id"] == "welfare-tech")
+    (model,) = (c for c in value["clusters"] if c["id"] == "welfare-tech")
     value["clusters"].remove(model)
     for key, (name, _) in CLUSTERS.items():
         value["clusters"].append(model | {"id": key, "name": name})
@@ -79,7 +79,7 @@ def the_file():
 
 def _give_work(actions):
     """Add two open actions, each owned by one cluster and supported by another."""
-    owned = [each for each in actions if each["owner"] == "welfare-tech"]
+    owned = [a for a in actions if a["owner"] == "welfare-tech"]
     first, second = owned[0], owned[-1]
     assert first["status"] == "done", "what is done stays where it is"
     second |= {"owner": "mtic", "co_owners": ["biopeople", "cl-fr"]}
@@ -98,12 +98,12 @@ def _fill(database):
     with database.begin() as session:
         sig = sigs.bind(session, report.sig.id, team_id=TEAM, channel_id=CHANNEL)
         person = member_rows.add_person(session, Person(team_id=TEAM, user_id=CHAIR))
-        place = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
-        member_rows.set_membership(session, place)
-        for each in clusters.clusters(session, sig.id):
-            if each.key in CLUSTERS:
-                _, city = CLUSTERS[each.key]
-                clusters.update_cluster(session, sig.id, replace(each, city=city))
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
+        member_rows.set_membership(session, membership)
+        for cluster in clusters.clusters(session, sig.id):
+            if cluster.key in CLUSTERS:
+                _, city = CLUSTERS[cluster.key]
+                clusters.update_cluster(session, sig.id, replace(cluster, city=city))
 
 
 def chair(database):
@@ -114,14 +114,14 @@ def chair(database):
 def ids(database, sig_id):
     """Return the group's cluster ids by key."""
     with database.read() as session:
-        return {each.key: each.id for each in clusters.clusters(session, sig_id)}
+        return {c.key: c.id for c in clusters.clusters(session, sig_id)}
 
 
-def the_plan(database, who, **changes):
-    known = ids(database, who.sig.id)
+def the_plan(database, caller, **changes):
+    by_key = ids(database, caller.sig.id)
     values = {
         "kind": SuccessionKind.MERGER,
-        "predecessors": tuple(known[key] for key in CLUSTERS),
+        "predecessors": tuple(by_key[key] for key in CLUSTERS),
         "new": (SUCCESSOR,),
         "effective_on": date(2021, 1, 1),
         "note": "As announced.",
@@ -129,12 +129,12 @@ def the_plan(database, who, **changes):
     return SuccessionPlan(**values | changes)
 
 
-def merge(database, who, nonce="nonce", **changes):
+def merge(database, caller, nonce="nonce", **changes):
     """Preview and confirm the merger, and return it."""
-    plan = the_plan(database, who, **changes)
-    shown = mergers.preview(database, clock, caller=who, plan=plan)
+    plan = the_plan(database, caller, **changes)
+    preview = mergers.preview(database, clock, caller=caller, plan=plan)
     return mergers.commit(
-        database, clock, caller=who, plan=plan, nonce=nonce, digest=shown.digest
+        database, clock, caller=caller, plan=plan, nonce=nonce, digest=preview.digest
     )
 
 
@@ -143,41 +143,43 @@ def paper(database, sig_id):
     return build_draft(snapshot_for_operator(database, sig_id), as_of=AS_OF)
 
 
-def known(database, who):
+def known(database, caller):
     with database.read() as session:
-        found = clusters.clusters(session, who.sig.id)
-    return {each.key: each for each in found}
+        stored = clusters.clusters(session, caller.sig.id)
+    return {c.key: c for c in stored}
 
 
-def votes(database, who):
+def votes(database, caller):
     """Return the keys of the clusters that have a vote."""
-    by_id = {cluster_id: key for key, cluster_id in ids(database, who.sig.id).items()}
+    by_id = {
+        cluster_id: key for key, cluster_id in ids(database, caller.sig.id).items()
+    }
     with database.read() as session:
         return {
-            by_id[each]
-            for each in representatives(member_rows.roster(session, who.sig.id))
+            by_id[id_]
+            for id_ in representatives(member_rows.roster(session, caller.sig.id))
         }
 
 
-def action(database, who, key):
+def action(database, caller, key):
     with database.read() as session:
-        found = actions.all_actions(session, who.sig.id)
-    return next(each for each in found if each.key == key)
+        items = actions.all_actions(session, caller.sig.id)
+    return next(a for a in items if a.key == key)
 
 
-def everything(database, who, folder):
+def everything(database, caller, folder):
     """Return the group's export and its paper, i.e. all user-visible state."""
-    value = give(database, folder, sig_id=who.sig.id)
+    value = give(database, folder, sig_id=caller.sig.id)
     with database.read() as session:
-        profiles = clusters.clusters(session, who.sig.id)
-    unversioned = [replace(each, version=0) for each in profiles]
-    return value, unversioned, paper(database, who.sig.id).markdown
+        profiles = clusters.clusters(session, caller.sig.id)
+    unversioned = [replace(c, version=0) for c in profiles]
+    return value, unversioned, paper(database, caller.sig.id).markdown
 
 
-def undo(database, who, made):
-    return mergers.undo(database, clock, caller=who, succession_id=made.id)
+def undo(database, caller, merger):
+    return mergers.undo(database, clock, caller=caller, succession_id=merger.id)
 
 
-def new_id(database, who):
+def new_id(database, caller):
     """Return the id of the merged cluster."""
-    return ids(database, who.sig.id)["danish-life-science-cluster"]
+    return ids(database, caller.sig.id)["danish-life-science-cluster"]

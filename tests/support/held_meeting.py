@@ -90,8 +90,8 @@ def _fill(database, *, meeting):
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
         first, second = two_more_clusters(session, sig.id)
     people = {
-        name: a_caller(database, sig, role, f"U{name.upper()}", **place)
-        for name, role, place in (
+        name: a_caller(database, sig, role, f"U{name.upper()}", **extra)
+        for name, role, extra in (
             ("chair", Role.CHAIR, {}),
             ("editor", Role.EDITOR, {"cluster_id": first}),
             ("member", Role.MEMBER, {"cluster_id": first}),

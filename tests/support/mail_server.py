@@ -50,13 +50,14 @@ class Postbox:
     def read(self):
         policy = email.policy.default
         return [
-            email.message_from_bytes(each.content, policy=policy) for each in self.mails
+            email.message_from_bytes(envelope.content, policy=policy)
+            for envelope in self.mails
         ]
 
 
 def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as found:
-        return found.getsockname()[1]
+    with socket.create_server(("127.0.0.1", 0)) as sock:
+        return sock.getsockname()[1]
 
 
 NOWHERE = MailServer(host="127.0.0.1", port=free_port(), is_implicit=False)
@@ -71,14 +72,14 @@ def rows(database):
 
 
 def calendar_of(mail):
-    (part,) = [each for each in mail.walk() if each.get_content_subtype() == "calendar"]
+    (part,) = [p for p in mail.walk() if p.get_content_subtype() == "calendar"]
     return part
 
 
-def hang_up(server, callers):
+def hang_up(server, peers):
     """Close every connection immediately, and count them."""
     with suppress(OSError):
         while True:
             connection, _ = server.accept()
-            callers.append(connection.getpeername())
+            peers.append(connection.getpeername())
             connection.close()

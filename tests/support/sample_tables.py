@@ -21,50 +21,50 @@ def examples(name):
 
 
 def bytes_of(document):
-    made = io.BytesIO()
-    document.save(made)
-    return made.getvalue()
+    buffer = io.BytesIO()
+    document.save(buffer)
+    return buffer.getvalue()
 
 
 def workbook(rows):
     book = openpyxl.Workbook()
     for row in rows:
-        book.active.append([each or None for each in row])
+        book.active.append([cell or None for cell in row])
     return book
 
 
-def saved(rows, way):
-    if way == "xlsx":
+def saved(rows, fmt):
+    if fmt == "xlsx":
         return bytes_of(workbook(rows))
-    if way == "docx":
+    if fmt == "docx":
         document = docx.Document()
         table = document.add_table(len(rows), max(map(len, rows)))
         for line, row in zip(table.rows, rows, strict=True):
             for cell, text in zip(line.cells, row, strict=False):
                 cell.text = text
         return bytes_of(document)
-    if way == "markdown":
-        lined = [rows[0], ["---"] * len(rows[0]), *rows[1:]]
-        return "\n".join(f"| {' | '.join(row)} |" for row in lined).encode()
-    sign, page = re.fullmatch(r"[a-z]+([;,]?) ?(.*)", way).groups()
+    if fmt == "markdown":
+        lines = [rows[0], ["---"] * len(rows[0]), *rows[1:]]
+        return "\n".join(f"| {' | '.join(row)} |" for row in lines).encode()
+    delimiter, page = re.fullmatch(r"[a-z]+([;,]?) ?(.*)", fmt).groups()
     text = io.StringIO()
-    csv.writer(text, delimiter=sign or "\t").writerows(rows)
+    csv.writer(text, delimiter=delimiter or "\t").writerows(rows)
     return text.getvalue().encode(page or "utf-8")
 
 
 def tables_of(data):
-    return [each for sheet in workbooks.sheets(data) for each in tables_in(sheet, {})]
+    return [table for sheet in workbooks.sheets(data) for table in tables_in(sheet, {})]
 
 
 def read(example):
     """Return the detected kind, fields and titles."""
     data = saved(example["rows"], example["saved_as"])
-    if not workbooks.is_table(data) or not (found := tables_of(data)):
+    if not workbooks.is_table(data) or not (tables := tables_of(data)):
         return None, [None] * len(example["columns"]), []
-    table = found[0]
+    table = tables[0]
     first = next(iter(FIELDS[table.kind]))
     margin = min(
         row.index(next(filter(None, row))) for row in example["rows"] if any(row)
     )
-    fields = [None] * margin + [each.field or None for each in table.columns]
+    fields = [None] * margin + [col.field or None for col in table.columns]
     return table.kind, fields, table.column(first)

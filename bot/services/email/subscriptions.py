@@ -54,7 +54,7 @@ def invite(work: UserUnitOfWork, *, typed: FormValues) -> None:
     """Invite someone without Slack to represent a cluster; one person per address."""
     session, sig_id, form = work.session, work.sig.id, FormReader(typed)
     sigs.lock(session, sig_id)
-    cluster_ids = {each.key: each.id for each in work.active_clusters()}
+    cluster_ids = {c.key: c.id for c in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""
     if form.raw("cluster") not in cluster_ids:
         form.add_error("cluster", "Please select one of the group's clusters.")

@@ -14,13 +14,13 @@ from support.mail_server import FROM, Postbox, free_port
 
 
 @pytest.fixture
-def postbox():
+def smtp():
     return Postbox()
 
 
 @pytest.fixture
-def server(postbox):
-    controller = Controller(postbox, hostname="127.0.0.1", port=free_port())
+def server(smtp):
+    controller = Controller(smtp, hostname="127.0.0.1", port=free_port())
     controller.start()
     yield MailServer(host="127.0.0.1", port=controller.port, is_implicit=False)
     controller.stop()
@@ -45,24 +45,24 @@ def group(sqlite_database, clock):
 
 
 @pytest.fixture
-def start(slack, sqlite_database, clock):
-    """Create an email worker, with or without a mail server."""
+def make_worker(slack, sqlite_database, clock):
+    """Return a factory for delivery workers, with or without a mail server."""
     client = WebClient(slack.bot_token, base_url=slack.api_url, retry_handlers=[])
 
     def run(server, context=None):
-        carrier = EmailSender(
+        sender = EmailSender(
             db=sqlite_database,
             clock=clock,
             server=server,
             mail_from=FROM,
             context=context,
         )
-        carriers = {calendars.MAIL: carrier, calendars.FILE: lambda _: None}
-        return a_worker(sqlite_database, clock, client, carriers)
+        senders = {calendars.MAIL: sender, calendars.FILE: lambda _: None}
+        return a_worker(sqlite_database, clock, client, senders)
 
     return run
 
 
 @pytest.fixture
-def worker(start, server):
-    return start(server)
+def worker(make_worker, server):
+    return make_worker(server)

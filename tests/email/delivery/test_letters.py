@@ -1,4 +1,4 @@
-"""Email invitations, as calendar clients and people read them."""
+"""Content and recipients of email invitations."""
 
 import pytest
 
@@ -10,18 +10,16 @@ from support.groups import remove_membership
 from support.mail_server import FROM, calendar_of, rows
 
 
-def test_a_guest_without_slack_gets_words_and_a_part_for_calendars(
-    group, worker, postbox
-):
+def test_invitation_has_text_and_calendar_parts(group, worker, smtp):
     group.guest()
     meeting = group.schedule(title="Grüße, 健康 & <b>Ω</b>")
 
     worker.deliver_due()
     worker.deliver_due()
 
-    (mail,) = postbox.read()
-    assert postbox.mails[0].rcpt_tos == ["guest@example.eu"]
-    assert postbox.mails[0].mail_from == FROM
+    (mail,) = smtp.read()
+    assert smtp.mails[0].rcpt_tos == ["guest@example.eu"]
+    assert smtp.mails[0].mail_from == FROM
     assert mail["From"] == "Digital health <group@example.eu>"
     assert mail["To"] == "guest@example.eu"
     assert mail["Subject"] == (
@@ -30,8 +28,8 @@ def test_a_guest_without_slack_gets_words_and_a_part_for_calendars(
     assert mail["Auto-Submitted"] == "auto-generated"
     assert mail["Message-ID"].endswith("@example.eu>")
     assert mail.get_content_type() == "multipart/alternative"
-    words, part = mail.iter_parts()
-    assert "Join: https://meet.example.eu/room" in words.get_content()
+    body, part = mail.iter_parts()
+    assert "Join: https://meet.example.eu/room" in body.get_content()
     assert part.get_content_type() == "text/calendar"
     assert part["Content-Type"].params["method"] == "REQUEST"
     data = part.get_payload(decode=True)
@@ -42,9 +40,7 @@ def test_a_guest_without_slack_gets_words_and_a_part_for_calendars(
     assert rows(group.database) == [(MessageState.SENT, None)]
 
 
-def test_a_move_and_a_cancellation_come_with_the_same_uid(
-    group, worker, postbox, clock
-):
+def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
     group.guest()
     meeting = group.schedule()
     worker.deliver_due()
@@ -56,13 +52,13 @@ def test_a_move_and_a_cancellation_come_with_the_same_uid(
     worker.deliver_due()
 
     client = Client()
-    mails = postbox.read()
-    shown = []
+    mails = smtp.read()
+    event_counts = []
     for mail in mails:
         client.take(calendar_of(mail).get_payload(decode=True))
-        shown.append(len(client.shown))
+        event_counts.append(len(client.shown))
 
-    assert shown == [1, 1, 0]
+    assert event_counts == [1, 1, 0]
     assert len(client.entries) == 1
     subjects = [mail["Subject"].strip().partition(":")[0] for mail in mails]
     assert subjects == ["Invitation", "Updated", "Cancelled"]
@@ -70,14 +66,14 @@ def test_a_move_and_a_cancellation_come_with_the_same_uid(
     assert len({mail["Message-ID"] for mail in mails}) == 3
 
 
-def test_nobody_hears_of_the_end_of_what_they_never_heard_of(group, worker, postbox):
+def test_meeting_cancelled_before_delivery_sends_nothing(group, worker, smtp):
     group.guest()
     meeting = group.schedule()
     group.cancel(meeting)
 
     worker.deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
     assert [state for state, _ in rows(group.database)] == [
         MessageState.CANCELLED,
         MessageState.CANCELLED,
@@ -85,23 +81,23 @@ def test_nobody_hears_of_the_end_of_what_they_never_heard_of(group, worker, post
 
 
 @pytest.mark.parametrize(
-    "place",
+    "terms",
     [
         pytest.param({"meetings": (99,)}, id="invited to another meeting"),
         pytest.param({"expires_on": Clock().moment.date()}, id="over the day after"),
     ],
 )
-def test_who_may_not_come_hears_nothing(group, worker, postbox, clock, place):
-    group.guest(**place)
+def test_guest_without_access_gets_no_email(group, worker, smtp, clock, terms):
+    group.guest(**terms)
     clock.later(days=1)
 
     group.schedule()
     worker.deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
 
 
-def test_who_left_the_group_hears_nothing(group, worker, postbox):
+def test_removed_guest_gets_no_email(group, worker, smtp):
     person = group.guest()
     group.schedule()
     with group.database.begin() as session:
@@ -109,21 +105,21 @@ def test_who_left_the_group_hears_nothing(group, worker, postbox):
 
     worker.deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
     assert rows(group.database)[0][0] is MessageState.CANCELLED
 
 
-def test_without_a_mail_server_there_are_no_e_mails(group, start):
+def test_email_is_cancelled_without_mail_server(group, make_worker):
     group.guest()
     group.schedule()
 
-    start(None).deliver_due()
+    make_worker(None).deliver_due()
 
     assert rows(group.database)[0][0] is MessageState.CANCELLED
 
 
 @pytest.mark.parametrize(
-    "nasty",
+    "hostile",
     [
         "x\r\nBcc: everybody@example.eu",
         "x\nSubject: other\n\nbody",
@@ -133,16 +129,16 @@ def test_without_a_mail_server_there_are_no_e_mails(group, start):
         "界" * 3000,
     ],
 )
-def test_nothing_typed_becomes_a_header(group, worker, postbox, nasty):
+def test_user_input_cannot_inject_headers(group, worker, smtp, hostile):
     group.guest()
-    group.schedule(title=nasty, place=nasty, join_url="https://a.eu/" + nasty)
+    group.schedule(title=hostile, place=hostile, join_url="https://a.eu/" + hostile)
 
     worker.deliver_due()
 
-    (mail,) = postbox.read()
+    (mail,) = smtp.read()
     assert sorted(mail.keys()) == [
         *("Auto-Submitted", "Content-Type", "Date", "From", "MIME-Version"),
         *("Message-ID", "Subject", "To"),
     ]
-    assert postbox.mails[0].rcpt_tos == ["guest@example.eu"]
+    assert smtp.mails[0].rcpt_tos == ["guest@example.eu"]
     assert instants(calendar_of(mail).get_payload(decode=True))

@@ -21,67 +21,67 @@ from support.calendar_group import in_days
 from support.mail_server import NOWHERE, free_port, hang_up, rows
 from support.paths import DATA
 
-# A certificate for localhost, made for these tests; nothing else trusts it.
+# A test-only certificate for localhost.
 PEM = DATA / "mail_server.pem"
 
 
-def test_a_server_that_is_not_there_is_tried_again(
-    group, start, server, postbox, clock
-):
+def test_unreachable_server_is_retried(group, make_worker, server, smtp, clock):
     group.guest()
     group.schedule()
-    start(NOWHERE).deliver_due()
+    make_worker(NOWHERE).deliver_due()
     assert rows(group.database) == [(MessageState.PENDING, None)]
     clock.later(minutes=6)
 
-    start(server).deliver_due()
+    make_worker(server).deliver_due()
 
-    assert len(postbox.mails) == 1
+    assert len(smtp.mails) == 1
     assert rows(group.database) == [(MessageState.SENT, None)]
 
 
-def test_a_server_that_does_not_answer_is_asked_once_for_all(group, start):
+def test_unresponsive_server_is_tried_once_per_batch(group, make_worker):
     for number in range(3):
         group.guest(f"guest{number}@example.eu")
     group.schedule()
-    callers = []
+    connections = []
     with socket.create_server(("127.0.0.1", 0)) as silent, ThreadPoolExecutor() as pool:
         port = silent.getsockname()[1]
-        pool.submit(hang_up, silent, callers)
+        pool.submit(hang_up, silent, connections)
 
-        start(MailServer(host="127.0.0.1", port=port, is_implicit=False)).deliver_due()
+        make_worker(
+            MailServer(host="127.0.0.1", port=port, is_implicit=False)
+        ).deliver_due()
         silent.shutdown(socket.SHUT_RDWR)
 
-    assert len(callers) == 1
+    assert len(connections) == 1
     assert [state for state, _ in rows(group.database)] == [MessageState.PENDING] * 3
 
 
-@pytest.mark.parametrize("where", ["answers", "at_recipient"])
-def test_a_busy_server_is_tried_again(group, worker, postbox, clock, where):
+@pytest.mark.parametrize("stage", ["answers", "at_recipient"])
+def test_temporary_failure_is_retried(group, worker, smtp, clock, stage):
     group.guest()
     group.schedule()
-    getattr(postbox, where).append("451 try later")
+    getattr(smtp, stage).append("451 try later")
     worker.deliver_due()
     assert rows(group.database) == [(MessageState.PENDING, None)]
     clock.later(minutes=6)
 
     worker.deliver_due()
 
-    assert len(postbox.mails) == 1
+    assert len(smtp.mails) == 1
 
 
-def test_a_server_may_take_its_time(group, worker, postbox):
+def test_slow_server_does_not_time_out(group, worker, smtp):
     group.guest()
     group.schedule()
-    postbox.seconds = 6
+    smtp.seconds = 6
 
     worker.deliver_due()
 
     assert rows(group.database) == [(MessageState.SENT, None)]
 
 
-def wait_for_next_try(group, clock):
-    """Put the clock forward to when the e-mail is tried again, if it is."""
+def advance_to_retry(group, clock):
+    """Advance the clock to the email's next retry, if there is one."""
     with group.database.read() as session:
         query = select(OutboxRow.retry_at).where(
             OutboxRow.kind == MessageKind.MEETING_MAIL.value,
@@ -90,38 +90,36 @@ def wait_for_next_try(group, clock):
         clock.moment = session.exec(query).first() or clock.moment
 
 
-def test_a_server_that_is_never_ready_is_asked_for_days_and_told_of_once(
-    group, worker, postbox, slack, clock
+def test_retries_back_off_for_days_then_notify_chair_once(
+    group, worker, smtp, slack, clock
 ):
     group.guest()
     group.schedule()
-    postbox.at_recipient += ["450 come back later"] * 1000
-    tried = []
+    smtp.at_recipient += ["450 come back later"] * 1000
+    attempts = []
     before = len(slack.person("UCHAIR").direct_messages())
     while rows(group.database)[0][0] is MessageState.PENDING:
-        tried.append(clock())
+        attempts.append(clock())
         worker.deliver_due()
-        wait_for_next_try(group, clock)
+        advance_to_retry(group, clock)
     worker.deliver_due()
-    assert len(tried) == 1000 - len(postbox.at_recipient)
+    assert len(attempts) == 1000 - len(smtp.at_recipient)
 
-    pauses = [(b - a).total_seconds() // 60 for a, b in pairwise(tried)]
+    pauses = [(b - a).total_seconds() // 60 for a, b in pairwise(attempts)]
     assert pauses[:5] == [5, 15, 45, 135, 135]
-    assert timedelta(days=4) < tried[-1] - tried[0] < timedelta(days=5)
+    assert timedelta(days=4) < attempts[-1] - attempts[0] < timedelta(days=5)
     assert rows(group.database)[0][0] is MessageState.FAILED
-    (told,) = slack.person("UCHAIR").direct_messages()[before:]
-    assert "didn't accept it after several attempts" in told.text
+    (notice,) = slack.person("UCHAIR").direct_messages()[before:]
+    assert "didn't accept it after several attempts" in notice.text
 
 
-def test_an_invitation_is_given_up_before_its_meeting_begins(
-    group, worker, postbox, clock
-):
+def test_retries_stop_before_meeting_starts(group, worker, smtp, clock):
     group.guest()
     meeting = group.schedule(in_days(1))
-    postbox.answers += ["451 come back later"] * 1000
+    smtp.answers += ["451 come back later"] * 1000
     while rows(group.database)[0][0] is MessageState.PENDING:
         worker.deliver_due()
-        wait_for_next_try(group, clock)
+        advance_to_retry(group, clock)
 
     assert rows(group.database)[0][0] is MessageState.FAILED
     assert timedelta() < meeting.starts_at - clock() <= timedelta(minutes=5)
@@ -134,66 +132,66 @@ def test_an_invitation_is_given_up_before_its_meeting_begins(
         ("at_recipient", "the mail server rejected this address (550)"),
     ],
 )
-def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, refusal):
-    where, why = refusal
-    group.guest()
-    group.schedule()
-    getattr(postbox, where).append("550 no such mailbox")
-
-    worker.deliver_due()
-    worker.deliver_due()
-
-    assert postbox.mails == []
-    assert rows(group.database) == [(MessageState.FAILED, why)]
-    told = slack.person("UCHAIR").direct_messages()[-1].text
-    assert f"to a guest by email couldn't be delivered: {why}." in told
-    assert "/meeting guests" in told
-
-
-def test_an_e_mail_whose_answer_is_lost_is_not_sent_twice(
-    group, worker, postbox, clock
+def test_permanent_failure_is_reported_and_not_retried(
+    group, worker, smtp, slack, refusal
 ):
+    stage, reason = refusal
     group.guest()
     group.schedule()
-    postbox.hangs_up = True
+    getattr(smtp, stage).append("550 no such mailbox")
+
     worker.deliver_due()
-    postbox.hangs_up = False
+    worker.deliver_due()
+
+    assert smtp.mails == []
+    assert rows(group.database) == [(MessageState.FAILED, reason)]
+    notice = slack.person("UCHAIR").direct_messages()[-1].text
+    assert f"to a guest by email couldn't be delivered: {reason}." in notice
+    assert "/meeting guests" in notice
+
+
+def test_email_is_not_resent_after_lost_reply(group, worker, smtp, clock):
+    group.guest()
+    group.schedule()
+    smtp.hangs_up = True
+    worker.deliver_due()
+    smtp.hangs_up = False
     clock.later(minutes=10)
 
     worker.deliver_due()
 
-    assert len(postbox.mails) == 1
+    assert len(smtp.mails) == 1
     ((state, reason),) = rows(group.database)
     assert state is MessageState.FAILED
     assert reason == "I couldn't confirm whether the email was sent"
 
 
-def test_a_worker_that_died_over_an_e_mail_does_not_send_it_twice(
-    group, start, server, postbox, clock
+def test_email_is_not_resent_after_worker_crash(
+    group, make_worker, server, smtp, clock
 ):
     group.guest()
     group.schedule()
-    worker = start(server)
-    while (message := worker._claim()) is not None:  # and then it dies
+    worker = make_worker(server)
+    while (message := worker._claim()) is not None:  # the worker crashes after claiming
         last = message
     assert last is not None
     clock.later(minutes=2)
 
-    start(server).deliver_due()
+    make_worker(server).deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
     assert rows(group.database)[0][0] is MessageState.FAILED
 
 
-def test_the_password_is_used_and_never_printed(group, start, postbox):
-    seen = []
+def test_password_is_used_but_hidden_from_repr(group, make_worker, smtp):
+    logins = []
 
     def check(server, session, envelope, mechanism, data):
-        seen.append((data.login, data.password))
+        logins.append((data.login, data.password))
         return AuthResult(success=True)
 
     controller = Controller(
-        postbox,
+        smtp,
         hostname="127.0.0.1",
         port=free_port(),
         authenticator=check,
@@ -205,68 +203,64 @@ def test_the_password_is_used_and_never_printed(group, start, postbox):
     group.guest()
     group.schedule()
 
-    start(server).deliver_due()
+    make_worker(server).deliver_due()
     controller.stop()
 
-    assert len(postbox.mails) == 1
-    assert seen == [(b"group@example.eu", b"p:w")]
+    assert len(smtp.mails) == 1
+    assert logins == [(b"group@example.eu", b"p:w")]
     assert "p:w" not in repr(server)
 
 
 @pytest.fixture
-def trusted():
-    """Trust the certificate of the tests' mail server, and no other."""
+def trusted_context():
+    """An SSL context that trusts only the test certificate."""
     return ssl.create_default_context(cafile=PEM)
 
 
 @pytest.fixture(params=["from the first byte", "STARTTLS"])
-def encrypting(request, postbox):
-    """A mail server that takes nothing in the clear."""
+def tls_server(request, smtp):
+    """A mail server that requires TLS."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(PEM)
     is_implicit = request.param != "STARTTLS"
-    how = {"tls_context": context, "require_starttls": True}
+    tls_options = {"tls_context": context, "require_starttls": True}
     if is_implicit:
-        how = {"ssl_context": context}
-    controller = Controller(postbox, hostname="127.0.0.1", port=free_port(), **how)
+        tls_options = {"ssl_context": context}
+    controller = Controller(smtp, hostname="127.0.0.1", port=free_port(), **tls_options)
     controller.start()
-    # Written so, it is not on this same machine as far as the bot knows.
+    # In upper case, the bot does not recognise the host as local.
     yield MailServer(host="LOCALHOST", port=controller.port, is_implicit=is_implicit)
     controller.stop()
 
 
-def test_e_mails_are_handed_over_encrypted(group, start, postbox, trusted, encrypting):
+def test_email_is_sent_over_tls(group, make_worker, smtp, trusted_context, tls_server):
     group.guest()
     group.schedule()
 
-    start(encrypting, context=trusted).deliver_due()
+    make_worker(tls_server, context=trusted_context).deliver_due()
 
-    assert len(postbox.mails) == 1
+    assert len(smtp.mails) == 1
     assert rows(group.database) == [(MessageState.SENT, None)]
 
 
-def test_a_server_that_cannot_prove_its_name_gets_nothing(
-    group, start, postbox, encrypting
-):
+def test_untrusted_certificate_blocks_delivery(group, make_worker, smtp, tls_server):
     group.guest()
     group.schedule()
 
-    start(encrypting).deliver_due()
+    make_worker(tls_server).deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
     assert rows(group.database) == [(MessageState.PENDING, None)]
 
 
-def test_a_server_elsewhere_that_knows_no_encryption_gets_nothing(
-    group, start, server, postbox
-):
-    elsewhere = MailServer(host="LOCALHOST", port=server.port, is_implicit=False)
+def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, smtp):
+    remote = MailServer(host="LOCALHOST", port=server.port, is_implicit=False)
     group.guest()
     group.schedule()
 
-    start(elsewhere).deliver_due()
+    make_worker(remote).deliver_due()
 
-    assert postbox.mails == []
+    assert smtp.mails == []
     assert rows(group.database) == [(MessageState.PENDING, None)]
 
 
@@ -278,7 +272,7 @@ def test_a_server_elsewhere_that_knows_no_encryption_gets_nothing(
         ("smtp://mail.example.eu:2525/", 2525, False),
     ],
 )
-def test_an_address_says_how_to_connect(address, port, is_implicit):
+def test_url_sets_port_and_tls_mode(address, port, is_implicit):
     server = read_server(address)
 
     assert (server.host, server.port) == ("mail.example.eu", port)
@@ -295,13 +289,13 @@ def test_an_address_says_how_to_connect(address, port, is_implicit):
         "smtp://a/x",
     ],
 )
-def test_any_other_address_is_refused(address):
+def test_invalid_url_is_rejected(address):
     with pytest.raises(ValueError, match="must look like smtps://"):
         read_server(address)
 
 
 @pytest.mark.parametrize("password", ["a/b", "a#b", "a?b", "a@b:c", "[a]", "100%"])
-def test_a_password_may_be_written_as_it_is(password):
+def test_password_needs_no_url_encoding(password):
     server = read_server(f"smtps://group@example.eu:{password}@mail.example.eu:2465")
 
     assert (server.user, server.password) == ("group@example.eu", password)
@@ -309,27 +303,27 @@ def test_a_password_may_be_written_as_it_is(password):
 
 
 @pytest.mark.parametrize(
-    ("answer", "words"),
+    ("reply", "message"),
     [
         ("550 5.7.30 Basic authentication is not supported.", "Microsoft 365"),
         ("535 5.7.139 SmtpClientAuthentication is disabled.", "Microsoft 365"),
         ("535 5.7.139 The user credentials were incorrect.", "SMTPAuthenticationError"),
     ],
 )
-def test_a_server_that_takes_no_passwords_is_recognised(postbox, answer, words):
+def test_disabled_basic_auth_is_recognised(smtp, reply, message):
     controller = Controller(
-        postbox,
+        smtp,
         hostname="127.0.0.1",
         port=free_port(),
         authenticator=lambda *_: AuthResult(
-            success=False, handled=False, message=answer
+            success=False, handled=False, message=reply
         ),
         auth_require_tls=False,
     )
     controller.start()
     server = read_server(f"smtp://group:secret@127.0.0.1:{controller.port}")
     try:
-        with pytest.raises(NotSentError, match=words), connected(server):
+        with pytest.raises(NotSentError, match=message), connected(server):
             pass
     finally:
         controller.stop()

@@ -1,4 +1,4 @@
-"""A cluster of the sample group takes part by e-mail only."""
+"""A cluster takes part by email only."""
 
 import json
 import logging
@@ -39,32 +39,32 @@ def clock():
 
 
 @pytest.fixture
-def postbox():
+def smtp():
     return Postbox()
 
 
 @pytest.fixture
 def port():
-    with listening() as found:
-        yield found
+    with listening() as sock:
+        yield sock
 
 
 @pytest.fixture
-def settings(settings, postbox, port):
-    server = Controller(postbox, hostname="127.0.0.1", port=free_port())
+def settings(settings, smtp, port):
+    server = Controller(smtp, hostname="127.0.0.1", port=free_port())
     server.start()
-    more = {
+    overrides = {
         "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{server.port}"),
         "convenor_mail_from": FROM,
         "convenor_url": f"http://127.0.0.1:{port.getsockname()[1]}",
     }
-    yield settings.model_copy(update=more)
+    yield settings.model_copy(update=overrides)
     server.stop()
 
 
 class Group:
-    def __init__(self, convenor, postbox):
-        self.bot, self.postbox, self.deps = convenor, postbox, convenor.deps
+    def __init__(self, convenor, smtp):
+        self.bot, self.postbox, self.deps = convenor, smtp, convenor.deps
         origin = members.Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
         self.chair = members.find(self.deps.db, origin)
         a_cluster(self.deps.db, self.chair.sig.id, "MT")
@@ -78,15 +78,19 @@ class Group:
         return self.postbox.read()
 
     def link(self, purpose):
-        found = [links_in(each).get(purpose) for each in self.mails()]
-        return [*filter(None, found)][-1]
+        links = [links_in(mail).get(purpose) for mail in self.mails()]
+        return [*filter(None, links)][-1]
 
     def day(self, days):
         return str(self.deps.clock().date() + timedelta(days))
 
     def invite(self):
-        typed = {"name": "Island Office", "cluster": self.cluster.key, "email": ADDRESS}
-        self.do(subscriptions.invite, typed=typed)
+        values = {
+            "name": "Island Office",
+            "cluster": self.cluster.key,
+            "email": ADDRESS,
+        }
+        self.do(subscriptions.invite, typed=values)
 
     def poll(self):
         days = {
@@ -103,13 +107,13 @@ class Group:
 
 
 @pytest.fixture
-def group(convenor, postbox, port):
+def group(convenor, smtp, port):
     with served(convenor, port):
-        yield Group(convenor, postbox)
+        yield Group(convenor, smtp)
 
 
 @pytest.fixture
-def agreed(group):
+def subscribed(group):
     group.invite()
     assert "now subscribed" in visit(group.link("agree"), do="send").text
     return group
@@ -128,34 +132,34 @@ def agreed(group):
         ),
     ],
 )
-def test_a_mail_program_unsubscribes_with_one_click(agreed, kind, body):
-    agreed.poll()
-    mail, source = agreed.mails()[-1], agreed.postbox.mails[-1].content.decode()
+def test_one_click_unsubscribe_deletes_address(subscribed, kind, body):
+    subscribed.poll()
+    mail, source = subscribed.mails()[-1], subscribed.postbox.mails[-1].content.decode()
     address = links_in(mail)["settings"]
     assert f"List-Unsubscribe: <{address}>\r\n" in source
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
-    assert visit(address).status == 200  # opening it changes nothing
+    assert visit(address).status == 200  # a GET changes nothing
 
     urlopen(Request(address, body.encode(), {"Content-Type": kind})).close()  # noqa: S310 - ours
 
-    assert ADDRESS not in str(dump(agreed.deps.db))
+    assert ADDRESS not in str(dump(subscribed.deps.db))
 
 
-def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
-    group = agreed
+def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
+    group = subscribed
     caplog.set_level(logging.DEBUG, "bot")
     exchange.import_file(*group.deps.given, CORPUS)
     for _ in range(12):
         poll = group.poll()
         link, slot = group.link("poll"), poll.slots[1].id
-        said = visit(link).hidden | {f"slot_{slot}": "yes"}
-        assert visit(link, do="send", **said).status == 200
+        values = visit(link).hidden | {f"slot_{slot}": "yes"}
+        assert visit(link, do="send", **values).status == 200
         assert (
             group.cluster.key not in group.do(polls.close, poll_id=poll.id).tally.silent
         )
         meeting = group.do(polls.decide, poll_id=poll.id, slot_id=slot).meeting_ref
         assert calendar_of(group.mails()[-1]).get_param("method") == "REQUEST"
-        # The answer to the poll is the reply; without one, the summary asks for it.
+        # The poll answer counts as an RSVP; without one, the digest asks for it.
         assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
         with group.deps.db.begin() as session:
             session.connection().exec_driver_sql("DELETE FROM rsvp")
@@ -164,30 +168,30 @@ def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
         assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
         clock.later(days=12)
 
-    subjects = Counter(re.split("[:?]", each["Subject"])[0] for each in group.mails())
+    subjects = Counter(re.split("[:?]", mail["Subject"])[0] for mail in group.mails())
     assert subjects == {
         "Would you like to take part by email": 1,
         "Which dates suit you": 12,
         "Invitation": 12,
         "Your weekly digest": 12,
     }
-    assert {each["To"] for each in group.mails()} == {ADDRESS}
+    assert {mail["To"] for mail in group.mails()} == {ADDRESS}
     assert ADDRESS not in caplog.text
     assert slack.complaints == []
 
 
-def test_a_practice_goes_from_the_call_to_the_reviewers(agreed, clock):
-    call = agreed.ask("remote care", "practices")
-    link = agreed.link("call")
+def test_practice_is_submitted_from_survey_link(subscribed, clock):
+    call = subscribed.ask("remote care", "practices")
+    link = subscribed.link("call")
     idea = {"do": "send", "what": "Nurses call patients", "result": "Fewer visits."}
     refused = visit(link, **idea | {"what": ""})
     assert (refused.status, "Fewer visits.</textarea>" in refused.text) == (422, True)
     assert "contact details" in visit(link, **idea | {"what": f"Ask {ADDRESS}"}).text
     assert ["P-1" in visit(link, **idea).text for _ in range(2)] == [True, True]
-    assert len(agreed.do(surveys.get_survey, call_id=call.id).call.practices) == 1
+    assert len(subscribed.do(surveys.get_survey, call_id=call.id).call.practices) == 1
 
     clock.later(days=4)
-    page = visit(link := agreed.link("practice"))
+    page = visit(link := subscribed.link("practice"))
     for _ in range(10):
         if "name" in page.hidden:
             choice = re.search(r'type="radio" name="text" value="(.*?)"', page.text)
@@ -196,12 +200,15 @@ def test_a_practice_goes_from_the_call_to_the_reviewers(agreed, clock):
     assert "may be published" in page.text
     visit(link, do="send", **page.hidden)
 
-    made = agreed.do(practices.find, number=1)
-    assert (made.status, made.cluster_id) == ("submitted", agreed.cluster.id)
-    assert made.consent.publish
+    practice = subscribed.do(practices.find, number=1)
+    assert (practice.status, practice.cluster_id) == (
+        "submitted",
+        subscribed.cluster.id,
+    )
+    assert practice.consent.publish
 
 
-def test_nothing_comes_before_a_yes_and_opening_a_link_is_none(group):
+def test_no_emails_are_sent_before_confirmation(group):
     group.invite()
     group.invite()
     assert "Who is responsible" in visit(group.link("agree")).text
@@ -210,55 +217,55 @@ def test_nothing_comes_before_a_yes_and_opening_a_link_is_none(group):
     assert len(group.mails()) == 1
 
 
-def test_only_the_silent_are_reminded_once(agreed, clock):
-    agreed.ask("First?")
-    visit(agreed.link("call"), do="send", text="Money")
-    agreed.ask("Second?")
+def test_only_unanswered_request_gets_one_reminder(subscribed, clock):
+    subscribed.ask("First?")
+    visit(subscribed.link("call"), do="send", text="Money")
+    subscribed.ask("Second?")
     for _ in range(10):
-        subjects = [each["Subject"].split()[-1] for each in agreed.mails()]
+        subjects = [mail["Subject"].split()[-1] for mail in subscribed.mails()]
         clock.later(days=1)
 
     assert (subjects.count("First?"), subjects.count("Second?")) == (1, 2)
 
 
-def test_a_link_has_one_purpose_ends_and_can_be_taken_back(agreed, clock):
-    agreed.ask("What helps?")
-    link = agreed.link("call")
-    ended = visit(link[:-4])
-    assert ended.status == 410
+def test_link_is_single_purpose_expiring_and_revocable(subscribed, clock):
+    subscribed.ask("What helps?")
+    link = subscribed.link("call")
+    expired = visit(link[:-4])
+    assert expired.status == 410
     for other in (link.replace("call-", "data-"), link.replace("call-1", "call-2")):
-        assert visit(other)[:2] == ended[:2]
+        assert visit(other)[:2] == expired[:2]
     assert "replying on their behalf" in visit(link).text
 
-    visit(agreed.link("settings"), do="renew")
-    assert visit(link)[:2] == ended[:2]
-    link = agreed.link("call")
+    visit(subscribed.link("settings"), do="renew")
+    assert visit(link)[:2] == expired[:2]
+    link = subscribed.link("call")
     assert visit(link).status == 200
     clock.later(days=10)
     late = visit(link, do="send", text="Too late, and still mine")
     assert (late.status, "still mine" in late.text) == (410, True)
     clock.later(days=14)
-    assert visit(link)[:2] == ended[:2]
+    assert visit(link)[:2] == expired[:2]
 
 
-def test_what_people_wrote_stays_text(agreed):
-    agreed.ask("<b>Bold</b> =?utf-8?q?a=0D=0ABcc:_x?=")
-    mail = agreed.mails()[-1]
+def test_user_input_is_escaped_in_subject_and_page(subscribed):
+    subscribed.ask("<b>Bold</b> =?utf-8?q?a=0D=0ABcc:_x?=")
+    mail = subscribed.mails()[-1]
 
     assert "=0D=0ABcc" in mail["Subject"]
     assert "<b>" not in visit(links_in(mail)["call"]).source
 
 
-def test_who_stops_is_sent_nothing_more(agreed):
-    visit(link := agreed.link("settings"), do="nothing")
-    agreed.poll()
+def test_unsubscribing_stops_emails(subscribed):
+    visit(link := subscribed.link("settings"), do="nothing")
+    subscribed.poll()
 
-    assert len(agreed.mails()) == 1
+    assert len(subscribed.mails()) == 1
     assert visit(link).status == 410
-    assert agreed.do(subscriptions.subscriptions).others == []
+    assert subscribed.do(subscriptions.subscriptions).others == []
 
 
-def test_a_guest_answers_sees_their_data_and_has_it_deleted(group):
+def test_guest_replies_views_and_deletes_own_data(group):
     terms = {"sponsor": str(group.cluster.id), "organisation": "Harbour hospital"}
     terms |= {"purpose": "Pharmacy", "expires_on": group.day(60)}
     group.do(guests.invite, typed=terms | {"name": "Head Pharmacist", "email": ADDRESS})
@@ -288,12 +295,12 @@ def test_a_guest_answers_sees_their_data_and_has_it_deleted(group):
 
 
 @pytest.mark.parametrize("is_own", [True, False])
-def test_an_address_is_given_in_slack(group, slack, is_own):
+def test_subscription_is_managed_in_slack(group, slack, is_own):
     chair = slack.person("UCHAIR")
     chair.command("/sig", "mail", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "weekly digest by email"))
-    (shown,) = seen(chair, CHANNEL, "weekly digest by email")
-    chair.press(shown, "Subscribe" if is_own else "Add someone without Slack")
+    (post,) = seen(chair, CHANNEL, "weekly digest by email")
+    chair.press(post, "Subscribe" if is_own else "Add someone without Slack")
     slack.wait_until(lambda: chair.view)
     chair.fill({} if is_own else {"name": "Office", "cluster": group.cluster.key})
     chair.fill({"email": "office"})
@@ -307,13 +314,13 @@ def test_an_address_is_given_in_slack(group, slack, is_own):
     chair.press(seen(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails")
     wait_for(
         lambda: (
-            not (found := group.do(subscriptions.subscriptions)).own
-            and not found.others
+            not (result := group.do(subscriptions.subscriptions)).own
+            and not result.others
         )
     )
 
 
-def test_strangers_get_headers_limits_and_no_other_routes(group, settings, clock):
+def test_web_server_sets_headers_limits_and_hides_routes(group, settings, clock):
     url = settings.convenor_url
     for path in ("/", "/docs", "/slack/events"):
         assert visit(url + path).status == 404
@@ -327,8 +334,8 @@ def test_strangers_get_headers_limits_and_no_other_routes(group, settings, clock
     assert visit(f"{url}/answer/x").status == 410
 
 
-def test_the_doctor_opens_a_link(group, settings):
+def test_doctor_checks_public_url(group, settings):
     wrong = settings.model_copy(update={"convenor_url": f"{settings.convenor_url}/no"})
 
-    assert [each.advice for each in doctor._address(settings)] == [None]
+    assert [check.advice for check in doctor._address(settings)] == [None]
     assert "must forward" in next(doctor._address(wrong)).advice

@@ -57,29 +57,27 @@ def typed(clusters, clock, **changes):
     } | changes
 
 
-def invite(group, who, clusters, **changes):
+def invite(group, caller, clusters, **changes):
     values = typed(clusters, group.clock, **changes)
-    return guests.invite(group.database, group.clock, caller=who, typed=values)
+    return guests.invite(group.database, group.clock, caller=caller, typed=values)
 
 
 def mails(group):
-    """Return the meetings about which there is an e-mail, with its state."""
+    """Return the meeting id, state and due time of each queued email."""
     with group.database.read() as session:
         query = select(OutboxRow).where(
             OutboxRow.kind == MessageKind.MEETING_MAIL.value
         )
-        found = session.exec(query.order_by(OutboxRow.id))
-        return [(row.object_id, row.state, row.due_at) for row in found]
+        rows = session.exec(query.order_by(OutboxRow.id))
+        return [(row.object_id, row.state, row.due_at) for row in rows]
 
 
-def test_a_guest_gets_what_is_announced_now_and_the_rest_in_time(
-    group, sponsor, clusters
-):
+def test_new_guest_is_invited_to_announced_and_later_meetings(group, sponsor, clusters):
     now = group.clock()
     soon = group.schedule(in_days(5))
     far = group.schedule(in_days(90))
-    only = group.schedule(in_days(6))
-    group.cancel(only)
+    cancelled = group.schedule(in_days(6))
+    group.cancel(cancelled)
 
     invite(group, sponsor, clusters)
     later = group.schedule(in_days(7))
@@ -90,33 +88,31 @@ def test_a_guest_gets_what_is_announced_now_and_the_rest_in_time(
     assert all(state is MessageState.PENDING for _, state, _ in mails(group))
 
 
-def test_the_same_invitation_again_is_one_guest_and_no_e_mail_more(
-    group, sponsor, clusters
-):
+def test_repeated_invitation_updates_guest_without_new_email(group, sponsor, clusters):
     group.schedule()
     first = invite(group, sponsor, clusters)
 
-    again = invite(group, sponsor, clusters, email=EMAIL.upper(), purpose="Other")
+    second = invite(group, sponsor, clusters, email=EMAIL.upper(), purpose="Other")
 
-    assert again.person_id == first.person_id
+    assert second.person_id == first.person_id
     assert len(mails(group)) == 1
-    (shown,) = guests.listed(group.database, group.clock, caller=sponsor).guests
-    assert shown.purpose == "Other"
+    (guest,) = guests.listed(group.database, group.clock, caller=sponsor).guests
+    assert guest.purpose == "Other"
 
 
-def test_only_the_sponsor_and_those_who_lead_see_the_address(
+def test_only_sponsor_and_leaders_see_guest_address(
     group, sponsor, other, clusters, database
 ):
     chair = a_caller(database, group.sig, Role.CHAIR, "UCHAIR")
     invite(group, sponsor, clusters)
 
     assert guests.listed(database, group.clock, caller=other).guests == ()
-    for who in (sponsor, chair):
-        (guest,) = guests.listed(database, group.clock, caller=who).guests
+    for caller in (sponsor, chair):
+        (guest,) = guests.listed(database, group.clock, caller=caller).guests
         assert guest.email == EMAIL
 
 
-def test_another_cluster_can_neither_change_nor_end_it(
+def test_other_cluster_cannot_change_or_end_invitation(
     group, sponsor, other, clusters, database
 ):
     guest = invite(group, sponsor, clusters)
@@ -129,7 +125,7 @@ def test_another_cluster_can_neither_change_nor_end_it(
     assert guests.listed(database, group.clock, caller=sponsor).guests
 
 
-def test_an_invitation_that_ended_leaves_no_address_and_sends_nothing(
+def test_ended_invitation_deletes_address_and_stops_emails(
     group, sponsor, clusters, database
 ):
     meeting = group.schedule()
@@ -140,16 +136,16 @@ def test_an_invitation_that_ended_leaves_no_address_and_sends_nothing(
         rows = list(session.exec(select(MembershipRow)))
         key = f"meeting:{meeting.id}:mail:0:{guest.person_id}"
         message = outbox.by_key(session, key)
-    said = calendars.mail_for_message(database, message, now=group.clock())
+    content = calendars.mail_for_message(database, message, now=group.clock())
 
     assert EMAIL not in repr(rows)
-    assert said is None
+    assert content is None
     assert guests.listed(database, group.clock, caller=sponsor).guests == ()
     with pytest.raises(NotFoundError):
         guests.end(database, group.clock, caller=sponsor, person_id=guest.person_id)
 
 
-def test_who_is_invited_again_gets_what_they_missed(group, sponsor, clusters, database):
+def test_reinvited_guest_gets_missed_invitations(group, sponsor, clusters, database):
     meeting = group.schedule(in_days(20))
     invite(group, sponsor, clusters, meetings="M-99")
     assert mails(group) == []
@@ -190,7 +186,7 @@ def test_who_is_invited_again_gets_what_they_missed(group, sponsor, clusters, da
         ("meetings", "all of them"),
     ],
 )
-def test_what_is_wrong_is_said_at_its_field(group, sponsor, clusters, field, value):
+def test_invalid_field_is_reported(group, sponsor, clusters, field, value):
     with pytest.raises(InvalidInputError) as caught:
         invite(group, sponsor, clusters, **{field: value})
 
@@ -201,5 +197,5 @@ def test_what_is_wrong_is_said_at_its_field(group, sponsor, clusters, field, val
 @pytest.mark.parametrize(
     "address", ["a@b.eu", "first.last+tag@sub.hospital.example", "o'neil@x-y.ie"]
 )
-def test_usual_addresses_pass(address):
+def test_common_addresses_are_accepted(address):
     assert parse_email_address(f" {address} ") == address

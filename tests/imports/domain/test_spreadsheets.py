@@ -23,42 +23,44 @@ ASKED = offline_form.questions(())
 
 def practices_in(data):
     (table,) = tables_of(data)
-    return [RowReader(table, e, date(2026, 11, 24)).practice(ASKED) for e in table.rows]
+    return [
+        RowReader(table, row, date(2026, 11, 24)).practice(ASKED) for row in table.rows
+    ]
 
 
 @pytest.mark.parametrize(
     "name", ["tables.json", "tables_more.json", "tables_third.json"]
 )
-def test_nearly_all_columns_and_rows_are_matched(name):
+def test_95_percent_of_columns_and_rows_are_matched(name):
     columns, rows = [], []
-    for each in examples(name):
-        kind, fields, titles = read(each)
-        assert kind == each["kind"], each["name"]
-        columns += [a == b for a, b in zip(fields, each["columns"], strict=False)]
-        rows += [title.strip() in titles for title in each["titles"]]
+    for example in examples(name):
+        kind, fields, titles = read(example)
+        assert kind == example["kind"], example["name"]
+        columns += [a == b for a, b in zip(fields, example["columns"], strict=False)]
+        rows += [title.strip() in titles for title in example["titles"]]
 
     assert sum(columns) >= 0.95 * len(columns)
     assert sum(rows) >= 0.95 * len(rows)
 
 
 @pytest.mark.parametrize(
-    "way", ["xlsx", "docx", "csv;cp1250", "tsv utf-16", "markdown"]
+    "fmt", ["xlsx", "docx", "csv;cp1250", "tsv utf-16", "markdown"]
 )
-def test_values_are_read_and_what_is_not_is_kept(way):
+def test_values_are_parsed_and_unparsed_text_is_kept(fmt):
     rows = [
         ["Projekt", "Land", "Beginn", "Ende", "Budget", "Merkwürdiges"],
         ["A", "Czech Republic", "Mar-21", "15/03/2022", "1.200.000,00 €", ""],
         ["B", "The Netherlands", "soon", "01/02/2023", "", "It rained all year"],
     ]
-    one, other = practices_in(saved(rows, way))
+    first, second = practices_in(saved(rows, fmt))
 
-    assert (one.country, one.start, one.end) == ("CZ", "2021-03", "2022-03-15")
-    assert (one.funding.total, one.funding.currency) == (1_200_000, "EUR")
-    assert (other.country, other.end) == ("NL", "2023-02-01")
-    assert other.description == "Beginn: soon\n\nMerkwürdiges: It rained all year"
+    assert (first.country, first.start, first.end) == ("CZ", "2021-03", "2022-03-15")
+    assert (first.funding.total, first.funding.currency) == (1_200_000, "EUR")
+    assert (second.country, second.end) == ("NL", "2023-02-01")
+    assert second.description == "Beginn: soon\n\nMerkwürdiges: It rained all year"
 
 
-def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
+def test_excel_formulas_merged_cells_hidden_rows_and_dates():
     rows = [
         ["Title", "Country", "Start", "Budget"],
         ["A", "Malta", date(2021, 3, 1), 9000],
@@ -71,9 +73,9 @@ def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
     sheet["A900000"].number_format = "0"
     data = bytes_of(book)
 
-    one, other = practices_in(data)
-    assert (one.start, one.funding.total) == ("2021-03", 9000)
-    assert (other.country, other.funding) == ("MT", None)
+    first, second = practices_in(data)
+    assert (first.start, first.funding.total) == ("2021-03", 9000)
+    assert (second.country, second.funding) == ("MT", None)
     assert tables_of(data)[0].left == ["row 4 is hidden"]
     assert workbooks.sheets(data)[0].notes == [
         "Formulas without a result were skipped: D3."
@@ -89,21 +91,21 @@ def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
         ),
     ],
 )
-def test_two_tables_on_a_sheet(rows):
-    found = [(e.kind, e.column("title")) for e in tables_of(saved(rows, "xlsx"))]
+def test_two_tables_on_one_sheet_are_detected(rows):
+    tables = [(t.kind, t.column("title")) for t in tables_of(saved(rows, "xlsx"))]
 
-    assert found == [("practices", ["Ward"]), ("actions", ["Write to Bern"])]
+    assert tables == [("practices", ["Ward"]), ("actions", ["Write to Bern"])]
 
 
 def packed(content):
-    made = io.BytesIO()
-    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as file:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as file:
         file.writestr("xl/worksheets/sheet1.xml", content)
-    return made.getvalue()
+    return buffer.getvalue()
 
 
 @pytest.mark.parametrize(
-    ("make", "words"),
+    ("make", "message"),
     [
         (lambda: b"\xd0\xcf\x11\xe0" + bytes(99), "without a password"),
         (lambda: saved(PRACTICES, "xlsx")[:900], "can't open"),
@@ -116,9 +118,9 @@ def packed(content):
         ),
     ],
 )
-def test_what_cannot_be_read_says_why(make, words):
+def test_unreadable_file_raises_with_reason(make, message):
     assert workbooks.is_table(make())
-    with pytest.raises(InvalidInputError, match=words):
+    with pytest.raises(InvalidInputError, match=message):
         spreadsheets.read(make())
 
 
@@ -127,7 +129,7 @@ def test_what_cannot_be_read_says_why(make, words):
         st.text(st.characters(categories=["L", "N", "P", "Zs"])), min_size=6, max_size=6
     )
 )
-def test_whatever_stands_in_a_row_it_is_read_or_said_to_stay_out(row):
+def test_any_row_is_parsed_or_reported_as_skipped(row):
     head = ["Title", "Country", "Start", "Budget", "Stage", "Links"]
     usual = [["Ward", "Malta", "2021", "9000 €", "Pilot", "example.org"]] * 3
     data = saved([head, *usual, [f"a {row[0]}", *row[1:]]], "pasted")
@@ -145,19 +147,19 @@ def test_whatever_stands_in_a_row_it_is_read_or_said_to_stay_out(row):
         ("8. dubna 2027", [], ("8. April 2027", False)),
     ],
 )
-def test_a_column_tells_whether_day_or_month_comes_first(cell, others, expected):
+def test_date_order_is_inferred_from_column(cell, others, expected):
     assert cells.normalise_cell(cell, others) == expected
 
 
 @pytest.mark.parametrize(
     "cell", ["14:00", "14h", "2 pm", "14.00 uur", "14-16", "15.03.2027 14:00"]
 )
-def test_a_time_in_a_cell(cell):
+def test_time_formats(cell):
     assert times.read_times(cell).hours[0] == time(14)
 
 
 @pytest.mark.parametrize("cell", ["90", "90 min", "1,5 uur", "1h30", "01:30"])
-def test_a_duration_in_a_cell(cell):
+def test_duration_formats(cell):
     assert times.parse_minutes(cell) == 90
 
 
@@ -174,7 +176,7 @@ def test_a_duration_in_a_cell(cell):
         ("March 15 - 16:00", [16]),
     ],
 )
-def test_what_ends_a_span_of_time_counts_for_its_beginning(cell, hours):
+def test_time_range_suffix_applies_to_start(cell, hours):
     assert times.read_times(cell).hours == tuple(map(time, hours))
 
 
@@ -188,8 +190,8 @@ def test_what_ends_a_span_of_time_counts_for_its_beginning(cell, hours):
         ("2021-03-15", "4.5E+04"),
     ],
 )
-def test_days_and_amounts_as_programs_write_them(start, budget):
+def test_machine_formatted_dates_and_amounts(start, budget):
     rows = [["Title", "Start", "Budget (EUR)"], ["Ward", start, budget]]
-    (one,) = practices_in(saved(rows, "pasted"))
+    (practice,) = practices_in(saved(rows, "pasted"))
 
-    assert (one.start, one.funding.total) == ("2021-03-15", 45_000)
+    assert (practice.start, practice.funding.total) == ("2021-03-15", 45_000)

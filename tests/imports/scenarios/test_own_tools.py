@@ -1,4 +1,4 @@
-"""Tables, pictures, the other publications and the group's page, as used in Slack."""
+"""Table uploads, images, the booklet and the group's canvas, through Slack."""
 
 import csv
 import io
@@ -37,22 +37,22 @@ def chair(slack, convenor):
     return slack.person("UCHAIR")
 
 
-def said(slack, person, words, do):
-    """Do something, and return the answer that has these words."""
+def said(slack, person, words, trigger):
+    """Run ``trigger`` and return the new message that contains ``words``."""
 
-    def found():
-        direct = [each for each in person.direct_messages() if words in each.text]
+    def matching():
+        direct = [m for m in person.direct_messages() if words in m.text]
         return direct + seen(person, CHANNEL, words)
 
-    before = len(found())
-    do()
-    slack.wait_until(lambda: len(found()) > before)
-    return found()[-1]
+    before = len(matching())
+    trigger()
+    slack.wait_until(lambda: len(matching()) > before)
+    return matching()[-1]
 
 
 def bring(slack, person, name, data, words="read as"):
-    place = slack.workspace.direct_channel(person.id).id
-    return said(slack, person, words, lambda: person.upload(place, name, data))
+    channel = slack.workspace.direct_channel(person.id).id
+    return said(slack, person, words, lambda: person.upload(channel, name, data))
 
 
 def command(slack, person, line, words):
@@ -66,7 +66,7 @@ def save(slack, person, post):
     return said(slack, person, "Saved:", lambda: person.press(post, "spreadsheet_take"))
 
 
-def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
+def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
     db = convenor.deps.db
     seat(db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     with db.read() as session:
@@ -80,10 +80,10 @@ def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
     assert dump(db)["practice"] == []
     assert "2 rows" in save(slack, chair, post).text
 
-    assert {each.cluster_id for each in dump(db)["practice"]} == {cluster.id, None}
+    assert {row.cluster_id for row in dump(db)["practice"]} == {cluster.id, None}
     slack.wait_until(lambda: "Ward" in str(slack.person("UMEMBER").direct_messages()))
-    again = bring(slack, chair, "list.csv", saved(rows, "csv;cp1252"))
-    assert again.text.count("already exists") == 2
+    repeat = bring(slack, chair, "list.csv", saved(rows, "csv;cp1252"))
+    assert repeat.text.count("already exists") == 2
     assert slack.complaints == []
 
 
@@ -112,9 +112,9 @@ def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
         ),
     ],
 )
-def test_a_pasted_table_with_a_row_that_stays_out(slack, convenor, text, table, words):
-    chair, place = slack.person("UCHAIR"), slack.workspace.direct_channel("UCHAIR").id
-    post = said(slack, chair, "read as", lambda: chair.say(place, text))
+def test_pasted_table_skips_invalid_row(slack, convenor, text, table, words):
+    chair, channel = slack.person("UCHAIR"), slack.workspace.direct_channel("UCHAIR").id
+    post = said(slack, chair, "read as", lambda: chair.say(channel, text))
 
     assert words in post.text
     assert "Row 3" in post.text.partition("Skipped")[2]
@@ -122,7 +122,7 @@ def test_a_pasted_table_with_a_row_that_stays_out(slack, convenor, text, table, 
     assert len(dump(convenor.deps.db)[table]) == 1
 
 
-def test_a_preview_whose_plan_is_gone_is_shown_again_first(slack, convenor, chair):
+def test_expired_plan_is_previewed_again_before_saving(slack, convenor, chair):
     post = bring(slack, chair, "a.csv", b"Task;Due\nWrite;15.3.2027")
     with convenor.deps.db.begin() as session:
         form_drafts.delete_before(session, convenor.deps.clock() + timedelta(days=1))
@@ -133,7 +133,7 @@ def test_a_preview_whose_plan_is_gone_is_shown_again_first(slack, convenor, chai
     assert "1 row" in save(slack, chair, post).text
 
 
-def test_a_long_preview_can_be_had_whole(slack, convenor, chair):
+def test_long_preview_is_available_as_file(slack, convenor, chair):
     rows = "".join(f"\nWrite report {at};15.3.2027" for at in range(30))
     post = bring(slack, chair, "a.csv", f"Task;Due{rows}".encode())
 
@@ -145,14 +145,14 @@ def test_a_long_preview_can_be_had_whole(slack, convenor, chair):
     assert slack.complaints == []
 
 
-def test_a_member_schedules_nothing_with_a_table(slack, convenor):
+def test_member_cannot_import_meetings(slack, convenor):
     post = bring(slack, slack.person("UMEMBER"), "a.csv", b"Date;Time\n15.3.2027;10:00")
 
     assert "Please ask your chair" in post.text
     assert "spreadsheet_take" not in str(post.blocks)
 
 
-def test_columns_are_put_right_in_a_form(slack, convenor, chair):
+def test_column_mapping_is_corrected_in_modal(slack, convenor, chair):
     chair.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)
     chair.fill({"pasted": "Project;Country;Upshot\nWard;Malta;Fewer"})
@@ -164,24 +164,27 @@ def test_columns_are_put_right_in_a_form(slack, convenor, chair):
 
     save(slack, chair, said(slack, chair, "Upshot → evidence", chair.submit))
 
-    assert [e.evidence for e in dump(convenor.deps.db)["practice_revision"]] == [
+    assert [row.evidence for row in dump(convenor.deps.db)["practice_revision"]] == [
         "Fewer"
     ]
 
 
-@pytest.mark.parametrize("way", ["xlsx", "docx", "paragraphs"])
-def test_the_form_comes_back_from_word_and_excel(slack, convenor, chair, way):
-    asked = offline_form.questions(())
-    if way == "paragraphs":
-        document, text = docx.Document(), offline_form.markdown(asked, group="Group")
+@pytest.mark.parametrize("fmt", ["xlsx", "docx", "paragraphs"])
+def test_form_is_imported_from_word_and_excel(slack, convenor, chair, fmt):
+    questions = offline_form.questions(())
+    if fmt == "paragraphs":
+        document, text = (
+            docx.Document(),
+            offline_form.markdown(questions, group="Group"),
+        )
         for line in text.replace("\n\n\n", "\nHome ward\n", 1).split("\n"):
             document.add_paragraph(line.removeprefix("## "))
         data = bytes_of(document)
     else:
-        text = offline_form.table(asked).decode("utf-8-sig")
+        text = offline_form.table(questions).decode("utf-8-sig")
         rows = [*csv.reader(io.StringIO(text), delimiter=";")]
         rows[1][2] = "Home ward"
-        data = saved(rows, way)
+        data = saved(rows, fmt)
 
     post = bring(slack, chair, "form.docx", data, "form.docx")
     chair.press(post, "practice_import_take")
@@ -190,7 +193,7 @@ def test_the_form_comes_back_from_word_and_excel(slack, convenor, chair, way):
     assert dump(convenor.deps.db)["practice_revision"][0].title == "Home ward"
 
 
-def test_a_picture_reaches_the_booklet_and_is_taken_out(slack, convenor, chair):
+def test_practice_image_appears_in_booklet_and_is_removable(slack, convenor, chair):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     command(slack, chair, "/whitepaper draft booklet", "nothing to include yet")
@@ -216,21 +219,21 @@ def test_a_picture_reaches_the_booklet_and_is_taken_out(slack, convenor, chair):
     assert slack.complaints == []
 
 
-def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, chair):
+def test_word_import_adds_image_and_suggestion_for_author(slack, convenor, chair):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     command(slack, chair, "/practice accept P-1 good", "accepted")
     command(slack, chair, "/whitepaper draft", "*Edition")
-    (file,) = (each for each in files(chair) if each.name.endswith(".docx"))
+    (file,) = (f for f in files(chair) if f.name.endswith(".docx"))
     document = docx.Document(io.BytesIO(chair.download(file)))
-    next(e for e in document.paragraphs if e.text.startswith("The challenge.")).add_run(
+    next(p for p in document.paragraphs if p.text.startswith("The challenge.")).add_run(
         " Often."
     )
-    heading = [e for e in document.paragraphs if e.text == "Summary"][-1]
+    heading = [p for p in document.paragraphs if p.text == "Summary"][-1]
     heading.insert_paragraph_before().add_run().add_picture(io.BytesIO(photo()))
 
     post = bring(slack, chair, file.name, bytes_of(document), file.name)
-    told = said(
+    notice = said(
         slack,
         member,
         "has a suggestion for",
@@ -240,12 +243,12 @@ def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, cha
     wait_for(lambda: "picture-" in str(dump(convenor.deps.db)["section_revision"]))
     command(slack, chair, "/whitepaper draft", "*Edition 0.2")
 
-    assert "Often." in told.text
-    page = [each for each in files(chair) if each.name.endswith(".html")][-1]
+    assert "Often." in notice.text
+    page = [f for f in files(chair) if f.name.endswith(".html")][-1]
     assert b"data:image/jpeg" in chair.download(page)
 
 
-def test_the_page_is_made_once_and_kept_true(slack, convenor, chair, clock):
+def test_canvas_is_created_once_and_kept_current(slack, convenor, chair, clock):
     db, canvases = convenor.deps.db, slack.workspace.canvases
     for _ in range(2):
         command(slack, chair, "/sig page", "in a tab at the top")

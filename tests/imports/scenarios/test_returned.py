@@ -16,11 +16,11 @@ CHANNEL = "CSIG"
 
 
 def direct(person, words):
-    return [each for each in person.direct_messages() if words in each.text]
+    return [m for m in person.direct_messages() if words in m.text]
 
 
 def taken_out(slack, person, command, text, name):
-    """Let somebody take a table out of Slack, and return its rows."""
+    """Run an export command and return the file's text."""
     before = len(person.direct_messages())
     assert person.command(command, text, channel=CHANNEL).ok
     slack.wait_until(
@@ -50,12 +50,12 @@ def saved(rows):
 
 
 def bring(slack, person, name, text, answer):
-    """Give a file to the bot alone, and return its answer."""
-    place, before = (
+    """Upload a file in a direct message and return the bot's reply."""
+    channel, before = (
         slack.workspace.direct_channel(person.id).id,
         len(direct(person, answer)),
     )
-    person.upload(place, name, text.encode("utf-16"))
+    person.upload(channel, name, text.encode("utf-16"))
     slack.wait_until(lambda: len(direct(person, answer)) > before)
     return direct(person, answer)[-1]
 
@@ -63,7 +63,7 @@ def bring(slack, person, name, text, answer):
 def held(convenor):
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        return {each.title: each for each in actions.all_actions(session, sig.id)}
+        return {action.title: action for action in actions.all_actions(session, sig.id)}
 
 
 def title(convenor):
@@ -71,19 +71,19 @@ def title(convenor):
         return practices.get(session, 1, 1).content.title
 
 
-def test_action_items_are_changed_in_a_spreadsheet(slack, convenor):
+def test_edited_action_export_is_reimported(slack, convenor):
     member = slack.person("UMEMBER")
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        who = directory(session, sig.id)
-        owner = who.people[members.find_person(session, TEAM, member.id).id]
+        parties = directory(session, sig.id)
+        owner = parties.people[members.find_person(session, TEAM, member.id).id]
         for title in ("Thing 1", "Thing 2"):
             item = ActionItem(number=0, title=title, owner=owner)
             actions.add(session, sig.id, item)
     rows = rows_of(taken_out(slack, member, "/action", "export", "actions.csv"))
     column = rows[0].index
-    mine = next(row for row in rows if row[column("What")] == "Thing 1")
-    mine[column("State")], mine[column("Evidence")] = "done", "They said yes"
+    edited = next(row for row in rows if row[column("What")] == "Thing 1")
+    edited[column("State")], edited[column("Evidence")] = "done", "They said yes"
     rows.append(["", "Write to Bern", *[""] * (len(rows[0]) - 2)])
 
     post = bring(slack, member, "actions (1).csv", saved(rows), "New: Write to Bern")
@@ -92,19 +92,19 @@ def test_action_items_are_changed_in_a_spreadsheet(slack, convenor):
     member.press(post, "Save")
     slack.wait_until(lambda: direct(member, "has been saved."))
 
-    now = held(convenor)
-    assert now["Thing 1"].status is ActionStatus.DONE
-    assert now["Thing 1"].evidence == "They said yes"
-    assert now["Thing 2"].status is ActionStatus.OPEN
-    assert len(now) == 3
+    stored = held(convenor)
+    assert stored["Thing 1"].status is ActionStatus.DONE
+    assert stored["Thing 1"].evidence == "They said yes"
+    assert stored["Thing 2"].status is ActionStatus.OPEN
+    assert len(stored) == 3
 
     member.press(bring(slack, member, "actions.csv", saved(rows), "New: Write"), "Save")
     slack.wait_until(lambda: len(direct(member, "has been saved.")) > 1)
-    assert held(convenor) == now
+    assert held(convenor) == stored
     assert slack.complaints == []
 
 
-def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
+def test_edited_practice_export_is_reimported(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     share(slack, member, channel=CHANNEL)
@@ -119,12 +119,12 @@ def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
     slack.wait_until(lambda: direct(member, "P-1 has been saved."))
 
     assert title(convenor) == "Remote heart check at sea"
-    again = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
-    assert "no changes to import" in again.text
+    repeat = bring(slack, member, "practices.csv", saved(rows), "practices.csv")
+    assert "no changes to import" in repeat.text
 
-    given = taken_out(slack, member, "/practice", "export json", "practices.json")
-    given = given.replace(" at sea", " on board")
-    member.press(bring(slack, member, "practices.json", given, " on board"), "Save")
+    exported = taken_out(slack, member, "/practice", "export json", "practices.json")
+    exported = exported.replace(" at sea", " on board")
+    member.press(bring(slack, member, "practices.json", exported, " on board"), "Save")
     slack.wait_until(lambda: len(direct(member, "P-1 has been saved.")) == 2)
     assert title(convenor) == "Remote heart check on board"
 
@@ -139,11 +139,11 @@ def test_a_practice_is_changed_in_a_spreadsheet(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_text_to_read_says_which_file_can_be_changed(slack, convenor):
+def test_markdown_export_points_to_editable_format(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     text = taken_out(slack, member, "/practice", "export md", "practices.md")
 
-    said = bring(slack, member, "practices.md", text, "This export is read-only")
+    reply = bring(slack, member, "practices.md", text, "This export is read-only")
 
-    assert "`/practice export csv`" in said.text
+    assert "`/practice export csv`" in reply.text

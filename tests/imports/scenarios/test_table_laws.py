@@ -43,15 +43,15 @@ def imported(convenor, data, meanwhile=lambda: None):
 
 
 def part(preview, heading):
-    found = re.findall(rf"(?m)^{heading}\n((?:  .*\n?)*)", preview)
-    return [line.strip() for each in found for line in each.splitlines()]
+    sections = re.findall(rf"(?m)^{heading}\n((?:  .*\n?)*)", preview)
+    return [line.strip() for text in sections for line in text.splitlines()]
 
 
 def a_day(random):
     day = date(2027, 2, 1) + timedelta(random.randrange(300))
     serial = str((day - date(1899, 12, 30)).days)
-    written = (f"{day}", f"{day:%d.%m.%Y}", f"{day:%-d %B %Y}", f"{day:%a %d/%m/%Y}")
-    return random.choice([*written, *written, serial, "soon"])
+    formats = (f"{day}", f"{day:%d.%m.%Y}", f"{day:%-d %B %Y}", f"{day:%a %d/%m/%Y}")
+    return random.choice([*formats, *formats, serial, "soon"])
 
 
 def a_meeting(random, at):
@@ -87,7 +87,7 @@ def an_action(random, at):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_meetings_are_saved_as_the_preview_showed_them(convenor, clock, seed):
+def test_meetings_are_saved_as_previewed(convenor, clock, seed):
     random, db = Random(seed), convenor.deps.db
     rows = [["Meeting", "Date", "Time", "Duration", "Place", "Link"]]
     rows += [a_meeting(random, at) for at in range(12)]
@@ -98,13 +98,13 @@ def test_meetings_are_saved_as_the_preview_showed_them(convenor, clock, seed):
 
     preview = imported(convenor, saved(rows, random.choice(WAYS)), meanwhile)
 
-    stored = [in_words(each) for each in dump(db)["meeting"] if each.title != "Other"]
+    stored = [in_words(row) for row in dump(db)["meeting"] if row.title != "Other"]
     assert stored
     assert sorted(stored) == sorted(part(preview, "Will be saved"))
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_actions_are_saved_as_the_preview_showed_them(convenor, clock, seed):
+def test_actions_are_saved_as_previewed(convenor, clock, seed):
     random = Random(seed)
     rows = [["Action", "Owner", "Due", "Status"]]
     rows += [an_action(random, at) for at in range(12)]
@@ -112,10 +112,10 @@ def test_actions_are_saved_as_the_preview_showed_them(convenor, clock, seed):
     data = saved(rows, random.choice(WAYS))
     preview = imported(convenor, data, lambda: clock.later(days=1))
 
-    shown = part(preview, "Will be saved")
-    stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda e: e.number)
+    lines = part(preview, "Will be saved")
+    stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda row: row.number)
     assert stored
-    for line, item in zip(shown, stored, strict=True):
+    for line, item in zip(lines, stored, strict=True):
         title, owner, due = re.fullmatch(r"(.*): (.*?)(?:, due (.*))?", line).groups()
         assert (title, due) == (
             item.title,
@@ -158,13 +158,16 @@ WORD = re.compile(r"qz[a-p]{4}")
 
 def a_table(random, kind, word):
     columns = [*TABLES[kind].items()]
-    more = random.choices(["Xq", "Xq", ""], k=random.randrange(3))
-    columns += [(heading, ["", "Something about {}"]) for heading in more]
+    extra = random.choices(["Xq", "Xq", ""], k=random.randrange(3))
+    columns += [(heading, ["", "Something about {}"]) for heading in extra]
     rows = [[heading for heading, _ in columns]]
     for day in range(1, 9):
-        # The first rows are regular, so that the columns are what their headings say.
-        cells = (ways[0] if day < 5 else random.choice(ways) for _, ways in columns)
-        rows.append([e.format(word(), day=f"{day}.3.2027") for e in cells])
+        # The first rows are regular, so that the columns match their headings.
+        cells = (
+            variants[0] if day < 5 else random.choice(variants)
+            for _, variants in columns
+        )
+        rows.append([cell.format(word(), day=f"{day}.3.2027") for cell in cells])
     above = [[f"List {word()}"], []] * random.randrange(2)
     below = [[], [f"Footnote {word()}"]] * random.randrange(2)
     return [*above, *rows, *below], len(above)
@@ -183,32 +186,35 @@ def with_excel_features(random, rows, head, word):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("kind", TABLES)
-def test_every_word_of_a_table_is_saved_or_named(convenor, kind, seed):
+def test_every_word_is_saved_or_reported(convenor, kind, seed):
     random = Random(f"{kind} {seed}")
 
     def word():
         return "qz" + "".join(random.choices("abcdefghijklmnop", k=4))
 
     rows, head = a_table(random, kind, word)
-    way = random.choice(["xlsx", "xlsx", "csv;", "docx"])
-    is_excel = way == "xlsx"
+    fmt = random.choice(["xlsx", "xlsx", "csv;", "docx"])
+    is_excel = fmt == "xlsx"
     data = (
-        with_excel_features(random, rows, head, word) if is_excel else saved(rows, way)
+        with_excel_features(random, rows, head, word) if is_excel else saved(rows, fmt)
     )
 
     preview = imported(convenor, data)
 
     stored = str(dump(convenor.deps.db))
-    named = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
-    left_out = "\n".join(part(preview, "Skipped"))
+    reported = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
+    skipped = "\n".join(part(preview, "Skipped"))
     assert len(part(preview, "Will be saved")) > 1
     assert ("Cell comments were skipped" in preview) is is_excel
     for number, row in enumerate(rows, start=1):
         for at, cell in enumerate(row):
             heading = rows[head][at] or f"Column {at + 1}"
-            is_named = re.search(
-                rf"(?m)^Row {number}\b|row {number} is hidden", left_out
+            is_reported = re.search(
+                rf"(?m)^Row {number}\b|row {number} is hidden", skipped
             )
-            is_named = is_named or f"“{heading}”" in left_out.partition("\n")[0]
-            for each in WORD.findall(cell):
-                assert each in stored or each in named or is_named, (cell, preview)
+            is_reported = is_reported or f"“{heading}”" in skipped.partition("\n")[0]
+            for token in WORD.findall(cell):
+                assert token in stored or token in reported or is_reported, (
+                    cell,
+                    preview,
+                )

@@ -1,4 +1,4 @@
-"""Owners in tables of actions, as people write them."""
+"""Resolving owner names in imported action tables."""
 
 import csv
 import io
@@ -18,36 +18,36 @@ NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UNEW": "Anna Kairys"}
 
 @pytest.fixture
 def send(slack, convenor):
-    """Return what sends the chair's table, and waits for its preview."""
+    """Return a function that uploads a table as the chair and returns its preview."""
     for (user, name), country in zip(NAMES.items(), ("EE", "PT", "LT"), strict=True):
         slack.workspace.users[user].real_name = name
         seat(convenor.deps.db, CHANNEL, user, Role.MEMBER, country)
     chair = slack.person("UCHAIR")
 
-    def sending(columns, rows, answer):
+    def upload(columns, rows, answer):
         text = io.StringIO()
         table = csv.DictWriter(text, columns)
         table.writeheader()
         table.writerows(rows)
-        place = slack.workspace.direct_channel(chair.id).id
-        chair.upload(place, "actions.csv", text.getvalue().encode())
+        channel = slack.workspace.direct_channel(chair.id).id
+        chair.upload(channel, "actions.csv", text.getvalue().encode())
         return slack.wait_until(
-            lambda: [e for e in chair.direct_messages() if answer in str(e.blocks)]
+            lambda: [m for m in chair.direct_messages() if answer in str(m.blocks)]
         )[-1]
 
-    return sending
+    return upload
 
 
 def owners(convenor):
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        return [each.owner for each in actions.all_actions(session, sig.id)]
+        return [action.owner for action in actions.all_actions(session, sig.id)]
 
 
 @pytest.mark.parametrize(
     ("columns", "title"), [(("Task", "Owner", "Due"), "Task"), (COLUMNS, "What")]
 )
-def test_a_first_name_and_all(slack, convenor, send, columns, title):
+def test_first_name_and_all_are_resolved(slack, convenor, send, columns, title):
     rows = [
         {title: "Book the room", "Owner": "Piet"},
         {title: "Fill in the survey", "Owner": "All"},
@@ -67,7 +67,7 @@ def test_a_first_name_and_all(slack, convenor, send, columns, title):
     assert (piet, len(set(clusters))) == (f"{TEAM}.UOTHER", 3)
 
 
-def test_a_name_that_fits_two_is_pointed_out(convenor, send):
+def test_ambiguous_name_is_reported(convenor, send):
     rows = [{"What": "Book the room", "Owner": "Anna"}]
 
     send(COLUMNS, rows, "could be Anna Tamm or Anna Kairys")

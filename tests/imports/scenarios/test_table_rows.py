@@ -1,4 +1,4 @@
-"""Rows as Excel, Outlook and people write them, and what is saved of each."""
+"""Parsing rows as written by Excel, Outlook and people."""
 
 from datetime import date, datetime, time
 from io import BytesIO
@@ -44,16 +44,16 @@ def chair(convenor):
 
 @pytest.fixture
 def plan(convenor, chair):
-    def of(data):
+    def make_plan(data):
         data = data if isinstance(data, bytes) else data.encode()
         assert workbooks.is_table(data)
         return spreadsheets.plan(*convenor.deps.given, chair, data)
 
-    return of
+    return make_plan
 
 
 @pytest.mark.parametrize(
-    ("text", "begins", "minutes"),
+    ("text", "start", "minutes"),
     [
         ("Date;Time (UTC)\n16.6.2027;14:00", "2027-06-16 16:00", 90),
         ("Date;Time;Time zone\n16.6.2027;14:00;EET", "2027-06-16 13:00", 90),
@@ -81,15 +81,15 @@ def plan(convenor, chair):
         (OUTLOOK, "2027-03-15 14:00", 90),
     ],
 )
-def test_when_a_meeting_starts_and_how_long_it_is(plan, text, begins, minutes):
+def test_meeting_start_and_duration_are_parsed(plan, text, start, minutes):
     (row,) = plan(text).rows()
 
     assert row.refusal == ""
-    assert f"{row.values['day']} {row.values['time']}" == begins
+    assert f"{row.values['day']} {row.values['time']}" == start
     assert row.values["duration"] == str(minutes)
 
 
-def test_a_teams_meeting_from_outlook_is_online_with_its_link(plan):
+def test_outlook_teams_meeting_is_online_with_join_link(plan):
     (row,) = plan(OUTLOOK).rows()
 
     assert (row.values["title"], row.values["mode"]) == ("Call", "online")
@@ -97,7 +97,7 @@ def test_a_teams_meeting_from_outlook_is_online_with_its_link(plan):
 
 
 @pytest.mark.parametrize(
-    ("text", "why"),
+    ("text", "reason"),
     [
         ("Meeting;Date;Time;Status\nA;16.6.2027;9:00;postponed", "“postponed”"),
         ("Meeting;Date;Time;Notes\nA;16.6.2027;9:00;abgesagt", "“abgesagt”"),
@@ -116,10 +116,10 @@ def test_a_teams_meeting_from_outlook_is_online_with_its_link(plan):
         ("Cluster;Country;Membership\nIsland Health;Malta;former", "“former”"),
     ],
 )
-def test_a_row_that_is_not_live_is_left_out(plan, text, why):
+def test_cancelled_or_finished_row_is_skipped(plan, text, reason):
     (row,) = plan(text).rows()
 
-    assert why in row.refusal
+    assert reason in row.refusal
 
 
 @pytest.mark.parametrize(
@@ -131,13 +131,13 @@ def test_a_row_that_is_not_live_is_left_out(plan, text, why):
         "Task;Due;Notes\nRebook the cancelled room;16.6.2027;Cancelled flights too",
     ],
 )
-def test_a_row_that_only_sounds_finished_is_taken(plan, text):
+def test_row_that_only_sounds_finished_is_imported(plan, text):
     (row,) = plan(text).rows()
 
     assert row.values["due_on"] == "2027-06-16"
 
 
-def test_what_excel_shows_counts_and_what_it_hides_is_named(plan):
+def test_excel_visible_content_is_used_and_hidden_is_reported(plan):
     day = date(2027, 3, 15)
     book = workbook(
         [
@@ -155,19 +155,19 @@ def test_what_excel_shows_counts_and_what_it_hides_is_named(plan):
     sheet["A4"].font = Font(strike=True)
     sheet.column_dimensions["E"].hidden = True
 
-    found = plan(bytes_of(book))
+    result = plan(bytes_of(book))
 
-    spring, moved, dropped = found.rows()
+    spring, moved, dropped = result.rows()
     assert spring.summary.startswith("Spring call: 15 March 2027, 14:00")
     assert spring.values["join_url"] == "https://example.org/spring"
     assert moved.summary.startswith("Moved: 8 April 2027, 09:00")
     assert moved.values["join_url"] == "https://example.org/moved"
     assert moved.doubts == ("Date “1.4.2027” is crossed out",)
     assert (dropped.summary, dropped.refusal) == ("Dropped", "It's crossed out.")
-    assert found.notes == ("Hidden columns were skipped: “Internal”.",)
+    assert result.notes == ("Hidden columns were skipped: “Internal”.",)
 
 
-def test_a_word_table_with_the_headings_of_the_form_stays_a_table(plan):
+def test_word_table_with_form_headings_is_a_table(plan):
     rows = [["Title", "Summary", "Problem", "Description", "Country"]]
     rows += [[title, "Short", "Far", "Long", "Malta"] for title in ("Ward", "Bus")]
 
@@ -176,26 +176,30 @@ def test_a_word_table_with_the_headings_of_the_form_stays_a_table(plan):
     assert [row.practice.title for row in plan(data).rows()] == ["Ward", "Bus"]
 
 
-def test_a_list_of_people_is_called_a_guess(plan):
-    found = plan("Name;Date of birth;Status\nAnna Berg;15.3.1980;active")
+def test_unconfirmed_table_kind_is_flagged_as_guess(plan):
+    result = plan("Name;Date of birth;Status\nAnna Berg;15.3.1980;active")
 
-    assert "so I've assumed" in plain_text(found)
-    assert "Date of birth →" not in plain_text(found)
+    assert "so I've assumed" in plain_text(result)
+    assert "Date of birth →" not in plain_text(result)
     assert "so I've assumed" not in plain_text(plan("Task;Due\nWrite;15.3.2027"))
 
 
-def test_an_interrupted_import_counts_what_it_had_saved(convenor, chair, plan, clock):
-    found, started = plan("Task;Due\nWrite;15.3.2027"), clock()
-    apply_plan(*convenor.deps.given, chair, plan=found)
+def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
+    result, started = plan("Task;Due\nWrite;15.3.2027"), clock()
+    apply_plan(*convenor.deps.given, chair, plan=result)
     clock.later(minutes=5)
 
-    assert apply_plan(*convenor.deps.given, chair, plan=found, since=started).taken == 1
-    assert apply_plan(*convenor.deps.given, chair, plan=found, since=clock()).taken == 0
-    assert apply_plan(*convenor.deps.given, chair, plan=found).taken == 0
+    assert (
+        apply_plan(*convenor.deps.given, chair, plan=result, since=started).taken == 1
+    )
+    assert (
+        apply_plan(*convenor.deps.given, chair, plan=result, since=clock()).taken == 0
+    )
+    assert apply_plan(*convenor.deps.given, chair, plan=result).taken == 0
 
 
 @pytest.mark.parametrize(
-    ("content", "words"),
+    ("content", "expected"),
     [
         ("Action,Due\rWrite,2027-03-15\r", "Saved: 1 row"),
         ("Meeting,Date,Time\n", "at least one row below them"),
@@ -210,17 +214,17 @@ def test_an_interrupted_import_counts_what_it_had_saved(convenor, chair, plan, c
     ],
     ids=["carriage returns", "no rows", "large", "larger than any file"],
 )
-def test_on_the_command_line(convenor, database_url, tmp_path, content, words):
+def test_cli_import(convenor, database_url, tmp_path, content, expected):
     file = tmp_path / "actions.csv"
     file.write_bytes(content.encode())
 
     arguments = ["import", str(file), "--yes", "--database-url", database_url]
     result = CliRunner().invoke(cli.app, arguments)
 
-    assert words in f"{result.output}{result.exception}"
+    assert expected in f"{result.output}{result.exception}"
 
 
-def test_a_paper_that_contains_a_table_is_no_table():
+def test_paper_containing_table_is_not_a_table():
     document = docx.Document(
         BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
     )
@@ -232,19 +236,19 @@ def test_a_paper_that_contains_a_table_is_no_table():
     assert not workbooks.is_table(bytes_of(document))
 
 
-def test_hidden_text_in_a_word_table_is_left_out_and_named(plan):
+def test_hidden_word_text_is_skipped_and_reported(plan):
     document = docx.Document(
         BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
     )
     document.tables[0].cell(1, 0).paragraphs[0].add_run(" internal").font.hidden = True
 
-    found = plan(bytes_of(document))
+    result = plan(bytes_of(document))
 
-    assert [row.practice.title for row in found.rows()] == ["Ward"]
-    assert found.notes == ("Hidden text was skipped.",)
+    assert [row.practice.title for row in result.rows()] == ["Ward"]
+    assert result.notes == ("Hidden text was skipped.",)
 
 
-def test_a_form_is_not_blown_up_by_empty_cells_and_lines():
+def test_form_parser_bounds_empty_cells_and_lines():
     names = {"Title", "Summary"}.__contains__
     text = "Title,Summary" + "," * 8000 + "\nWard,Short" + "\n" * 8000
 

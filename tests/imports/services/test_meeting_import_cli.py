@@ -56,12 +56,12 @@ def group(sqlite_database):
 def run(sqlite_url, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
-    def running(text, *options, typed="", url=sqlite_url, encoding="utf-8"):
+    def invoke(text, *options, stdin="", url=sqlite_url, encoding="utf-8"):
         (tmp_path / "notes.txt").write_text(text, encoding=encoding)
-        words = ["meeting", "import", "notes.txt", "--database-url", url, *options]
-        return CliRunner().invoke(app, words, input=typed)
+        args = ["meeting", "import", "notes.txt", "--database-url", url, *options]
+        return CliRunner().invoke(app, args, input=stdin)
 
-    return running
+    return invoke
 
 
 def stored(group, load, *args):
@@ -70,37 +70,37 @@ def stored(group, load, *args):
 
 
 @pytest.mark.parametrize("options", [(), ("--dry-run",), ("--dry-run", "--yes")])
-def test_json_shows_what_was_found_and_saves_nothing(group, run, options):
+def test_json_output_saves_nothing(group, run, options):
     result = run(NOTES, "--json", *options)
 
     assert json.loads(result.stdout) == FOUND
     assert stored(group, actions.all_actions) == ()
 
 
-def test_it_previews_asks_and_saves_once(group, run):
-    declined = run(NOTES, typed="n\n")
+def test_import_previews_confirms_and_saves_once(group, run):
+    declined = run(NOTES, stdin="n\n")
     assert "[x] Book the room (Zora - not in the group; due" in declined.stdout
     assert "[ ] Ask the board" in declined.stdout
     assert stored(group, actions.all_actions) == ()
 
-    assert "1 new decision, 3 new actions" in run(NOTES, typed="y\n").stdout
+    assert "1 new decision, 3 new actions" in run(NOTES, stdin="y\n").stdout
     assert "already up to date" in run(NOTES, "--yes").stdout
 
-    owners = [each.owner for each in stored(group, actions.all_actions)]
+    owners = [a.owner for a in stored(group, actions.all_actions)]
     assert owners == ["ee", "ee", "lv", None]
     meeting = stored(group, meetings.find, 1)
     assert meeting.minutes_status is MinutesStatus.CIRCULATED
     assert (meeting.attendance.present, len(meeting.decisions)) == (("ee",), 1)
 
 
-def test_notes_of_an_unscheduled_meeting_add_it(group, run):
+def test_unscheduled_meeting_is_created(group, run):
     result = run(NOTES.replace("10 March", "10 February"), "--json", "--yes")
 
     assert json.loads(result.stdout)["meeting"] == "M-3"
     assert len(stored(group, meetings.find, 3).decisions) == 1
 
 
-def test_an_attendance_report_in_utf_16(group, run):
+def test_utf16_attendance_report_is_imported(group, run):
     report = "Name\tFirst Join\tLast Leave\nOlga Ersatz (Latvia)\t10:00\t11:00\n"
 
     result = run(report, "--meeting", "M-1", "--yes", encoding="utf-16")
@@ -118,20 +118,20 @@ def test_an_attendance_report_in_utf_16(group, run):
         (f"Notes of M-2\n{NOTES}", (), "seem to be for M-2"),
     ],
 )
-def test_bad_input_is_refused_even_with_yes(group, run, text, options, error):
+def test_invalid_input_is_rejected_despite_yes(group, run, text, options, error):
     result = run(text, "--yes", *options)
 
     assert (result.exit_code, error in result.stderr) == (1, True)
     assert stored(group, actions.all_actions) == ()
 
 
-def test_notes_can_be_tried_before_there_is_a_group(run, tmp_path):
+def test_dry_run_works_without_group(run, tmp_path):
     url = f"sqlite:///{tmp_path}/none.db"
 
-    found = json.loads(run(NOTES, "--dry-run", "--json", url=url).stdout)
+    output = json.loads(run(NOTES, "--dry-run", "--json", url=url).stdout)
 
-    assert (found["meeting"], found["present"]) == (None, FOUND["present"])
-    assert [each["owner"] for each in found["actions"]][:3] == [
+    assert (output["meeting"], output["present"]) == (None, FOUND["present"])
+    assert [action["owner"] for action in output["actions"]][:3] == [
         "Estonia",
         "All",
         "Zora",

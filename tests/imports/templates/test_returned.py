@@ -83,20 +83,20 @@ def saved(table, encoding="utf-8-sig", **dialect):
 
 
 def typed(data, row, column, text):
-    """Return a table in which somebody typed into one cell."""
+    """Return the table's rows with one cell edited."""
     table = rows(data)
     table[row][table[0].index(column)] = text
     return table
 
 
 def as_excel_shows_dates(table):
-    def shown(cell):
+    def format_cell(cell):
         try:
             return f"{date.fromisoformat(cell):%d/%m/%Y}"
         except ValueError:
             return cell
 
-    return [list(map(shown, row)) for row in table]
+    return [list(map(format_cell, row)) for row in table]
 
 
 WAYS = {
@@ -113,16 +113,16 @@ WAYS = {
 }
 
 
-@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("variant", WAYS)
 @pytest.mark.parametrize("kind", TABLES)
-def test_what_was_written_says_nothing_new(kind, way):
+def test_unedited_export_has_no_changes(kind, variant):
     read, data = TABLES[kind]
 
-    assert way == "on its side" or is_table(WAYS[way](data), COLUMNS[kind])
-    found = read(WAYS[way](data))
+    assert variant == "on its side" or is_table(WAYS[variant](data), COLUMNS[kind])
+    result = read(WAYS[variant](data))
 
-    assert (found.changes, found.problems, found.notes) == ([], [], [])
-    assert "has no changes to import" in reimport.plain_text("a.csv", found)
+    assert (result.changes, result.problems, result.notes) == ([], [], [])
+    assert "has no changes to import" in reimport.plain_text("a.csv", result)
 
 
 @pytest.mark.parametrize(
@@ -139,13 +139,13 @@ def test_what_was_written_says_nothing_new(kind, way):
         ("Evidence", "=1+1", {"evidence": "=1+1"}),
     ],
 )
-def test_a_cell_that_was_typed_changes_its_action_item(column, text, values):
-    found = of_actions(saved(typed(TABLES["actions"][1], 1, column, text)))
+def test_edited_cell_changes_action(column, text, values):
+    result = of_actions(saved(typed(TABLES["actions"][1], 1, column, text)))
 
-    assert found.problems == []
-    (change,) = found.changes
+    assert result.problems == []
+    (change,) = result.changes
     assert (change.record.number, change.values) == (3, values)
-    assert f"{column}: " in reimport.plain_text("a.csv", found)
+    assert f"{column}: " in reimport.plain_text("a.csv", result)
 
 
 @pytest.mark.parametrize(
@@ -171,18 +171,18 @@ def test_a_cell_that_was_typed_changes_its_action_item(column, text, values):
         ),
     ],
 )
-def test_a_cell_that_was_typed_changes_its_practice(column, text, values):
+def test_edited_cell_changes_practice(column, text, values):
     table = typed(TABLES["practices"][1], 1, column, text)
 
-    found = of_practices(saved(table, "cp1250", delimiter=";"))
+    result = of_practices(saved(table, "cp1250", delimiter=";"))
 
-    assert found.problems == []
-    (change,) = found.changes
+    assert result.problems == []
+    (change,) = result.changes
     assert change.record.number == 7
     assert change.values == {"content": replace(PRACTICES[0].content, **values)}
 
 
-def test_a_form_is_no_such_table():
+def test_offline_form_is_not_an_export():
     group = "State, Practice and Title"
     files = offline_form.files(offline_form.questions(DEFAULT_THEMES), group=group)
 
@@ -190,20 +190,20 @@ def test_a_form_is_no_such_table():
         assert not is_table(file.content, practice_files.COLUMNS)
 
 
-def test_a_row_without_a_name_is_a_new_record():
+def test_row_without_reference_is_new_record():
     new = {"What": "Call Riga", "Due": "15.01.2027", "Title": "Ring", "Country": "LV"}
     for read, data in TABLES.values():
         table = rows(data)
-        found = read(saved([*table, [new.get(name, "") for name in table[0]]]))
+        result = read(saved([*table, [new.get(name, "") for name in table[0]]]))
 
-        assert found.problems == []
-        (change,) = found.changes
+        assert result.problems == []
+        (change,) = result.changes
         assert change.record is None
-        assert "New: " in reimport.plain_text("a.csv", found)
+        assert "New: " in reimport.plain_text("a.csv", result)
 
 
 @pytest.mark.parametrize(
-    ("kind", "column", "text", "said"),
+    ("kind", "column", "text", "message"),
     [
         ("actions", "Due", "31 April", "Cell F2, Due: “31 April” isn't a valid date"),
         ("actions", "State", "perhaps", "Cell G2, State: Enter one of: open,"),
@@ -213,34 +213,34 @@ def test_a_row_without_a_name_is_a_new_record():
         ("practices", "Start", "2021-02-30", "Start: “2021-02-30” isn't a valid date"),
     ],
 )
-def test_what_cannot_be_read_is_named_by_its_cell(kind, column, text, said):
+def test_invalid_cell_is_reported_with_position(kind, column, text, message):
     read, data = TABLES[kind]
 
     (problem,) = read(saved(typed(data, 1, column, text))).problems
 
-    assert said in str(problem)
+    assert message in str(problem)
 
 
 @pytest.mark.parametrize(
     ("kind", "name", "change"),
     [("actions", "A-3", ("What", "Mine")), ("practices", "P-7", ("Title", "Mine"))],
 )
-def test_what_somebody_else_saved_meanwhile_stays(kind, name, change):
+def test_concurrent_edit_is_not_overwritten(kind, name, change):
     read, data = TABLES[kind]
     table = typed(data, 1, *change)
     table[1][-1] = "1"
 
-    found = read(saved(table))
+    result = read(saved(table))
 
-    assert (found.changes, found.problems) == ([], [])
-    assert found.notes[0].startswith(f"{name} has changed since this spreadsheet was")
+    assert (result.changes, result.problems) == ([], [])
+    assert result.notes[0].startswith(f"{name} has changed since this spreadsheet was")
 
 
-def test_what_a_table_cannot_change_is_said():
-    found = of_practices(saved(typed(TABLES["practices"][1], 1, "State", "accepted!")))
+def test_read_only_column_edit_is_reported():
+    result = of_practices(saved(typed(TABLES["practices"][1], 1, "State", "accepted!")))
 
-    assert found.changes == []
-    assert found.notes == [
+    assert result.changes == []
+    assert result.notes == [
         (
             "P-7: changes to State weren't imported; change that on the practice's "
             "card (/practice show)."
@@ -249,27 +249,27 @@ def test_what_a_table_cannot_change_is_said():
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "message"),
     [
         (lambda table: [row[1:] for row in table], "The “Action” column is missing"),
         (lambda table: [*table, ["A-99", "x"]], "“A-99”, or you don't have access"),
         (lambda table: [*table, ["A-5", "x"]], "A-5 appears twice"),
     ],
 )
-def test_what_is_no_such_table_gets_one_sentence(change, said):
-    with pytest.raises(InvalidInputError, match=said):
+def test_malformed_table_is_rejected(change, message):
+    with pytest.raises(InvalidInputError, match=message):
         of_actions(saved(change(rows(TABLES["actions"][1]))))
 
 
-def test_a_table_that_was_changed_in_many_ways_says_what_was_typed():
+def test_edit_is_detected_in_reformatted_table():
     table = typed(TABLES["actions"][1], 1, "Due", "15 January 2027")
     data = saved([row[::-1] for row in table], "utf-16", delimiter="\t")
     (change,) = of_actions(data).changes
     assert change.values == {"due_on": date(2027, 1, 15)}
 
     table = typed(TABLES["practices"][1], 1, "Country", "Czech Republic")
-    places = [table[0].index(name) for name in ("Practice", "Title", "Country")]
-    fewer = [[row[place] for place in places] for row in table]
+    indexes = [table[0].index(name) for name in ("Practice", "Title", "Country")]
+    fewer = [[row[i] for i in indexes] for row in table]
     (change,) = of_practices(saved(fewer, "cp1250", delimiter=";")).changes
     assert change.values["content"] == replace(PRACTICES[0].content, country="CZ")
 

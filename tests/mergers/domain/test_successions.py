@@ -21,8 +21,8 @@ TODAY = date(2026, 11, 21)
 KINDS = sorted(SuccessionKind)
 
 
-def a_cluster(place, **changes):
-    values = {"id": place, "key": f"c{place}", "name": f"Name {place}", "country": "DK"}
+def a_cluster(index, **changes):
+    values = {"id": index, "key": f"c{index}", "name": f"Name {index}", "country": "DK"}
     return Cluster(**values | changes)
 
 
@@ -46,24 +46,24 @@ def a_succession(kind, old, new, *, year=2021, number=1):
 
 
 class Group:
-    """A group in memory that changes as the use cases change the stored one."""
+    """An in-memory model of how the use cases change a stored group."""
 
     def __init__(self, size=6):
-        self.clusters = {place: a_cluster(place) for place in range(1, size + 1)}
+        self.clusters = {index: a_cluster(index) for index in range(1, size + 1)}
         self.successions = []
         self.history = []
 
     @property
     def lineage(self):
-        names = {each.key: each.name for each in self.clusters.values()}
+        names = {c.key: c.name for c in self.clusters.values()}
         return Lineage(tuple(self.successions), names)
 
     @property
     def active(self):
         return {
-            each.key
-            for each in self.clusters.values()
-            if each.status is OrganisationStatus.ACTIVE
+            c.key
+            for c in self.clusters.values()
+            if c.status is OrganisationStatus.ACTIVE
         }
 
     def state(self):
@@ -73,23 +73,21 @@ class Group:
         parties = check(plan, self.clusters.values(), self.lineage, today=TODAY)
         self.history.append(self.state())
         first = max(self.clusters) + 1
-        for place, name in enumerate(plan.new, start=first):
+        for index, name in enumerate(plan.new, start=first):
             cluster = new_cluster(
-                plan, name, key=f"c{place}", parents=parties.predecessors
+                plan, name, key=f"c{index}", parents=parties.predecessors
             )
-            self.clusters[place] = a_cluster(place, name=cluster.name)
+            self.clusters[index] = a_cluster(index, name=cluster.name)
         new = [*parties.existing, *list(self.clusters.values())[first - 1 :]]
-        for each in parties.predecessors:
-            merged = a_cluster(
-                each.id, name=each.name, status=OrganisationStatus.MERGED
-            )
-            self.clusters[each.id] = merged
+        for c in parties.predecessors:
+            merged = a_cluster(c.id, name=c.name, status=OrganisationStatus.MERGED)
+            self.clusters[c.id] = merged
         number = len(self.history)
-        old_keys = [each.key for each in parties.predecessors]
-        made = a_succession(
-            plan.kind, old_keys, [each.key for each in new], number=number
+        old_keys = [c.key for c in parties.predecessors]
+        succession = a_succession(
+            plan.kind, old_keys, [c.key for c in new], number=number
         )
-        self.successions.append(made)
+        self.successions.append(succession)
 
     def undo_last(self):
         if self.history:
@@ -115,7 +113,7 @@ def is_acyclic(lineage):
 
 
 @given(st.lists(plans | st.none(), max_size=12))
-def test_whatever_happens_each_cluster_has_one_voice_at_most(steps):
+def test_each_cluster_has_at_most_one_vote(steps):
     group = Group()
     for step in steps:
         if step is None:
@@ -134,17 +132,17 @@ def test_whatever_happens_each_cluster_has_one_voice_at_most(steps):
     assert lineage.voices(keys) == group.active
     assert {key for key in keys if not lineage.has_ended(key)} == group.active
     for key in keys:
-        voice = lineage.voice(key)
-        assert voice is None or voice in group.active
-        # After a split nobody speaks for it; whoever is active speaks for itself.
-        assert (voice == key) is (key in group.active)
+        voter = lineage.voice(key)
+        assert voter is None or voter in group.active
+        # A split cluster has no voter; an active cluster votes for itself.
+        assert (voter == key) is (key in group.active)
         assert bool(lineage.remark(key)) is (key not in group.active)
 
 
 @given(st.lists(plans, max_size=8))
-def test_taking_everything_back_is_the_beginning_again(steps):
+def test_undoing_everything_restores_initial_state(steps):
     group = Group()
-    beginning = group.state()
+    initial = group.state()
     for step in steps:
         try:
             group.carry_out(step)
@@ -153,12 +151,12 @@ def test_taking_everything_back_is_the_beginning_again(steps):
     while group.history:
         group.undo_last()
 
-    assert group.state() == beginning
+    assert group.state() == initial
 
 
 @given(st.integers(2, 9))
-def test_many_that_became_one_have_one_voice(size):
-    keys = [f"c{place}" for place in range(size)]
+def test_merged_clusters_share_one_vote(size):
+    keys = [f"c{index}" for index in range(size)]
     lineage = Lineage((a_succession("merger", keys, ["new"]),))
 
     assert lineage.voices(keys) == {"new"}
@@ -175,7 +173,7 @@ def test_many_that_became_one_have_one_voice(size):
         ("split", ["a", "b", "c"], "(since 2021 split into A, B and C)"),
     ],
 )
-def test_the_remark_says_what_happened_and_when(kind, new, remark):
+def test_remark_gives_kind_and_year(kind, new, remark):
     lineage = Lineage((a_succession(kind, ["old"], new),))
 
     assert lineage.remark("old") == remark
@@ -183,7 +181,7 @@ def test_the_remark_says_what_happened_and_when(kind, new, remark):
     assert lineage.historic_name("new") in {"NEW", "new"}
 
 
-def test_the_remark_follows_every_step_and_ends_with_a_split():
+def test_remark_follows_chain_until_split():
     lineage = Lineage(
         (
             a_succession("merger", ["old", "other"], ["big"], year=2021),
@@ -209,7 +207,7 @@ def test_the_remark_follows_every_step_and_ends_with_a_split():
         (date(2023, 1, 1), "HUGE"),
     ],
 )
-def test_a_cluster_is_called_by_its_name_of_that_day(day, name):
+def test_name_on_returns_name_at_date(day, name):
     lineage = Lineage(
         (
             a_succession("merger", ["old", "other"], ["big"], year=2021),
@@ -220,10 +218,10 @@ def test_a_cluster_is_called_by_its_name_of_that_day(day, name):
     assert lineage.name_on("old", day) == name
 
 
-def test_a_corrected_spelling_counts_everywhere():
-    made = a_succession("merger", ["old"], ["new"])
+def test_remark_uses_corrected_name():
+    succession = a_succession("merger", ["old"], ["new"])
 
-    assert Lineage((made,), {"new": "Right"}).remark("old") == (
+    assert Lineage((succession,), {"new": "Right"}).remark("old") == (
         "(since 2021 part of Right)"
     )
 
@@ -249,7 +247,7 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
 
 
 @pytest.mark.parametrize(
-    ("plan", "field", "words"),
+    ("plan", "field", "message"),
     [
         pytest.param(
             a_plan("merger", []),
@@ -347,11 +345,11 @@ CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
         ),
     ],
 )
-def test_each_rule_answers_beside_its_field(plan, field, words):
-    assert words in refused(plan, CLUSTERS)[field]
+def test_invalid_plan_is_reported_on_field(plan, field, message):
+    assert message in refused(plan, CLUSTERS)[field]
 
 
-def test_a_circle_over_several_steps_is_named():
+def test_indirect_cycle_is_rejected():
     lineage = Lineage(
         (
             a_succession("replacement", ["c1"], ["c2"]),
@@ -364,8 +362,8 @@ def test_a_circle_over_several_steps_is_named():
         a_cluster(3),
     ]
 
-    said = refused(a_plan("replacement", [3], [1]), clusters, lineage)
+    errors = refused(a_plan("replacement", [3], [1]), clusters, lineage)
 
-    assert "is a predecessor of Name 3, so it can't take over" in said["successors"]
+    assert "is a predecessor of Name 3, so it can't take over" in errors["successors"]
     ended = refused(a_plan("merger", [1, 2], [3]), clusters, lineage)
     assert "no longer exists" in ended["predecessors"]

@@ -20,9 +20,9 @@ NAMES = [name for name, _ in CLUSTERS.values()]
 
 @pytest.fixture
 def database_url(sqlite_url):
-    opened = open_database(sqlite_url)
-    danish_merger.prepare(opened)
-    opened.close()
+    database = open_database(sqlite_url)
+    danish_merger.prepare(database)
+    database.close()
     return sqlite_url
 
 
@@ -58,7 +58,7 @@ def said(view):
 def paper(slack, person):
     """Draft the paper and return its Markdown."""
 
-    def found():
+    def markdown_files():
         return [
             file
             for message in person.messages(CHANNEL)
@@ -66,13 +66,13 @@ def paper(slack, person):
             if file.name.endswith(".md")
         ]
 
-    before = len(found())
+    before = len(markdown_files())
     assert person.command("/whitepaper", "draft", channel=CHANNEL).ok
-    slack.wait_until(lambda: len(found()) == before + 1)
-    return person.download(found()[-1]).decode()
+    slack.wait_until(lambda: len(markdown_files()) == before + 1)
+    return person.download(markdown_files()[-1]).decode()
 
 
-def test_five_clusters_become_one_and_are_five_again(slack, chair):
+def test_merge_five_clusters_and_undo(slack, chair):
     member = slack.person("UMEMBER")
     before = paper(slack, chair)
     open_form(slack, chair)
@@ -90,7 +90,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     assert "hubs in Copenhagen, Aalborg, Aarhus and Odense" in preview
     assert seen(member, CHANNEL, "became part of") == [], "nothing has happened yet"
 
-    # Back keeps everything, and so does the way forward.
+    # Input survives going back and forward.
     chair.press(chair.view, "Back")
     slack.wait_until(lambda: chair.view["callback_id"] == "succession_step_1")
     assert chair.submit().errors == {}
@@ -99,9 +99,9 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
 
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
     slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))
-    (told,) = seen(member, CHANNEL, "became part of")
-    assert "They now share one vote." in told.text
-    assert "As announced" not in told.text
+    (announcement,) = seen(member, CHANNEL, "became part of")
+    assert "They now share one vote." in announcement.text
+    assert "As announced" not in announcement.text
     between = paper(slack, chair)
     assert f"Welfare Tech {SINCE}" in between
 
@@ -117,12 +117,12 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
 
 
 def without_number(text):
-    """Leave out which edition it is, and the list of those before it."""
+    """Strip the edition number and the list of earlier editions."""
     text = re.sub(r"\*\*Earlier editions\*\*\n\n(\|.*\n)+", "", text)
     return [line for line in text.splitlines() if line and "ersion" not in line]
 
 
-def test_errors_stand_beside_their_fields_and_keep_what_was_filled_in(slack, chair):
+def test_field_errors_keep_input(slack, chair):
     open_form(slack, chair)
     fill(
         slack,
@@ -138,11 +138,11 @@ def test_errors_stand_beside_their_fields_and_keep_what_was_filled_in(slack, cha
 
     assert "can't take over from itself" in errors["successors"]
     assert "come back on that day" in errors["effective_on"]
-    typed = chair.view["state"]["values"]
-    assert len(typed["predecessors"]["value"]["selected_options"]) == 2
+    values = chair.view["state"]["values"]
+    assert len(values["predecessors"]["value"]["selected_options"]) == 2
 
 
-def test_whoever_comes_second_is_told_why_it_is_too_late(slack, chair, convenor):
+def test_second_concurrent_merger_is_rejected(slack, chair, convenor):
     other = slack.person("UOTHER")
     make_vice_chair(convenor.deps.db, other.id)
     for person in (chair, other):
@@ -162,11 +162,11 @@ def make_vice_chair(database, user_id):
     sig_id = danish_merger.chair(database).sig.id
     with database.begin() as session:
         person = members.find_person(session, danish_merger.TEAM, user_id)
-        place = members.membership(session, sig_id, person.id)
-        members.set_membership(session, replace(place, role=Role.VICE_CHAIR))
+        membership = members.membership(session, sig_id, person.id)
+        members.set_membership(session, replace(membership, role=Role.VICE_CHAIR))
 
 
-def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
+def test_list_shows_history_and_offers_undo(slack, chair):
     assert chair.command("/sig", "merge list", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(chair, CHANNEL, "No clusters have been merged"))
     open_form(slack, chair)
@@ -178,9 +178,9 @@ def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
 
     chair.command("/sig", "merge list", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Cluster changes*"))
-    (listed,) = seen(chair, CHANNEL, "*Cluster changes*")
-    assert "As announced in 2020." in listed.text
-    chair.press(listed, "Undo")
+    (listing,) = seen(chair, CHANNEL, "*Cluster changes*")
+    assert "As announced in 2020." in listing.text
+    chair.press(listing, "Undo")
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Undone.*"))
     chair.command("/sig", "merge list", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "(undone)"))
@@ -188,7 +188,7 @@ def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "Use `/sig merge` to merge"))
 
 
-def test_a_member_reads_the_list_and_changes_nothing(slack, chair):
+def test_member_can_list_but_not_merge(slack, chair):
     member = slack.person("UMEMBER")
     member.command("/sig", "merge", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "the chair or secretariat can"))
@@ -202,5 +202,5 @@ def test_a_member_reads_the_list_and_changes_nothing(slack, chair):
     member.command("/sig", "merge list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "*Cluster changes*"))
 
-    (listed,) = seen(member, CHANNEL, "*Cluster changes*")
-    assert "Undo" not in str(listed.blocks)
+    (listing,) = seen(member, CHANNEL, "*Cluster changes*")
+    assert "Undo" not in str(listing.blocks)

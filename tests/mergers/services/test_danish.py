@@ -1,4 +1,4 @@
-"""Merging five clusters and undoing the merger, on both databases."""
+"""Merging, splitting and renaming clusters, and undoing these changes."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
@@ -30,63 +30,63 @@ from support.danish_merger import (
 )
 
 
-def test_the_preview_says_what_would_happen_and_changes_nothing(
-    database, chair, tmp_path
-):
+def test_preview_reports_effects_without_changes(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
 
-    shown = mergers.preview(
+    preview = mergers.preview(
         database, clock, caller=chair, plan=the_plan(database, chair)
     )
 
-    assert (shown.voices_before, shown.voices_after) == (5, 1)
-    assert shown.stock.practices == 5, "one of them was not accepted"
-    assert shown.stock.people == 5
-    assert shown.stock.externals == 1
-    assert [each.owner for each in shown.stock.actions] == [
+    assert (preview.voices_before, preview.voices_after) == (5, 1)
+    assert preview.stock.practices == 5, "one of them was not accepted"
+    assert preview.stock.people == 5
+    assert preview.stock.externals == 1
+    assert [action.owner for action in preview.stock.actions] == [
         "MedTech Innovation Consortium",
         "Copenhagen Healthtech Cluster",
     ]
-    assert [name.split()[0] for name in shown.stock.networks] == [
+    assert [name.split()[0] for name in preview.stock.networks] == [
         "European",
         "ScanBalt",
         "DIH-HERO",
     ]
-    assert [hub.city for hub in shown.stock.hubs] == [
+    assert [hub.city for hub in preview.stock.hubs] == [
         "Copenhagen",
         "Aalborg",
         "Aarhus",
         "Odense",
     ]
-    assert shown.sample == "Biopeople (since 2021 part of Danish Life Science Cluster)"
+    assert (
+        preview.sample == "Biopeople (since 2021 part of Danish Life Science Cluster)"
+    )
     assert everything(database, chair, tmp_path / "after") == before
 
 
-def test_practices_keep_their_historic_names_in_the_paper(database, chair):
+def test_paper_keeps_historic_cluster_names(database, chair):
     merge(database, chair)
 
     text = paper(database, chair.sig.id).markdown
 
     since = "(since 2021 part of Danish Life Science Cluster)"
-    # The organisation is the cluster itself: in the box and among the contributors.
+    # The organisation is the cluster itself, in the box and the contributors.
     assert f"MedTech Innovation Consortium {since} · Midtjylland, Denmark" in text
     assert f"Welfare Tech {since} · Syddanmark, Denmark" in text
     assert f"| Welfare Tech {since} | Denmark |" in text
-    # Another organisation: the cluster stands in a line of its own.
+    # For another organisation, the cluster gets its own line.
     box = text.partition("{#p-7}")[2].partition("#### ")[0]
     assert "MTIC with hospitals and municipalities · Midtjylland, Denmark" in box
     assert f"**Cluster:** MedTech Innovation Consortium {since}" in box
-    # The author says it already.
+    # The organisation already names the successor.
     box = text.partition("{#p-9}")[2].partition("#### ")[0]
     assert "**Cluster:**" not in box
-    # The state of play: one cluster with all four, and what the five became.
+    # The successor's profile lists all four; predecessors are listed with remarks.
     profile = text.partition(f"#### {SUCCESSOR}")[2].partition("#### ")[0]
     assert "[P-6](#p-6), [P-7](#p-7), [P-8](#p-8), [P-9](#p-9)" in profile
     assert f"- Welfare Tech {since}: [P-8](#p-8)" in text
     assert f"- Copenhagen Healthtech Cluster {since}\n" in text
 
 
-def test_five_votes_seats_and_voices_become_one(database, chair):
+def test_five_votes_and_seats_become_one(database, chair):
     sig_id = chair.sig.id
     before = paper(database, sig_id).document
     assert set(CLUSTERS) <= votes(database, chair)
@@ -97,20 +97,20 @@ def test_five_votes_seats_and_voices_become_one(database, chair):
     new = "danish-life-science-cluster"
     assert votes(database, chair) & {*CLUSTERS, new} == {new}
     assert before.counts.clusters - after.counts.clusters == 4
-    # The five sat in these meetings after the day of the merger: one voice each time.
+    # These meetings were after the effective date, so the five count as one.
     present = [
-        [each.clusters_present for each in paper.meetings] for paper in (before, after)
+        [m.clusters_present for m in paper.meetings] for paper in (before, after)
     ]
     assert max(present[0]) == 12
     assert max(present[1]) == 8
     with database.read() as session:
         lineage = merger_rows.lineage(session, sig_id)
-        held = meeting_rows.all_meetings(session, sig_id)
+        meetings = meeting_rows.all_meetings(session, sig_id)
     assert lineage.voices(CLUSTERS) == {new}
-    assert "mtic" in held[0].attendance.present, "what was is not rewritten"
+    assert "mtic" in meetings[0].attendance.present, "what was is not rewritten"
 
 
-def test_people_guests_sections_and_the_profile_move(database, chair):
+def test_members_guests_sections_and_profile_are_transferred(database, chair):
     merge(database, chair)
 
     new = known(database, chair)["danish-life-science-cluster"]
@@ -126,21 +126,21 @@ def test_people_guests_sections_and_the_profile_move(database, chair):
     with database.read() as session:
         roster = members.roster(session, chair.sig.id)
         sections = whitepaper.paper(session, chair.sig.id).sections
-    speakers = [each for each in roster if each.place.cluster_id == new.id]
-    assert len(speakers) == 5
-    sponsored = [each for each in roster if each.place.sponsor_cluster_id == new.id]
+    representatives = [m for m in roster if m.place.cluster_id == new.id]
+    assert len(representatives) == 5
+    sponsored = [m for m in roster if m.place.sponsor_cluster_id == new.id]
     assert len(sponsored) == 1
-    (analysis,) = (each for each in sections if each.key == "analysis")
+    (analysis,) = (s for s in sections if s.key == "analysis")
     assert analysis.owner_name == SUCCESSOR
-    status = {key: each.status for key, each in known(database, chair).items()}
+    status = {key: c.status for key, c in known(database, chair).items()}
     assert {status[key] for key in CLUSTERS} == {OrganisationStatus.MERGED}
     assert status[new.key] is OrganisationStatus.ACTIVE
 
 
-def test_open_actions_are_inherited_only_where_somebody_agreed(database, chair):
+def test_only_ticked_open_actions_are_transferred(database, chair):
     plan = the_plan(database, chair)
-    shown = mergers.preview(database, clock, caller=chair, plan=plan)
-    first, second = shown.stock.actions
+    preview = mergers.preview(database, clock, caller=chair, plan=plan)
+    first, second = preview.stock.actions
 
     merge(database, chair, left=frozenset({second.number}))
 
@@ -153,52 +153,52 @@ def test_open_actions_are_inherited_only_where_somebody_agreed(database, chair):
     assert action(database, chair, "A-2021-10").owner == "welfare-tech", "it is done"
 
 
-def test_undoing_restores_every_byte(database, chair, tmp_path):
+def test_undo_restores_exact_state(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
-    made = merge(database, chair, left=frozenset({30}))
+    merger = merge(database, chair, left=frozenset({30}))
     assert everything(database, chair, tmp_path / "between") != before
 
-    undone = undo(database, chair, made)
+    undone = undo(database, chair, merger)
 
     assert undone.undone_at == clock()
     assert everything(database, chair, tmp_path / "after") == before
     assert undone.new_names == (SUCCESSOR,), "the list still says what it was"
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
-    assert [each.succession for each in page.items] == [undone]
+    assert [entry.succession for entry in page.items] == [undone]
 
 
-def test_the_channel_is_told_once_of_each(database, chair):
-    made = merge(database, chair)
-    again = merge_again(database, chair)
-    undo(database, chair, made)
-    undo(database, chair, made)
+def test_merge_and_undo_are_each_announced_once(database, chair):
+    merger = merge(database, chair)
+    repeat = merge_again(database, chair)
+    undo(database, chair, merger)
+    undo(database, chair, merger)
 
-    assert again == made
+    assert repeat == merger
     with database.read() as session:
         keys = [
-            f"succession:{made.id}:channel",
-            f"succession:{made.id}:undone:channel",
-            f"succession:{made.id + 1}:channel",
+            f"succession:{merger.id}:channel",
+            f"succession:{merger.id}:undone:channel",
+            f"succession:{merger.id + 1}:channel",
         ]
-        told = [outbox.by_key(session, key) for key in keys]
-    assert [each and each.recipient for each in told] == ["CSIG", "CSIG", None]
-    # It was undone before anybody heard of it: both are no news.
-    assert mergers.for_message(database, told[0]) is None
-    assert mergers.for_message(database, told[1]) is None
+        messages = [outbox.by_key(session, key) for key in keys]
+    assert [m and m.recipient for m in messages] == ["CSIG", "CSIG", None]
+    # It was undone before being announced, so both messages are obsolete.
+    assert mergers.for_message(database, messages[0]) is None
+    assert mergers.for_message(database, messages[1]) is None
 
 
 def merge_again(database, chair):
-    """Send the same form once more: the second time it would be refused."""
+    """Resubmit the same nonce with a plan that would otherwise be invalid."""
     plan = SuccessionPlan(effective_on=date(2021, 1, 1))
     return mergers.commit(
         database, clock, caller=chair, plan=plan, nonce="nonce", digest=""
     )
 
 
-def test_it_can_be_done_again_after_it_was_undone(database, chair, tmp_path):
-    made = merge(database, chair)
+def test_merger_can_be_repeated_after_undo(database, chair, tmp_path):
+    merger = merge(database, chair)
     once = everything(database, chair, tmp_path / "once")
-    undo(database, chair, made)
+    undo(database, chair, merger)
 
     merge(database, chair, nonce="second")
 
@@ -210,13 +210,13 @@ def test_it_can_be_done_again_after_it_was_undone(database, chair, tmp_path):
     assert twice[2] == once[2]
 
 
-def test_a_name_that_is_taken_meanwhile_stays_one_clusters(database, chair):
+def test_concurrent_add_and_merge_cannot_duplicate_name(database, chair):
     plan = the_plan(database, chair)
-    shown = mergers.preview(database, clock, caller=chair, plan=plan)
-    typed = {"name": SUCCESSOR, "country": "DK", "kind": "cluster_organisation"}
+    preview = mergers.preview(database, clock, caller=chair, plan=plan)
+    values = {"name": SUCCESSOR, "country": "DK", "kind": "cluster_organisation"}
 
     def add(nonce):
-        clusters.add(database, clock, caller=chair, nonce=nonce, typed=typed)
+        clusters.add(database, clock, caller=chair, nonce=nonce, typed=values)
 
     def merge_at_once(nonce):
         mergers.commit(
@@ -225,7 +225,7 @@ def test_a_name_that_is_taken_meanwhile_stays_one_clusters(database, chair):
             caller=chair,
             plan=plan,
             nonce=nonce,
-            digest=shown.digest,
+            digest=preview.digest,
         )
 
     def attempt(work):
@@ -236,21 +236,21 @@ def test_a_name_that_is_taken_meanwhile_stays_one_clusters(database, chair):
         return None
 
     with ThreadPoolExecutor(2) as pool:
-        refused = [each for each in pool.map(attempt, [add, merge_at_once]) if each]
+        refused = [error for error in pool.map(attempt, [add, merge_at_once]) if error]
 
     assert len(refused) == 1
     with database.read() as session:
-        named = [
-            each
-            for each in cluster_rows.clusters(session, chair.sig.id)
-            if each.name == SUCCESSOR
+        namesakes = [
+            c
+            for c in cluster_rows.clusters(session, chair.sig.id)
+            if c.name == SUCCESSOR
         ]
-    assert len(named) == 1
+    assert len(namesakes) == 1
 
 
-def test_two_people_at_once_merge_once(database, chair):
+def test_concurrent_mergers_apply_once(database, chair):
     plan = the_plan(database, chair)
-    shown = mergers.preview(database, clock, caller=chair, plan=plan)
+    preview = mergers.preview(database, clock, caller=chair, plan=plan)
 
     def attempt(nonce):
         try:
@@ -260,17 +260,17 @@ def test_two_people_at_once_merge_once(database, chair):
                 caller=chair,
                 plan=plan,
                 nonce=nonce,
-                digest=shown.digest,
+                digest=preview.digest,
             )
         except InvalidInputError as error:
             return error
 
     with ThreadPoolExecutor(6) as pool:
-        found = list(pool.map(attempt, ["a", "a", "a", "b", "b", "c"]))
+        results = list(pool.map(attempt, ["a", "a", "a", "b", "b", "c"]))
 
-    made = {each.id for each in found if isinstance(each, Succession)}
-    refused = [each for each in found if isinstance(each, InvalidInputError)]
-    assert len(made) == 1
+    ids = {r.id for r in results if isinstance(r, Succession)}
+    refused = [r for r in results if isinstance(r, InvalidInputError)]
+    assert len(ids) == 1
     assert all("no longer exists" in str(error) for error in refused)
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
     assert page.total == 1

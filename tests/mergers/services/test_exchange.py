@@ -15,23 +15,23 @@ from support.exchange_files import give, problems_of, take
 
 @pytest.fixture
 def merged(database, chair):
-    """A merger of five, a later new name, and one that was undone."""
+    """Create an undone merger, a merger of five and a later rename."""
     undo(database, chair, merge(database, chair, nonce="undone"))
-    made = merge(database, chair, nonce="merger")
-    known = ids(database, chair.sig.id)
+    merger = merge(database, chair, nonce="merger")
+    cluster_ids = ids(database, chair.sig.id)
     merge(
         database,
         chair,
         nonce="rename",
         kind=SuccessionKind.RENAME,
-        predecessors=(known["danish-life-science-cluster"],),
+        predecessors=(cluster_ids["danish-life-science-cluster"],),
         new=("Danish Health Cluster",),
         note="A note of two lines.\nThis is the second.",
     )
-    return made
+    return merger
 
 
-def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
+def test_export_round_trip_is_byte_identical(
     database, second_database, chair, merged, tmp_path
 ):
     first = exchange.export(database, None, tmp_path / "first")
@@ -39,28 +39,26 @@ def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
     second = exchange.export(second_database, None, tmp_path / "second")
 
     assert [path.name for path in first] == [path.name for path in second]
-    for one, other in zip(first, second, strict=True):
-        assert one.read_bytes() == other.read_bytes()
+    for original, copy in zip(first, second, strict=True):
+        assert original.read_bytes() == copy.read_bytes()
     assert "succession_parts.csv" in {path.name for path in first}
     with second_database.read() as session:
-        known = clusters.clusters(session, 1)
-    assert {each.key for each in known if each.status == "merged"} == {
+        stored = clusters.clusters(session, 1)
+    assert {c.key for c in stored if c.status == "merged"} == {
         *CLUSTERS,
         "danish-life-science-cluster",
     }
     assert paper(second_database, 1).markdown == paper(database, chair.sig.id).markdown
 
 
-def test_the_same_file_again_changes_nothing(database, chair, merged, tmp_path):
-    given = give(database, tmp_path / "out")
+def test_reimport_changes_nothing(database, chair, merged, tmp_path):
+    exported = give(database, tmp_path / "out")
 
-    assert take(database, given).is_empty
-    assert [each["id"] for each in given["successions"]] == ["merger", "rename"]
+    assert take(database, exported).is_empty
+    assert [record["id"] for record in exported["successions"]] == ["merger", "rename"]
 
 
-def test_an_older_file_brings_nobody_back_to_a_cluster_that_ended(
-    database, chair, merged, tmp_path
-):
+def test_older_file_does_not_revive_merged_clusters(database, chair, merged, tmp_path):
     before = give(database, tmp_path / "before")
 
     take(database, the_file())
@@ -73,9 +71,7 @@ def test_an_older_file_brings_nobody_back_to_a_cluster_that_ended(
     assert after["white_paper"] == before["white_paper"]
 
 
-def test_what_came_with_a_file_is_not_undone_and_says_why(
-    second_database, chair, tmp_path
-):
+def test_imported_succession_moves_members(second_database, chair, tmp_path):
     value = the_file()
     value["clusters"].append(value["clusters"][-1] | {"id": "new", "name": "New"})
     value["successions"] = [a_record("welfare-tech", "new")]
@@ -83,10 +79,10 @@ def test_what_came_with_a_file_is_not_undone_and_says_why(
 
     with second_database.read() as session:
         roster = members.roster(session, 1)
-        by_id = {each.id: each.key for each in clusters.clusters(session, 1)}
-    spoken_for = {by_id.get(each.place.cluster_id) for each in roster}
-    assert "new" in spoken_for, "people follow what the file says itself"
-    assert "welfare-tech" not in spoken_for
+        by_id = {c.id: c.key for c in clusters.clusters(session, 1)}
+    represented = {by_id.get(m.place.cluster_id) for m in roster}
+    assert "new" in represented, "people follow what the file says itself"
+    assert "welfare-tech" not in represented
 
 
 def a_record(predecessor, successor, **changes):
@@ -142,40 +138,40 @@ def a_record(predecessor, successor, **changes):
         ),
     ],
 )
-def test_a_mistaken_record_is_refused_with_its_reason(sqlite_database, records, reason):
+def test_invalid_record_is_rejected_with_reason(sqlite_database, records, reason):
     value = the_file() | {"successions": records}
 
-    found = problems_of(sqlite_database, value)
+    problems = problems_of(sqlite_database, value)
 
-    assert any(reason in problem for problem in found), json.dumps(found)
+    assert any(reason in problem for problem in problems), json.dumps(problems)
 
 
-def test_a_file_cannot_change_what_became_of_which(database, chair, merged, tmp_path):
-    given = give(database, tmp_path / "out")
-    given["successions"][0]["parts"].pop()
-    given["successions"][1]["note"] = "Another note."
+def test_import_can_change_note_but_not_clusters(database, chair, merged, tmp_path):
+    exported = give(database, tmp_path / "out")
+    exported["successions"][0]["parts"].pop()
+    exported["successions"][1]["note"] = "Another note."
 
     assert (
         "An import can't change which clusters were merged or split."
-        in problems_of(database, given)[0]
+        in problems_of(database, exported)[0]
     )
-    given = give(database, tmp_path / "again")
-    given["successions"][1]["note"] = "Another note."
-    assert dict(take(database, given).changed) == {"successions": ("rename",)}
-    assert give(database, tmp_path / "changed") == given
+    exported = give(database, tmp_path / "again")
+    exported["successions"][1]["note"] = "Another note."
+    assert dict(take(database, exported).changed) == {"successions": ("rename",)}
+    assert give(database, tmp_path / "changed") == exported
 
 
-def test_a_file_does_not_bring_back_what_was_undone_here(database, chair, tmp_path):
-    made = merge(database, chair)
-    given = give(database, tmp_path / "out")
-    undo(database, chair, made)
+def test_import_cannot_restore_undone_merger(database, chair, tmp_path):
+    merger = merge(database, chair)
+    exported = give(database, tmp_path / "out")
+    undo(database, chair, merger)
 
-    assert problems_of(database, given) == [
+    assert problems_of(database, exported) == [
         "The merger or split nonce has been undone. Please remove it from the file."
     ]
 
 
-def test_an_imported_succession_says_why_it_cannot_be_undone(database, chair, tmp_path):
+def test_imported_succession_cannot_be_undone(database, chair, tmp_path):
     value = the_file() | {"successions": [a_record("welfare-tech", "cl-fr")]}
     take(database, value)
     page = mergers.list_successions(database, clock, caller=chair, limit=5)

@@ -12,13 +12,11 @@ from storage.group import members
 from support.danish_merger import action, everything, ids, known, merge, paper, undo
 
 
-def test_a_renamed_cluster_keeps_its_profile_and_its_practices_the_old_name(
-    database, chair, tmp_path
-):
+def test_rename_keeps_profile_and_historic_name(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
     old = known(database, chair)["welfare-tech"]
 
-    made = merge(
+    change = merge(
         database,
         chair,
         kind=SuccessionKind.RENAME,
@@ -33,17 +31,15 @@ def test_a_renamed_cluster_keeps_its_profile_and_its_practices_the_old_name(
     ) == replace(old, version=1, status=OrganisationStatus.ACTIVE)
     text = paper(database, chair.sig.id).markdown
     assert "Welfare Tech (since 2023: Health Tech Denmark)" in text
-    undo(database, chair, made)
+    undo(database, chair, change)
     assert everything(database, chair, tmp_path / "after") == before
 
 
-def test_after_a_split_people_choose_anew_and_one_takes_the_work(
-    database, chair, tmp_path
-):
+def test_split_clears_memberships_and_heir_takes_actions(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
     old = known(database, chair)["mtic"]
 
-    made = merge(
+    change = merge(
         database,
         chair,
         kind=SuccessionKind.SPLIT,
@@ -56,45 +52,45 @@ def test_after_a_split_people_choose_anew_and_one_takes_the_work(
         lineage = merger_rows.lineage(session, chair.sig.id)
         roster = members.roster(session, chair.sig.id)
     assert lineage.voice("mtic") is None
-    (voice,) = (each for each in roster if each.person.key == "voice-mtic")
-    assert voice.place.cluster_id is None
+    (member,) = (m for m in roster if m.person.key == "voice-mtic")
+    assert member.place.cluster_id is None
     assert action(database, chair, "A-2021-27").owner == "mtic-west"
     text = paper(database, chair.sig.id).markdown
     assert "(since 2021 split into MTIC East and MTIC West)" in text
-    undo(database, chair, made)
+    undo(database, chair, change)
     assert everything(database, chair, tmp_path / "after") == before
 
 
-def test_without_an_heir_the_work_of_a_split_cluster_waits(database, chair, tmp_path):
+def test_split_without_heir_leaves_sections_unowned(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
-    known_ids = ids(database, chair.sig.id)
-    made = merge(
+    cluster_ids = ids(database, chair.sig.id)
+    change = merge(
         database,
         chair,
         kind=SuccessionKind.SPLIT,
-        predecessors=(known_ids["welfare-tech"],),
-        successors=(known_ids["cl-fr"],),
+        predecessors=(cluster_ids["welfare-tech"],),
+        successors=(cluster_ids["cl-fr"],),
         new=("Welfare Tech North",),
         heir=None,
     )
 
     with database.read() as session:
         sections = whitepaper.paper(session, chair.sig.id).sections
-    (analysis,) = (each for each in sections if each.key == "analysis")
+    (analysis,) = (s for s in sections if s.key == "analysis")
     assert analysis.owner is None
-    undo(database, chair, made)
+    undo(database, chair, change)
     assert everything(database, chair, tmp_path / "after") == before
 
 
-def test_a_cluster_can_join_one_that_goes_on(database, chair, tmp_path):
+def test_cluster_merges_into_existing_cluster(database, chair, tmp_path):
     before = everything(database, chair, tmp_path / "before")
-    known_ids = ids(database, chair.sig.id)
+    cluster_ids = ids(database, chair.sig.id)
 
-    made = merge(
+    change = merge(
         database,
         chair,
-        predecessors=(known_ids["mtic"], known_ids["chc"]),
-        successors=(known_ids["cl-fr"],),
+        predecessors=(cluster_ids["mtic"], cluster_ids["chc"]),
+        successors=(cluster_ids["cl-fr"],),
         new=(),
     )
 
@@ -105,5 +101,5 @@ def test_a_cluster_can_join_one_that_goes_on(database, chair, tmp_path):
         Hub(city="Aarhus", nuts="DK01"),
     ) or {hub.city for hub in joined.hubs} == {"Copenhagen", "Aarhus"}
     assert action(database, chair, "A-2021-27").co_owners == ("biopeople",)
-    undo(database, chair, made)
+    undo(database, chair, change)
     assert everything(database, chair, tmp_path / "after") == before

@@ -17,7 +17,7 @@ from support.danish_merger import clock, everything, ids, merge, new_id, the_pla
 
 @pytest.fixture
 def database_url(sqlite_url):
-    """One kind of database is enough: nothing is stored."""
+    """SQLite is enough, since nothing is stored."""
     return sqlite_url
 
 
@@ -27,9 +27,9 @@ def refused(database, chair, **changes):
     return caught.value.fields
 
 
-def test_a_cluster_is_not_merged_with_itself_nor_in_a_circle(database, chair, tmp_path):
-    known_ids = ids(database, chair.sig.id)
-    one, two, three = (known_ids[key] for key in ("mtic", "chc", "biopeople"))
+def test_self_merger_and_cycle_are_rejected(database, chair, tmp_path):
+    cluster_ids = ids(database, chair.sig.id)
+    one, two, three = (cluster_ids[key] for key in ("mtic", "chc", "biopeople"))
     assert (
         "can't take over from itself"
         in refused(database, chair, predecessors=(one, two), successors=(one,), new=())[
@@ -71,16 +71,19 @@ def test_a_cluster_is_not_merged_with_itself_nor_in_a_circle(database, chair, tm
         pytest.param("Bio-people", id="signs"),
     ],
 )
-def test_a_name_that_differs_only_in_its_spelling_is_refused(database, chair, name):
-    known_ids = ids(database, chair.sig.id)
+def test_spelling_variant_of_existing_name_is_rejected(database, chair, name):
+    cluster_ids = ids(database, chair.sig.id)
     fields = refused(
-        database, chair, predecessors=(known_ids["mtic"], known_ids["chc"]), new=(name,)
+        database,
+        chair,
+        predecessors=(cluster_ids["mtic"], cluster_ids["chc"]),
+        new=(name,),
     )
 
     assert "There's already a cluster called Biopeople." in fields["new"]
 
 
-def test_the_day_is_neither_to_come_nor_before_the_cluster_began(database, chair):
+def test_date_must_be_between_formation_and_today(database, chair):
     tomorrow = clock().date() + timedelta(days=1)
     assert (
         "come back" in refused(database, chair, effective_on=tomorrow)["effective_on"]
@@ -102,7 +105,7 @@ def test_the_day_is_neither_to_come_nor_before_the_cluster_began(database, chair
     )
 
 
-def test_a_cluster_of_another_group_is_unknown(database, chair):
+def test_other_groups_clusters_and_mergers_are_not_found(database, chair):
     with database.begin() as session:
         other = sigs.add(session, replace(chair.sig, id=0, channel_id="COTHER"))
         foreign = clusters.add_cluster(
@@ -114,11 +117,11 @@ def test_a_cluster_of_another_group_is_unknown(database, chair):
         predecessors=(ids(database, chair.sig.id)["mtic"], foreign.id),
     )
     assert "I can't find one of these clusters." in fields["predecessors"]
-    made = merge(database, chair)
-    elsewhere = replace(chair, sig=other)
+    merger = merge(database, chair)
+    outsider = replace(chair, sig=other)
     with pytest.raises(NotFoundError):
-        mergers.undo(database, clock, caller=elsewhere, succession_id=made.id)
-    page = mergers.list_successions(database, clock, caller=elsewhere, limit=5)
+        mergers.undo(database, clock, caller=outsider, succession_id=merger.id)
+    page = mergers.list_successions(database, clock, caller=outsider, limit=5)
     assert page.total == 0
 
 
@@ -126,44 +129,46 @@ def known_cluster(session, sig_id):
     return replace(clusters.clusters(session, sig_id)[0], networks=())
 
 
-def test_what_changed_since_the_preview_is_shown_again(database, chair, tmp_path):
+def test_stale_preview_is_returned_instead_of_applied(database, chair, tmp_path):
     plan = the_plan(database, chair)
-    shown = mergers.preview(database, clock, caller=chair, plan=plan)
+    preview = mergers.preview(database, clock, caller=chair, plan=plan)
     with database.begin() as session:
         (done,) = (
-            each
-            for each in actions.all_actions(session, chair.sig.id)
-            if each.key == "A-2021-10"
+            a
+            for a in actions.all_actions(session, chair.sig.id)
+            if a.key == "A-2021-10"
         )
         reopened = replace(done, status="open", done_on=None)
         actions.save(session, chair.sig.id, [reopened])
     before = everything(database, chair, tmp_path / "before")
 
-    again = mergers.commit(
-        database, clock, caller=chair, plan=plan, nonce="n", digest=shown.digest
+    refreshed = mergers.commit(
+        database, clock, caller=chair, plan=plan, nonce="n", digest=preview.digest
     )
 
-    assert len(again.stock.actions) == len(shown.stock.actions) + 1
+    assert len(refreshed.stock.actions) == len(preview.stock.actions) + 1
     assert everything(database, chair, tmp_path / "after") == before
 
 
-def test_only_the_chair_and_the_secretariat_may(database, chair):
-    made = merge(database, chair)
+def test_merging_requires_chair_or_secretariat(database, chair):
+    merger = merge(database, chair)
     plan = the_plan(database, chair)
     member = replace(chair, actor=replace(chair.actor, role=Role.MEMBER))
     guest = replace(chair, actor=replace(chair.actor, role=Role.EXTERNAL))
-    for who in (member, guest):
+    for caller in (member, guest):
         for use_case in (
-            lambda who=who: mergers.choices(database, clock, caller=who),
-            lambda who=who: mergers.preview(database, clock, caller=who, plan=plan),
-            lambda who=who: mergers.commit(
-                database, clock, caller=who, plan=plan, nonce="x", digest=""
+            lambda caller=caller: mergers.choices(database, clock, caller=caller),
+            lambda caller=caller: mergers.preview(
+                database, clock, caller=caller, plan=plan
             ),
-            lambda who=who: undo(database, who, made),
+            lambda caller=caller: mergers.commit(
+                database, clock, caller=caller, plan=plan, nonce="x", digest=""
+            ),
+            lambda caller=caller: undo(database, caller, merger),
         ):
             with pytest.raises(NotAllowedError):
                 use_case()
     page = mergers.list_successions(database, clock, caller=member, limit=5)
-    assert [each.can_undo for each in page.items] == [False]
+    assert [entry.can_undo for entry in page.items] == [False]
     with pytest.raises(NotAllowedError):
         mergers.list_successions(database, clock, caller=guest, limit=5)

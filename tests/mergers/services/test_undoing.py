@@ -21,70 +21,70 @@ from storage.tables import DecisionRow, PracticeRow
 from support.danish_merger import clock, ids, known, merge, new_id, paper, undo
 
 
-def test_a_new_member_is_named_as_what_depends_on_it(database, chair):
-    made = merge(database, chair)
+def test_new_member_blocks_undo(database, chair):
+    merger = merge(database, chair)
     with database.begin() as session:
         person = members.add_person(session, Person(team_id="T", user_id="UNEW"))
-        place = Membership(
+        membership = Membership(
             sig_id=chair.sig.id,
             person_id=person.id,
             role=Role.MEMBER,
             cluster_id=new_id(database, chair),
         )
-        members.set_membership(session, place)
+        members.set_membership(session, membership)
 
     with pytest.raises(InvalidTransitionError, match="1 new member"):
-        undo(database, chair, made)
+        undo(database, chair, merger)
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
     assert "1 new member" in page.items[0].obstacle
     assert not page.items[0].can_undo
 
 
-def test_a_name_that_another_cluster_took_since_is_not_given_twice(database, chair):
-    known_ids = ids(database, chair.sig.id)
-    made = merge(database, chair)
-    others = [key for key, each in known(database, chair).items() if each is not None]
+def test_reused_name_blocks_undo(database, chair):
+    cluster_ids = ids(database, chair.sig.id)
+    merger = merge(database, chair)
+    others = [key for key, c in known(database, chair).items() if c is not None]
     other = next(key for key in others if key == "cl-ee")
     merge(
         database,
         chair,
         nonce="2",
         kind=SuccessionKind.RENAME,
-        predecessors=(known_ids[other],),
+        predecessors=(cluster_ids[other],),
         successors=(),
         new=("BioPeople",),
     )
 
     with pytest.raises(InvalidTransitionError, match="another cluster is called"):
-        undo(database, chair, made)
+        undo(database, chair, merger)
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
     assert "another cluster is called BioPeople" in page.items[1].obstacle
 
 
-def test_new_work_and_attendance_are_named(database, chair):
-    made = merge(database, chair)
+def test_new_practice_action_and_attendance_block_undo(database, chair):
+    merger = merge(database, chair)
     cluster_id = new_id(database, chair)
     with database.begin() as session:
         items = actions.all_actions(session, chair.sig.id)
-        held = meeting_rows.all_meetings(session, chair.sig.id)
+        meetings = meeting_rows.all_meetings(session, chair.sig.id)
         key = "danish-life-science-cluster"
         actions.save(session, chair.sig.id, [replace(items[0], owner=key)])
-        attendance = replace(held[-1].attendance, present=(key,))
-        changed = replace(held[-1], attendance=attendance)
+        attendance = replace(meetings[-1].attendance, present=(key,))
+        changed = replace(meetings[-1], attendance=attendance)
         meeting_rows.save(session, chair.sig.id, [changed])
         (row,) = session.exec(select(PracticeRow).where(PracticeRow.number == 1))
         row.cluster_id = cluster_id
 
     with pytest.raises(InvalidTransitionError) as caught:
-        undo(database, chair, made)
-    said = str(caught.value)
-    assert "1 new practice (P-1)" in said
-    assert "1 new action item (A-1)" in said
-    assert "1 meeting invitation (M-12)" in said
+        undo(database, chair, merger)
+    message = str(caught.value)
+    assert "1 new practice (P-1)" in message
+    assert "1 new action item (A-1)" in message
+    assert "1 meeting invitation (M-12)" in message
 
 
-def test_a_vote_that_would_be_gone_is_named(database, chair):
-    made = merge(database, chair)
+def test_cast_vote_blocks_undo(database, chair):
+    merger = merge(database, chair)
     with database.begin() as session:
         rows = select(DecisionRow.id).where(
             DecisionRow.sig_id == chair.sig.id, col(DecisionRow.number).in_([1, 2])
@@ -99,11 +99,11 @@ def test_a_vote_that_would_be_gone_is_named(database, chair):
             )
 
     with pytest.raises(InvalidTransitionError, match=r"2 votes cast \(D-1, D-2\)"):
-        undo(database, chair, made)
+        undo(database, chair, merger)
 
 
-def test_a_later_change_of_the_new_cluster_comes_first(database, chair, tmp_path):
-    made = merge(database, chair)
+def test_later_change_must_be_undone_first(database, chair, tmp_path):
+    merger = merge(database, chair)
     later = merge(
         database,
         chair,
@@ -120,25 +120,27 @@ def test_a_later_change_of_the_new_cluster_comes_first(database, chair, tmp_path
     )
 
     with pytest.raises(InvalidTransitionError, match="1 later change"):
-        undo(database, chair, made)
+        undo(database, chair, merger)
 
     undo(database, chair, later)
-    undo(database, chair, made)
+    undo(database, chair, merger)
     assert known(database, chair).keys() & {"danish-health-cluster"} == set()
 
 
-def test_what_somebody_moved_on_since_stays_there(database, chair):
-    made = merge(database, chair)
+def test_undo_keeps_rows_reassigned_since(database, chair):
+    merger = merge(database, chair)
     with database.begin() as session:
         roster = members.roster(session, chair.sig.id)
-        (one, *_) = (
-            each for each in roster if each.place.cluster_id == new_id(database, chair)
+        (member, *_) = (
+            m for m in roster if m.place.cluster_id == new_id(database, chair)
         )
-        place = replace(one.place, cluster_id=ids(database, chair.sig.id)["cl-fr"])
-        members.set_membership(session, place)
+        membership = replace(
+            member.place, cluster_id=ids(database, chair.sig.id)["cl-fr"]
+        )
+        members.set_membership(session, membership)
 
-    undo(database, chair, made)
+    undo(database, chair, merger)
 
     with database.read() as session:
-        now = members.membership(session, chair.sig.id, one.person.id)
-    assert now.cluster_id == ids(database, chair.sig.id)["cl-fr"]
+        stored = members.membership(session, chair.sig.id, member.person.id)
+    assert stored.cluster_id == ids(database, chair.sig.id)["cl-fr"]

@@ -25,8 +25,8 @@ UNDONE_AT = datetime(2026, 1, 2, tzinfo=UTC)
 HOSTILE = "<!channel> *bold* & `code` <https://evil.example|click>"
 
 
-def a_cluster(place, name="Cluster"):
-    return Cluster(id=place, key=f"c{place}", name=f"{name} {place}", country="DK")
+def a_cluster(index, name="Cluster"):
+    return Cluster(id=index, key=f"c{index}", name=f"{name} {index}", country="DK")
 
 
 def a_preview(**changes):
@@ -61,18 +61,18 @@ def a_succession(**changes):
     return Succession(**values | changes)
 
 
-def actions(many):
+def actions(count):
     return tuple(
         OpenAction(number=number, title=f"{HOSTILE} {number}" * 3, owner="One " * 60)
-        for number in range(1, many + 1)
+        for number in range(1, count + 1)
     )
 
 
 def view_of(view):
-    """Return the view as Slack would accept it."""
-    found = view.to_dict()
-    playground_validation.check_view(found, kind="modal")
-    return found
+    """Return the view as a dict, after validating it as Slack would."""
+    payload = view.to_dict()
+    playground_validation.check_view(payload, kind="modal")
+    return payload
 
 
 texts = st.text(st.characters(codec="utf-8", exclude_categories=["Cs"]), max_size=500)
@@ -91,39 +91,39 @@ plans = st.builds(
 
 
 @given(plans)
-def test_everything_travels_from_one_step_to_the_other_and_back(plan):
+def test_plan_survives_modal_metadata_round_trip(plan):
     plan = normalised(plan)
-    about = merger_modals.MergerModalState(nonce="n" * 32, sig_id=2, plan=plan)
-    there = merger_modals.step_2(about, a_preview()).to_dict()
+    state = merger_modals.MergerModalState(nonce="n" * 32, sig_id=2, plan=plan)
+    view = merger_modals.step_2(state, a_preview()).to_dict()
 
-    # What the second step itself asks is read from its inputs, so it is put there.
-    meta = {"private_metadata": there["private_metadata"], "callback_id": "other"}
-    back = merger_modals.read({**meta, "blocks": [], "state": {"values": {}}})
+    # Step 2 reads these fields from its inputs, so they are restored below.
+    meta = {"private_metadata": view["private_metadata"], "callback_id": "other"}
+    parsed = merger_modals.read({**meta, "blocks": [], "state": {"values": {}}})
 
-    assert replace(back.plan, note=plan.note, left=plan.left, heir=plan.heir) == plan
-    assert back.digest == a_preview().digest
+    assert replace(parsed.plan, note=plan.note, left=plan.left, heir=plan.heir) == plan
+    assert parsed.digest == a_preview().digest
 
 
-@pytest.mark.parametrize("many", [0, 1, 10, 11, 80, 200])
+@pytest.mark.parametrize("count", [0, 1, 10, 11, 80, 200])
 @pytest.mark.parametrize("kind", sorted(SuccessionKind))
-def test_the_second_step_fits_into_a_modal(many, kind):
-    stock = ClusterAssets(
+def test_step_2_fits_modal_limits(count, kind):
+    assets = ClusterAssets(
         practices=1,
         people=2,
         externals=1,
         offers=2,
-        actions=actions(many),
+        actions=actions(count),
         sections=(HOSTILE,) * 30,
         networks=(HOSTILE,) * 30,
     )
-    shown = a_preview(
-        kind=kind, stock=stock, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
+    preview = a_preview(
+        kind=kind, stock=assets, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
     )
-    about = merger_modals.MergerModalState(
+    state = merger_modals.MergerModalState(
         nonce="n", sig_id=1, plan=SuccessionPlan(kind=kind)
     )
 
-    blocks = view_of(merger_modals.step_2(about, shown, is_changed=True))["blocks"]
+    blocks = view_of(merger_modals.step_2(state, preview, is_changed=True))["blocks"]
 
     assert "<!channel>" not in str(blocks[1]["text"])
     ticked = [
@@ -132,30 +132,30 @@ def test_the_second_step_fits_into_a_modal(many, kind):
         if block.get("block_id", "").startswith("actions_")
         for option in block["element"]["initial_options"]
     ]
-    assert ticked == [str(number) for number in range(1, min(many, 80) + 1)]
+    assert ticked == [str(number) for number in range(1, min(count, 80) + 1)]
 
 
-@pytest.mark.parametrize("many", [1, 10, 101, 500])
-def test_the_first_step_offers_every_cluster(many):
-    clusters = [a_cluster(place) for place in range(1, many + 1)]
-    about = merger_modals.MergerModalState(
+@pytest.mark.parametrize("count", [1, 10, 101, 500])
+def test_step_1_offers_every_cluster(count):
+    clusters = [a_cluster(index) for index in range(1, count + 1)]
+    state = merger_modals.MergerModalState(
         nonce="n", sig_id=1, plan=SuccessionPlan(predecessors=(1,), new=("X",))
     )
 
-    shown = view_of(merger_modals.step_1(about, clusters))["blocks"]
-    blocks = {each["block_id"]: each for each in shown if "element" in each}
+    all_blocks = view_of(merger_modals.step_1(state, clusters))["blocks"]
+    blocks = {b["block_id"]: b for b in all_blocks if "element" in b}
 
     groups = blocks["predecessors"]["element"]["option_groups"]
-    assert sum(len(group["options"]) for group in groups) == many
+    assert sum(len(group["options"]) for group in groups) == count
     assert blocks["predecessors"]["element"]["initial_options"][0]["value"] == "1"
     assert blocks["new"]["element"]["initial_value"] == "X"
 
 
-def test_unticked_actions_stay_unticked_on_the_way_back():
-    stock = ClusterAssets(actions=actions(12))
+def test_unticked_actions_survive_going_back():
+    assets = ClusterAssets(actions=actions(12))
     plan = SuccessionPlan(left=frozenset({3, 12}))
-    about = merger_modals.MergerModalState(nonce="n", sig_id=1, plan=plan)
-    view = merger_modals.step_2(about, a_preview(stock=stock)).to_dict()
+    modal_state = merger_modals.MergerModalState(nonce="n", sig_id=1, plan=plan)
+    view = merger_modals.step_2(modal_state, a_preview(stock=assets)).to_dict()
     state = {
         block["block_id"]: {
             "value": {"selected_options": block["element"]["initial_options"]}
@@ -165,27 +165,27 @@ def test_unticked_actions_stay_unticked_on_the_way_back():
     }
     state["note"] = {"value": {"value": "Why"}}
 
-    back = merger_modals.read(view | {"state": {"values": state}})
+    parsed = merger_modals.read(view | {"state": {"values": state}})
 
-    assert back.plan.left == {3, 12}
-    assert back.plan.note == "Why"
+    assert parsed.plan.left == {3, 12}
+    assert parsed.plan.note == "Why"
 
 
 @pytest.mark.parametrize("kind", sorted(SuccessionKind))
-def test_messages_escape_names_and_say_what_happened(kind):
-    made = a_succession(kind=kind)
+def test_messages_escape_names(kind):
+    succession = a_succession(kind=kind)
     for post in (
-        merger_views.announcement(made),
-        merger_views.restoration(made),
-        merger_views.confirmation(made, sig_id=1),
-        merger_views.undone(made),
+        merger_views.announcement(succession),
+        merger_views.restoration(succession),
+        merger_views.confirmation(succession, sig_id=1),
+        merger_views.undone(succession),
     ):
         assert "<!channel>" not in post.text
         assert "&lt;!channel&gt;" in post.text
         playground_validation.check_message(post.content())
 
 
-def test_the_list_pages_and_offers_undo_only_where_it_is_possible():
+def test_list_is_paged_and_offers_undo_only_if_possible():
     items = (
         SuccessionEntry(succession=a_succession(note=HOSTILE), can_undo=True),
         SuccessionEntry(
@@ -206,7 +206,7 @@ def test_the_list_pages_and_offers_undo_only_where_it_is_possible():
     ]
     assert "Something depends on it." in post.text
     assert "(undone)" in post.text
-    buttons = [each["value"] for each in blocks[-1]["elements"]]
+    buttons = [element["value"] for element in blocks[-1]["elements"]]
     assert buttons == ["3:0", "3:16"]
     assert (
         "No clusters have been merged"

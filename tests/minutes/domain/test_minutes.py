@@ -26,7 +26,7 @@ lines = st.text(st.sampled_from("ab #-*\n\u00e4`"), min_size=1, max_size=40) | s
     status=st.sampled_from(list(MeetingStatus)),
     steps=st.lists(st.sampled_from(sorted(STEPS)), max_size=8),
 )
-def test_minutes_only_go_forward_and_end_approved(status, steps):
+def test_status_only_advances_towards_approved(status, steps):
     meeting = a_meeting(status=status, minutes_status=MinutesStatus.NONE)
     for step in steps:
         before = meeting.minutes_status
@@ -47,7 +47,7 @@ def test_minutes_only_go_forward_and_end_approved(status, steps):
 
 
 @given(st.lists(lines, min_size=1, max_size=30).map("\n".join))
-def test_a_text_comes_back_from_the_fields_of_a_form(text):
+def test_split_and_join_round_trip(text):
     try:
         body = tidy_body(text)
     except InvalidInputError:
@@ -58,7 +58,7 @@ def test_a_text_comes_back_from_the_fields_of_a_form(text):
 
 
 @given(st.lists(st.text("ab ", min_size=1, max_size=900), min_size=1, max_size=30))
-def test_paragraphs_that_fit_give_parts_that_fit(paragraphs):
+def test_short_paragraphs_fit_form(paragraphs):
     try:
         body = tidy_body("\n\n".join(paragraphs))
     except InvalidInputError:
@@ -68,21 +68,21 @@ def test_paragraphs_that_fit_give_parts_that_fit(paragraphs):
     assert fits_form(body)
 
 
-def test_a_paragraph_longer_than_a_field_needs_a_file():
+def test_long_paragraph_does_not_fit_form():
     assert not fits_form(tidy_body("x" * (MAX_PART + 1)))
 
 
-def test_a_text_of_many_parts_needs_a_file():
+def test_too_many_parts_do_not_fit_form():
     assert not fits_form("\n\n".join(f"## Part {number}" for number in range(60)))
 
 
 @pytest.mark.parametrize("text", ["", "  \n ", "\u200b"])
-def test_an_empty_note_is_refused(text):
+def test_empty_note_is_rejected(text):
     with pytest.raises(InvalidInputError, match="Please enter a note"):
         rules.tidy_note(text)
 
 
-def test_a_note_may_have_three_thousand_characters():
+def test_note_limit_is_3000_characters():
     assert rules.tidy_note("x" * 3000) == "x" * 3000
     with pytest.raises(
         InvalidInputError, match="That's 3001 characters; the limit is 3000"

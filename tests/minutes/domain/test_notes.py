@@ -32,11 +32,11 @@ def ticked(text, group=None):
 
 
 def decided(text):
-    return [each.text for each in parse(text).decisions if each.selected]
+    return [d.text for d in parse(text).decisions if d.selected]
 
 
 def people(attendees):
-    return [(each.name, each.organisation) for each in attendees]
+    return [(a.name, a.organisation) for a in attendees]
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,7 @@ def people(attendees):
         "# Actions\n\nAnna to send the slides\n\nNext meeting: 9 February\n- Leiden",
     ],
 )
-def test_forms_of_an_action(text):
+def test_action_formats(text):
     assert ticked(text) == SLIDES
 
 
@@ -111,11 +111,11 @@ def test_other_languages(text, owner):
         ("Budget: ask for a bigger budget", ()),
     ],
 )
-def test_owners_as_written(line, owners):
+def test_owners_are_kept_as_written(line, owners):
     assert ticked(f"Actions:\n- {line}")[0][0] == owners
 
 
-def test_the_group_tells_names_from_other_words():
+def test_group_index_helps_recognise_names():
     care = Cluster(id=1, key="hc", name="Health & Care Delta", country="NL")
     group = OwnerIndex([a_member(1, display_name="Uwe Muster")], [care])
     text = "Aufgaben:\n- Uwe prüft den Vertrag\n- Health & Care Delta: Raum buchen"
@@ -145,7 +145,7 @@ def test_due_dates(line, text, due):
     assert (action.owners, action.text, action.due) == (("Anna",), text, due)
 
 
-def test_due_dates_count_from_the_date_in_the_notes():
+def test_due_dates_are_relative_to_notes_date():
     notes = parse("Minutes of M-4, 1 December 2026\nACTION: Anna to ask by Friday")
     assert (notes.meeting, notes.held_on) == (4, date(2026, 12, 1))
     assert notes.actions[0].due == date(2026, 12, 4)
@@ -164,11 +164,11 @@ def test_due_dates_count_from_the_date_in_the_notes():
         "Actions:\n- ~Ask the board~\n- [x] Book the room\n- Pay the fee (done)",
     ],
 )
-def test_nothing_is_ticked(text):
+def test_non_items_are_not_selected(text):
     assert (ticked(text), decided(text)) == ([], [])
 
 
-def test_guesses_from_prose_are_offered_unticked():
+def test_guesses_from_prose_are_unselected():
     notes = parse("We agreed that the fee stays. Anna will ask the board. It rained.")
     assert [(d.text, d.selected) for d in notes.decisions] == [
         ("We agreed that the fee stays", False)
@@ -195,18 +195,18 @@ def test_guesses_from_prose_are_offered_unticked():
         "Decision: The fee stays\n\n# Decisions\n- The fee stays",
     ],
 )
-def test_forms_of_a_decision(text):
+def test_decision_formats(text):
     assert decided(text) == ["The fee stays"]
 
 
-def test_the_recaps_of_teams_and_meet():
+def test_teams_and_meet_recaps():
     teams = "Follow-up tasks:\n• Survey: Send it to all. (Anna Example, PP)"
     meet = "Suggested next steps\n- [ ] [The group] Survey: Fill it in.\nCheck these."
     assert ticked(teams) == [(("Anna Example", "PP"), "Survey: Send it to all")]
     assert ticked(meet) == [(("The group",), "Survey: Fill it in")]
 
 
-def test_last_months_actions_are_a_review():
+def test_earlier_actions_are_marked_as_review():
     notes = parse(
         "Review of action items\n"
         "- A-3 Piet to book the room - done\n"
@@ -224,7 +224,7 @@ def test_last_months_actions_are_a_review():
     assert [action.selected for action in notes.actions] == [False] * 3 + [True]
 
 
-def test_a_closing_list_repeats_nothing_but_two_owners_make_two_actions():
+def test_summary_is_deduplicated_per_owner():
     notes = parse(
         "ACTION: Anna to send the slides by Friday\n\n"
         "Actions:\n- Anna to send her slides\n- Piet to send the slides"
@@ -239,7 +239,7 @@ def test_a_closing_list_repeats_nothing_but_two_owners_make_two_actions():
     "quote",
     ["On Monday, Piet wrote:\n>", "From: Piet\nSent: 11 January 2027 10:00\n\n"],
 )
-def test_an_e_mail_is_unwrapped_and_what_it_quotes_is_left_out(quote):
+def test_email_is_unwrapped_and_quote_is_ignored(quote):
     text = (
         "From: Anna\nDate: 13 January 2027 09:12\nSubject: Notes\n\n"
         "ACTION: Anna to send the slides of the workshop on procurement to all\n"
@@ -315,10 +315,10 @@ TURNS = ["Anna Example", "Piet van Proef", "Anna Example"]
         ),
     ],
 )
-def test_reports_and_transcripts_give_names_only(text, kind):
+def test_reports_and_transcripts_yield_only_names(text, kind):
     notes = parse(text)
     assert (notes.kind, notes.actions) == (kind, ())
-    assert [each.name for each in notes.present] == TURNS[:2]
+    assert [a.name for a in notes.present] == TURNS[:2]
     assert looks_like_notes(text) == 1
 
 
@@ -329,7 +329,7 @@ def test_reports_and_transcripts_give_names_only(text, kind):
         "| Topic | Name | Duration |\n| Survey | Piet | 10 min |\n",
     ],
 )
-def test_minutes_with_times_are_no_transcript_or_report(start):
+def test_timed_minutes_are_not_transcript_or_report(start):
     assert ticked(f"{start}\nActions:\n- Anna to send the slides") == SLIDES
 
 
@@ -344,7 +344,7 @@ def test_minutes_with_times_are_no_transcript_or_report(start):
         ("| Action | Who |\n| Send the slides | Anna |\n| Pay | Piet |", False),
     ],
 )
-def test_telling_notes_from_other_texts(text, is_notes):
+def test_looks_like_notes(text, is_notes):
     assert (looks_like_notes(text) >= 0.5) is is_notes
 
 
@@ -360,17 +360,17 @@ def test_telling_notes_from_other_texts(text, is_notes):
         ("", None),
     ],
 )
-def test_matching_an_existing_item(text, key):
+def test_match_existing(text, key):
     assert match_existing([text], {1: "Send the slides", 2: "Draft chapter 2"}) == [key]
 
 
-def test_an_existing_item_goes_to_its_closest_text_only():
+def test_existing_item_matches_only_closest_text():
     texts = ["Send the slides to Anna", "Send the slides"]
     assert match_existing(texts, {1: "Send the slides"}) == [None, 1]
 
 
 @pytest.mark.parametrize("separator", ["\n", " "])
-def test_too_many_items_are_cut_and_say_so(separator):
+def test_excess_items_are_truncated_and_flagged(separator):
     notes = parse(
         separator.join(f"ACTION: Pay bill {n}." for n in range(MAX_ITEMS * 2))
     )
@@ -385,7 +385,7 @@ PIECES = [
 
 
 @given(st.lists(st.sampled_from(PIECES), max_size=40).map("".join) | st.text())
-def test_any_text_is_read(text):
+def test_any_text_parses_without_error(text):
     notes = parse(text)
     assert all(len(a.text) <= MAX_ITEM_LENGTH for a in notes.actions + notes.decisions)
     assert 0 <= looks_like_notes(text) <= 1
@@ -402,11 +402,11 @@ def test_any_text_is_read(text):
         ("Actions\n- Slides, 26 January 2027", None),
     ],
 )
-def test_the_date_of_the_meeting_is_no_due_date(text, held_on):
+def test_meeting_date_is_not_confused_with_due_date(text, held_on):
     assert parse(text).held_on == held_on
 
 
-def test_an_action_is_reported_done_by_its_number_anywhere():
+def test_action_is_reported_done_by_number():
     notes = parse("A-13 done\nA-14: done\nIt is sent, so A-15 is done.\nA-16 not done")
     assert [(a.number, a.is_done, a.selected) for a in notes.actions] == [
         (13, True, False),
@@ -428,7 +428,7 @@ def test_two_actions(text):
     assert ticked(text) == [*SLIDES, (("Piet",), "Book the room")]
 
 
-def test_first_names_on_two_lines_of_a_cell_are_two_owners():
+def test_stacked_first_names_in_cell_are_two_owners():
     table = "| Action | Who |\n| Plan it | Anna Piet |\n| Pay it | Anna Example |"
     assert [owners for owners, _ in ticked(PRESENT + table)] == [
         ("Anna", "Piet"),

@@ -1,4 +1,4 @@
-"""A meeting from its start to approved minutes, as the people in it see it."""
+"""A live meeting through Slack, from its start to approved minutes."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -40,7 +40,7 @@ def in_form(slack, person):
 
 
 def decide(slack, person, text, **values):
-    """Fill in the form of a decision and return how it was taken."""
+    """Submit the decision modal and return the outcome."""
     assert person.command("/decision", text, channel=CHANNEL).ok
     in_form(slack, person)
     fill(slack, person, values)
@@ -48,7 +48,7 @@ def decide(slack, person, text, **values):
 
 
 def record(slack, person, line, words):
-    """Record an action, and see that it was understood."""
+    """Record an action and wait for its confirmation."""
     preview = say(slack, person, "/action", line, "Is this right?")
     person.press(preview, "Save")
     slack.wait_until(lambda: not seen(person, CHANNEL, "Is this right?"))
@@ -59,8 +59,8 @@ def minutes(slack, person, name=""):
     return say(slack, person, "/meeting", f"minutes {name}".strip(), "Minutes of M-")
 
 
-@pytest.mark.time_machine("2026-11-24T09:00+00:00")  # before the day that is typed
-def test_from_the_start_to_approved_minutes(slack, convenor, people):
+@pytest.mark.time_machine("2026-11-24T09:00+00:00")  # before the due date used below
+def test_meeting_from_start_to_approved_minutes(slack, convenor, people):
     member, _, chair, meeting = people
     head = begin(slack, chair)
     mark_present(convenor, meeting)
@@ -79,7 +79,7 @@ def test_from_the_start_to_approved_minutes(slack, convenor, people):
 
 
 def notes_go_into_the_thread(slack, people, head):
-    """One by command, one by the button and about a point of the agenda."""
+    """Add one note by command, and one by button with an agenda item."""
     member, other, *_ = people
     say(
         slack,
@@ -97,13 +97,13 @@ def notes_go_into_the_thread(slack, people, head):
 
 
 def decisions_are_made(slack, people, head):
-    """A consensus holds at once; a vote is open until it is closed."""
+    """A consensus is adopted immediately; a vote stays open until closed."""
     member, other, chair, _ = people
     outcome = decide(slack, chair, "The paper is CC BY 4.0.", kind="consensus")
     assert outcome.errors == {}
-    settled = posted(slack, chair, "The paper is CC BY 4.0.")
-    assert "quorum was met" in str(settled.blocks)
-    assert settled.thread_ts == head.ts
+    consensus = posted(slack, chair, "The paper is CC BY 4.0.")
+    assert "quorum was met" in str(consensus.blocks)
+    assert consensus.thread_ts == head.ts
     assert decide(slack, chair, "We meet in Tallinn.", kind="vote").errors == {}
     vote = posted(slack, chair, "We meet in Tallinn.")
     member.press(vote, IN_FAVOUR)
@@ -120,18 +120,18 @@ def decisions_are_made(slack, people, head):
 def the_end_posts_the_skeleton(slack, people, head):
     member, _, chair, _ = people
     record(slack, member, "@other send the figures by 2027-02-19", "A-1")
-    shown = posted(slack, member, "send the figures")
-    assert "<@UOTHER>" in shown.text
-    assert "19 February 2027" in shown.text
+    post = posted(slack, member, "send the figures")
+    assert "<@UOTHER>" in post.text
+    assert "19 February 2027" in post.text
     record(slack, member, "find a room", "needs an owner")
     say(slack, chair, "/meeting", "end", "has ended")
-    skeleton = posted(slack, chair, "recorded so far")
-    assert skeleton.thread_ts == head.ts
+    summary = posted(slack, chair, "recorded so far")
+    assert summary.thread_ts == head.ts
     for words in (
         *("Tallinn Health Cluster", "D-1", "D-2", "A-1", "needs an owner"),
         *("Estonia shows the figures.", "Quorum met: 2 of 2"),
     ):
-        assert words in str(skeleton.blocks)
+        assert words in str(summary.blocks)
 
 
 def corrections_come_in(slack, people):
@@ -149,7 +149,7 @@ def corrections_come_in(slack, people):
 
 
 def the_chair_approves(slack, chair):
-    """Not before the correction is taken in and settled."""
+    """Approval fails until the correction is resolved."""
     card = minutes(slack, chair)
     chair.press(card, "Approve")
     slack.wait_until(lambda: seen(chair, CHANNEL, "unresolved corrections (1)"))
@@ -163,7 +163,7 @@ def the_chair_approves(slack, chair):
 
 
 def change(slack, person, card, words, text):
-    """Write another text in the place of the part that has these words."""
+    """Replace the section that contains ``words``."""
     person.press(card, "Edit")
     in_form(slack, person)
     fill(slack, person, {part_with(person, words): text, "reason": "Corrected"})
@@ -175,7 +175,7 @@ def part_with(person, words):
     return next(block["block_id"] for block in blocks if words in str(block))
 
 
-def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
+def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
     _, other, chair, _ = people
     promote(convenor, "UOTHER")
     begin(slack, chair)
@@ -194,10 +194,10 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
 
     other.submit()
 
-    shown = str(other.view["blocks"])
-    assert "Someone else saved version 1 while you were editing" in shown
-    assert "By UCHAIR." in shown
-    assert "By UOTHER." in shown
+    blocks = str(other.view["blocks"])
+    assert "Someone else saved version 1 while you were editing" in blocks
+    assert "By UCHAIR." in blocks
+    assert "By UOTHER." in blocks
     assert other.submit().errors == {}
     slack.wait_until(lambda: seen(other, CHANNEL, "Saved as version 2"))
     card = minutes(slack, other)
@@ -209,7 +209,7 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
     assert "By UCHAIR." in str(minutes(slack, other).blocks)
 
 
-def test_minutes_as_files_and_as_a_canvas(slack, people):
+def test_minutes_export_as_files_and_canvas(slack, people):
     _, _, chair, _ = people
     begin(slack, chair)
     say(slack, chair, "/meeting", "note <b>Bold</b> claims", "Added to the notes")
@@ -233,7 +233,7 @@ def files(slack):
     return {name[name.rindex(".") :] for name in names}
 
 
-def test_a_text_comes_back_as_a_file(slack, people):
+def test_minutes_are_uploaded_as_file(slack, people):
     _, _, chair, _ = people
     begin(slack, chair)
     chair.press(minutes(slack, chair), "Upload text")
@@ -247,7 +247,7 @@ def test_a_text_comes_back_as_a_file(slack, people):
     assert "Written at home." in str(minutes(slack, chair).blocks)
 
 
-def test_a_written_procedure_ends_by_itself(slack, convenor, people):
+def test_written_procedure_closes_at_deadline(slack, convenor, people):
     member, other, chair, _ = people
     tomorrow = (convenor.deps.clock() + timedelta(days=1)).date()
     outcome = decide(
@@ -258,23 +258,23 @@ def test_a_written_procedure_ends_by_itself(slack, convenor, people):
         ends_on=f"{tomorrow}",
     )
     assert outcome.errors == {}
-    asked = posted(slack, member, "Voting closes")
-    member.press(asked, IN_FAVOUR)
+    ballot = posted(slack, member, "Voting closes")
+    member.press(ballot, IN_FAVOUR)
     slack.wait_until(lambda: seen(member, CHANNEL, "has voted on D-1"))
-    other.press(asked, IN_FAVOUR)
+    other.press(ballot, IN_FAVOUR)
     slack.wait_until(lambda: seen(other, CHANNEL, "has voted on D-1"))
     let_it_be_over(convenor)
 
     convenor.deps.wake()
 
-    over = posted(slack, chair, "written procedure on D-1 has closed")
-    assert "2 in favour" in str(over.blocks)
-    other.press(asked, AGAINST)
+    result = posted(slack, chair, "written procedure on D-1 has closed")
+    assert "2 in favour" in str(result.blocks)
+    other.press(ballot, AGAINST)
     slack.wait_until(lambda: seen(other, CHANNEL, "Voting on D-1 has closed"))
 
 
 @pytest.mark.parametrize("user", ["UGUEST", "USTRANGER"])
-def test_strangers_who_press_change_nothing(slack, people, user):
+def test_outsider_button_clicks_change_nothing(slack, people, user):
     _, _, chair, _ = people
     head = begin(slack, chair)
     decide(slack, chair, "We go on.", kind="vote")
@@ -299,15 +299,15 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
 
     say(slack, chair, "/decision", "supersede D-1 D-1", "can't supersede itself")
     say(slack, chair, "/decision", "supersede D-1 D-2", "D-2 now supersedes D-1")
-    listed = say(slack, chair, "/decision", "list", "2 decisions")
-    assert "→ D-2" in str(listed.blocks)
-    shown = say(slack, chair, "/decision", "show d1", "D-1 (superseded)")
-    assert "Superseded by D-2" in str(shown.blocks)
+    listing = say(slack, chair, "/decision", "list", "2 decisions")
+    assert "→ D-2" in str(listing.blocks)
+    card = say(slack, chair, "/decision", "show d1", "D-1 (superseded)")
+    assert "Superseded by D-2" in str(card.blocks)
     slack.wait_until(lambda: in_channel(chair, "Superseded by D-2"))
     say(slack, chair, "/decision", "D-9", "There's no decision D-9")
 
 
-def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
+def test_invalid_start_or_end_is_explained(slack, people):
     member, _, chair, _ = people
     say(slack, chair, "/meeting", "end M-9", "find a meeting M-9")
     say(slack, member, "/meeting", "start", "Only the chair or secretariat can start")
@@ -319,16 +319,15 @@ def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
 
 
 def promote(convenor, user):
-    """Let somebody be an editor."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         person = members.find_person(session, TEAM, user)
-        place = members.membership(session, sig.id, person.id)
-        members.set_membership(session, replace(place, role=Role.EDITOR))
+        membership = members.membership(session, sig.id, person.id)
+        members.set_membership(session, replace(membership, role=Role.EDITOR))
 
 
 def let_it_be_over(convenor):
-    """Let the last day of everything that is open be in the past."""
+    """Move all decision deadlines into the past."""
     with convenor.deps.db.begin() as session:
         earlier = convenor.deps.clock() - timedelta(minutes=1)
         for row in session.exec(select(DecisionRow)):

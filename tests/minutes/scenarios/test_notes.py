@@ -1,4 +1,4 @@
-"""From notes to posted minutes and tracked actions, as people do it in Slack."""
+"""Importing notes through Slack, up to posted minutes and tracked actions."""
 
 import json
 from dataclasses import replace
@@ -112,30 +112,30 @@ def words_of(message):
 
 
 def shown(person, words):
-    found = (*person.messages(CHANNEL), *person.direct_messages())
-    return [each for each in found if words in words_of(each)]
+    messages = (*person.messages(CHANNEL), *person.direct_messages())
+    return [m for m in messages if words in words_of(m)]
 
 
 def block_of(message, words):
-    (found,) = (e for e in message.blocks if words in e.get("text", {}).get("text", ""))
-    return found
+    (block,) = (b for b in message.blocks if words in b.get("text", {}).get("text", ""))
+    return block
 
 
 @pytest.fixture
-def empty(slack, start, clock):
+def empty_group(slack, start, clock):
     return Group(slack, start(), clock)
 
 
 @pytest.fixture
-def group(empty):
-    """The first of two meetings has just ended; nobody started or ended it."""
-    empty.schedule(FIRST, SECOND, join_url="https://meet.example.org/sig")
-    empty.at(FIRST - timedelta(minutes=14))
-    empty.at(FIRST + timedelta(hours=2))
-    return empty
+def group(empty_group):
+    """A group whose first meeting is just over, without being started or ended."""
+    empty_group.schedule(FIRST, SECOND, join_url="https://meet.example.org/sig")
+    empty_group.at(FIRST - timedelta(minutes=14))
+    empty_group.at(FIRST + timedelta(hours=2))
+    return empty_group
 
 
-def test_one_paste_and_one_press_make_minutes_decisions_and_actions(group, slack):
+def test_paste_and_save_create_minutes_decisions_and_actions(group, slack):
     preview = group.paste(NOTES)
     assert "M-1" in words_of(preview)
     assert "*Not recognised:* Zora Quill" in words_of(preview)
@@ -147,10 +147,10 @@ def test_one_paste_and_one_press_make_minutes_decisions_and_actions(group, slack
     assert meeting.minutes_status is MinutesStatus.CIRCULATED
     assert len(meeting.attendance.present) == 2
     assert len(meeting.attendance.absent) == 1
-    assert [e.text for e in meeting.decisions] == ["The paper is published under CC BY"]
+    assert [d.text for d in meeting.decisions] == ["The paper is published under CC BY"]
     slides, *figures, room = group.actions()
     assert (slides.owner, slides.due_on) == (f"{TEAM}.UOTHER", date(2026, 12, 18))
-    assert {e.owner for e in figures} == {e.key for e in group.stored(clusters.active)}
+    assert {a.owner for a in figures} == {c.key for c in group.stored(clusters.active)}
     assert room.due_on == SECOND.date()
     body = group.minutes()[-1].body
     assert "**A-2 to A-4** Report the figures for 2026 (all 3 clusters" in body
@@ -159,13 +159,13 @@ def test_one_paste_and_one_press_make_minutes_decisions_and_actions(group, slack
     assert "<b>" not in body
     assert "(member" not in body
     group.wait(slack.person("UNEW"), "Minutes of M-1")
-    (told,) = shown(slack.person("UOTHER"), "new action")
-    assert "2 new actions from M-1" in told.text
-    slack.person("UOTHER").press(told, "Done", value=f"{group.sig.id}:1")
+    (notice,) = shown(slack.person("UOTHER"), "new action")
+    assert "2 new actions from M-1" in notice.text
+    slack.person("UOTHER").press(notice, "Done", value=f"{group.sig.id}:1")
     slack.wait_until(lambda: group.actions()[0].status is ActionStatus.DONE)
 
 
-def test_the_same_notes_twice_change_nothing(group, slack):
+def test_saving_same_notes_twice_is_idempotent(group, slack):
     first, second = group.paste(NOTES), group.paste(NOTES)
     group.save(first)
     before = group.actions()
@@ -179,7 +179,7 @@ def test_the_same_notes_twice_change_nothing(group, slack):
     assert len(shown(slack.person("UOTHER"), "new action")) == 1
 
 
-def test_corrected_notes_update_what_was_saved(group):
+def test_corrected_notes_update_saved_items(group):
     group.save(group.paste(NOTES))
     corrected = (
         NOTES.replace(
@@ -197,11 +197,11 @@ def test_corrected_notes_update_what_was_saved(group):
     assert len(group.actions()) == 5
     assert (slides.owner, slides.due_on) == (f"{TEAM}.UMEMBER", date(2026, 12, 21))
     assert room.status is ActionStatus.CANCELLED
-    assert [e.text[-9:] for e in group.meeting().decisions] == ["CC BY 4.0"]
+    assert [d.text[-9:] for d in group.meeting().decisions] == ["CC BY 4.0"]
     assert "room" not in group.minutes()[-1].body
 
 
-def test_last_months_actions_are_offered_as_done(group):
+def test_earlier_actions_are_offered_as_done(group):
     group.save(group.paste(NOTES))
     group.at(SECOND + timedelta(hours=2))
 
@@ -213,12 +213,12 @@ def test_last_months_actions_are_offered_as_done(group):
     assert "Mark A-1 as done" in words_of(preview)
     group.save(preview)
 
-    assert [e.number for e in group.actions() if not e.is_open] == [1]
-    assert [e.title for e in group.actions() if e.meeting == 2] == ["Draft the survey"]
+    assert [a.number for a in group.actions() if not a.is_open] == [1]
+    assert [a.title for a in group.actions() if a.meeting == 2] == ["Draft the survey"]
     assert "Completed since the last meeting\n\n- **A-1**" in group.minutes(2)[-1].body
 
 
-def test_items_can_be_unticked_corrected_added_and_asked_about(group, slack):
+def test_items_can_be_unticked_edited_added_and_assigned(group, slack):
     chair = group.chair
     preview = group.paste(
         "Action: Anna to call the hospital\nAction: Piet to sing\nAction: Zora to write"
@@ -238,14 +238,14 @@ def test_items_can_be_unticked_corrected_added_and_asked_about(group, slack):
     assert len(shown(chair, "Check the")) == 1
     group.save(preview)
 
-    assert [(e.title, e.owner) for e in group.actions()] == [
+    assert [(a.title, a.owner) for a in group.actions()] == [
         ("Call the hospital", f"{TEAM}.UNEW"),
         ("Write the invitation", f"{TEAM}.UOTHER"),
     ]
-    assert [e.text for e in group.meeting().decisions] == ["We meet in Porto."]
+    assert [d.text for d in group.meeting().decisions] == ["We meet in Porto."]
 
 
-def test_the_message_after_the_meeting_takes_a_file(group):
+def test_minutes_request_accepts_file(group):
     chair = group.chair
     assert group.meeting().status is MeetingStatus.HELD
 
@@ -259,12 +259,12 @@ def test_the_message_after_the_meeting_takes_a_file(group):
     assert not shown(chair, "no minutes yet")
 
 
-def test_two_reminders_follow_and_no_more(group):
+def test_minutes_request_has_two_reminders(group):
     for days in range(1, 30):
         group.at(FIRST + timedelta(days=days))
 
-    asked = shown(group.chair, "No minutes needed")
-    assert ["last reminder" in each.text for each in asked] == [False, False, True]
+    requests = shown(group.chair, "No minutes needed")
+    assert ["last reminder" in m.text for m in requests] == [False, False, True]
 
 
 @pytest.mark.parametrize(
@@ -274,7 +274,7 @@ def test_two_reminders_follow_and_no_more(group):
         ("It didn't take place", "marked as cancelled", MeetingStatus.CANCELLED),
     ],
 )
-def test_either_other_answer_ends_the_reminders(group, button, answer, status):
+def test_waiving_or_cancelling_stops_reminders(group, button, answer, status):
     group.chair.press(group.wait(group.chair, "Do you have notes"), button)
     group.wait(group.chair, answer)
 
@@ -284,7 +284,7 @@ def test_either_other_answer_ends_the_reminders(group, button, answer, status):
     assert not shown(group.chair, "no minutes yet")
 
 
-def test_did_not_take_place_can_be_undone(group):
+def test_not_held_can_be_undone(group):
     chair = group.chair
     chair.press(group.wait(chair, "Do you have notes"), "It didn't take place")
     chair.press(group.wait(chair, "marked as cancelled"), "Undo")
@@ -295,25 +295,25 @@ def test_did_not_take_place_can_be_undone(group):
     assert group.meeting().status is MeetingStatus.HELD
 
 
-def test_replies_in_the_thread_go_through_the_preview(empty, slack):
-    chair, piet = empty.chair, slack.person("UOTHER")
-    empty.schedule(FIRST)
-    empty.at(FIRST)
+def test_thread_replies_are_previewed(empty_group, slack):
+    chair, piet = empty_group.chair, slack.person("UOTHER")
+    empty_group.schedule(FIRST)
+    empty_group.at(FIRST)
     chair.command("/meeting", "start", channel=CHANNEL)
-    head = empty.wait(piet, "reply in this thread")
+    head = empty_group.wait(piet, "reply in this thread")
     piet.say(CHANNEL, "Action: @member to send the survey", thread_ts=head.ts)
     piet.say(CHANNEL, "The hospital liked the pilot.", thread_ts=head.ts)
 
     chair.command("/meeting", "end", channel=CHANNEL)
-    empty.save(empty.wait(chair, "Check the minutes"))
+    empty_group.save(empty_group.wait(chair, "Check the minutes"))
 
-    assert [(e.title, e.owner) for e in empty.actions()] == [
+    assert [(a.title, a.owner) for a in empty_group.actions()] == [
         ("Send the survey", f"{TEAM}.UMEMBER")
     ]
-    assert empty.minutes()[-1].body.count("The hospital liked the pilot.") == 1
+    assert empty_group.minutes()[-1].body.count("The hospital liked the pilot.") == 1
 
 
-def test_a_transcript_gives_the_attendance_and_is_not_stored(group):
+def test_transcript_adds_attendance_and_is_not_stored(group):
     transcript = (
         "WEBVTT\n\n00:00:01.000 --> 00:00:04.000\n<v Anna Kairys>A secret</v>\n\n"
         "00:00:05.000 --> 00:00:09.000\n<v Piet Sousa>I will send it</v>\n"
@@ -335,19 +335,19 @@ def test_a_transcript_gives_the_attendance_and_is_not_stored(group):
     assert "secret" not in body
 
 
-def test_notes_without_a_meeting_add_one(empty):
-    preview = empty.paste(NOTES.replace("8 December", "1 December"))
+def test_notes_without_meeting_create_one(empty_group):
+    preview = empty_group.paste(NOTES.replace("8 December", "1 December"))
     assert "saving will add one" in words_of(preview)
 
-    empty.save(preview)
+    empty_group.save(preview)
 
-    meeting = empty.meeting()
+    meeting = empty_group.meeting()
     assert meeting.starts_local.date() == date(2026, 12, 1)
     assert meeting.status is MeetingStatus.HELD
-    assert len(empty.actions()) == 5
+    assert len(empty_group.actions()) == 5
 
 
-def test_notes_of_another_day_can_be_moved_to_the_right_meeting(group):
+def test_notes_can_be_moved_to_another_meeting(group):
     chair = group.chair
     preview = group.paste(NOTES.replace("8 December", "3 November"))
     assert "no meeting on 3 November 2026" in words_of(preview)
@@ -372,7 +372,7 @@ def test_approved_minutes_are_not_replaced(group):
     assert "notes_save" not in preview
 
 
-def test_a_member_can_pass_notes_on_to_the_chair(group, slack):
+def test_member_forwards_notes_to_chair(group, slack):
     piet = slack.person("UOTHER")
 
     piet.press(group.paste(NOTES, piet, "Shall I forward your notes"), "Forward notes")
@@ -382,7 +382,7 @@ def test_a_member_can_pass_notes_on_to_the_chair(group, slack):
     assert len(group.actions()) == 5
 
 
-def test_empty_notes_are_answered(group):
+def test_empty_notes_are_reported(group):
     chair = group.chair
     chair.command("/meeting", "minutes", channel=CHANNEL)
     group.slack.wait_until(lambda: chair.view is not None)
@@ -392,7 +392,7 @@ def test_empty_notes_are_answered(group):
     group.wait(chair, "no text to read")
 
 
-def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
+def test_long_notes_are_paged_and_saved_in_full(group):
     chair = group.chair
     prose = "The clusters compared their pilots at some length. " * 60
     pages = [
@@ -421,17 +421,17 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
         ("All: send the slides", "Save", list(NAMES)),
     ],
 )
-def test_the_action_command_knows_owners_by_name(group, slack, line, button, owners):
+def test_action_command_resolves_owner_names(group, slack, line, button, owners):
     group.chair.command("/action", line, channel=CHANNEL)
 
     group.chair.press(group.wait(group.chair, "Is this right?"), button)
 
     for user in owners:
         assert "action_done" in words_of(group.wait(slack.person(user), "a new action"))
-    assert [e.title for e in group.actions()] == ["send the slides"] * len(owners)
+    assert [a.title for a in group.actions()] == ["send the slides"] * len(owners)
 
 
-def test_an_action_for_all_is_one_line_with_a_count(group, slack):
+def test_action_for_all_clusters_is_one_line_with_count(group, slack):
     group.chair.command("/action", "All: send the figures", channel=CHANNEL)
     group.chair.press(group.wait(group.chair, "Is this right?"), "Save")
     piet = slack.person("UOTHER")
@@ -440,25 +440,29 @@ def test_an_action_for_all_is_one_line_with_a_count(group, slack):
 
     group.wait(piet, "3 clusters, 1 done")
     group.chair.command("/action", "list", channel=CHANNEL)
-    listed = group.wait(group.chair, "still open:")
-    assert json.dumps(listed.blocks).count("send the figures") == 1
+    listing = group.wait(group.chair, "still open:")
+    assert json.dumps(listing.blocks).count("send the figures") == 1
 
 
-def test_a_missing_link_is_pointed_out_and_set_in_one_field(empty):
-    chair = empty.chair
-    empty.schedule(SECOND)
-    empty.at(SECOND - timedelta(days=3))
+def test_missing_join_link_is_reported_and_set(empty_group):
+    chair = empty_group.chair
+    empty_group.schedule(SECOND)
+    empty_group.at(SECOND - timedelta(days=3))
 
-    empty.open(chair, empty.wait(chair, "has no join link"), "Add join link")
+    empty_group.open(
+        chair, empty_group.wait(chair, "has no join link"), "Add join link"
+    )
     assert len(chair.view["blocks"]) == 1
     chair.fill({"join_url": "https://meet.example.org/late"})
     assert chair.submit().errors == {}
-    empty.at(SECOND - timedelta(minutes=14))
+    empty_group.at(SECOND - timedelta(minutes=14))
 
-    assert "https://meet.example.org/late" in empty.wait(chair, "Starting soon").text
+    assert (
+        "https://meet.example.org/late" in empty_group.wait(chair, "Starting soon").text
+    )
 
 
-def test_a_meeting_that_only_counted_as_held_can_still_be_moved(group):
+def test_meeting_assumed_held_can_be_moved(group):
     chair = group.chair
     chair.command("/meeting", "move M-1", channel=CHANNEL)
     group.slack.wait_until(lambda: chair.view is not None)
@@ -471,28 +475,28 @@ def test_a_meeting_that_only_counted_as_held_can_still_be_moved(group):
     assert not shown(chair, "no minutes yet")
 
 
-def test_the_link_of_a_series_is_set_by_one_command(empty):
-    chair = empty.chair
+def test_link_command_updates_whole_series(empty_group):
+    chair = empty_group.chair
     chair.command("/meeting", "schedule", channel=CHANNEL)
-    empty.slack.wait_until(lambda: chair.view is not None)
+    empty_group.slack.wait_until(lambda: chair.view is not None)
     assert "Join link" in json.dumps(chair.view["blocks"])
     chair.fill({"day": "2026-12-15", "time": "14:00"})
     chair.submit()
     assert "no join link" in json.dumps(chair.view["blocks"])
     chair.submit()
-    empty.wait(chair, "Add join link")
+    empty_group.wait(chair, "Add join link")
 
     chair.command(
         "/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL
     )
-    empty.wait(chair, "rest of the series")
-    empty.at(SECOND)
+    empty_group.wait(chair, "rest of the series")
+    empty_group.at(SECOND)
 
-    links = [each.join_url for each in empty.stored(meetings.all_meetings)]
+    links = [m.join_url for m in empty_group.stored(meetings.all_meetings)]
     assert links == ["https://meet.example.org/a?b=1&c=2"] * 4
 
 
-def test_a_cluster_that_was_absent_reads_what_it_missed_on_monday(group, slack):
+def test_absent_cluster_gets_recap_in_digest(group, slack):
     group.save(group.paste(NOTES))
     absent = slack.person("UNEW")
 
@@ -505,39 +509,41 @@ def test_a_cluster_that_was_absent_reads_what_it_missed_on_monday(group, slack):
     assert not shown(slack.person("UOTHER"), "Your cluster missed")
 
 
-def test_after_the_summary_nothing_else_is_asked_that_week(empty, slack):
+def test_digest_suppresses_nudges_that_week(empty_group, slack):
     piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=8)
-    empty.schedule(SECOND)
-    empty.at(monday - timedelta(days=1))
-    empty.at(monday)
+    empty_group.schedule(SECOND)
+    empty_group.at(monday - timedelta(days=1))
+    empty_group.at(monday)
 
-    empty.chair.command("/meeting", "remind", channel=CHANNEL)
-    empty.wait(empty.chair, "I'll remind 3 clusters")
-    empty.at(monday + timedelta(days=1))
+    empty_group.chair.command("/meeting", "remind", channel=CHANNEL)
+    empty_group.wait(empty_group.chair, "I'll remind 3 clusters")
+    empty_group.at(monday + timedelta(days=1))
 
     (summary,) = piet.direct_messages()
     piet.press(summary, "Attending")
-    empty.wait(piet, "Attending: 1 of 3")
+    empty_group.wait(piet, "Attending: 1 of 3")
     assert shown(piet, "This week in")
 
 
-def test_without_a_summary_the_first_nudge_of_a_week_is_sent(empty, slack):
+def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
     piet, tuesday = slack.person("UOTHER"), FIRST + timedelta(days=7)
-    empty.at(tuesday)
-    empty.schedule(SECOND)
+    empty_group.at(tuesday)
+    empty_group.schedule(SECOND)
     sent = []
 
     for days in (0, 1, 2):
-        empty.at(tuesday + timedelta(days=days))
-        empty.chair.command("/meeting", "remind", channel=CHANNEL)
-        slack.wait_until(lambda n=days: len(shown(empty.chair, "I'll remind")) > n)
-        tick(empty.convenor)
+        empty_group.at(tuesday + timedelta(days=days))
+        empty_group.chair.command("/meeting", "remind", channel=CHANNEL)
+        slack.wait_until(
+            lambda n=days: len(shown(empty_group.chair, "I'll remind")) > n
+        )
+        tick(empty_group.convenor)
         sent.append(len(piet.direct_messages()))
 
     assert sent == [1, 1, 1]
 
 
-def test_an_action_is_assigned_by_name_and_two_matches_are_a_question(group):
+def test_assign_by_name_asks_if_ambiguous(group):
     chair = group.chair
     group.save(group.paste("Decision: we go on\nAction: book a room"))
     assert "action_assign" in words_of(group.wait(chair, "has no owner yet"))
@@ -549,7 +555,7 @@ def test_an_action_is_assigned_by_name_and_two_matches_are_a_question(group):
     group.wait(chair, "is now assigned to <@UNEW>")
 
 
-def test_a_few_words_ask_for_the_minutes_and_are_no_notes(group):
+def test_short_text_requests_minutes_instead_of_importing(group):
     group.save(group.paste(NOTES))
 
     group.chair.command("/meeting", "minutes of M-1", channel=CHANNEL)
@@ -557,7 +563,7 @@ def test_a_few_words_ask_for_the_minutes_and_are_no_notes(group):
     assert "Add notes" in words_of(group.wait(group.chair, "minutes_approve"))
 
 
-def test_notes_pasted_into_the_chat_are_recognised(group):
+def test_notes_in_direct_message_are_recognised(group):
     channel = group.wait(group.chair, "Do you have notes").channel
 
     group.chair.say(channel, NOTES.replace("Piet to", "@other to"))
@@ -566,21 +572,21 @@ def test_notes_pasted_into_the_chat_are_recognised(group):
     assert group.actions()[0].owner == f"{TEAM}.UOTHER"
 
 
-def test_a_deferred_question_arrives_inside_the_next_summary(empty, slack):
+def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=15)
-    empty.schedule(SECOND)
-    empty.at(monday - timedelta(days=1))
-    empty.at(monday)
-    empty.clock.moment += timedelta(days=1)
+    empty_group.schedule(SECOND)
+    empty_group.at(monday - timedelta(days=1))
+    empty_group.at(monday)
+    empty_group.clock.moment += timedelta(days=1)
     piet.command("/practice", "", channel=CHANNEL)
     slack.wait_until(lambda: piet.view is not None)
     piet.fill({"title": "Vouchers", "what": "Start-ups test their product."})
     assert piet.submit().errors == {}
 
     for hours in range(48, 24 * 15, 12):
-        empty.at(monday + timedelta(hours=hours))
+        empty_group.at(monday + timedelta(hours=hours))
 
-    unasked = [e for e in piet.direct_messages() if not e.ephemeral]
-    assert all("This week in" in each.text for each in unasked)
-    assert len(unasked) == 3
-    assert any("is still an idea" in words_of(each) for each in unasked)
+    unsolicited = [m for m in piet.direct_messages() if not m.ephemeral]
+    assert all("This week in" in m.text for m in unsolicited)
+    assert len(unsolicited) == 3
+    assert any("is still an idea" in words_of(m) for m in unsolicited)

@@ -1,4 +1,4 @@
-"""Minutes: versions, corrections, approval; what is refused and what is kept."""
+"""Minutes use cases: versions, corrections and approval."""
 
 import pytest
 
@@ -21,213 +21,213 @@ from support.scenarios_meetings import a_planned_meeting
 
 
 @pytest.fixture
-def hall(database):
-    hall = a_hall(database)
-    hall.start()
-    hall.note("Somebody said something.")
-    hall.end()
-    return hall
+def group(database):
+    group = a_hall(database)
+    group.start()
+    group.note("Somebody said something.")
+    group.end()
+    return group
 
 
-def approve(hall, revision=1):
-    return hall.do(minutes.approve, "chair", number=hall.number, revision=revision)
+def approve(group, revision=1):
+    return group.do(minutes.approve, "chair", number=group.number, revision=revision)
 
 
-def circulated(hall):
-    return hall.circulate(takes_in=hall.record().takes_in)
+def circulated(group):
+    return group.circulate(takes_in=group.record().takes_in)
 
 
-def test_a_text_is_a_version_and_older_ones_are_kept(hall):
-    first = hall.edit("# One", revision=0).stored
-    second = hall.edit("# Two", revision=1).stored
+def test_each_edit_adds_version(group):
+    first = group.edit("# One", revision=0).stored
+    second = group.edit("# Two", revision=1).stored
 
     assert (first.revision, second.revision) == (1, 2)
-    assert [each.body for each in hall.record().versions] == ["# One", "# Two"]
+    assert [v.body for v in group.record().versions] == ["# One", "# Two"]
     assert len(first.sha256) == 64
-    assert hall.record().meeting.minutes_status is MinutesStatus.DRAFT
+    assert group.record().meeting.minutes_status is MinutesStatus.DRAFT
 
 
-def test_of_two_editors_one_is_told_and_both_texts_are_kept(hall):
-    hall.edit("# First", revision=0)
-    hall.edit("# Theirs", revision=1, name="editor")
+def test_conflicting_edit_returns_both_texts(group):
+    group.edit("# First", revision=0)
+    group.edit("# Theirs", revision=1, name="editor")
 
-    edited = hall.edit("# Mine", revision=1)
+    edited = group.edit("# Mine", revision=1)
     assert (edited.stored.body, edited.typed.body) == ("# Theirs", "# Mine")
-    again = hall.edit("# Mine", revision=edited.stored.revision)
+    second = group.edit("# Mine", revision=edited.stored.revision)
 
-    assert again.typed is None
-    bodies = [each.body for each in hall.record().versions]
+    assert second.typed is None
+    bodies = [v.body for v in group.record().versions]
     assert bodies == ["# First", "# Theirs", "# Mine"]
 
 
-def test_the_same_save_twice_is_one_version(hall):
-    hall.edit("# One", revision=0)
-    hall.edit("# One", revision=0)
+def test_repeated_save_adds_one_version(group):
+    group.edit("# One", revision=0)
+    group.edit("# One", revision=0)
 
-    assert len(hall.record().versions) == 1
+    assert len(group.record().versions) == 1
 
 
-def test_an_older_version_comes_back_as_a_new_one(hall):
-    hall.edit("# One", revision=0)
-    hall.edit("# Two", revision=1)
+def test_restore_adds_new_version(group):
+    group.edit("# One", revision=0)
+    group.edit("# Two", revision=1)
 
     for _ in range(2):
-        hall.do(minutes.restore, "chair", number=1, revision=1)
+        group.do(minutes.restore, "chair", number=1, revision=1)
 
-    assert [each.body for each in hall.record().versions] == ["# One", "# Two", "# One"]
+    assert [v.body for v in group.record().versions] == ["# One", "# Two", "# One"]
     with pytest.raises(NotFoundError, match="no version 9"):
-        hall.do(minutes.restore, "chair", number=1, revision=9)
+        group.do(minutes.restore, "chair", number=1, revision=9)
 
 
-def test_minutes_are_circulated_before_they_are_approved(hall):
-    hall.edit("# One", revision=0, takes_in=hall.record().takes_in)
+def test_approval_requires_circulation(group):
+    group.edit("# One", revision=0, takes_in=group.record().takes_in)
 
     with pytest.raises(
         InvalidTransitionError, match="The minutes of M-1 haven't been circulated yet"
     ):
-        approve(hall)
-    hall.circulate("# One", revision=1, takes_in=hall.record().takes_in)
-    record = hall.record()
-    done = approve(hall, record.newest.revision)
+        approve(group)
+    group.circulate("# One", revision=1, takes_in=group.record().takes_in)
+    record = group.record()
+    result = approve(group, record.newest.revision)
 
-    assert done.meeting.minutes_status is MinutesStatus.APPROVED
-    assert done.approval.meeting is None
-    assert done.approval.approved_on == NOW.date()
+    assert result.meeting.minutes_status is MinutesStatus.APPROVED
+    assert result.approval.meeting is None
+    assert result.approval.approved_on == NOW.date()
 
 
-def test_circulating_twice_posts_once(hall):
-    circulated(hall)
-    hall.circulate(revision=0, takes_in=hall.record().takes_in)
+def test_circulating_twice_posts_once(group):
+    circulated(group)
+    group.circulate(revision=0, takes_in=group.record().takes_in)
 
-    record = hall.record()
+    record = group.record()
     assert len(record.versions) == 1
-    with hall.database.read() as session:
+    with group.database.read() as session:
         key = f"minutes:{record.meeting.id}:r1:circulated"
         assert outbox.by_key(session, key).recipient == "CSIG"
 
 
-def test_nothing_changes_in_approved_minutes(hall):
-    circulated(hall)
-    approve(hall)
+def test_approved_minutes_are_immutable(group):
+    circulated(group)
+    approve(group)
 
     for step in (
-        lambda: hall.edit("# Other", revision=1),
-        lambda: hall.circulate("# Other", revision=1),
-        lambda: hall.do(minutes.restore, "chair", number=1, revision=1),
-        lambda: hall.do(minutes.confirm, "member", number=1),
+        lambda: group.edit("# Other", revision=1),
+        lambda: group.circulate("# Other", revision=1),
+        lambda: group.do(minutes.restore, "chair", number=1, revision=1),
+        lambda: group.do(minutes.confirm, "member", number=1),
     ):
         with pytest.raises(InvalidTransitionError, match="approved"):
             step()
     with pytest.raises(InvalidTransitionError):
-        hall.note("Too late")
-    assert approve(hall) == hall.record()
+        group.note("Too late")
+    assert approve(group) == group.record()
 
 
-def test_in_which_meeting_minutes_were_approved_is_recorded(hall):
-    circulated(hall)
-    second = a_planned_meeting(hall.database, hall.sig.id, NOW)
-    hall.do(live.start, "chair", text=second.ref)
+def test_approving_meeting_is_recorded(group):
+    circulated(group)
+    second = a_planned_meeting(group.database, group.sig.id, NOW)
+    group.do(live.start, "chair", text=second.ref)
 
-    assert approve(hall).approval.meeting == 2
+    assert approve(group).approval.meeting == 2
 
 
-def test_a_text_that_somebody_changed_meanwhile_is_not_approved(hall):
-    circulated(hall)
-    hall.edit("# Corrected", revision=1, takes_in=hall.record().takes_in)
+def test_stale_revision_is_not_approved(group):
+    circulated(group)
+    group.edit("# Corrected", revision=1, takes_in=group.record().takes_in)
 
     with pytest.raises(StaleVersionError):
-        approve(hall)
-    assert approve(hall, 2).approval.revision == 2
+        approve(group)
+    assert approve(group, 2).approval.revision == 2
 
 
-def test_a_note_after_the_text_has_to_be_circulated_first(hall):
-    circulated(hall)
-    hall.note("One more thing.")
+def test_late_note_requires_recirculation(group):
+    circulated(group)
+    group.note("One more thing.")
 
     with pytest.raises(
         InvalidTransitionError,
         match="Please circulate them again so that everyone can see it",
     ):
-        approve(hall)
+        approve(group)
 
 
-def propose(hall, text="It was Tuesday.", *, name="member", nonce="one"):
-    return hall.do(minutes.suggest_correction, name, number=1, nonce=nonce, text=text)
+def propose(group, text="It was Tuesday.", *, name="member", nonce="one"):
+    return group.do(minutes.suggest_correction, name, number=1, nonce=nonce, text=text)
 
 
-def test_corrections_are_collected_and_settled(hall):
-    circulated(hall)
-    propose(hall)
-    assert not propose(hall).is_new
-    (correction,) = hall.record().corrections
+def test_corrections_block_approval_until_resolved(group):
+    circulated(group)
+    propose(group)
+    assert not propose(group).is_new
+    (correction,) = group.record().corrections
 
     with pytest.raises(InvalidTransitionError, match=r"unresolved corrections \(1\)"):
-        approve(hall)
-    first = hall.do(minutes.resolve_correction, "chair", answer_id=correction.id)
-    again = hall.do(minutes.resolve_correction, "chair", answer_id=correction.id)
+        approve(group)
+    first = group.do(minutes.resolve_correction, "chair", answer_id=correction.id)
+    second = group.do(minutes.resolve_correction, "chair", answer_id=correction.id)
 
-    assert (first.is_new, again.is_new) == (True, False)
-    assert approve(hall).approval is not None
+    assert (first.is_new, second.is_new) == (True, False)
+    assert approve(group).approval is not None
 
 
-def test_whoever_says_it_looks_right_counts_once(hall):
-    circulated(hall)
+def test_confirmation_counts_once_per_person(group):
+    circulated(group)
 
     for name in ("member", "member", "other"):
-        hall.do(minutes.confirm, name, number=1)
+        group.do(minutes.confirm, name, number=1)
 
-    assert hall.record().agreed == 2
+    assert group.record().agreed == 2
 
 
-def test_nobody_corrects_what_was_not_circulated(hall):
+def test_feedback_requires_circulation(group):
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        propose(hall)
+        propose(group)
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        hall.do(minutes.confirm, "member", number=1)
+        group.do(minutes.confirm, "member", number=1)
 
 
-def test_nobody_answers_to_minutes_that_a_file_calls_circulated_without_a_text(hall):
-    meeting_id = hall.record().meeting.id
-    with hall.database.begin() as session:
+def test_feedback_requires_text_even_if_marked_circulated(group):
+    meeting_id = group.record().meeting.id
+    with group.database.begin() as session:
         minutes_rows.set_status(session, meeting_id, MinutesStatus.CIRCULATED)
 
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        propose(hall)
+        propose(group)
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        hall.do(minutes.confirm, "member", number=1)
+        group.do(minutes.confirm, "member", number=1)
 
 
 @pytest.mark.parametrize("text", ["", " \n", "x" * 2001])
-def test_an_empty_or_endless_correction_is_refused(hall, text):
-    circulated(hall)
+def test_empty_or_overlong_correction_is_rejected(group, text):
+    circulated(group)
 
     with pytest.raises(InvalidInputError):
-        propose(hall, text)
+        propose(group, text)
 
 
-def test_externals_read_minutes_of_meetings_they_are_invited_to(hall):
-    circulated(hall)
+def test_uninvited_guest_cannot_read_minutes(group):
+    circulated(group)
 
     with pytest.raises(NotFoundError, match="invited"):
-        hall.record("guest")
+        group.record("guest")
     with pytest.raises(NotFoundError, match="invited"):
-        hall.do(minutes.confirm, "guest", number=1)
+        group.do(minutes.confirm, "guest", number=1)
 
 
-def test_minutes_of_a_running_meeting_are_drafted_but_not_circulated(database):
-    hall = a_hall(database)
-    hall.start()
-    hall.edit("# So far", revision=0)
+def test_running_meeting_allows_draft_but_not_circulation(database):
+    group = a_hall(database)
+    group.start()
+    group.edit("# So far", revision=0)
 
     with pytest.raises(InvalidTransitionError, match="End it first with /meeting end"):
-        hall.circulate("# So far", revision=1)
+        group.circulate("# So far", revision=1)
 
 
-def test_there_are_no_minutes_of_what_has_not_begun(database):
-    hall = a_hall(database, meeting=False)
-    later = plan(database, hall.sig.id)
+def test_future_meeting_has_no_minutes(database):
+    group = a_hall(database, meeting=False)
+    later = plan(database, group.sig.id)
 
     with pytest.raises(InvalidTransitionError, match="hasn't taken place yet"):
-        hall.do(minutes.to_edit, "chair", number=later.number)
+        group.do(minutes.to_edit, "chair", number=later.number)
     with pytest.raises(NotFoundError, match="No meeting has taken place"):
-        hall.do(live.get_record, "chair")
+        group.do(live.get_record, "chair")

@@ -11,15 +11,15 @@ from who_may.scene import Scene, clock
 NAME = "Harbour Quartermaster"
 
 
-def test_minutes_do_not_name_an_author_who_is_named_with_a_practice(database):
-    scene = build(Scene(database), "Group")
-    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
-    assert scene.do(privacy.choices, "author").said[Consent.NAME]
+def test_name_consent_for_practices_does_not_apply_to_minutes(database):
+    group = build(Scene(database), "Group")
+    group.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    assert group.do(privacy.choices, "author").said[Consent.NAME]
 
     with database.read() as session:
-        work = UnitOfWork(session=session, sig=scene.sig, now=clock())
-        key = work.directory().people[scene.callers["author"].person.id]
-        printed = owners.printed_names(work, {key})[key]
+        work = UnitOfWork(session=session, sig=group.sig, now=clock())
+        key = work.directory().people[group.callers["author"].person.id]
+        label = owners.printed_names(work, {key})[key]
 
-    assert printed
-    assert NAME not in printed
+    assert label
+    assert NAME not in label

@@ -64,12 +64,14 @@ def headings(text):
     return [line for line in text.splitlines() if re.match(r"#{1,6} ", line)]
 
 
-def test_the_skeleton_has_everything_that_was_recorded():
-    done = MinutedAction(action=ActionItem(id=1, number=13, title="Send it"), owner="")
+def test_generated_minutes_include_all_records():
+    action = MinutedAction(
+        action=ActionItem(id=1, number=13, title="Send it"), owner=""
+    )
     record = a_record(
         notes=(a_note(), a_note(2, "About the licence.", agenda_item_id=7)),
         decisions=(a_recorded(dissent="We disagree.", quorum_met=True),),
-        actions=(done,),
+        actions=(action,),
         present=MinutedAttendance(
             clusters=("Cluster A",), guests=("A guest",), seats=2, needed=1, is_met=True
         ),
@@ -92,14 +94,14 @@ def test_the_skeleton_has_everything_that_was_recorded():
         assert words in text
 
 
-def test_an_empty_meeting_has_minutes_too():
+def test_empty_meeting_has_minutes():
     text = document.generate(a_record())
 
     assert text.count("*Nothing was recorded.*") >= 3
     assert "quorum" not in text.lower()
 
 
-def test_the_quorum_is_stated_where_there_was_a_vote():
+def test_quorum_is_stated_only_with_vote():
     record = a_record(
         present=MinutedAttendance(clusters=("A",), seats=2, needed=1, is_met=True)
     )
@@ -109,13 +111,13 @@ def test_the_quorum_is_stated_where_there_was_a_vote():
     assert "Quorum met: 1 of 2" in document.generate(replace(record, meeting=voted))
 
 
-def test_notes_keep_their_structure_and_bring_no_markup_of_their_own():
+def test_notes_keep_structure_without_injecting_markup():
     notes = "# Topic\nOne\nTwo\n\n1. First\n   - **Bold** below\n\nWho\tWhat\nA\tB\n"
     record = a_record()
 
     text = document.compose(record, notes + HOSTILE)
-    written = replace(record, versions=(a_version(text),))
-    page = document.page(written, language="en").partition("<body")[2]
+    saved = replace(record, versions=(a_version(text),))
+    page = document.page(saved, language="en").partition("<body")[2]
 
     assert "### Topic" in headings(text)
     assert "## Decisions" not in headings(text)
@@ -125,14 +127,14 @@ def test_notes_keep_their_structure_and_bring_no_markup_of_their_own():
     assert not re.search(r"<script|href=\"javascript|<img|<!--", page)
 
 
-def test_what_happened_to_a_point_is_said():
+def test_agenda_item_state_is_shown():
     moved = replace(ITEM, state=AgendaState.DEFERRED)
     record = a_record(meeting=a_meeting(4, agenda=(moved,)))
 
     assert "- Licence (deferred to the next meeting)" in document.generate(record)
 
 
-def test_a_hostile_note_adds_no_heading_decision_or_link():
+def test_hostile_note_adds_no_heading_decision_or_link():
     plain = document.generate(a_record(notes=(a_note(),)))
     record = a_record(notes=(a_note(text=HOSTILE),), decisions=(a_recorded(),))
 
@@ -148,15 +150,15 @@ def test_a_hostile_note_adds_no_heading_decision_or_link():
 
 
 @given(st.text(max_size=300).map(normalise).filter(bool))
-def test_no_note_changes_the_headings(text):
+def test_any_note_leaves_headings_unchanged(text):
     plain = document.generate(a_record(notes=(a_note(),)))
 
-    written = document.generate(a_record(notes=(a_note(text=text),)))
+    actual = document.generate(a_record(notes=(a_note(text=text),)))
 
-    assert headings(written) == headings(plain)
+    assert headings(actual) == headings(plain)
 
 
-def test_what_was_noted_after_a_text_comes_at_its_end():
+def test_late_notes_are_appended():
     record = a_record(
         versions=(a_version(),),
         notes=(a_note(1, "Taken in."), a_note(2, "Too late.")),
@@ -169,19 +171,19 @@ def test_what_was_noted_after_a_text_comes_at_its_end():
     assert "Taken in." not in text
 
 
-def test_a_text_that_takes_everything_in_stands_as_written():
+def test_up_to_date_version_is_unchanged():
     record = a_record(versions=(a_version(),), notes=(a_note(),))
 
     assert document.text_of(record) == "# Mine"
 
 
-def test_a_canvas_gets_no_mentions_and_three_levels_of_headings():
+def test_canvas_has_no_mentions_and_three_heading_levels():
     record = a_record(versions=(a_version("##### Deep\n\n![](@U123)"),))
 
     assert document.canvas_text(record) == "### Deep\n\n[](@U123)"
 
 
-def test_the_files_are_called_after_the_meeting():
+def test_files_are_named_after_meeting():
     markdown, page = document.files(a_record(), language="en")
 
     assert (markdown.name, page.name) == (
@@ -193,7 +195,7 @@ def test_the_files_are_called_after_the_meeting():
 
 
 @pytest.mark.parametrize("length", [10, 3000, 90_000])
-def test_every_message_fits_however_long_the_texts_are(length):
+def test_messages_fit_slack_limits(length):
     long = ("word & <tag> " * (length // 10))[:length]
     notes = tuple(a_note(n, long[:3000]) for n in range(1, 40))
     decisions = tuple(
@@ -220,44 +222,44 @@ def test_every_message_fits_however_long_the_texts_are(length):
                 assert 0 < len(block["text"]["text"]) <= 3000
 
 
-def test_no_line_is_lost_where_slack_counts_more_than_python():
+def test_emoji_do_not_cause_lost_lines():
     text = "\N{PARTY POPPER}" * 100
     decisions = tuple(a_recorded(id=n, number=n, text=text) for n in range(1, 31))
     record = a_record(decisions=decisions)
-    read = minutes.card(
+    card = minutes.card(
         record, document.text_of(record), may_write=True, may_approve=True
     )
 
-    for post in (thread.closing_summary(record), read):
+    for post in (thread.closing_summary(record), card):
         assert str(post.content()["blocks"]).count(text) == len(decisions)
 
 
-def test_minutes_read_well_in_slack_and_ping_nobody():
+def test_mrkdwn_is_formatted_without_mentions():
     text = "# Minutes\n\n*Nothing.*\n\n- **D-5** Q&amp;A &lt;!channel&gt; @here *x*"
 
-    said = document.to_mrkdwn(text)
+    rendered = document.to_mrkdwn(text)
 
-    assert said.startswith(
+    assert rendered.startswith(
         "*Minutes*\n\n_Nothing._\n\n• *D-5* Q&amp;A &lt;!channel&gt;"
     )
-    assert "@here" not in said
-    assert "*x*" not in said
+    assert "@here" not in rendered
+    assert "*x*" not in rendered
 
 
-def test_a_word_in_italics_amid_a_line_reads_so_in_slack():
-    done = MinutedAction(
+def test_inline_italics_become_mrkdwn():
+    action = MinutedAction(
         action=ActionItem(id=1, number=30, title="Try *3 * 4*"), owner=""
     )
 
-    said = document.to_mrkdwn(document.generate(a_record(actions=(done,))))
+    rendered = document.to_mrkdwn(document.generate(a_record(actions=(action,))))
 
-    (line,) = [each for each in said.splitlines() if "A-30" in each]
+    (line,) = [row for row in rendered.splitlines() if "A-30" in row]
     assert (
         line.replace("\u200b", "") == "• *A-30* Try *3 * 4* (_owner to be confirmed_)"
     )
 
 
-def test_the_hour_is_said_in_the_words_of_everything_else():
+def test_time_uses_zone_label():
     text = document.generate(a_record())
 
     assert "Brussels time, " in text
@@ -265,15 +267,17 @@ def test_the_hour_is_said_in_the_words_of_everything_else():
 
 
 @given(st.text(max_size=400))
-def test_whatever_is_typed_reads_escaped_in_slack(text):
-    said = document.to_mrkdwn(document.generate(a_record(notes=(a_note(text=text),))))
+def test_any_input_is_escaped_in_mrkdwn(text):
+    rendered = document.to_mrkdwn(
+        document.generate(a_record(notes=(a_note(text=text),)))
+    )
 
-    assert "<" not in said
-    assert ">" not in said
-    assert all(len(each) <= 200 for each in document.pieces(text, 200))
+    assert "<" not in rendered
+    assert ">" not in rendered
+    assert all(len(piece) <= 200 for piece in document.pieces(text, 200))
 
 
-def test_approved_minutes_have_no_button_that_changes_them():
+def test_approved_minutes_have_no_edit_buttons():
     record = a_record(
         versions=(a_version(), a_version(revision=2)),
         approval=MinutesApproval(revision=2, approved_on=NOW.date(), meeting=5),
@@ -282,6 +286,6 @@ def test_approved_minutes_have_no_button_that_changes_them():
     card = minutes.card(record, "# Mine", may_write=True, may_approve=True)
 
     assert "at M-5" in card.text
-    shown = str(card.content())
-    for word in (minutes.EDIT, minutes.UPLOAD, minutes.CIRCULATE, minutes.APPROVE):
-        assert f"'{word}'" not in shown
+    content = str(card.content())
+    for action_id in (minutes.EDIT, minutes.UPLOAD, minutes.CIRCULATE, minutes.APPROVE):
+        assert f"'{action_id}'" not in content

@@ -1,4 +1,4 @@
-"""The preview of notes and the minutes made of them, whatever people write."""
+"""The notes preview and posted minutes escape any input."""
 
 from datetime import date
 
@@ -39,19 +39,19 @@ def the_fullest(text):
     )
 
 
-def test_the_fullest_preview_fits_and_shows_text_as_text():
+def test_largest_preview_fits_and_is_escaped():
     posts = [preview.preview(the_fullest(text), at=20) for text in WRITTEN]
 
     assert_slack_shows_text(posts=posts)
 
 
-def test_posted_notes_show_text_as_text():
+def test_posted_notes_are_escaped():
     record = MinutesSource(group="Group", meeting=a_meeting())
     posts = []
     for text in WRITTEN:
         body = document.compose(record, f"# {text}\n- {text}\na\t{text}\nb\tc\n{text}")
         version = MinutesVersion(revision=1, body=body, sha256="")
-        written = MinutesSource(group="Group", meeting=a_meeting(), versions=(version,))
-        posts.append(minutes.public((written, 1)))
+        saved = MinutesSource(group="Group", meeting=a_meeting(), versions=(version,))
+        posts.append(minutes.public((saved, 1)))
 
     assert_slack_shows_text(posts=posts)

@@ -56,10 +56,10 @@ def says(cluster, stance, minutes=0, **changes):
     return ClusterStance(cluster=cluster, stance=stance, said_at=said_at, **changes)
 
 
-def counted(said, voices, lineage=ALONE, ended_at=None):
-    proposed = asked(positions=tuple(said))
-    proposed = replace(proposed, round=replace(proposed.round, ended_at=ended_at))
-    return rounds.tally_round(proposed, voices, lineage)
+def counted(replies, voters, lineage=ALONE, ended_at=None):
+    record = asked(positions=tuple(replies))
+    record = replace(record, round=replace(record.round, ended_at=ended_at))
+    return rounds.tally_round(record, voters, lineage)
 
 
 def becomes(kind, old, new, minutes=0):
@@ -84,91 +84,94 @@ SPLIT = becomes(SuccessionKind.SPLIT, ["ee"], ["north", "south"], 5)
 # --- counting -----------------------------------------------------------------------
 
 
-def test_the_last_word_of_a_cluster_counts():
-    found = counted(
+def test_latest_reply_counts():
+    tally = counted(
         [says("ee", Stance.OBJECT, reason="No."), says("ee", Stance.SUPPORT, 5)],
         ["ee", "lv"],
     )
 
-    assert found.is_consensus
-    assert found.endorsed_by == ("ee",)
-    assert found.silent == ("lv",)
+    assert tally.is_consensus
+    assert tally.endorsed_by == ("ee",)
+    assert tally.silent == ("lv",)
 
 
 @pytest.mark.parametrize("first", [0, 1])
-def test_an_objection_stands_when_its_cluster_goes_up_in_another_one(first):
-    said = [
+def test_objection_survives_merger(first):
+    replies = [
         says("ee", Stance.OBJECT, first, reason="No."),
         says("lv", Stance.SUPPORT, 1 - first),
     ]
 
-    for lineage, voice in ((merged(MERGER), "baltic"), (merged(JOINS), "ee")):
-        (against,) = counted(said, [voice], lineage).against
-        assert (against.cluster, against.reason) == (voice, "No.")
-        assert counted(said, [voice], lineage).silent == ()
+    for lineage, voter in ((merged(MERGER), "baltic"), (merged(JOINS), "ee")):
+        (against,) = counted(replies, [voter], lineage).against
+        assert (against.cluster, against.reason) == (voter, "No.")
+        assert counted(replies, [voter], lineage).silent == ()
 
 
-def test_what_the_new_cluster_says_takes_the_place_of_what_the_old_ones_said():
-    said = [
+def test_successor_reply_replaces_predecessors():
+    replies = [
         says("ee", Stance.OBJECT, reason="No."),
         says("lv", Stance.LIVE_WITH, 1),
         says("baltic", Stance.SUPPORT, 6),
     ]
 
-    found = counted(said, ["baltic"], merged(MERGER))
+    tally = counted(replies, ["baltic"], merged(MERGER))
 
-    assert found.endorsed_by == ("baltic",)
-    assert len(found.said) == 1
+    assert tally.endorsed_by == ("baltic",)
+    assert len(tally.said) == 1
 
 
-@pytest.mark.parametrize(("minutes", "is_heard"), [(3, False), (6, True)])
-def test_a_cluster_that_goes_on_answers_for_the_other_from_the_merger_on(
-    minutes, is_heard
-):
-    said = [
+@pytest.mark.parametrize(("minutes", "overrides"), [(3, False), (6, True)])
+def test_absorbing_cluster_overrides_only_after_merger(minutes, overrides):
+    replies = [
         says("lv", Stance.OBJECT, reason="No."),
         says("ee", Stance.SUPPORT, minutes),
     ]
 
-    assert counted(said, ["ee"], merged(JOINS)).is_consensus is is_heard
+    assert counted(replies, ["ee"], merged(JOINS)).is_consensus is overrides
 
 
-def test_over_two_mergers_the_last_word_counts():
+def test_latest_reply_counts_across_two_mergers():
     later = becomes(SuccessionKind.MERGER, ["baltic", "fi"], ["north"], 9)
-    said = [
+    replies = [
         says("ee", Stance.OBJECT, reason="No."),
         says("baltic", Stance.LIVE_WITH, 6),
         says("fi", Stance.SUPPORT, 7),
     ]
 
-    (found,) = counted(said, ["north"], merged(MERGER, later)).said
+    (position,) = counted(replies, ["north"], merged(MERGER, later)).said
 
-    assert (found.cluster, found.stance) == ("north", Stance.LIVE_WITH)
+    assert (position.cluster, position.stance) == ("north", Stance.LIVE_WITH)
 
 
-def test_after_a_split_the_word_stands_for_each_until_it_speaks():
-    said = [says("ee", Stance.OBJECT, reason="No."), says("north", Stance.SUPPORT, 6)]
+def test_reply_stands_for_each_successor_after_split():
+    replies = [
+        says("ee", Stance.OBJECT, reason="No."),
+        says("north", Stance.SUPPORT, 6),
+    ]
 
-    found = counted(said, ["north", "south"], merged(SPLIT))
+    tally = counted(replies, ["north", "south"], merged(SPLIT))
 
-    assert found.endorsed_by == ("north",)
-    assert [each.cluster for each in found.against] == ["south"]
-    assert found.silent == ()
+    assert tally.endorsed_by == ("north",)
+    assert [r.cluster for r in tally.against] == ["south"]
+    assert tally.silent == ()
 
 
 @pytest.mark.parametrize("change", [MERGER, JOINS, SPLIT])
-def test_what_becomes_of_clusters_later_changes_nothing_in_a_round_that_is_over(change):
-    said = [says("ee", Stance.SUPPORT), says("lv", Stance.LIVE_WITH, 1)]
-    over = NOW + timedelta(minutes=2)
+def test_later_merger_does_not_change_closed_round(change):
+    replies = [says("ee", Stance.SUPPORT), says("lv", Stance.LIVE_WITH, 1)]
+    ended_at = NOW + timedelta(minutes=2)
 
-    then = counted(said, ["ee", "lv"], ended_at=over)
-    voices = sorted(change.successors)
+    original = counted(replies, ["ee", "lv"], ended_at=ended_at)
+    voters = sorted(change.successors)
 
-    assert counted(said, voices, merged(change), over) == replace(then, silent=())
+    assert counted(replies, voters, merged(change), ended_at) == replace(
+        original, silent=()
+    )
 
 
-def test_only_objections_that_want_it_are_printed():
-    found = counted(
+def test_only_printable_objections_are_dissent():
+    tally = counted(
         [
             says("ee", Stance.OBJECT, reason="Too dear.", is_printed=True),
             says("lv", Stance.OBJECT, reason="Between us."),
@@ -176,7 +179,7 @@ def test_only_objections_that_want_it_are_printed():
         ["ee", "lv"],
     )
 
-    assert found.dissent == "Too dear."
+    assert tally.dissent == "Too dear."
 
 
 positions = st.builds(
@@ -189,27 +192,27 @@ lineages = st.sampled_from([ALONE, merged(MERGER), merged(JOINS), merged(SPLIT)]
 
 
 @given(st.lists(positions, max_size=8), lineages, st.randoms())
-def test_every_voice_is_counted_once_in_any_order(said, lineage, random):
+def test_each_voter_counts_once_in_any_order(replies, lineage, random):
     clusters = {"ee", "lv", "lt", "fi", "baltic", "north", "south"}
     ended = {key for key in clusters if lineage.has_ended(key)}
     begun = {key for key in clusters if lineage.beginning_of(key)}
     others = clusters - {"baltic", "north", "south"}
-    voices = sorted((others | begun) - ended)
-    # Of two words in one moment neither is the last: leave one.
-    said = list({(each.cluster, each.said_at): each for each in said}.values())
-    found = counted(said, voices, lineage)
-    random.shuffle(said)
+    voters = sorted((others | begun) - ended)
+    # Simultaneous replies have no order, so keep only one.
+    replies = list({(r.cluster, r.said_at): r for r in replies}.values())
+    tally = counted(replies, voters, lineage)
+    random.shuffle(replies)
 
-    named = [each.cluster for each in found.said]
-    assert sorted([*named, *found.silent]) == voices
-    assert counted(said, voices, lineage).is_consensus == found.is_consensus
-
-
-# --- what was read ------------------------------------------------------------------
+    replied = [r.cluster for r in tally.said]
+    assert sorted([*replied, *tally.silent]) == voters
+    assert counted(replies, voters, lineage).is_consensus == tally.is_consensus
 
 
-def worded(proposed, **changes):
-    return replace(proposed, recommendation=replace(proposed.recommendation, **changes))
+# --- fingerprints -------------------------------------------------------------------
+
+
+def worded(record, **changes):
+    return replace(record, recommendation=replace(record.recommendation, **changes))
 
 
 @pytest.mark.parametrize(
@@ -225,15 +228,15 @@ def worded(proposed, **changes):
         ({"status": Status.REJECTED}, Facet.STATUS),
     ],
 )
-def test_it_is_known_what_changed_since_somebody_read_it(changes, facet):
-    proposed = a_proposal()
-    seen = rounds.fingerprint(proposed)
+def test_changed_since_reports_facet(changes, facet):
+    record = a_proposal()
+    seen = rounds.fingerprint(record)
 
-    assert rounds.changed_since(proposed, seen) == ()
-    assert rounds.changed_since(worded(proposed, **changes), seen) == (facet,)
+    assert rounds.changed_since(record, seen) == ()
+    assert rounds.changed_since(worded(record, **changes), seen) == (facet,)
 
 
-def test_a_round_that_began_is_a_change_and_answers_are_none():
+def test_new_round_is_a_change_but_replies_are_not():
     seen = rounds.fingerprint(a_proposal())
     before = rounds.fingerprint(asked())
 
@@ -243,63 +246,63 @@ def test_a_round_that_began_is_a_change_and_answers_are_none():
 
 
 @pytest.mark.parametrize("seen", ["", "x", "0" * 48, "0" * 600])
-def test_nothing_is_known_from_what_is_no_mark(seen):
+def test_malformed_fingerprint_reports_no_changes(seen):
     assert rounds.changed_since(a_proposal(), seen) == ()
 
 
 # --- rounds -------------------------------------------------------------------------
 
 
-def test_nobody_objects_so_it_is_adopted():
+def test_round_without_objection_adopts():
     ended = recommendation_rules.end_round(asked(), RoundTally(), now=LATER)
 
     assert ended.status is Status.ADOPTED
     assert ended.round.ended_at == LATER
 
 
-def test_an_objection_leaves_it_to_the_chair():
-    counted = RoundTally(against=(says("ee", Stance.OBJECT, reason="No."),))
+def test_objection_leaves_status_discussed():
+    tally = RoundTally(against=(says("ee", Stance.OBJECT, reason="No."),))
 
     assert (
-        recommendation_rules.end_round(asked(), counted, now=LATER).status
+        recommendation_rules.end_round(asked(), tally, now=LATER).status
         is Status.DISCUSSED
     )
 
 
-def test_a_new_round_begins_without_the_old_answers():
+def test_new_round_clears_positions():
     ended = recommendation_rules.end_round(
         asked(positions=(says("ee", Stance.OBJECT),)),
         RoundTally(against=(says("ee", Stance.OBJECT),)),
         now=LATER,
     )
-    again = recommendation_rules.open_round(
+    reopened = recommendation_rules.open_round(
         ended, now=LATER, closes_at=LATER + timedelta(days=7)
     )
 
-    assert (again.round.number, again.positions) == (2, ())
+    assert (reopened.round.number, reopened.positions) == (2, ())
 
 
 @pytest.mark.parametrize("days", [-1, 0, 62])
-def test_a_round_ends_on_a_day_that_makes_sense(days):
+def test_deadline_out_of_range_is_rejected(days):
     with pytest.raises(InvalidInputError):
         recommendation_rules.open_round(
             a_proposal(), now=NOW, closes_at=NOW + timedelta(days=days)
         )
 
 
-def test_its_words_stay_while_clusters_are_asked():
+def test_open_round_blocks_editing():
     with pytest.raises(
         InvalidTransitionError, match="can't be edited until the consultation closes"
     ):
         recommendation_rules.require_editable(asked())
 
 
-def test_who_answers_late_is_told():
+def test_late_reply_is_rejected():
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
         recommendation_rules.require_answerable(asked(), LATER)
 
 
-def test_nothing_takes_its_own_place():
+def test_recommendation_cannot_replace_itself():
     with pytest.raises(InvalidTransitionError, match="R-3 can't replace itself"):
         recommendation_rules.apply_decision(
             a_proposal(), Status.MERGED, other=3, reason="So.", now=NOW
@@ -323,17 +326,17 @@ EVENTS = {
 
 
 @given(st.lists(st.sampled_from(sorted(EVENTS)), max_size=12))
-def test_whatever_happens_a_decided_one_has_no_open_round_and_rounds_count_up(events):
-    proposed, numbers, now = a_proposal(), [0], NOW
+def test_decided_has_no_open_round_and_rounds_increase(events):
+    record, numbers, now = a_proposal(), [0], NOW
     for event in events:
         now += timedelta(hours=1)
-        before = proposed
+        before = record
         try:
-            proposed = EVENTS[event](proposed, now)
+            record = EVENTS[event](record, now)
         except ConvenorError:
-            assert proposed == before
-        numbers.append(proposed.round.number if proposed.round else 0)
-        assert proposed.status in OPEN or not proposed.has_open_round
+            assert record == before
+        numbers.append(record.round.number if record.round else 0)
+        assert record.status in OPEN or not record.has_open_round
 
     assert numbers == sorted(numbers)
-    assert proposed.recommendation.number == 3
+    assert record.recommendation.number == 3

@@ -30,7 +30,7 @@ def propose(slack, person):
 
 
 def ask(slack, convenor, chair):
-    """Let the chair ask the clusters and return the question in the channel."""
+    """Open a consultation as the chair and return its channel message."""
     chair.press(propose(slack, chair), "Consult clusters…")
     slack.wait_until(lambda: chair.view is not None)
     day = convenor.deps.clock().date() + timedelta(days=7)
@@ -42,9 +42,7 @@ def ask(slack, convenor, chair):
     return seen(chair, CHANNEL, "Does your cluster support this recommendation?")[0]
 
 
-def test_clusters_are_asked_in_the_channel_and_an_objection_goes_to_the_chair(
-    slack, convenor
-):
+def test_objection_in_consultation_goes_to_chair(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     question = ask(slack, convenor, chair)
@@ -65,15 +63,15 @@ def test_clusters_are_asked_in_the_channel_and_an_objection_goes_to_the_chair(
 
 
 def card(person):
-    found = [
+    cards = [
         post
         for post in person.messages(CHANNEL)
         if post.ephemeral and "recommendation_end" in str(post.blocks)
     ]
-    return found[-1]
+    return cards[-1]
 
 
-def test_nobody_objects_and_it_is_adopted(slack, convenor):
+def test_consultation_without_objection_adopts(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     question = ask(slack, convenor, chair)
@@ -90,7 +88,7 @@ def test_nobody_objects_and_it_is_adopted(slack, convenor):
     assert slack.complaints == []
 
 
-def test_a_form_without_an_addressee_comes_back_with_everything_kept(slack, convenor):
+def test_missing_addressee_keeps_modal_open(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "recommend", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
@@ -102,7 +100,7 @@ def test_a_form_without_an_addressee_comes_back_with_everything_kept(slack, conv
     assert chair.view is not None
 
 
-def test_the_list_shows_every_recommendation_to_members(slack, convenor):
+def test_members_can_list_recommendations(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     propose(slack, chair)
 
@@ -112,11 +110,11 @@ def test_the_list_shows_every_recommendation_to_members(slack, convenor):
 
 
 def change_words(convenor, **changes):
-    """Let the chair, at another screen, change what was proposed."""
+    """Edit the recommendation as the chair, outside the open modal."""
     deps = convenor.deps
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     chair = members.find(deps.db, origin)
-    found = recommendations.get_recommendation(
+    record = recommendations.get_recommendation(
         deps.db, deps.clock, caller=chair, text="R-1"
     ).proposed
     saved = recommendations.edit(
@@ -124,13 +122,13 @@ def change_words(convenor, **changes):
         deps.clock,
         caller=chair,
         number=1,
-        version=found.version,
+        version=record.version,
         typed=WORDS | changes,
     )
     assert saved.is_done
 
 
-def test_a_ruling_about_words_that_changed_comes_back_with_its_reason(slack, convenor):
+def test_stale_decision_reopens_modal_with_reason(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.press(propose(slack, chair), "Adopt…")
     slack.wait_until(lambda: chair.view is not None)
@@ -138,17 +136,17 @@ def test_a_ruling_about_words_that_changed_comes_back_with_its_reason(slack, con
     change_words(convenor, statement="Regions must let them.")
 
     assert chair.submit().errors == {}
-    shown = str(chair.view)
-    assert "R-1 has changed since you opened this form: its wording." in shown
-    assert "Regions must let them." in shown
-    assert "Nobody was against it." in shown
+    view = str(chair.view)
+    assert "R-1 has changed since you opened this form: its wording." in view
+    assert "Regions must let them." in view
+    assert "Nobody was against it." in view
     assert chair.submit().errors == {}
 
     slack.wait_until(lambda: seen(chair, CHANNEL, "It has been *adopted*: Nobody was"))
     assert slack.complaints == []
 
 
-def test_words_typed_over_those_of_somebody_else_are_asked_about_again(slack, convenor):
+def test_conflicting_edit_asks_before_overwriting(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.press(propose(slack, chair), "Edit")
     slack.wait_until(lambda: chair.view is not None)
@@ -163,7 +161,7 @@ def test_words_typed_over_those_of_somebody_else_are_asked_about_again(slack, co
     assert slack.complaints == []
 
 
-def test_an_objection_to_earlier_words_comes_back_with_what_was_typed(slack, convenor):
+def test_stale_objection_reopens_modal_with_input(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     question = ask(slack, convenor, chair)
@@ -173,10 +171,10 @@ def test_an_objection_to_earlier_words_comes_back_with_what_was_typed(slack, con
     end_and_ask_again(convenor, statement="The EU should pay for them.")
 
     assert member.submit().errors == {}
-    shown = str(member.view)
-    assert "The EU should pay for them." in shown
-    assert "Who pays for it?" in shown
-    # The button of the first round asks about words that are not there any more.
+    view = str(member.view)
+    assert "The EU should pay for them." in view
+    assert "Who pays for it?" in view
+    # The first round's button refers to outdated wording.
     member.press(question, "Support")
     slack.wait_until(lambda: seen(member, CHANNEL, "Your reply hasn't been saved"))
 
@@ -186,7 +184,7 @@ def test_an_objection_to_earlier_words_comes_back_with_what_was_typed(slack, con
 
 
 def end_and_ask_again(convenor, **changes):
-    """Let a round end with an objection, and ask about other words."""
+    """Close the round with an objection, reword, and open a new round."""
     deps = convenor.deps
     seat(deps.db, CHANNEL, "ULATVIAN", Role.MEMBER, "LV")
     chair, latvian = (
@@ -197,7 +195,7 @@ def end_and_ask_again(convenor, **changes):
     rounds.record_reply(deps.db, deps.clock, caller=latvian, number=1, answer=objection)
     rounds.close_round(deps.db, deps.clock, caller=chair, number=1)
     change_words(convenor, **changes)
-    found = recommendations.get_recommendation(
+    record = recommendations.get_recommendation(
         deps.db, deps.clock, caller=chair, text="R-1"
     ).proposed
     rounds.open_round(
@@ -205,6 +203,6 @@ def end_and_ask_again(convenor, **changes):
         deps.clock,
         caller=chair,
         number=1,
-        version=found.version,
+        version=record.version,
         typed={"closes_on": (deps.clock().date() + timedelta(days=7)).isoformat()},
     )

@@ -39,7 +39,7 @@ def convenor(start):
 
 @pytest.fixture
 def member(slack, convenor):
-    """Somebody of two groups, in one of which the clusters are asked."""
+    """A member of two groups, one of which has an open consultation."""
     db = convenor.deps.db
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
@@ -52,23 +52,25 @@ def member(slack, convenor):
 def ask(convenor):
     db, clock = convenor.deps.db, convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
-    who = {"caller": members.find(db, origin)}
-    made = recommendations.propose(db, clock, nonce="n", typed=WORDS, **who).proposed
+    caller = {"caller": members.find(db, origin)}
+    record = recommendations.propose(
+        db, clock, nonce="n", typed=WORDS, **caller
+    ).proposed
     day = (clock().date() + timedelta(days=14)).isoformat()
-    asked = {"number": 1, "version": made.version, "typed": {"closes_on": day}}
-    rounds.open_round(db, clock, **asked, **who)
+    args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
+    rounds.open_round(db, clock, **args, **caller)
 
 
 def position(convenor):
     db, clock = convenor.deps.db, convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
-    found = recommendations.get_recommendation(
+    view = recommendations.get_recommendation(
         db, clock, caller=members.find(db, origin), text="R-1"
     )
-    return found.mine
+    return view.mine
 
 
-def test_the_cluster_speaks_from_home(slack, convenor, member):
+def test_cluster_replies_from_home(slack, convenor, member):
     member.open_home()
     slack.wait_until(lambda: "Needs your attention" in str(member.home))
     assert member.press(member.home, "Reply").ok
@@ -85,11 +87,11 @@ def test_the_cluster_speaks_from_home(slack, convenor, member):
     assert slack.complaints == []
 
 
-def test_the_cluster_speaks_from_the_summary_of_monday(slack, convenor, clock, member):
+def test_cluster_replies_from_weekly_digest(slack, convenor, clock, member):
     while clock.moment < START + timedelta(days=5):
         clock.moment += timedelta(hours=24)
         tick(convenor)
-    (summary,) = [each for each in member.direct_messages() if "This week" in each.text]
+    (summary,) = [m for m in member.direct_messages() if "This week" in m.text]
     assert "1 recommendation." in summary.text
 
     member.press(summary, "Reply")
@@ -106,6 +108,6 @@ def test_the_cluster_speaks_from_the_summary_of_monday(slack, convenor, clock, m
 
 
 def any_with(person, action_id):
-    """Return the private messages with this button."""
-    said = person.direct_messages()
-    return [each for each in said if action_id in str(each.blocks)]
+    """Return the direct messages that have this button."""
+    messages = person.direct_messages()
+    return [m for m in messages if action_id in str(m.blocks)]

@@ -1,6 +1,6 @@
 """Clusters that merge or split during a consultation get one vote each.
 
-All of it on both databases: what counts is decided in statements of several tables.
+These tests run on both databases, because the tally depends on multi-table queries.
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -27,7 +27,7 @@ ONE, OTHER = "UONE", "UOTHER"
 
 @pytest.fixture(params=["sqlite_url", "postgresql_url"])
 def database(request):
-    """Each kind, whichever is drawn for other use cases."""
+    """Always run on both databases."""
     database = open_database(request.getfixturevalue(request.param))
     yield database
     database.close()
@@ -35,19 +35,19 @@ def database(request):
 
 @dataclass
 class Asking:
-    """Estonia and Latvia, which are asked about a recommendation."""
+    """An open consultation of Estonia and Latvia."""
 
     group: Group
     chair: object
 
-    def do(self, use_case, who, **arguments):
-        caller = self.chair if who is None else reload(self.group, who)
+    def do(self, use_case, member, **arguments):
+        caller = self.chair if member is None else reload(self.group, member)
         return self.group.do(use_case, caller, **arguments)
 
-    def say(self, who, stance, reason=""):
+    def say(self, member, stance, reason=""):
         self.group.clock.moment += timedelta(minutes=1)
         answer = RoundReply(stance=stance, reason=reason)
-        return self.do(rounds.record_reply, who, number=1, answer=answer).standing
+        return self.do(rounds.record_reply, member, number=1, answer=answer).standing
 
     def shown(self):
         return self.do(recommendations.get_recommendation, None, text=1)
@@ -59,170 +59,170 @@ class Asking:
         self.group.clock.moment += timedelta(minutes=1)
         plan = SuccessionPlan(
             kind=kind,
-            predecessors=tuple(each.id for each in old),
-            successors=tuple(each.id for each in successors),
+            predecessors=tuple(c.id for c in old),
+            successors=tuple(c.id for c in successors),
             new=new,
             country="EE",
             effective_on=self.group.clock.moment.date(),
         )
         digest = self.do(mergers.preview, None, plan=plan).digest
-        named = {"plan": plan, "nonce": str(kind), "digest": digest}
-        return self.do(mergers.commit, None, **named)
+        args = {"plan": plan, "nonce": str(kind), "digest": digest}
+        return self.do(mergers.commit, None, **args)
 
     def merge(self):
         old = (self.group.estonia, self.group.latvia)
         return self.change(SuccessionKind.MERGER, old, new=("Baltic cluster",))
 
-    def waits_for(self, who):
-        found = reload(self.group, who)
+    def waits_for(self, member):
+        caller = reload(self.group, member)
         with self.group.database.read() as session:
             work = UnitOfWork(
                 session=session, sig=self.group.sig, now=self.group.clock.moment
             )
-            waiting_for = rounds.awaiting_reply(work, found.actor.cluster_id)
-        return [each.ref for each in waiting_for]
+            waiting_for = rounds.awaiting_reply(work, caller.actor.cluster_id)
+        return [record.ref for record in waiting_for]
 
 
 @pytest.fixture
-def asking(database):
+def vote(database):
     group = Group(database)
     chair = group.add(Role.CHAIR, "UCHAIR")
-    asking = Asking(group, chair)
-    asking.one = group.add(Role.MEMBER, ONE, group.estonia)
-    asking.other = group.add(Role.MEMBER, OTHER, group.latvia)
-    made = asking.do(recommendations.propose, None, nonce="n", typed=WORDS).proposed
+    vote = Asking(group, chair)
+    vote.one = group.add(Role.MEMBER, ONE, group.estonia)
+    vote.other = group.add(Role.MEMBER, OTHER, group.latvia)
+    record = vote.do(recommendations.propose, None, nonce="n", typed=WORDS).proposed
     day = (group.clock.moment.date() + timedelta(days=7)).isoformat()
-    named = {"number": 1, "version": made.version, "typed": {"closes_on": day}}
-    asking.do(rounds.open_round, None, **named)
-    return asking
+    args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
+    vote.do(rounds.open_round, None, **args)
+    return vote
 
 
-def said(standing):
-    """Return what each voice says, by its name."""
-    return {standing.names[each.cluster]: each.stance for each in standing.tally.said}
+def said(view):
+    """Return each voter's stance by cluster name."""
+    return {view.names[r.cluster]: r.stance for r in view.tally.said}
 
 
-def test_an_objection_stands_after_a_merger_until_the_new_cluster_speaks(asking):
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    asking.say(asking.other, Stance.SUPPORT)
+def test_objection_stands_until_merged_cluster_replies(vote):
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    vote.say(vote.other, Stance.SUPPORT)
 
-    asking.merge()
+    vote.merge()
 
-    assert said(asking.shown()) == {"Baltic cluster": Stance.OBJECT}
-    assert asking.shown().tally.silent == ()
-    found = asking.say(asking.other, Stance.LIVE_WITH)
-    assert said(found) == {"Baltic cluster": Stance.LIVE_WITH}
-    assert found.mine.stance is Stance.LIVE_WITH
-    assert said(asking.say(asking.one, Stance.SUPPORT)) == {
+    assert said(vote.shown()) == {"Baltic cluster": Stance.OBJECT}
+    assert vote.shown().tally.silent == ()
+    view = vote.say(vote.other, Stance.LIVE_WITH)
+    assert said(view) == {"Baltic cluster": Stance.LIVE_WITH}
+    assert view.mine.stance is Stance.LIVE_WITH
+    assert said(vote.say(vote.one, Stance.SUPPORT)) == {
         "Baltic cluster": Stance.SUPPORT
     }
-    assert asking.end().proposed.status is Status.ADOPTED
+    assert vote.end().proposed.status is Status.ADOPTED
 
 
-def test_a_round_that_ends_after_a_merger_counts_the_objection(asking):
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    asking.say(asking.other, Stance.SUPPORT)
-    asking.merge()
+def test_round_closed_after_merger_counts_objection(vote):
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    vote.say(vote.other, Stance.SUPPORT)
+    vote.merge()
 
-    ended = asking.end()
+    ended = vote.end()
 
     assert ended.proposed.status is Status.DISCUSSED
-    assert [each.reason for each in ended.tally.against] == ["Too dear."]
+    assert [r.reason for r in ended.tally.against] == ["Too dear."]
 
 
-def test_a_cluster_that_takes_in_another_takes_its_objection_over(asking):
-    group = asking.group
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    asking.say(asking.other, Stance.SUPPORT)
+def test_replacement_inherits_objection(vote):
+    group = vote.group
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    vote.say(vote.other, Stance.SUPPORT)
 
     old, successors = (group.estonia,), (group.latvia,)
-    asking.change(SuccessionKind.REPLACEMENT, old, successors=successors)
+    vote.change(SuccessionKind.REPLACEMENT, old, successors=successors)
 
-    assert said(asking.shown()) == {"Latvia": Stance.OBJECT}
-    assert said(asking.say(asking.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
-
-
-def test_when_the_merger_is_taken_back_they_are_two_again(asking):
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    asking.say(asking.other, Stance.SUPPORT)
-    before = said(asking.shown())
-    made = asking.merge()
-
-    asking.do(mergers.undo, None, succession_id=made.id)
-
-    assert said(asking.shown()) == before
-    assert len(asking.shown().tally.said) == 2
+    assert said(vote.shown()) == {"Latvia": Stance.OBJECT}
+    assert said(vote.say(vote.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
 
 
-def test_what_the_new_cluster_answered_keeps_the_merger_from_being_taken_back(asking):
-    made = asking.merge()
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    before = said(asking.shown())
+def test_undo_restores_separate_replies(vote):
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    vote.say(vote.other, Stance.SUPPORT)
+    before = said(vote.shown())
+    merger = vote.merge()
+
+    vote.do(mergers.undo, None, succession_id=merger.id)
+
+    assert said(vote.shown()) == before
+    assert len(vote.shown().tally.said) == 2
+
+
+def test_reply_by_merged_cluster_blocks_undo(vote):
+    merger = vote.merge()
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    before = said(vote.shown())
 
     with pytest.raises(
         InvalidTransitionError, match=r"1 response to a recommendation \(R-1\)"
     ):
-        asking.do(mergers.undo, None, succession_id=made.id)
+        vote.do(mergers.undo, None, succession_id=merger.id)
 
-    assert said(asking.shown()) == before
+    assert said(vote.shown()) == before
 
 
-def test_after_a_split_the_word_stands_for_both_until_they_speak(asking):
-    asking.say(asking.one, Stance.OBJECT, "Too dear.")
-    asking.say(asking.other, Stance.SUPPORT)
+def test_reply_stands_for_both_successors_after_split(vote):
+    vote.say(vote.one, Stance.OBJECT, "Too dear.")
+    vote.say(vote.other, Stance.SUPPORT)
 
-    asking.change(SuccessionKind.SPLIT, (asking.group.estonia,), new=("North", "South"))
+    vote.change(SuccessionKind.SPLIT, (vote.group.estonia,), new=("North", "South"))
 
-    assert said(asking.shown()) == {
+    assert said(vote.shown()) == {
         "North": Stance.OBJECT,
         "South": Stance.OBJECT,
         "Latvia": Stance.SUPPORT,
     }
-    # Its people say first for which of the two they speak.
+    # Its members must first choose which successor they represent.
     with pytest.raises(
         NotAllowedError, match="You don't represent a cluster, so you can't vote"
     ):
-        asking.say(asking.one, Stance.SUPPORT)
+        vote.say(vote.one, Stance.SUPPORT)
 
 
-def test_a_merger_after_the_round_changes_nothing_in_what_was_said(asking):
-    asking.say(asking.one, Stance.SUPPORT)
-    asking.say(asking.other, Stance.LIVE_WITH)
-    before = asking.end()
+def test_merger_after_round_does_not_change_tally(vote):
+    vote.say(vote.one, Stance.SUPPORT)
+    vote.say(vote.other, Stance.LIVE_WITH)
+    before = vote.end()
 
-    asking.merge()
+    vote.merge()
 
-    assert said(asking.shown()) == said(before)
-    assert asking.shown().tally.endorsed_by == ("ee",)
+    assert said(vote.shown()) == said(before)
+    assert vote.shown().tally.endorsed_by == ("ee",)
 
 
-def test_a_round_waits_for_nobody_whose_cluster_has_spoken_through_another(asking):
-    asking.say(asking.one, Stance.SUPPORT)
-    assert asking.waits_for(asking.one) == []
-    assert asking.waits_for(asking.other) == ["R-1"]
+def test_predecessor_reply_counts_as_replied(vote):
+    vote.say(vote.one, Stance.SUPPORT)
+    assert vote.waits_for(vote.one) == []
+    assert vote.waits_for(vote.other) == ["R-1"]
 
-    asking.merge()
+    vote.merge()
 
-    assert asking.waits_for(asking.one) == asking.waits_for(asking.other) == []
+    assert vote.waits_for(vote.one) == vote.waits_for(vote.other) == []
 
 
 @pytest.mark.parametrize("attempt", range(4))
-def test_an_objection_at_the_last_moment_is_counted_or_refused(asking, attempt):
-    callers = [asking.one, asking.other]
+def test_reply_racing_close_is_counted_or_rejected(vote, attempt):
+    callers = [vote.one, vote.other]
 
-    def object_to_it(who):
+    def object_to_it(member):
         answer = RoundReply(stance=Stance.OBJECT, reason="No.")
         try:
-            asking.group.do(rounds.record_reply, who, number=1, answer=answer)
+            vote.group.do(rounds.record_reply, member, number=1, answer=answer)
         except InvalidTransitionError:
             return False
         return True
 
     with ThreadPoolExecutor(3) as pool:
-        noted = [pool.submit(object_to_it, who) for who in callers]
-        ended = pool.submit(asking.end)
-    heard = sum(each.result() for each in noted)
+        futures = [pool.submit(object_to_it, member) for member in callers]
+        ended = pool.submit(vote.end)
+    accepted = sum(future.result() for future in futures)
 
-    assert len(asking.shown().tally.against) == heard
-    expected = Status.DISCUSSED if heard else Status.ADOPTED
+    assert len(vote.shown().tally.against) == accepted
+    expected = Status.DISCUSSED if accepted else Status.ADOPTED
     assert ended.result().proposed.status is expected, attempt

@@ -42,74 +42,76 @@ TYPED = {
 
 
 @pytest.fixture
-def desk(database):
-    desk = a_desk(database)
-    group = desk.group
-    desk.estonian = group.add(Role.MEMBER, "UEE", group.estonia)
-    desk.latvian = group.add(Role.MEMBER, "ULV", group.latvia)
-    return desk
+def ctx(database):
+    ctx = a_desk(database)
+    group = ctx.group
+    ctx.estonian = group.add(Role.MEMBER, "UEE", group.estonia)
+    ctx.latvian = group.add(Role.MEMBER, "ULV", group.latvia)
+    return ctx
 
 
-def propose(desk, nonce="form", caller=None, **changes):
-    caller = caller or desk.estonian
-    return desk.do(
+def propose(ctx, nonce="form", caller=None, **changes):
+    caller = caller or ctx.estonian
+    return ctx.do(
         recommendations.propose, caller, nonce=nonce, typed=TYPED | changes
     ).proposed
 
 
-def a_practice(desk):
-    """Let the chair submit and accept a practice, and return it."""
+def a_practice(ctx):
+    """Submit and accept a practice as the chair."""
     change = {"nonce": "practice", "change": lambda _: a_content(themes=())}
-    desk.do(practices.save_draft, desk.chair, **change)
-    found = desk.do(practices.submit, desk.chair, **change, declaration=DECLARED)
-    return desk.do(practices.accept, desk.chair, practice_id=found.id)
+    ctx.do(practices.save_draft, ctx.chair, **change)
+    practice = ctx.do(practices.submit, ctx.chair, **change, declaration=DECLARED)
+    return ctx.do(practices.accept, ctx.chair, practice_id=practice.id)
 
 
-def ask(desk, number=1, days=7):
-    day = desk.group.clock().date() + timedelta(days=days)
-    found = shown(desk, number).proposed
-    return desk.do(
+def ask(ctx, number=1, days=7):
+    day = ctx.group.clock().date() + timedelta(days=days)
+    record = shown(ctx, number).proposed
+    return ctx.do(
         rounds.open_round,
-        desk.chair,
+        ctx.chair,
         number=number,
-        version=found.version,
+        version=record.version,
         typed={"closes_on": day.isoformat()},
     )
 
 
-def say(desk, caller, stance, **changes):
+def say(ctx, caller, stance, **changes):
     answer = RoundReply(stance=stance, **changes)
-    return desk.do(rounds.record_reply, caller, number=1, answer=answer).standing
+    return ctx.do(rounds.record_reply, caller, number=1, answer=answer).standing
 
 
-def rule(desk, status, number=1, **changes):
-    version = shown(desk, number).proposed.version
-    ruled = ChairDecision(status=status, version=version, **{"reason": "So."} | changes)
-    found = desk.do(rounds.decide_as_chair, desk.chair, number=number, ruling=ruled)
-    assert found.is_done
-    return found.standing.proposed
+def rule(ctx, status, number=1, **changes):
+    version = shown(ctx, number).proposed.version
+    ruling = ChairDecision(
+        status=status, version=version, **{"reason": "So."} | changes
+    )
+    result = ctx.do(rounds.decide_as_chair, ctx.chair, number=number, ruling=ruling)
+    assert result.is_done
+    return result.standing.proposed
 
 
-def shown(desk, number=1, caller=None):
-    return desk.do(
-        recommendations.get_recommendation, caller or desk.estonian, text=number
+def shown(ctx, number=1, caller=None):
+    return ctx.do(
+        recommendations.get_recommendation, caller or ctx.estonian, text=number
     )
 
 
-def wait_until_over(desk):
-    desk.group.clock.moment += timedelta(days=30)
-    return rounds.close_overdue_rounds(desk.group.database, desk.group.clock)
+def wait_until_over(ctx):
+    ctx.group.clock.moment += timedelta(days=30)
+    return rounds.close_overdue_rounds(ctx.group.database, ctx.group.clock)
 
 
-# --- words --------------------------------------------------------------------------
+# --- proposing and editing ----------------------------------------------------------
 
 
-def test_the_same_form_twice_is_one_recommendation(desk):
-    first, second = propose(desk), propose(desk)
+def test_propose_is_idempotent(ctx):
+    first, second = propose(ctx), propose(ctx)
 
     assert first == second
     assert first.ref == "R-1"
-    assert shown(desk).author == "Estonia"
+    assert shown(ctx).author == "Estonia"
 
 
 @pytest.mark.parametrize(
@@ -127,99 +129,99 @@ def test_the_same_form_twice_is_one_recommendation(desk):
         ({"horizon": "soon"}, "horizon"),
     ],
 )
-def test_what_is_wrong_stands_beside_its_field_and_nothing_is_saved(
-    desk, changes, field
-):
+def test_invalid_field_is_reported_and_nothing_is_saved(ctx, changes, field):
     with pytest.raises(InvalidInputError) as error:
-        propose(desk, **changes)
+        propose(ctx, **changes)
 
     assert field in error.value.fields
-    assert desk.do(recommendations.list_recommendations) == ()
+    assert ctx.do(recommendations.list_recommendations) == ()
 
 
-def test_its_author_and_editors_change_its_words_and_nobody_else(desk):
-    propose(desk)
-    typed = TYPED | {"title": "Other words"}
-    changed = {"number": 1, "version": shown(desk).proposed.version, "typed": typed}
+def test_only_author_and_editors_can_edit(ctx):
+    propose(ctx)
+    values = TYPED | {"title": "Other words"}
+    args = {"number": 1, "version": shown(ctx).proposed.version, "typed": values}
 
     with pytest.raises(
         NotAllowedError,
         match="Only the author and the editors can edit this recommendation",
     ):
-        desk.do(recommendations.edit, desk.latvian, **changed)
-    saved = desk.do(recommendations.edit, desk.editor, **changed).standing.proposed
+        ctx.do(recommendations.edit, ctx.latvian, **args)
+    saved = ctx.do(recommendations.edit, ctx.editor, **args).standing.proposed
 
     assert saved.recommendation.title == "Other words"
-    assert shown(desk).proposed == saved
+    assert shown(ctx).proposed == saved
 
 
-def edit(desk, caller, proposed, **changes):
-    """Save words typed into a form that was opened when it read like this."""
-    return desk.do(
+def edit(ctx, caller, record, **changes):
+    """Submit an edit that is based on ``record``."""
+    return ctx.do(
         recommendations.edit,
         caller,
-        number=proposed.recommendation.number,
-        version=proposed.version,
+        number=record.recommendation.number,
+        version=record.version,
         typed=TYPED | changes,
-        seen=fingerprint(proposed),
+        seen=fingerprint(record),
     )
 
 
-def test_of_two_who_change_the_words_the_second_is_asked_again(desk):
-    before = propose(desk)
-    edit(desk, desk.editor, before, title="Theirs")
+def test_conflicting_edit_is_not_saved(ctx):
+    before = propose(ctx)
+    edit(ctx, ctx.editor, before, title="Theirs")
 
-    refused = edit(desk, desk.estonian, before, title="Mine")
+    refused = edit(ctx, ctx.estonian, before, title="Mine")
 
     assert (refused.is_done, refused.changed) == (False, (Facet.TITLE,))
-    assert shown(desk).proposed.recommendation.title == "Theirs"
-    now = refused.standing.proposed
-    assert edit(desk, desk.estonian, now, title="Mine").is_done
-    assert edit(desk, desk.estonian, before, title="Mine").is_done  # sent again
+    assert shown(ctx).proposed.recommendation.title == "Theirs"
+    current = refused.standing.proposed
+    assert edit(ctx, ctx.estonian, current, title="Mine").is_done
+    assert edit(
+        ctx, ctx.estonian, before, title="Mine"
+    ).is_done  # a repeated submission
 
 
-# --- words that change while a form is open -----------------------------------------
+# --- changes while a modal is open --------------------------------------------------
 
 
-def test_the_chair_decides_on_the_words_they_read(desk):
-    before = propose(desk)
-    read = {"version": before.version, "seen": fingerprint(before)}
-    edit(desk, desk.editor, before, statement="Nobody should.", rationale="")
-    wanted = ChairDecision(status=Status.ADOPTED, reason="All agree.", **read)
+def test_decision_on_stale_wording_is_not_saved(ctx):
+    before = propose(ctx)
+    seen = {"version": before.version, "seen": fingerprint(before)}
+    edit(ctx, ctx.editor, before, statement="Nobody should.", rationale="")
+    ruling = ChairDecision(status=Status.ADOPTED, reason="All agree.", **seen)
 
-    refused = desk.do(rounds.decide_as_chair, desk.chair, number=1, ruling=wanted)
+    refused = ctx.do(rounds.decide_as_chair, ctx.chair, number=1, ruling=ruling)
 
     assert not refused.is_done
     assert refused.changed == (Facet.STATEMENT, Facet.RATIONALE)
-    assert shown(desk).proposed.status is Status.PROPOSED
-    assert desk.group.messages("recommendation_ruled") == []
-    assert rule(desk, Status.ADOPTED).status is Status.ADOPTED
+    assert shown(ctx).proposed.status is Status.PROPOSED
+    assert ctx.group.messages("recommendation_ruled") == []
+    assert rule(ctx, Status.ADOPTED).status is Status.ADOPTED
 
 
-def test_the_chair_does_not_end_a_round_that_began_meanwhile(desk):
-    before = propose(desk)
-    ask(desk)
-    wanted = ChairDecision(
+def test_stale_decision_does_not_close_new_round(ctx):
+    before = propose(ctx)
+    ask(ctx)
+    ruling = ChairDecision(
         status=Status.REJECTED,
         reason="No.",
         version=before.version,
         seen=fingerprint(before),
     )
 
-    refused = desk.do(rounds.decide_as_chair, desk.chair, number=1, ruling=wanted)
+    refused = ctx.do(rounds.decide_as_chair, ctx.chair, number=1, ruling=ruling)
 
     assert refused.changed == (Facet.STATUS, Facet.ROUND)
-    assert shown(desk).proposed.has_open_round
+    assert shown(ctx).proposed.has_open_round
 
 
-def test_nobody_is_asked_about_words_that_changed_meanwhile(desk):
-    before = propose(desk)
-    edit(desk, desk.editor, before, title="Other words")
-    day = desk.group.clock().date() + timedelta(days=7)
+def test_round_is_not_opened_on_stale_wording(ctx):
+    before = propose(ctx)
+    edit(ctx, ctx.editor, before, title="Other words")
+    day = ctx.group.clock().date() + timedelta(days=7)
 
-    refused = desk.do(
+    refused = ctx.do(
         rounds.open_round,
-        desk.chair,
+        ctx.chair,
         number=1,
         version=before.version,
         typed={"closes_on": day.isoformat()},
@@ -227,62 +229,62 @@ def test_nobody_is_asked_about_words_that_changed_meanwhile(desk):
     )
 
     assert (refused.is_done, refused.changed) == (False, (Facet.TITLE,))
-    assert desk.group.messages("round_opened") == []
+    assert ctx.group.messages("round_opened") == []
 
 
-def asked_again(desk, **changes):
-    """Return what the first of two rounds asked, with these changes in between."""
-    propose(desk)
-    ask(desk)
-    first = shown(desk).proposed
-    say(desk, desk.latvian, Stance.OBJECT, reason="Too dear.")
-    desk.do(rounds.close_round, desk.chair, number=1)
+def asked_again(ctx, **changes):
+    """Open a second round after these edits; return the first round's record."""
+    propose(ctx)
+    ask(ctx)
+    first = shown(ctx).proposed
+    say(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.")
+    ctx.do(rounds.close_round, ctx.chair, number=1)
     if changes:
-        edit(desk, desk.estonian, shown(desk).proposed, **changes)
-    ask(desk)
+        edit(ctx, ctx.estonian, shown(ctx).proposed, **changes)
+    ask(ctx)
     return first
 
 
-def test_an_answer_to_earlier_words_is_not_noted(desk):
-    first = asked_again(desk, statement="Regions may let them.")
+def test_reply_to_earlier_wording_is_not_saved(ctx):
+    first = asked_again(ctx, statement="Regions may let them.")
     answer = RoundReply(
         stance=Stance.OBJECT, reason="As I said.", seen=fingerprint(first)
     )
 
-    refused = desk.do(rounds.record_reply, desk.latvian, number=1, answer=answer)
+    refused = ctx.do(rounds.record_reply, ctx.latvian, number=1, answer=answer)
 
     assert not refused.is_done
     assert Facet.STATEMENT in refused.changed
     assert refused.standing.proposed.positions == ()
-    assert say(desk, desk.latvian, Stance.SUPPORT).tally.endorsed_by == ("lv",)
+    assert say(ctx, ctx.latvian, Stance.SUPPORT).tally.endorsed_by == ("lv",)
 
 
-def test_the_question_of_an_earlier_round_is_answered_while_its_words_are_the_same(
-    desk,
+def test_earlier_round_button_works_if_wording_is_unchanged(
+    ctx,
 ):
-    first = asked_again(desk)
+    first = asked_again(ctx)
 
-    found = say(desk, desk.latvian, Stance.SUPPORT, seen=fingerprint(first))
+    view = say(ctx, ctx.latvian, Stance.SUPPORT, seen=fingerprint(first))
 
-    assert found.tally.endorsed_by == ("lv",)
+    assert view.tally.endorsed_by == ("lv",)
 
 
 # --- rounds -------------------------------------------------------------------------
 
 
-def test_silence_is_consent_and_the_decision_can_be_traced(desk):
-    propose(desk)
-    ask(desk)
-    say(desk, desk.estonian, Stance.SUPPORT)
+def test_silence_is_consent_and_decision_is_recorded(ctx):
+    propose(ctx)
+    ask(ctx)
+    say(ctx, ctx.estonian, Stance.SUPPORT)
 
-    assert wait_until_over(desk) == 1
-    found = shown(desk)
+    assert wait_until_over(ctx) == 1
+    view = shown(ctx)
 
-    assert found.proposed.status is Status.ADOPTED
-    assert found.proposed.recommendation.decision == 1
-    assert found.tally.endorsed_by == ("ee",)
-    assert found.tally.silent == ("lv",)
-    assert [row.kind for row in desk.group.messages()] == [
+    assert view.proposed.status is Status.ADOPTED
+    assert view.proposed.recommendation.decision == 1
+    assert view.tally.endorsed_by == ("ee",)
+    assert view.tally.silent == ("lv",)
+    assert [row.kind for row in ctx.group.messages()] == [
         "recommendation_proposed",
         "round_opened",
         "round_reminder",
@@ -290,58 +292,58 @@ def test_silence_is_consent_and_the_decision_can_be_traced(desk):
     ]
 
 
-def test_a_round_is_counted_once(desk):
-    propose(desk)
-    ask(desk)
+def test_round_is_tallied_once(ctx):
+    propose(ctx)
+    ask(ctx)
 
-    assert (wait_until_over(desk), wait_until_over(desk)) == (1, 0)
+    assert (wait_until_over(ctx), wait_until_over(ctx)) == (1, 0)
 
 
-def test_an_objection_needs_a_reason_and_leaves_it_to_the_chair(desk):
-    propose(desk)
-    ask(desk)
+def test_objection_needs_reason_and_defers_to_chair(ctx):
+    propose(ctx)
+    ask(ctx)
     with pytest.raises(InvalidInputError):
-        say(desk, desk.latvian, Stance.OBJECT, reason="  ")
-    say(desk, desk.latvian, Stance.OBJECT, reason="Too dear.", is_printed=True)
+        say(ctx, ctx.latvian, Stance.OBJECT, reason="  ")
+    say(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.", is_printed=True)
 
-    ended = desk.do(rounds.close_round, desk.chair, number=1)
+    ended = ctx.do(rounds.close_round, ctx.chair, number=1)
 
     assert ended.proposed.status is Status.DISCUSSED
-    assert len(desk.group.messages("round_disputed")) == 1
-    adopted = rule(desk, Status.ADOPTED, reason="The others agree.")
+    assert len(ctx.group.messages("round_disputed")) == 1
+    adopted = rule(ctx, Status.ADOPTED, reason="The others agree.")
     assert adopted.recommendation.dissent == "Too dear."
     assert adopted.recommendation.decision == 1
 
 
-def test_the_last_word_of_a_cluster_counts_whoever_says_it(desk):
-    colleague = desk.group.add(Role.MEMBER, "UEE2", desk.group.estonia)
-    propose(desk)
-    ask(desk)
-    say(desk, desk.estonian, Stance.OBJECT, reason="No.")
-    found = say(desk, colleague, Stance.LIVE_WITH)
+def test_latest_reply_counts_from_any_cluster_member(ctx):
+    colleague = ctx.group.add(Role.MEMBER, "UEE2", ctx.group.estonia)
+    propose(ctx)
+    ask(ctx)
+    say(ctx, ctx.estonian, Stance.OBJECT, reason="No.")
+    view = say(ctx, colleague, Stance.LIVE_WITH)
 
-    assert found.tally.is_consensus
-    assert found.mine.stance is Stance.LIVE_WITH
+    assert view.tally.is_consensus
+    assert view.mine.stance is Stance.LIVE_WITH
 
 
-def test_who_speaks_for_no_cluster_or_comes_late_is_told(desk):
-    propose(desk)
+def test_reply_needs_cluster_and_open_round(ctx):
+    propose(ctx)
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
-        say(desk, desk.estonian, Stance.SUPPORT)
-    ask(desk)
+        say(ctx, ctx.estonian, Stance.SUPPORT)
+    ask(ctx)
     with pytest.raises(
         NotAllowedError, match="You don't represent a cluster, so you can't vote"
     ):
-        say(desk, desk.editor, Stance.SUPPORT)
-    desk.group.clock.moment += timedelta(days=30)
+        say(ctx, ctx.editor, Stance.SUPPORT)
+    ctx.group.clock.moment += timedelta(days=30)
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
-        say(desk, desk.estonian, Stance.SUPPORT)
+        say(ctx, ctx.estonian, Stance.SUPPORT)
 
 
-def test_a_question_is_not_sent_when_the_round_is_over(desk):
-    propose(desk)
-    ask(desk)
-    (row,) = desk.group.messages("round_opened")
+def test_round_message_is_obsolete_after_close(ctx):
+    propose(ctx)
+    ask(ctx)
+    (row,) = ctx.group.messages("round_opened")
     message = OutboxMessage(
         key=row.key,
         kind=row.kind,
@@ -350,134 +352,134 @@ def test_a_question_is_not_sent_when_the_round_is_over(desk):
         recipient=row.recipient,
         due_at=row.due_at,
     )
-    assert rounds.for_message(desk.group.database, message) is not None
+    assert rounds.for_message(ctx.group.database, message) is not None
 
-    wait_until_over(desk)
+    wait_until_over(ctx)
 
-    assert rounds.for_message(desk.group.database, message) is None
-
-
-# --- rulings ------------------------------------------------------------------------
+    assert rounds.for_message(ctx.group.database, message) is None
 
 
-def test_one_is_merged_into_another_and_another_takes_the_place_of_a_third(desk):
+# --- chair's decisions --------------------------------------------------------------
+
+
+def test_merge_and_supersede_link_other_recommendation(ctx):
     for nonce in ("one", "two", "three"):
-        propose(desk, nonce, title=f"Number {nonce}")
-    rule(desk, Status.ADOPTED, 2)
+        propose(ctx, nonce, title=f"Number {nonce}")
+    rule(ctx, Status.ADOPTED, 2)
 
-    merged = rule(desk, Status.MERGED, 1, other=2)
-    superseded = rule(desk, Status.SUPERSEDED, 2, other=3)
+    merged = rule(ctx, Status.MERGED, 1, other=2)
+    superseded = rule(ctx, Status.SUPERSEDED, 2, other=3)
 
     assert (merged.status, merged.other) == (Status.MERGED, 2)
     assert (superseded.status, superseded.other) == (Status.SUPERSEDED, 3)
 
 
-def test_a_rejected_one_can_be_opened_again(desk):
-    propose(desk)
-    rule(desk, Status.REJECTED)
+def test_rejected_recommendation_can_be_reopened(ctx):
+    propose(ctx)
+    rule(ctx, Status.REJECTED)
 
-    assert rule(desk, Status.PROPOSED).status is Status.PROPOSED
+    assert rule(ctx, Status.PROPOSED).status is Status.PROPOSED
 
 
-def test_a_ruling_needs_its_reason_and_what_it_names(desk):
-    propose(desk)
+def test_decision_needs_reason_and_valid_target(ctx):
+    propose(ctx)
 
     with pytest.raises(InvalidInputError):
-        rule(desk, Status.REJECTED, reason="")
+        rule(ctx, Status.REJECTED, reason="")
     with pytest.raises(InvalidInputError):
-        rule(desk, Status.MERGED)
+        rule(ctx, Status.MERGED)
     with pytest.raises(NotFoundError):
-        rule(desk, Status.MERGED, other=9)
+        rule(ctx, Status.MERGED, other=9)
 
 
-def test_the_same_ruling_twice_is_told_once(desk):
-    propose(desk)
-    rule(desk, Status.REJECTED)
-    rule(desk, Status.REJECTED)
+def test_repeated_decision_is_announced_once(ctx):
+    propose(ctx)
+    rule(ctx, Status.REJECTED)
+    rule(ctx, Status.REJECTED)
 
-    assert len(desk.group.messages("recommendation_ruled")) == 1
+    assert len(ctx.group.messages("recommendation_ruled")) == 1
 
 
-def test_a_second_ruling_with_another_reason_is_told_that_it_is_decided(desk):
-    propose(desk)
-    rule(desk, Status.REJECTED, reason="Too dear.")
+def test_second_decision_with_other_reason_is_rejected(ctx):
+    propose(ctx)
+    rule(ctx, Status.REJECTED, reason="Too dear.")
 
     with pytest.raises(InvalidTransitionError, match="R-1 has already been rejected"):
-        rule(desk, Status.REJECTED, reason="Too late.")
+        rule(ctx, Status.REJECTED, reason="Too late.")
 
-    assert shown(desk).proposed.reason == "Too dear."
+    assert shown(ctx).proposed.reason == "Too dear."
 
 
 # --- in the paper -------------------------------------------------------------------
 
 
-def test_the_paper_prints_who_endorses_it_and_what_it_rests_on(desk):
-    propose(desk)
-    ask(desk)
-    say(desk, desk.estonian, Stance.SUPPORT)
-    wait_until_over(desk)
+def test_paper_prints_endorsers_and_decision(ctx):
+    propose(ctx)
+    ask(ctx)
+    say(ctx, ctx.estonian, Stance.SUPPORT)
+    wait_until_over(ctx)
 
-    markdown = desk.draft()
+    markdown = ctx.draft()
 
     assert "### Let vouchers cross borders (R-1) {#r-1}" in markdown
     assert "**Endorsed by:** Estonia." in markdown
     assert "D-1" not in markdown  # the paper has no list of decisions
-    desk.do(outline.apply_template, desk.chair, template=OutlineTemplate.LONG)
-    assert "**Adopted by decision:** D-1" in desk.draft()
+    ctx.do(outline.apply_template, ctx.chair, template=OutlineTemplate.LONG)
+    assert "**Adopted by decision:** D-1" in ctx.draft()
 
 
-def test_a_practice_tells_which_recommendations_rest_on_it(desk):
-    practice = a_practice(desk)
-    propose(desk, evidence=practice.ref)
-    assert "Related recommendation" not in desk.draft()
-    rule(desk, Status.ADOPTED)
-    propose(desk, "other", title="Rejected", evidence=practice.ref)
-    propose(desk, "third", title="Rests on nothing")
-    rule(desk, Status.REJECTED, 2)
+def test_practice_lists_citing_recommendations(ctx):
+    practice = a_practice(ctx)
+    propose(ctx, evidence=practice.ref)
+    assert "Related recommendation" not in ctx.draft()
+    rule(ctx, Status.ADOPTED)
+    propose(ctx, "other", title="Rejected", evidence=practice.ref)
+    propose(ctx, "third", title="Rests on nothing")
+    rule(ctx, Status.REJECTED, 2)
 
-    found = desk.do(
-        recommendations.citing_practice, desk.latvian, practice=practice.number
+    citing = ctx.do(
+        recommendations.citing_practice, ctx.latvian, practice=practice.number
     )
 
-    assert [each.title for each in found] == [TYPED["title"]]
-    draft = desk.draft()
+    assert [rec.title for rec in citing] == [TYPED["title"]]
+    draft = ctx.draft()
     assert f"**Related recommendation:** {TYPED['title']} ([R-1](#r-1))" in draft
     assert f"**Evidence:** {practice.content.title} ([P-1](#p-1))." in draft
 
 
 @pytest.mark.parametrize("evidence", ["P-1 and 1", "p-1, and P-1", ["P-1"]])
-def test_practices_come_from_the_list_or_typed_into_an_older_form(desk, evidence):
-    a_practice(desk)
+def test_evidence_accepts_selection_or_legacy_text(ctx, evidence):
+    a_practice(ctx)
 
-    assert propose(desk, evidence=evidence).recommendation.evidence == (1,)
-
-
-def test_without_a_title_the_sentence_is_the_title_and_is_printed_once(desk):
-    propose(desk, title="")
-    rule(desk, Status.ADOPTED)
-
-    printed = desk.draft().split("{#sec-recommendations}")[1]
-
-    assert printed.count(TYPED["statement"].removesuffix(".")) == 1
+    assert propose(ctx, evidence=evidence).recommendation.evidence == (1,)
 
 
-def test_an_editor_may_reword_an_adopted_one_and_the_group_is_told(desk):
-    propose(desk, caller=desk.chair)
-    rule(desk, Status.ADOPTED)
-    change = {"number": 1, "version": shown(desk).proposed.version, "amends": True}
+def test_statement_as_default_title_is_printed_once(ctx):
+    propose(ctx, title="")
+    rule(ctx, Status.ADOPTED)
+
+    section = ctx.draft().split("{#sec-recommendations}")[1]
+
+    assert section.count(TYPED["statement"].removesuffix(".")) == 1
+
+
+def test_editor_rewording_adopted_one_is_announced(ctx):
+    propose(ctx, caller=ctx.chair)
+    rule(ctx, Status.ADOPTED)
+    change = {"number": 1, "version": shown(ctx).proposed.version, "amends": True}
     change["typed"] = TYPED | {"statement": "Regions should open their vouchers."}
 
     with pytest.raises(NotAllowedError):
-        desk.do(recommendations.edit, desk.latvian, **change)
-    assert desk.do(recommendations.edit, desk.editor, **change).is_done
+        ctx.do(recommendations.edit, ctx.latvian, **change)
+    assert ctx.do(recommendations.edit, ctx.editor, **change).is_done
 
-    assert desk.group.messages()[-1].key.endswith(":amended")
+    assert ctx.group.messages()[-1].key.endswith(":amended")
 
 
-def test_the_report_counts_one_that_was_adopted_outside_a_meeting(desk):
-    propose(desk)
-    rule(desk, Status.ADOPTED)
+def test_report_counts_adoption_outside_meeting(ctx):
+    propose(ctx)
+    rule(ctx, Status.ADOPTED)
 
-    report = desk.do(reports.read, desk.chair)
+    report = ctx.do(reports.read, ctx.chair)
 
     assert (report.total.recommendations, report.undated) == (1, 0)

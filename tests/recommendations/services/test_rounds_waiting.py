@@ -16,76 +16,76 @@ WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 
 
 @pytest.fixture
-def board(database):
-    board = Board(database)
-    board.moment = START
-    return board
+def group(database):
+    group = Board(database)
+    group.moment = START
+    return group
 
 
-def ask(board, nonce="n", days=14):
-    who = {"caller": board.people["chair"]}
-    made = recommendations.propose(
-        board.database, board.clock, nonce=nonce, typed=WORDS, **who
+def ask(group, nonce="n", days=14):
+    caller = {"caller": group.people["chair"]}
+    record = recommendations.propose(
+        group.database, group.clock, nonce=nonce, typed=WORDS, **caller
     ).proposed
-    day = (board.moment.date() + timedelta(days=days)).isoformat()
-    number = made.recommendation.number
-    asked = {"number": number, "version": made.version, "typed": {"closes_on": day}}
-    rounds.open_round(board.database, board.clock, **asked, **who)
+    day = (group.moment.date() + timedelta(days=days)).isoformat()
+    number = record.recommendation.number
+    args = {"number": number, "version": record.version, "typed": {"closes_on": day}}
+    rounds.open_round(group.database, group.clock, **args, **caller)
     return number
 
 
-def say(board, name, number, stance=Stance.SUPPORT, **changes):
+def say(group, name, number, stance=Stance.SUPPORT, **changes):
     answer = RoundReply(stance=stance, **changes)
-    who = {"caller": board.people[name]}
+    caller = {"caller": group.people[name]}
     rounds.record_reply(
-        board.database, board.clock, number=number, answer=answer, **who
+        group.database, group.clock, number=number, answer=answer, **caller
     )
 
 
-def summaries(board):
-    """Return the names of those whom the summary of Monday asks, with what it says."""
-    action_jobs.plan_all(board.database, board.clock)
-    names = {each.person.user_id: name for name, each in board.people.items()}
+def summaries(group):
+    """Return the digests that ask for a position, by recipient name."""
+    action_jobs.plan_all(group.database, group.clock)
+    names = {caller.person.user_id: name for name, caller in group.people.items()}
     return {
-        names[who]: text_of(post)
-        for who, post in deliver(board.database, MONDAY)
+        names[user]: text_of(post)
+        for user, post in deliver(group.database, MONDAY)
         if "Please give your cluster's position on" in text_of(post)
     }
 
 
-def test_it_asks_one_of_each_silent_cluster(board):
-    number = ask(board)
-    say(board, "denmark", number)
+def test_digest_asks_one_member_of_each_silent_cluster(group):
+    number = ask(group)
+    say(group, "denmark", number)
 
-    found = summaries(board)
+    texts = summaries(group)
 
-    # Of several people of a cluster the one who votes for it.
-    assert sorted(found) == ["author", "chair", "france", "member"]
-    assert "*R-1* Vouchers by <!date^" in found["member"]
-
-
-def test_nothing_is_asked_once_a_round_is_over(board):
-    ask(board, days=2)
-
-    assert summaries(board) == {}
+    # Only each cluster's voter is asked.
+    assert sorted(texts) == ["author", "chair", "france", "member"]
+    assert "*R-1* Vouchers by <!date^" in texts["member"]
 
 
-def test_a_round_alone_is_a_reason_to_write_and_is_counted(board):
-    ask(board)
-    told = pass_by(board.database, START, MONDAY + timedelta(hours=12))
-    user = board.people["france"].person.user_id
+def test_digest_omits_expired_round(group):
+    ask(group, days=2)
 
-    (post,) = [each for _, who, each in told if who == user]
+    assert summaries(group) == {}
+
+
+def test_open_round_alone_triggers_digest(group):
+    ask(group)
+    sent = pass_by(group.database, START, MONDAY + timedelta(hours=12))
+    user = group.people["france"].person.user_id
+
+    (post,) = [message for _, to, message in sent if to == user]
 
     assert "1 recommendation." in post.text
     assert "recommendation_open" in str(post.content())
 
 
-def test_of_many_rounds_five_are_shown(board):
-    for place in range(7):
-        ask(board, str(place))
+def test_digest_shows_at_most_five_rounds(group):
+    for index in range(7):
+        ask(group, str(index))
 
-    text = summaries(board)["member"]
+    text = summaries(group)["member"]
 
     assert text.count("Please give your cluster's position on") == 5
     assert "… and 2 more recommendations." in text

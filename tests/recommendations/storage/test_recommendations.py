@@ -22,30 +22,34 @@ def sig(database):
 
 
 def fill(database, sig, first, last):
-    """Store recommendations, and ask about every second one."""
+    """Store recommendations and open a round on every second one."""
     new = [
-        a_recommendation(each, status=RecommendationStatus.PROPOSED)
-        for each in range(first, last + 1)
+        a_recommendation(n, status=RecommendationStatus.PROPOSED)
+        for n in range(first, last + 1)
     ]
     with database.begin() as session:
         recommendations.save(session, sig.id, new)
-        for each in new[::2]:
-            found = recommendations.find(session, sig.id, each.number)
+        for rec in new[::2]:
+            record = recommendations.find(session, sig.id, rec.number)
             closes_at = NOW + timedelta(days=7)
-            asked = rules.open_round(found, now=NOW, closes_at=closes_at)
-            recommendations.update(session, asked)
+            opened = rules.open_round(record, now=NOW, closes_at=closes_at)
+            recommendations.update(session, opened)
 
 
 def cost(database, work):
-    """Return how many statements the work sends, and how many rows they find."""
+    """Return the result of ``work``, its statement count and its row count."""
     with database.read() as session:
         with queries.noted(database) as sent:
             result = work(session)
-        again = session.connection().exec_driver_sql
-        return result, len(sent), sum(len(again(*each).all()) for each in sent)
+        execute = session.connection().exec_driver_sql
+        return (
+            result,
+            len(sent),
+            sum(len(execute(*statement).all()) for statement in sent),
+        )
 
 
-def test_one_is_found_without_loading_the_others(database, sig):
+def test_find_cost_is_independent_of_table_size(database, sig):
     def find(session):
         return recommendations.find(session, sig.id, 3)
 
@@ -59,39 +63,39 @@ def test_one_is_found_without_loading_the_others(database, sig):
     assert rows == more_rows
 
 
-def test_open_rounds_are_found_in_as_many_statements_for_many_as_for_one(database, sig):
-    def asked(session):
+def test_open_rounds_uses_constant_statement_count(database, sig):
+    def load_open(session):
         return recommendations.open_rounds(session, sig.id)
 
     fill(database, sig, 1, 2)
-    first, few, _ = cost(database, asked)
+    first, few, _ = cost(database, load_open)
     fill(database, sig, 3, 60)
-    second, many, _ = cost(database, asked)
+    second, many, _ = cost(database, load_open)
 
     assert (len(first), len(second)) == (1, 30)
     assert few == many
-    assert all(each.has_open_round for each in second)
+    assert all(record.has_open_round for record in second)
 
 
-def test_a_recommendation_of_another_group_is_not_found(database, sig):
+def test_other_groups_recommendation_is_not_found(database, sig):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
     fill(database, sig, 1, 1)
     with database.begin() as session:
-        found = recommendations.find(session, sig.id, 1)
+        record = recommendations.find(session, sig.id, 1)
 
-        assert recommendations.first(session, other.id, id=found.id) is None
+        assert recommendations.first(session, other.id, id=record.id) is None
         assert recommendations.open_rounds(session, other.id) == ()
         with pytest.raises(NotFoundError):
             recommendations.lock(session, other.id, 1)
 
 
-def test_what_took_its_place_is_told_by_its_number(database, sig):
+def test_replacement_is_loaded_by_number(database, sig):
     fill(database, sig, 1, 2)
     with database.begin() as session:
-        found = recommendations.find(session, sig.id, 2)
+        record = recommendations.find(session, sig.id, 2)
         merged = rules.apply_decision(
-            found, RecommendationStatus.MERGED, reason="So.", other=1, now=NOW
+            record, RecommendationStatus.MERGED, reason="So.", other=1, now=NOW
         )
         recommendations.update(session, merged)
 

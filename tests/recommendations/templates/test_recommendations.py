@@ -1,4 +1,4 @@
-"""Recommendations and editions in Slack: whatever was typed stays text."""
+"""Recommendation and edition messages escape user input."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -38,10 +38,10 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
         3, title=text or "x", statement=text, rationale=text, status=status
     )
     positions = tuple(
-        ClusterStance(cluster=str(each), stance=each, reason=text, said_at=NOW)
-        for each in Stance
+        ClusterStance(cluster=str(stance), stance=stance, reason=text, said_at=NOW)
+        for stance in Stance
     )
-    proposed = RecommendationRecord(
+    record = RecommendationRecord(
         id=1,
         sig_id=1,
         recommendation=replace(value, dissent=text, decision=5),
@@ -50,9 +50,9 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
         reason=text,
     )
     return RecommendationView(
-        proposed=proposed,
-        tally=tally_round(proposed, (), Lineage()),
-        names={str(each): text for each in Stance},
+        proposed=record,
+        tally=tally_round(record, (), Lineage()),
+        names={str(stance): text for stance in Stance},
         author=text,
         mine=positions[0],
         may_edit=True,
@@ -62,8 +62,8 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
 
 
 @pytest.mark.parametrize("text", HOSTILE)
-def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
-    found = a_standing(text)
+def test_recommendation_messages_escape_input(text):
+    view = a_standing(text)
     messages = (
         *(
             recommendations.round_opened,
@@ -74,20 +74,20 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
         ),
         *(recommendations.card, recommendations.saved_confirmation),
     )
-    outdated = RecommendationResult(standing=found, is_done=False, changed=tuple(Facet))
+    outdated = RecommendationResult(standing=view, is_done=False, changed=tuple(Facet))
     steps = (
         recommendation_modals.ROUND,
         recommendation_modals.OBJECTION,
         *recommendation_modals.STATUS_BY_MODAL,
     )
-    typed = {"reason": text, "is_printed": ["yes"], "other": "R-4"}
-    answers = (RecommendationResult(standing=found), outdated)
+    values = {"reason": text, "is_printed": ["yes"], "other": "R-4"}
+    answers = (RecommendationResult(standing=view), outdated)
 
     assert_slack_shows_text(
         posts=[
-            recommendations.recommendation_list([found] * 12),
-            *(show(found) for show in messages),
-            recommendations.proposal_notice(found),
+            recommendations.recommendation_list([view] * 12),
+            *(show(view) for show in messages),
+            recommendations.proposal_notice(view),
             *map(recommendations.reply_confirmation, answers),
         ],
         views=[
@@ -96,16 +96,16 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
                 RecommendationOptions(
                     [Theme(slug="a", label=text or "x", position=1)], {"P-1": text}
                 ),
-                found.proposed,
+                view.proposed,
                 sig_id=1,
             ),
             *(
-                recommendation_modals.step_modal(name, ABOUT, found.proposed)
+                recommendation_modals.step_modal(name, ABOUT, view.proposed)
                 for name in steps
             ),
             *(
                 recommendation_modals.step_modal(
-                    name, ABOUT, found.proposed, typed=typed, outdated=outdated
+                    name, ABOUT, view.proposed, typed=values, outdated=outdated
                 )
                 for name in steps
             ),
@@ -114,7 +114,7 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
 
 
 @pytest.mark.parametrize("text", HOSTILE)
-def test_editions_and_their_differences_stay_text(text):
+def test_edition_messages_escape_input(text):
     edition = Edition(
         version="1.0",
         as_of=date(2021, 6, 1),

@@ -231,7 +231,7 @@ def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
 def _held(work: UnitOfWork, form: FormReader) -> int | date:
     """Read the meeting's number from the form, or else its day."""
     number = form.raw("meeting")
-    if number in {str(each.number) for each in parser.past_meetings(work)}:
+    if number in {str(m.number) for m in parser.past_meetings(work)}:
         return int(number)
     day = form.day("day", missing="Please select the date of the meeting.")
     if day and day > work.today:
